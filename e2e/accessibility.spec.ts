@@ -1,6 +1,6 @@
 import { CalmPage } from './support/calmPage.ts';
 import { expect, test, type Page } from './support/test.ts';
-import { complaints, complaintsInBothThemes } from './support/axe.ts';
+import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
 async function busyPage(page: Page): Promise<Playground> {
@@ -22,17 +22,17 @@ test('axe finds nothing on the page with all panels, in the light theme', async 
   const calm = await CalmPage.open(page, { nodes: 3 });
   await calm.cluster.write('x', '1');
   await calm.showEverything();
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
 });
 
 test('axe finds nothing on the calm page with its logs and timeline, light or dark', { tag: '@full' }, async ({ page }) => {
   const calm = await CalmPage.open(page);
   await calm.elect();
-  await calm.takeTurn('Write x = 1');
+  await calm.takeSuggestedAction('Write x = 1');
   await calm.cluster.agreement();
   await calm.key('ArrowLeft');
   await expect(calm.button('Close the timeline')).toBeVisible();
-  expect(await complaintsInBothThemes(page)).toEqual([]);
+  expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {
@@ -40,15 +40,15 @@ test.describe('with everything shown', { tag: '@full' }, () => {
 
   test('axe finds nothing on the page, light or dark', async ({ page }) => {
     const playground = await busyPage(page);
-    expect(await complaintsInBothThemes(page)).toEqual([]);
+    expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
     await playground.select(await playground.leader());
-    expect(await complaintsInBothThemes(page, '[data-testid=inspector]')).toEqual([]);
+    expect(await accessibilityViolationsInBothThemes(page, '[data-testid=inspector]')).toEqual([]);
     await playground.tab('Events').click();
     await expect(page.getByTestId(/^event-\d+$/).first()).toBeVisible();
-    expect(await complaintsInBothThemes(page, '[data-region=right]')).toEqual([]);
+    expect(await accessibilityViolationsInBothThemes(page, '[data-region=right]')).toEqual([]);
     await playground.tab('Console').click();
     await expect(page.getByRole('log').first()).toBeVisible();
-    expect(await complaintsInBothThemes(page, '[data-region=right]')).toEqual([]);
+    expect(await accessibilityViolationsInBothThemes(page, '[data-region=right]')).toEqual([]);
   });
 
   test('axe finds nothing in windows and small surfaces, light or dark', async ({ page }) => {
@@ -64,14 +64,14 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       if (key === '?') await playground.key(key);
       const dialog = page.getByRole('dialog', { name: title });
       await expect(dialog).toBeVisible();
-      expect(await complaintsInBothThemes(page, '[role=dialog]')).toEqual([]);
+      expect(await accessibilityViolationsInBothThemes(page, '[role=dialog]')).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(dialog).toBeHidden();
     }
     for (const name of [/properties hold$/, /^Network: /, 'Show the recent requests', /^Speed, /]) {
       await page.getByRole('button', { name }).click();
       await expect(page.getByRole('dialog')).toBeVisible();
-      expect(await complaintsInBothThemes(page, '[role=dialog]')).toEqual([]);
+      expect(await accessibilityViolationsInBothThemes(page, '[role=dialog]')).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(page.getByRole('dialog')).toBeHidden();
     }

@@ -3,7 +3,7 @@
  * and every panel can still be reached.
  */
 import { actionWords } from '../src/i18n/en/actionWords.ts';
-import { complaints } from './support/axe.ts';
+import { accessibilityViolations } from './support/axe.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { CalmPage } from './support/calmPage.ts';
 import { Playground } from './support/playground.ts';
@@ -29,13 +29,13 @@ function placesOf(elements: Locator): Promise<string[]> {
 
 /** Two slow clicks on one pixel, near the right end of `first`. The second has to meet `second`. */
 async function clickTwice(playground: Playground, first: Locator, second: Locator, afterwards?: () => Promise<void>): Promise<void> {
-  await playground.ready(first);
+  await playground.waitUntilClickable(first);
   const { x, y } = await first.evaluate((element) => {
     const { right, top, height } = element.getBoundingClientRect();
     return { x: right - 14, y: top + height / 2 };
   });
   await playground.page.mouse.click(x, y);
-  await playground.ready(second);
+  await playground.waitUntilClickable(second);
   await playground.page.mouse.click(x, y);
   await expect(second).toBeHidden();
   await afterwards?.();
@@ -86,7 +86,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
       all.filter((each) => /^rgb\(\d\d?, \d\d?, \d\d?\)$/.test(getComputedStyle(each).backgroundColor)).map((each) => each.textContent),
     );
     expect(black).toEqual(['Start']);
-    expect(await complaints(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   await test.step('nothing changes its place in the ten seconds after Start, which are 500 ms of the run', async () => {
@@ -111,13 +111,13 @@ test('a first visit: few controls, a frame that stands still, and parts that com
     await page.keyboard.press('?');
     const names = page.getByRole('dialog', { name: 'What the marks mean' });
     await expect(names).toContainText(/The number is the term.*A filled disc is the leader.*The ring is a timer/);
-    expect(await complaints(page, '[role=dialog]')).toEqual([]);
+    expect(await accessibilityViolations(page, '[role=dialog]')).toEqual([]);
     await page.keyboard.press('Escape');
     await expect(names).toBeHidden();
   });
 
   await test.step('a write opens the logs, and a question about it what the leader knows', async () => {
-    await playground.takeTurn('Write x = 1');
+    await playground.takeSuggestedAction('Write x = 1');
     await expect(logs).toContainText('x appears here once it’s committed.');
     await expect(logs).not.toContainText('matchIndex');
     await button('Why isn’t x = 1 committed yet?').click();
@@ -136,7 +136,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
     await expect(inspector.getByRole('heading', { level: 2 })).not.toBeInViewport();
     await playground.key('3');
     await expect(inspector.getByRole('heading', { level: 2 })).toBeInViewport();
-    expect(await complaints(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await playground.key('Escape');
   });
 
@@ -144,7 +144,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
     await playground.key('ArrowLeft');
     await expect(lanes).toBeVisible();
     await expect(now.getByRole('group', { name: 'Just now' })).toContainText(/S\d/);
-    expect(await complaints(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.mouse.click(900, 800, { button: 'right' });
     await page.getByRole('menu').getByText('All messages').click();
     await expect(page.getByRole('menu')).toBeHidden();
@@ -156,7 +156,7 @@ test('a second click undoes the first, and what was closed stays closed', { tag:
   const { logs, lanes, everything, button } = partsOf(page);
   const { cluster } = playground;
   await cluster.leader();
-  await playground.takeTurn('Write x = 1');
+  await playground.takeSuggestedAction('Write x = 1');
   await cluster.agreement();
 
   await test.step('the same pixel undoes a click', async () => {
@@ -182,7 +182,7 @@ test('a second click undoes the first, and what was closed stays closed', { tag:
     await Playground.openCalm(page);
     await expect(lanes).toBeVisible();
     await cluster.leader();
-    await playground.takeTurn(/^Write/);
+    await playground.takeSuggestedAction(/^Write/);
     await expect(button('Logs')).toBeVisible();
   });
 });
@@ -192,7 +192,7 @@ test('the offered question is answered while the request form is open', { tag: '
   await calm.elect();
   await calm.send({ key: 'x', value: '1' });
   await calm.button('Why isn’t x = 1 committed yet?').click();
-  await expect(calm.now.getByTestId('why')).toContainText('committed yet?');
+  await expect(calm.narration.getByTestId('why')).toContainText('committed yet?');
 
   // A click on a node only says whom to ask.
   await calm.openRequestForm();
@@ -203,7 +203,7 @@ test('the offered question is answered while the request form is open', { tag: '
   await calm.cluster.crash(await calm.leader());
   await calm.cluster.leader();
   await calm.button(/^Why did S\d win/).click();
-  await expect(calm.now.getByTestId('why')).toBeVisible();
+  await expect(calm.narration.getByTestId('why')).toBeVisible();
 });
 
 test(
@@ -221,7 +221,7 @@ test(
     await playground.key('Shift+E');
     await playground.key('x');
     await playground.headline.hover();
-    const [top, right, bottom] = [await playground.placeOf('S1'), await playground.placeOf('S2'), await playground.placeOf('S3')];
+    const [top, right, bottom] = [await playground.positionOf('S1'), await playground.positionOf('S2'), await playground.positionOf('S3')];
     const aside = (right.x - top.x) / 2;
     await page.mouse.move(top.x + aside, 70);
     await page.mouse.down();
@@ -232,7 +232,7 @@ test(
     await playground.key('Shift+E');
     await playground.cluster.until(({ violations }) => violations.length > 0);
     await expect(now.getByRole('button', { name: /without the bug/i })).toBeInViewport();
-    expect(await complaints(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   },
 );
 

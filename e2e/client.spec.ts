@@ -21,7 +21,7 @@ test('a value that is set reaches the dict of every node; its client is told whe
 
   const leader = await playground.leader();
   await playground.send({ key: 'colour', value: 'red' });
-  await playground.takeTurn(`Crash ${leader}`);
+  await playground.takeSuggestedAction(`Crash ${leader}`);
   await playground.expectRole(leader, 'crashed');
   await expect(playground.newestRequest).toContainText(`${leader} crashed before it could answer`);
 

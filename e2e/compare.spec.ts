@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from './support/test.ts';
-import { complaintsInBothThemes } from './support/axe.ts';
+import { accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
 const side = (page: Page, letter: 'A' | 'B'): Locator => page.getByRole('region', { name: `Cluster ${letter}, ` });
@@ -8,7 +8,7 @@ const figure = (page: Page, label: string): Locator => page.getByRole('row', { n
 /** Opens a ready-made comparison and goes to its end. */
 async function ready(page: Page, name: RegExp): Promise<Playground> {
   const playground = await Playground.openCalm(page);
-  await playground.openOffered(name);
+  await playground.openFromLibrary(name);
   await expect(side(page, 'B')).toBeVisible();
   await playground.idle();
   await playground.key('End');
@@ -68,9 +68,9 @@ test.describe('with everything shown', { tag: '@full' }, () => {
 
   test('axe finds nothing in the comparison, light or dark', async ({ page }) => {
     const playground = await ready(page, /^CheckQuorum, off and on/);
-    expect(await complaintsInBothThemes(page)).toEqual([]);
+    expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
     await playground.key('v');
     await expect(page.getByRole('dialog')).toBeVisible();
-    expect(await complaintsInBothThemes(page, '[role=dialog]')).toEqual([]);
+    expect(await accessibilityViolationsInBothThemes(page, '[role=dialog]')).toEqual([]);
   });
 });

@@ -1,8 +1,8 @@
 /** Browser tests that play lessons and stories by touch on a phone-sized screen. */
 import { expect, test } from './support/test.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
-import { complaints } from './support/axe.ts';
-import { finger, openLesson, playLesson, readOn } from './support/lessons.ts';
+import { accessibilityViolations } from './support/axe.ts';
+import { touchInput, openLesson, playLesson, scrollToEndOfText } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
 import { Visitor } from './support/visitor.ts';
 
@@ -14,7 +14,7 @@ for (const id of ['first-election', 'old-leader-returns', 'figure-8']) {
     test.slow();
     const lesson = courseLessons.find((each) => each.id === id);
     if (lesson === undefined) throw new Error(`no lesson ${id}`);
-    const visitor = await Visitor.arrive(page, finger);
+    const visitor = await Visitor.arrive(page, touchInput);
     await openLesson(visitor, lesson);
     await playLesson(visitor, lesson);
   });
@@ -28,10 +28,10 @@ test('a story stands under its stage, and Next waits until a chapter has been in
   await expect(story).toContainText('2 of 4');
   const [stage, text] = [await page.getByRole('region', { name: 'Cluster' }).boundingBox(), await story.boundingBox()];
   expect((stage?.y ?? NaN) + (stage?.height ?? NaN)).toBeLessThanOrEqual(text?.y ?? NaN);
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
 
   await expect(button('Read on')).toBeVisible();
-  await readOn(story, finger);
+  await scrollToEndOfText(story, touchInput);
   await expect(story.getByRole('listitem').last()).toBeInViewport();
   await button('Next').tap();
   await expect(story).toContainText('3 of 4');

@@ -1,10 +1,10 @@
 /** Browser tests for a tab that crashes while user code is running: nothing is lost, and no other tab runs that code without a click. */
 import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
-import { classOf, electing, showAnswers } from './support/codeAnswers.ts';
-import { withoutTimersFrom } from './support/pace.ts';
+import { answerLinksOf, raftWithTimeoutCode, openHomeworkAnswers } from './support/codeAnswers.ts';
+import { disableLongTimers } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
 import { expect, type Page, test } from './support/test.ts';
-import { WriteDesk } from './support/writeDesk.ts';
+import { EditorPageObject } from './support/writeDesk.ts';
 
 test.use({ fresh: true });
 
@@ -18,18 +18,18 @@ async function crash(page: Page): Promise<void> {
 }
 
 /** No trial ends and no deadline passes, however slow the machine is. */
-const withoutLongTimers = (page: Page): Promise<void> => withoutTimersFrom(page, 10_000);
+const withoutLongTimers = (page: Page): Promise<void> => disableLongTimers(page, 10_000);
 
 test('a text that was running when its tab crashed waits for a click in a new tab', { tag: '@full' }, async ({ context }) => {
   test.slow();
   const first = await context.newPage();
   await withoutLongTimers(first);
-  const desk = await WriteDesk.open(first);
+  const desk = await EditorPageObject.open(first);
   await desk.change('A whole Raft', 'A hungry Raft');
   await crash(first);
 
   const next = await context.newPage();
-  const { text } = await WriteDesk.prepare(next);
+  const { text } = await EditorPageObject.prepare(next);
   await next.goto('./#write');
   const held = next.getByRole('dialog', { name: 'Run this code again?' });
   await expect(held).toContainText('A hungry Raft');
@@ -46,7 +46,10 @@ test('a classâ€™s grades and seed outlive the tab, and the answer under way isnâ
   const first = await context.newPage();
   await withoutLongTimers(first);
   await Playground.openCalm(first);
-  await showAnswers(first, classOf({ Ann: WHOLE_RAFT, Ben: electing("/(a+)+b/.test('a'.repeat(60));"), Cy: `${WHOLE_RAFT};` }));
+  await openHomeworkAnswers(
+    first,
+    answerLinksOf({ Ann: WHOLE_RAFT, Ben: raftWithTimeoutCode("/(a+)+b/.test('a'.repeat(60));"), Cy: `${WHOLE_RAFT};` }),
+  );
   await first.getByRole('textbox', { name: 'Seed' }).fill('4711');
   await first.getByRole('button', { name: 'Run them' }).click();
   await expect(first.getByRole('row', { name: 'Ann' })).toContainText('passed', { timeout: 120_000 });
@@ -54,7 +57,7 @@ test('a classâ€™s grades and seed outlive the tab, and the answer under way isnâ
 
   const next = await context.newPage();
   await Playground.openCalm(next);
-  await showAnswers(next);
+  await openHomeworkAnswers(next);
   await expect(next.getByRole('textbox', { name: 'Seed' })).toHaveValue('4711');
   await expect(next.getByRole('row', { name: 'Ann' })).toContainText('passed');
   await next.getByRole('button', { name: 'Run it', exact: true }).click();

@@ -17,7 +17,7 @@ test('after Start a leader appears by itself, and another one when it is crashed
   await expect(page).toHaveTitle(new RegExp(first));
   await calm.expectRole(first, 'leader');
 
-  await calm.takeTurn(`Crash ${first}`);
+  await calm.takeSuggestedAction(`Crash ${first}`);
   await calm.expectRole(first, 'crashed');
   const second = await calm.leader();
   await expect(calm.headline).toHaveText(`${second} leads term 2.`);
@@ -46,7 +46,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const playground = await Playground.open(page);
     const ways: readonly ((leader: string) => Promise<void>)[] = [
       () => playground.crashLeader.click(),
-      (leader) => playground.chooseOn(leader, 'Crash'),
+      (leader) => playground.chooseFromNodeMenu(leader, 'Crash'),
       (leader) => playground.crash(leader),
       // With nothing selected.
       () => playground.key('Escape').then(() => playground.key('c')),

@@ -7,13 +7,13 @@ import { expect, test, type Page } from './support/test.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
 import { experimentHash, createExperimentInput } from '../src/session/experiments/asking.ts';
 import { FrameClock } from './support/frameClock.ts';
-import { keys, predict } from './support/lessons.ts';
-import { NumbersDesk, ownQuestion } from './support/numbers.ts';
+import { keyboardInput, answerPrediction } from './support/lessons.ts';
+import { ExperimentsPageObject, smallExperiment } from './support/numbers.ts';
 import { paceFrames } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
 import { playStory, shippedStory } from './support/stories.ts';
 import { Visitor } from './support/visitor.ts';
-import { lineWith, VOTE, WriteDesk } from './support/writeDesk.ts';
+import { builtInRaftLineOf, STUDENT_VOTE_HANDLER, EditorPageObject } from './support/writeDesk.ts';
 
 test.use({ everything: true });
 
@@ -30,9 +30,9 @@ test.describe('a newcomer', () => {
     // How far it has played depends on the machine.
     await playground.key('Home');
     const first = await playground.elect();
-    await playground.takeTurn('Write x = 1');
+    await playground.takeSuggestedAction('Write x = 1');
     await playground.cluster.agreement();
-    await playground.takeTurn(`Crash ${first}`);
+    await playground.takeSuggestedAction(`Crash ${first}`);
     const second = await playground.elect();
     await expect(now).toContainText('x = 1 is still there.');
     await playground.expectDicts([second], 'x', '1');
@@ -46,10 +46,10 @@ test.describe('a newcomer', () => {
   });
 
   test('breaks one line of a working Raft, sees what that breaks and why, and mends it', { tag: '@full' }, async ({ page }) => {
-    const desk = await WriteDesk.prepare(page);
+    const desk = await EditorPageObject.prepare(page);
     const playground = await Playground.openCalm(page);
     await page.getByRole('button', { name: 'Write Raft' }).click();
-    await expect(desk.strip).toContainText(`in line ${lineWith('term <= node')}, change <= to <`);
+    await expect(desk.strip).toContainText(`in line ${builtInRaftLineOf('term <= node')}, change <= to <`);
     await desk.settle();
     await expect(desk.whoRuns).toHaveText('All five nodes run this.');
     expect(page.url()).toMatch(/#write$/);
@@ -65,7 +65,7 @@ test.describe('a newcomer', () => {
 
     // Browsers each have their own way with the end of a line that has a note under it, and with several lines at once.
     await desk.change('if (voteGranted) {', 'if (voteGranted {');
-    await expect(desk.slip).toBeVisible();
+    await expect(desk.diagnostic).toBeVisible();
     await page.keyboard.type(' x');
     await page.keyboard.insertText('a\nb');
     await expect(desk.text.locator('.cm-line', { hasText: 'node.votedFor = from;' })).toHaveText('    node.votedFor = from;');
@@ -155,7 +155,7 @@ test.describe('with motion', () => {
     if (lesson === undefined || step?.kind !== 'predict') throw new Error('The first lesson asks nothing.');
     await page.goto(`./#lesson=${lesson.id}&at=${at + 1}`);
     const panel = page.getByRole('region', { name: 'Lesson' });
-    await predict(panel, step, true, keys);
+    await answerPrediction(panel, step, true, keyboardInput);
 
     await page.goto('./#scenario=figure-8-overwritten&at=c');
     const story = page.getByRole('region', { name: 'Story' });
@@ -171,7 +171,7 @@ test.describe('with motion', () => {
     await playground.idle();
     await expect(playground.fact('leader')).toHaveText('S5');
 
-    await playground.openOffered(/^Fast backtracking, off and on/);
+    await playground.openFromLibrary(/^Fast backtracking, off and on/);
     await playground.key('End');
     await expect(page.getByRole('row', { name: 'Steps back' }).getByRole('cell')).toHaveText(['24', '2']);
     await page.getByRole('button', { name: 'Close the comparison' }).click();
@@ -221,12 +221,12 @@ async function drop(page: Page, names: readonly string[]): Promise<void> {
 }
 
 test('an operator enters a round trip, gets a timeout, and looks at one failure', { tag: '@full' }, async ({ page }) => {
-  const playground = await Playground.openCalm(page, `./${experimentHash(createExperimentInput(ownQuestion))}`);
-  const desk = new NumbersDesk(page);
-  await desk.answered();
+  const playground = await Playground.openCalm(page, `./${experimentHash(createExperimentInput(smallExperiment))}`);
+  const desk = new ExperimentsPageObject(page);
+  await desk.waitForResult();
   await desk.type('round trip', '2');
   await expect(desk.advice).toContainText('Take 150 ms.');
-  await desk.answered();
+  await desk.waitForResult();
   await desk.plot.focus();
   for (const key of ['ArrowLeft', 'Enter']) await page.keyboard.press(key);
   await expect(desk.run).toContainText('of 60 at 50 ms');
@@ -238,7 +238,7 @@ test('an operator enters a round trip, gets a timeout, and looks at one failure'
 
 test('a learner writes the vote by themselves, in a working cluster', { tag: '@full' }, async ({ page }) => {
   test.slow();
-  const desk = await WriteDesk.prepare(page);
+  const desk = await EditorPageObject.prepare(page);
   await page.goto('./#write=vote');
   const rail = page.getByRole('region', { name: 'Task' });
   const failed = rail.locator('[data-open]');
@@ -246,7 +246,7 @@ test('a learner writes the vote by themselves, in a working cluster', { tag: '@f
   await expect(desk.whoRuns).toContainText('S2 runs this');
 
   // Lengths alone: one test is left, and its run is on the stage.
-  await desk.write(VOTE.replace(/lastLogTerm === mine.*;/, 'lastLogIndex >= node.log.length - 1;'));
+  await desk.write(STUDENT_VOTE_HANDLER.replace(/lastLogTerm === mine.*;/, 'lastLogIndex >= node.log.length - 1;'));
   await expect(failed).toContainText('A later last term beats a longer log.');
   await expect(desk.strip).toContainText('S2 answers S1');
   await expect(desk.text.locator('.cm-line.cm-tone-blamed')).toContainText('isNew');

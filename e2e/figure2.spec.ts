@@ -21,7 +21,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
   test('Figure 2 lights the rule that decides, and tells what would come without it', async ({ page }) => {
     test.slow();
     const playground = await Playground.open(page);
-    await playground.openOffered(/^Figure 8: an entry on a majority, overwritten/);
+    await playground.openFromLibrary(/^Figure 8: an entry on a majority, overwritten/);
     await page.getByRole('tab', { name: 'Figure 2' }).click();
     const panel = page.getByRole('region', { name: 'Figure 2, at work' });
     const rule = panel.getByRole('button', { name: /^Count copies only of entries from your own term/ });

@@ -2,7 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { expect, type Page, test } from './support/test.ts';
-import { complaints } from './support/axe.ts';
+import { accessibilityViolations } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
 test.use({ everything: true });
@@ -59,7 +59,7 @@ test(
     const behind = page.getByRole('region', { name: 'The lines behind it' });
     await behind.getByRole('button', { name: 'n2.log:76' }).first().click();
     await expect(answer.getByRole('button', { name: 'refused new connections', pressed: true })).toBeVisible();
-    expect(await complaints(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.keyboard.press('5');
     await page.keyboard.press('a');
     await expect(behind.getByRole('option', { selected: true })).toContainText('n3 lost leader n1');
@@ -81,7 +81,7 @@ test(
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('3');
     await expect(lines.getByRole('option', { selected: true })).toContainText('n1');
-    expect(await complaints(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
 
     // The same logs, but n3 gives its vote in term 4 to n2 as well, which never asked for it.
     const [n1, n2, n3] = logs;
@@ -160,7 +160,7 @@ test('a history that isn’t linearizable opens at the answer that no order expl
   await expect(page.getByRole('option', { selected: true })).toContainText(/:ok\s+:read\s+3/);
   await page.getByRole('button', { name: /^P1: write 1, asked in line 39/ }).click();
   await expect(page.getByRole('option', { selected: true })).toContainText(/1\s+:ok\s+:write\s+1/);
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
 });
 
 test.describe('a new visitor', () => {
@@ -221,7 +221,7 @@ test('a log that nobody knows is read with an expression, which can’t hang the
   await expression.fill(own);
   await expect(dialog.getByRole('status')).toHaveText('3 of 5 lines tell something of a node.');
   await expect(dialog.getByRole('listitem').filter({ hasText: 'votes' }).locator('mark')).toHaveText([/17:44:19.200/, /n2/, /n1/, /1/]);
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Read the log' }).click();
   await expect(page.getByRole('img', { name: 'n1, leader, term 1' })).toBeVisible();
   await expect(page.getByRole('img', { name: /^n2, / })).toBeVisible();
@@ -271,7 +271,7 @@ test('our nodes follow three logs of etcd beside them, each side with its own ti
   await expect(line).toContainText('n3 became leader at term 3');
   await expect(run).toContainText('n3 leads term 3');
   await expect(run).toContainText('n1 is down.');
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Back to the run' }).click();
   await playground.idle();

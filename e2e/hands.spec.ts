@@ -34,7 +34,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     };
 
     await test.step('partitions', async () => {
-      await playground.cut('Leader alone');
+      await playground.chooseFromPartitionMenu('Leader alone');
       for (const other of await playground.others(leader)) await expect(playground.link(leader, other)).toHaveAttribute('data-cut', 'both');
       await playground.healAll();
       await expect(playground.link(leader, follower)).toHaveAttribute('data-cut', 'none');
@@ -74,7 +74,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       await expect(opener).toBeFocused();
 
       const partition = page.getByRole('button', { name: 'Partition' });
-      await playground.cut('Ring');
+      await playground.chooseFromPartitionMenu('Ring');
       await expect(partition).toBeFocused();
       await page.keyboard.press('1');
       await page.keyboard.press('w');
@@ -93,7 +93,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
 
   test('time stands still behind the partition window; the autopilot makes trouble until it is stopped', async ({ page }) => {
     const playground = await Playground.open(page);
-    await playground.more('Autopilot: wild');
+    await playground.chooseFromMoreTools('Autopilot: wild');
     await expect(playground.playButton('Pause')).toBeVisible();
     const bar = page.getByRole('group', { name: 'Autopilot' });
     await expect(bar).toContainText('The autopilot is on (wild)');

@@ -7,7 +7,7 @@ import { studentActionKinds, type HomeworkTask } from '../src/session/homework/t
 import { gradeRunAnswer } from '../src/session/homework/judgeAnswer.ts';
 import { readAnswerLink, writeTaskLink } from '../src/session/homework/taskLinks.ts';
 import { makeAnswer, answerUrl, makeTask } from '../src/session/homework/class.testkit.ts';
-import { complaints } from './support/axe.ts';
+import { accessibilityViolations } from './support/axe.ts';
 import { paceFrames } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
 
@@ -27,7 +27,7 @@ test('a task from this run, done on a phone, comes back as a link and is judged'
   await add.selectOption({ label: 'one node is leader' });
   await expect(form.getByRole('status')).toHaveText(/already reached at the start/);
   await add.selectOption({ label: `${leader} is down` });
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
   await form.getByRole('button', { name: 'Copy the task’s link' }).click();
   const taskLink = await form.getByRole('textbox', { name: 'Link' }).inputValue();
 
@@ -47,7 +47,7 @@ test('a task from this run, done on a phone, comes back as a link and is judged'
   const goals = sheet.getByRole('list', { name: 'Goals' });
   await expect(goals.getByRole('checkbox', { name: 'one node is leader' })).toBeChecked();
   await student.idle();
-  expect(await complaints(student.page)).toEqual([]);
+  expect(await accessibilityViolations(student.page)).toEqual([]);
   await student.node(leader).locator('circle').first().tap({ force: true });
   await student.page.getByRole('group', { name: 'What you can do' }).getByRole('button', { name: 'Crash' }).tap();
   await expect(goals.getByRole('checkbox', { name: `${leader} is down` })).toBeChecked();
@@ -65,7 +65,7 @@ test('a task from this run, done on a phone, comes back as a link and is judged'
   await expect(page.getByRole('row', { name: NAME })).toContainText(['passed', 'not counted: same link as row 2']);
   await expect(page.getByText('1 of 2 passed', { exact: true })).toBeVisible();
   await expect(page.getByRole('row', { name: 'row 3' })).toContainText('unreadable');
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
   await page
     .getByRole('button', { name: `Open the run of ${NAME}` })
     .first()
@@ -103,7 +103,7 @@ test.describe('a student', () => {
     await sheet.getByRole('button', { name: 'Begin' }).click();
     await expect(sheet).toContainText('your actions 0');
     await playground.idle();
-    const { x, y } = await playground.placeOf(follower);
+    const { x, y } = await playground.positionOf(follower);
     await playground.page.mouse.click(x, y);
     return { sheet, follower };
   }
@@ -130,7 +130,7 @@ test.describe('a student', () => {
     await page.keyboard.press('Escape');
     await expect(page.getByRole('switch')).toBeHidden();
 
-    await playground.chooseOn(follower, 'Trigger timeout');
+    await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
     await playground.cluster.run(100);
     await expect(sheet).toContainText('You’ve reached all goals.');
   });
@@ -159,7 +159,7 @@ test.describe('a student', () => {
       await sheet.getByRole('button', { name: 'Hand in' }).click();
       return gradeRunAnswer(readAnswerLink(new URL(await link.inputValue()).hash)).kind;
     };
-    await playground.chooseOn(follower, 'Trigger timeout');
+    await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
     await expect(sheet).toContainText('your actions 1');
     expect(await handIn()).toBe('notYet');
     await playground.cluster.run(100);
@@ -178,8 +178,8 @@ test.describe('a student', () => {
     const playground = new Playground(page);
     const { sheet, follower } = await begin(playground, { allowed: studentActionKinds, most: { actions: 1, ms: 500 } });
     const handIn = sheet.getByRole('button', { name: 'Hand in' });
-    await playground.chooseOn(follower, 'Trigger timeout');
-    await playground.chooseOn(follower, 'Trigger timeout');
+    await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
+    await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
     await playground.cluster.run(100);
     await expect(sheet.getByRole('checkbox', { name: `${follower} is leader` })).toBeChecked();
     await expect(sheet).toContainText('This doesn’t count: more than 1 action.');
@@ -191,7 +191,7 @@ test.describe('a student', () => {
     await sheet.getByRole('button', { name: 'Begin the task again' }).click();
     await expect(sheet).toContainText('your actions 0');
     await playground.cluster.run(600);
-    await playground.chooseOn(follower, 'Trigger timeout');
+    await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
     await playground.cluster.run(100);
     await expect(sheet).toContainText('This doesn’t count: longer than');
     await expect(sheet).not.toContainText('Hand in your answer');

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { complaints } from './support/axe.ts';
+import { accessibilityViolations } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
-import { lineWith, WriteDesk } from './support/writeDesk.ts';
+import { builtInRaftLineOf, EditorPageObject } from './support/writeDesk.ts';
 
 test.use({ everything: true });
 
@@ -77,7 +77,7 @@ const HUNT_EVENTS = 20_000;
 
 test('the background hunt names the line that was broken, and says when it is mended', { tag: '@full' }, async ({ page }) => {
   test.slow();
-  const desk = await WriteDesk.open(page, HUNT_EVENTS);
+  const desk = await EditorPageObject.open(page, HUNT_EVENTS);
   await desk.toFirstLeader();
   const status = page.getByTestId('hunt-status');
   const rail = page.getByTestId('found');
@@ -88,10 +88,10 @@ test('the background hunt names the line that was broken, and says when it is me
   expect(await desk.playground.nodes()).toHaveLength(5);
 
   await alarm.click();
-  await expect(rail).toContainText(`Your line ${lineWith('isFree && isUpToDate')} did it.`);
+  await expect(rail).toContainText(`Your line ${builtInRaftLineOf('isFree && isUpToDate')} did it.`);
   await expect(desk.text.locator('.cm-tone-blamed').first()).toContainText('isFree && true');
   await expect(page.getByTestId('invariants-pill')).toContainText('Leader Completeness');
-  expect(await complaints(page, '[data-testid=found]')).toEqual([]);
+  expect(await accessibilityViolations(page, '[data-testid=found]')).toEqual([]);
   await button('Keep as a test').click();
   await button('Without the mistake').click();
   await expect(page.getByTestId('invariants-pill')).toContainText('hold');
@@ -112,7 +112,7 @@ test('the background hunt names the line that was broken, and says when it is me
     await desk.retype('isFree && isUpToDate', 'isFree && true');
     await expect(rail).not.toContainText('Mended');
   });
-  await expect(rail).toContainText(`Your line ${lineWith('isFree && isUpToDate')} did it.`, { timeout: 60_000 });
+  await expect(rail).toContainText(`Your line ${builtInRaftLineOf('isFree && isUpToDate')} did it.`, { timeout: 60_000 });
   await desk.change('isFree && true', 'isFree && isUpToDate');
   await expect(rail.getByRole('heading')).toHaveText('Mended');
   await expect(button('Kept as a test')).toBeVisible();

@@ -32,7 +32,7 @@ test('after a reload the run is at its moment, with what was done to it', async 
   const calm = await CalmPage.open(page, { nodes: 3 });
   const leader = await calm.leader();
   await calm.cluster.write('x', '1');
-  await calm.takeTurn(`Crash ${leader}`);
+  await calm.takeSuggestedAction(`Crash ${leader}`);
   const there = await calm.cluster.now();
   await reload(calm);
   await calm.expectRole(leader, 'crashed');

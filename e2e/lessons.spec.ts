@@ -5,8 +5,8 @@
 import { FrameClock } from './support/frameClock.ts';
 import { expect, type Page, showEverything, test } from './support/test.ts';
 import { challenges, courseLessons } from '../src/scenarios/course.ts';
-import { complaints } from './support/axe.ts';
-import { keys, readOn } from './support/lessons.ts';
+import { accessibilityViolations } from './support/axe.ts';
+import { keyboardInput, scrollToEndOfText } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
 
 const panel = (page: Page) => page.getByRole('region', { name: 'Lesson' });
@@ -105,14 +105,14 @@ test(
       'committed together with the first',
     ])
       await expect(page.getByText(given)).toHaveCount(0);
-    expect(await complaints(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await press(page, 'd', 'Enter');
 
     await expect(panel(page)).toContainText('D is right.');
     await playground.idle();
     await expect(playground.headline).toContainText('S5 leads');
     await expect(page.getByRole('region', { name: 'Time' }).getByRole('button', { name: /^Moment/ })).toHaveText(['1', '2']);
-    expect(await complaints(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await press(page, 'Enter');
     await expect(question(page)).toHaveText('What did you see?');
     await press(page, '2', 'Enter');
@@ -153,12 +153,12 @@ test('with everything shown, what a lesson speaks of stands in the panels, and g
   await expect(page.getByText('was here until')).toHaveCount(2);
   const moments = page.getByRole('group', { name: 'Timeline' }).getByRole('button', { name: /^Moment/ });
   await expect(moments).toHaveText(['1', '2']);
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
   await moments.last().click();
   await expect(page.getByTestId('moment-at-S2')).toHaveText('2');
   await expect(page.getByText('was here until')).toHaveCount(0);
 
-  await readOn(panel(page), keys);
+  await scrollToEndOfText(panel(page), keyboardInput);
   await panel(page).getByRole('button', { name: 'Next' }).click();
   await panel(page).getByRole('button', { name: 'Skip' }).click();
   await expect(question(page)).toHaveText('Now save entry 2.');
@@ -187,7 +187,7 @@ test('every kind of task is done by mouse, with what its step shows', { tag: '@f
     await expect(panel(page)).toContainText('Done in');
   };
   const choose = async (node: string, ...inMenu: (string | RegExp)[]): Promise<void> => {
-    const { x, y } = await playground.placeOf(node);
+    const { x, y } = await playground.positionOf(node);
     await page.mouse.click(x, y);
     if (inMenu.length > 0) await acts.getByRole('button', { name: 'More actions' }).click();
     for (const name of inMenu) await page.getByRole('menuitem', { name }).click();
@@ -212,8 +212,8 @@ test('every kind of task is done by mouse, with what its step shows', { tag: '@f
   await task('late-and-twice', async () => {
     await playground.send({ key: 'e', value: '5' });
     await playground.cluster.run(4);
-    await playground.flying(/S1 to S2, 1 entry/).click();
-    expect(await complaints(page)).toEqual([]);
+    await playground.messageInFlight(/S1 to S2, 1 entry/).click();
+    expect(await accessibilityViolations(page)).toEqual([]);
     await acts.getByRole('button', { name: 'Drop' }).click();
   });
   await task('reads', async () => {
@@ -274,7 +274,7 @@ test.describe('for who likes motion', { tag: '@full' }, () => {
 
     // The same stretch once more; Space is at its end at once.
     const again = page.getByRole('button', { name: 'Again', exact: true });
-    await playground.ready(again);
+    await playground.waitUntilClickable(again);
     await playground.playUntil(
       () => playground.playButton('Pause').isVisible(),
       () => again.click(),

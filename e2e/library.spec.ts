@@ -4,7 +4,7 @@
  */
 import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
-import { complaintsInBothThemes } from './support/axe.ts';
+import { accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
 test('a search by section finds Figure 8, which opens as a story', async ({ page }) => {
@@ -26,7 +26,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.key('o');
     const search = page.getByRole('textbox', { name: 'Search the library' });
     await expect(search).toBeVisible();
-    expect(await complaintsInBothThemes(page)).toEqual([]);
+    expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
 
     await page.keyboard.press('/');
     await page.keyboard.type('§5.4.2');

@@ -69,12 +69,12 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.key('ArrowRight');
     await playground.key('Control+z');
     await playground
-      .flying(/^AppendEntries /)
+      .messageInFlight(/^AppendEntries /)
       .first()
       .locator('circle')
       .first()
       .click();
-    await playground.act('Drop');
+    await playground.clickInInspector('Drop');
     const link = await share(page);
     expect(link.length).toBeLessThan(400);
 

@@ -1,17 +1,17 @@
 import { CalmPage } from './support/calmPage.ts';
 import { keepNotices } from './support/notices.ts';
 import { expect, test } from './support/test.ts';
-import { addNode, chooseMembership, expectPlace, seat } from './support/members.ts';
+import { addNode, chooseMembership, expectRoleLabel, assignMemberRoles } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 
 test('a node is added, and its menu makes it a learner and then a voter; the Members window takes its vote again', async ({ page }) => {
   const calm = await CalmPage.open(page, { nodes: 3, seed: 7 });
   await calm.cluster.write('x', '1');
   await calm.choose('Add a node');
-  await calm.chooseOn('S4', 'Make learner');
+  await calm.chooseFromNodeMenu('S4', 'Make learner');
   expect((await calm.cluster.agreement()).nodes['S4']?.state).toEqual({ x: '1' });
   await expect(calm.node('S4')).toHaveAccessibleName(/^S4, learner/);
-  await calm.chooseOn('S4', 'Make voter');
+  await calm.chooseFromNodeMenu('S4', 'Make voter');
   expect((await calm.cluster.answer()).status).toBe('ok');
   await calm.expectRole('S4', 'follower');
 
@@ -33,7 +33,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.elect();
     await playground.send({ key: 'x', value: '1' });
     await addNode(playground, 'S4');
-    await expectPlace(playground, 'S4', 'outside');
+    await expectRoleLabel(playground, 'S4', 'outside');
     await expect(playground.messages).toContainText('S4 is outside the configuration');
     await playground.cluster.agreement();
     await playground.expectDicts(['S1', 'S2', 'S3'], 'x', '1');
@@ -42,20 +42,20 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await page.getByRole('button', { name: 'Make S4 a learner' }).click();
     await playground.cluster.agreement();
     await playground.expectDicts(['S4'], 'x', '1');
-    await expectPlace(playground, 'S4', 'learner');
+    await expectRoleLabel(playground, 'S4', 'learner');
     await expect(page.getByText('majority = 2 of 3')).toBeVisible();
 
     await chooseMembership(playground, 'S4', 'Make voter');
     await playground.cluster.answer();
     await expect(page.getByText('majority = 3 of 4')).toBeVisible();
-    await expectPlace(playground, 'S4', 'follower');
+    await expectRoleLabel(playground, 'S4', 'follower');
     await expect(playground.newestRequest).toContainText('members S1 S2 S3 S4');
   });
 
   test('the leader is removed: it says so before, and steps down when the change is committed', async ({ page }) => {
     const playground = await Playground.open(page, { nodes: 5, seed: 7 });
     const leader = await playground.elect();
-    const dialog = await seat(playground, { [leader]: 'Out' });
+    const dialog = await assignMemberRoles(playground, { [leader]: 'Out' });
     const plan = dialog.getByRole('region', { name: 'What will happen' });
     await expect(plan).toContainText('Joint consensus');
     await expect(plan).toContainText('3 of 5');
@@ -65,7 +65,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(page.getByText('joint: 3 of 5 and 3 of 4')).toBeVisible();
     await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`${leader}, leader, leaving`));
     await playground.cluster.until((now) => now.leader !== null && now.leader !== leader);
-    await expectPlace(playground, leader, 'outside');
+    await expectRoleLabel(playground, leader, 'outside');
     await expect(page.getByText('majority = 3 of 4')).toBeVisible();
   });
 
@@ -73,10 +73,10 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const playground = await Playground.open(page, { nodes: 5, seed: 7 });
     const leader = await playground.elect();
     const [a = '', b = ''] = await playground.others(leader);
-    const first = await seat(playground, { [a]: 'Learner' });
+    const first = await assignMemberRoles(playground, { [a]: 'Learner' });
     await first.getByRole('button', { name: 'Propose' }).click();
     await expect(first).toBeHidden();
-    const second = await seat(playground, { [b]: 'Out' });
+    const second = await assignMemberRoles(playground, { [b]: 'Out' });
     await second.getByRole('button', { name: 'Propose' }).click();
     await expect(second.getByRole('alert')).toHaveText(
       `${leader} refuses (P6, T4.1): ${leader} has another change under way; one at a time.`,
@@ -88,7 +88,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const leader = await playground.elect();
     const term = await playground.term();
     const [heir = ''] = await playground.others(leader);
-    await playground.chooseOn(heir, 'Transfer leadership here');
+    await playground.chooseFromNodeMenu(heir, 'Transfer leadership here');
     await playground.cluster.answer();
     await expect(playground.fact('leader')).toHaveText(heir);
     await expect(playground.newestRequest).toContainText(`${heir} leads`);
@@ -105,7 +105,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.key('Home');
     await expect(playground.node('S4')).toHaveCount(0);
     await playground.key('End');
-    await expectPlace(playground, 'S4', 'outside');
+    await expectRoleLabel(playground, 'S4', 'outside');
     await playground.key('ArrowLeft');
     await playground.key('ArrowLeft');
     await expect(playground.node('S4')).toHaveCount(0);

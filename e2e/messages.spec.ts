@@ -1,6 +1,6 @@
 import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
-import { middleOf, Playground } from './support/playground.ts';
+import { centerOf, Playground } from './support/playground.ts';
 
 /** A leader has just been given `x=1`; time stands still with the four copies of it on their way. */
 async function withEntriesFlying(playground: Playground): Promise<{ leader: string; to: string }> {
@@ -9,7 +9,7 @@ async function withEntriesFlying(playground: Playground): Promise<{ leader: stri
   const leader = await playground.leader();
   await playground.send({ key: 'x', value: '1' });
   await playground.idle();
-  await expect(playground.flying(/^AppendEntries .* 1 entry/)).toHaveCount(4);
+  await expect(playground.messageInFlight(/^AppendEntries .* 1 entry/)).toHaveCount(4);
   const [, , to = ''] = await playground.others(leader);
   // They leave the leader together: let them part.
   await playground.cluster.until(({ nodes }) => Object.values(nodes).filter(({ log }) => log.length === 2).length === 2);
@@ -19,7 +19,7 @@ async function withEntriesFlying(playground: Playground): Promise<{ leader: stri
 /** The first one that still flies is as good as another. */
 async function stillFlying(playground: Playground, leader: string, wanted: string): Promise<string> {
   for (const to of [wanted, ...(await playground.others(leader))]) {
-    if ((await playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`)).count()) > 0) return to;
+    if ((await playground.messageInFlight(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`)).count()) > 0) return to;
   }
   throw new Error('All of them have arrived.');
 }
@@ -29,7 +29,7 @@ const arrivesIn = (name: string | null): number => Number(/arrives in (\d+) ms/.
 test('a message in flight is clicked, read, and dropped; the leader sends it again; the next is delivered at once', async ({ page }) => {
   const playground = await CalmPage.open(page);
   const { leader, to } = await withEntriesFlying(playground);
-  const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
+  const message = playground.messageInFlight(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
   await message.locator('circle').first().click();
   const { inspector } = playground;
   await expect(inspector.getByRole('heading', { name: 'AppendEntries: 1 entry' })).toBeVisible();
@@ -41,7 +41,7 @@ test('a message in flight is clicked, read, and dropped; the leader sends it aga
   await expect(field('entries[]')).toContainText('2: t1 set x=1');
   await expect(field('leaderCommit')).toContainText('1');
 
-  await playground.act('Drop');
+  await playground.clickInInspector('Drop');
   await expect(message).toHaveCount(0);
   await expect(inspector).toContainText('dropped');
   await playground.cluster.until(({ nodes }) => nodes[leader]?.commitIndex === 2);
@@ -52,9 +52,9 @@ test('a message in flight is clicked, read, and dropped; the leader sends it aga
   const [other = ''] = await playground.others(leader, to);
   await playground.send({ key: 'x', value: '2' });
   await playground.cluster.run(10);
-  await playground.flying(new RegExp(`^AppendEntries ${leader} to ${other}, 1 entry`)).dispatchEvent('click');
+  await playground.messageInFlight(new RegExp(`^AppendEntries ${leader} to ${other}, 1 entry`)).dispatchEvent('click');
   await expect(playground.cell(other, 3)).toHaveCount(0);
-  await playground.act('Deliver now');
+  await playground.clickInInspector('Deliver now');
   await expect(playground.cell(other, 3)).toHaveText(/x←2/);
 });
 
@@ -87,7 +87,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await whatIf.getByRole('radio', { name: 'heard a message' }).click();
     await expect(whatIf.getByTestId('why')).toBeHidden();
     await expect(playground.node(leader)).toHaveAccessibleName(/leader/);
-    const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
+    const message = playground.messageInFlight(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
     await expect(message).toHaveCount(1);
 
     await message.locator('circle').first().click();
@@ -100,7 +100,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       .innerText();
     expect(rules).toContain('1: t1 = t1');
     await expect(why.getByRole('listitem').filter({ hasText: 'its log ends at' })).toContainText('1 → 2');
-    await playground.act('Deliver now');
+    await playground.clickInInspector('Deliver now');
     await expect(why.getByRole('heading', { name: 'What did it do?' })).toBeVisible();
     await expect(why).toContainText(`${to} appends entry 2.`);
     await expect(playground.cell(to, 2)).toHaveText(/x←1/);
@@ -109,27 +109,29 @@ test.describe('with everything shown', { tag: '@full' }, () => {
   test('a message is delayed, and duplicated', async ({ page }) => {
     const playground = await Playground.open(page);
     const { leader, to } = await withEntriesFlying(playground);
-    const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
+    const message = playground.messageInFlight(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
     const before = arrivesIn(await message.getAttribute('aria-label'));
     await message.locator('circle').first().click();
-    await playground.act('Delay');
+    await playground.clickInInspector('Delay');
     await expect(message).toHaveAccessibleName(new RegExp(`arrives in ${before + 50} ms`));
-    await playground.act('Duplicate');
+    await playground.clickInInspector('Duplicate');
     await expect(message).toHaveCount(2);
-    await playground.act('Hold');
-    await expect(playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry, waits to be delivered`))).toHaveCount(1);
+    await playground.clickInInspector('Hold');
+    await expect(playground.messageInFlight(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry, waits to be delivered`))).toHaveCount(
+      1,
+    );
     await expect(playground.inspector).toContainText('waits to be delivered');
     await playground.cluster.until(({ nodes }) => nodes[to]?.log.length === 2);
     await expect(message).toHaveCount(1);
     await expect(playground.cell(to, 2)).toHaveText(/x←1/);
-    await playground.act('Deliver now');
+    await playground.clickInInspector('Deliver now');
     await expect(message).toHaveCount(0);
   });
 
   test('a message has a menu of its own, is copied by Alt-click, and dropped by dragging it off its link', async ({ page }) => {
     const playground = await Playground.open(page);
     const { leader, to } = await withEntriesFlying(playground);
-    const message = playground.flying(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
+    const message = playground.messageInFlight(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`));
     const glyph = message.locator('circle').first();
     await glyph.click({ modifiers: ['Alt'] });
     await playground.idle();
@@ -138,8 +140,8 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await page.getByRole('menu', { name: 'Actions on this message' }).getByRole('menuitem', { name: 'Drop' }).click();
     await expect(message).toHaveCount(1);
 
-    const from = await middleOf(glyph);
-    const [start, end] = [await playground.placeOf(leader), await playground.placeOf(to)];
+    const from = await centerOf(glyph);
+    const [start, end] = [await playground.positionOf(leader), await playground.positionOf(to)];
     const length = Math.hypot(end.x - start.x, end.y - start.y);
     // Square to its way, well off it.
     const off = { x: (-(end.y - start.y) / length) * 120, y: ((end.x - start.x) / length) * 120 };

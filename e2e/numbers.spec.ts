@@ -5,14 +5,14 @@ import { runTrials } from '../src/experiments/askDots.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
 import { extractRunFromImage } from '../src/session/links/runInPicture.ts';
 import { experimentHash, createExperimentInput, planForPage } from '../src/session/experiments/asking.ts';
-import { complaints, complaintsInBothThemes } from './support/axe.ts';
-import { keys, predict, readOn } from './support/lessons.ts';
-import { NumbersDesk, ownQuestion } from './support/numbers.ts';
+import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
+import { keyboardInput, answerPrediction, scrollToEndOfText } from './support/lessons.ts';
+import { ExperimentsPageObject, smallExperiment } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
 
 test.use({ everything: true });
 
-const ownAddress = experimentHash(createExperimentInput(ownQuestion));
+const ownAddress = experimentHash(createExperimentInput(smallExperiment));
 
 test(
   'a dropped question is answered; a dot plays and tells why; Back and Esc lead to the reader’s own run',
@@ -21,17 +21,17 @@ test(
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     const playground = await Playground.open(page);
     const leader = await playground.elect();
-    const desk = new NumbersDesk(page);
-    await desk.drop('typo.json', JSON.stringify({ ...ownQuestion, measure: 'failure' }));
+    const desk = new ExperimentsPageObject(page);
+    await desk.dropFile('typo.json', JSON.stringify({ ...smallExperiment, measure: 'failure' }));
     await expect(playground.messages).toContainText('typo.json can’t be opened as a question.');
-    await desk.drop('mine.md', `\uFEFF\`\`\`json\r\n${JSON.stringify(ownQuestion)}\r\n\`\`\`\r\n`);
-    await desk.answered();
+    await desk.dropFile('mine.md', `\uFEFF\`\`\`json\r\n${JSON.stringify(smallExperiment)}\r\n\`\`\`\r\n`);
+    await desk.waitForResult();
     await expect(page.getByText('Writing to disk takes no time.')).toBeInViewport();
-    expect(await complaintsInBothThemes(page)).toEqual([]);
+    expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
 
     await desk.plot.focus();
     for (const key of ['ArrowRight', 'ArrowRight', 'End', 'Enter']) await page.keyboard.press(key);
-    const longest = [...runTrials(planForPage(createExperimentInput(ownQuestion)))].reduce((a, b) =>
+    const longest = [...runTrials(planForPage(createExperimentInput(smallExperiment)))].reduce((a, b) =>
       b.column === 2 && (b.ms ?? 0) > (a.ms ?? 0) ? b : a,
     );
     await expect(desk.run).toContainText(`failure ${longest.number} of 60 at 1,000 ms`);
@@ -59,20 +59,20 @@ test(
 test('a link gives the same dots on any number of workers, and its pictures hold the question', { tag: '@full' }, async ({ page }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 }));
   const playground = await Playground.openCalm(page, `./${ownAddress}`);
-  const desk = new NumbersDesk(page);
-  await desk.answered();
+  const desk = new ExperimentsPageObject(page);
+  await desk.waitForResult();
   await desk.type('round trip', '999');
   await expect(page.getByText('This field takes a time or two times from 1 to 200 ms')).toBeVisible();
   await expect(desk.advice).toHaveText('Correct “round trip” to get an answer.');
   await expect(page.getByRole('button', { name: 'For etcd…' })).toBeDisabled();
   await desk.type('round trip', '0.15 s');
   await expect(page.getByText('50 ms: never elected. A round trip of 135 ms doesn’t fit')).toBeVisible();
-  await desk.answered();
+  await desk.waitForResult();
   await page.reload();
   await expect(page.getByRole('textbox', { name: 'round trip' })).toHaveValue('150 ms');
-  await desk.answered();
+  await desk.waitForResult();
 
-  const dots = [...runTrials(planForPage({ ...createExperimentInput(ownQuestion), values: { roundTripMs: 150 } }))].sort(
+  const dots = [...runTrials(planForPage({ ...createExperimentInput(smallExperiment), values: { roundTripMs: 150 } }))].sort(
     (a, b) => a.column - b.column,
   );
   const rows = String(await desk.save('CSV'))
@@ -83,7 +83,7 @@ test('a link gives the same dots on any number of workers, and its pictures hold
   for (const format of ['SVG', 'PNG']) expect(extractRunFromImage(await desk.save(format))).toBe(new URL(page.url()).hash);
   await page.getByRole('button', { name: 'For etcd…' }).click();
   await expect(page.getByRole('textbox', { name: 'Settings to copy' })).toHaveValue('--heartbeat-interval=150 --election-timeout=1500');
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
   await page.keyboard.press('Escape');
 
   await playground.goTo(ownAddress.slice(0, -20));
@@ -91,12 +91,12 @@ test('a link gives the same dots on any number of workers, and its pictures hold
 });
 
 test('a question with a control character gives a well-formed picture, and its numbers go on to the next question', async ({ page }) => {
-  await Playground.openCalm(page, `./${experimentHash(createExperimentInput({ ...ownQuestion, name: 'a \u001b b' }))}`);
-  const desk = new NumbersDesk(page);
+  await Playground.openCalm(page, `./${experimentHash(createExperimentInput({ ...smallExperiment, name: 'a \u001b b' }))}`);
+  const desk = new ExperimentsPageObject(page);
   await desk.type('round trip', '7');
   await page.getByRole('combobox', { name: 'system' }).selectOption('Consul');
   await expect(desk.advice).toHaveText('Take 1,000 ms for Consul.', { timeout: 60_000 });
-  await desk.answered();
+  await desk.waitForResult();
   const svg = String(await desk.save('SVG'));
   expect([svg.includes('a \uFFFD b'), svg.includes('\u001b')]).toEqual([true, false]);
   await page.getByRole('button', { name: 'Other questions' }).click();
@@ -108,7 +108,7 @@ test('a question with a control character gives a well-formed picture, and its n
 
 test('the advice and its picture warn of a round trip that the system’s manual rules out', { tag: '@full' }, async ({ page }) => {
   await Playground.openCalm(page, `./${ownAddress}`);
-  const desk = new NumbersDesk(page);
+  const desk = new ExperimentsPageObject(page);
   const warning = page
     .getByRole('region', { name: 'Answer' })
     .getByRole('paragraph')
@@ -116,7 +116,7 @@ test('the advice and its picture warn of a round trip that the system’s manual
   await desk.type('round trip', '130');
   await page.getByRole('combobox', { name: 'system' }).selectOption('Consul');
   await expect(desk.advice).toContainText('Take 2,000 ms for Consul.', { timeout: 60_000 });
-  await desk.answered();
+  await desk.waitForResult();
   await expect(warning).toBeInViewport();
   expect(String(await desk.save('SVG'))).toContain('below 50 ms');
   await desk.type('round trip', '7');
@@ -129,8 +129,8 @@ test(
   { tag: '@full' },
   async ({ page }) => {
     await Playground.open(page);
-    const desk = new NumbersDesk(page);
-    await desk.drop('n3.log', await readFile(new URL('../src/importers/samples/etcd-zap/n3.log', import.meta.url), 'utf8'));
+    const desk = new ExperimentsPageObject(page);
+    await desk.dropFile('n3.log', await readFile(new URL('../src/importers/samples/etcd-zap/n3.log', import.meta.url), 'utf8'));
     await page.getByRole('button', { name: 'Would a shorter timeout do?' }).click();
     await expect(page.getByRole('textbox', { name: 'longest stall from your logs' })).toHaveValue('268 ms');
     await expect(page.getByRole('textbox', { name: 'one write to disk assumed' })).toBeVisible();
@@ -150,11 +150,11 @@ test('lesson 3 ends at the paper’s figure, and Esc leads back to its card', { 
   const lesson = page.getByRole('region', { name: 'Lesson' });
   const last = courseLessons[2]?.steps.at(-1);
   if (last?.kind !== 'predict') throw new Error('lesson 3 ends with a question');
-  await predict(lesson, last, true, keys);
-  await readOn(lesson, keys);
+  await answerPrediction(lesson, last, true, keyboardInput);
+  await scrollToEndOfText(lesson, keyboardInput);
   await lesson.getByRole('button', { name: 'Finish' }).click();
   await lesson.getByRole('button', { name: 'Ask with numbers' }).click();
-  await new NumbersDesk(page).answered();
+  await new ExperimentsPageObject(page).waitForResult();
   await expect(page.getByRole('region', { name: 'Answer' })).toContainText('287 ms as published');
   await page.keyboard.press('Escape');
   await expect(lesson.getByRole('heading', { name: 'One node has to ask first.' })).toBeVisible();

@@ -2,20 +2,20 @@
 import { expect, type Page, test as base } from './support/test.ts';
 import { findBrowserWithWindows } from '../tools/browser.mjs';
 import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
-import { type Deployed, deploy, farHostArguments } from './support/deployed.ts';
-import { NumbersDesk, ownQuestion } from './support/numbers.ts';
+import { type DeployedSite, deploySite, NON_LOCAL_HOST_ARGUMENTS } from './support/deployed.ts';
+import { ExperimentsPageObject, smallExperiment } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
 
-const test = base.extend<{ site: Deployed }>({
+const test = base.extend<{ site: DeployedSite }>({
   site: async ({}, use) => {
-    const site = await deploy('/some/path/');
+    const site = await deploySite('/some/path/');
     await use(site);
     await site.close();
   },
   baseURL: async ({ site }, use) => use(site.url),
   launchOptions: [
     async ({ launchOptions }, use) => {
-      const args = [...(launchOptions.args ?? []), ...farHostArguments];
+      const args = [...(launchOptions.args ?? []), ...NON_LOCAL_HOST_ARGUMENTS];
       const withWindows = await findBrowserWithWindows();
       await use({ ...launchOptions, args, ...(withWindows === null ? {} : { executablePath: withWindows }) });
     },
@@ -54,7 +54,7 @@ test.describe('for a new visitor', () => {
     await context.setOffline(true);
     await page.reload();
     await playground.idle();
-    await playground.openOffered(/^Figure 8/);
+    await playground.openFromLibrary(/^Figure 8/);
     await expect(page.getByRole('region', { name: 'Story' })).toContainText('Figure 8');
   });
 });
@@ -76,7 +76,7 @@ test(
     await page.reload();
     await expect(playground.messages).toContainText('Here’s your last run');
     expect(await playground.leader()).toBe(leader);
-    await playground.openOffered(/^Figure 8/);
+    await playground.openFromLibrary(/^Figure 8/);
     await playground.key('ArrowRight');
     await playground.crash('S1');
     await page.keyboard.press('u');
@@ -85,9 +85,9 @@ test(
     await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Step 1 of');
     await playground.cluster.open({ nodes: 3, code: { text: WHOLE_RAFT } });
     expect(await playground.cluster.leader()).toMatch(/^S\d$/);
-    const desk = new NumbersDesk(page);
-    await desk.drop('mine.json', JSON.stringify(ownQuestion));
-    await desk.answered();
+    const desk = new ExperimentsPageObject(page);
+    await desk.dropFile('mine.json', JSON.stringify(smallExperiment));
+    await desk.waitForResult();
     for (const path of ['embed.html', 'embed']) {
       await page.goto(path);
       await expect(page.frameLocator('iframe').first().getByRole('button', { name: 'Play', exact: true })).toBeVisible();
@@ -108,16 +108,16 @@ test(
   'on a machine’s own address the browser keeps nothing, and what an earlier version has kept there goes',
   { tag: '@full' },
   async ({ page }) => {
-    const local = await deploy('/', '127.0.0.1');
-    local.give('serviceWorker.js', earlierWorker);
+    const local = await deploySite('/', '127.0.0.1');
+    local.overrideFile('serviceWorker.js', earlierWorker);
     // A page of this version would take it away at once.
-    local.give('embed.html', '<h1>Before</h1>');
+    local.overrideFile('embed.html', '<h1>Before</h1>');
     await page.goto(`${local.url}embed`);
     await page.evaluate(async () => {
       await navigator.serviceWorker.register('serviceWorker.js');
       await navigator.serviceWorker.ready;
     });
-    local.give('serviceWorker.js', null);
+    local.overrideFile('serviceWorker.js', null);
     await page.goto(local.url);
     await expect(page.getByRole('heading', { name: 'An earlier version' })).toBeVisible();
     await expect.poll(() => workerOf(page)).toBe('none');
@@ -136,7 +136,7 @@ test(
     const playground = await Playground.open(page);
     const leader = await playground.elect();
     await isKept(playground);
-    await site.renew();
+    await site.deployNewVersion();
 
     await playground.play();
     await comeBack(page);
@@ -161,7 +161,7 @@ test.describe('in a browser that keeps no sites', () => {
   test('a part that is gone says so, and the run is there after loading the page again', { tag: '@full' }, async ({ page, site }) => {
     const playground = await Playground.open(page);
     const leader = await playground.elect();
-    await site.renew();
+    await site.deployNewVersion();
     // A small one is left out.
     await playground.facts.getByRole('button', { name: 'term', exact: true }).hover();
     await expect(playground.messages).toContainText('A part of this page couldn’t be fetched');

@@ -1,6 +1,6 @@
 import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
-import { middleOf, Playground } from './support/playground.ts';
+import { centerOf, Playground } from './support/playground.ts';
 
 test('a line drawn across the links cuts the leader off; its write is lost when the cut is healed', async ({ page }) => {
   const calm = await CalmPage.open(page);
@@ -15,7 +15,7 @@ test('a line drawn across the links cuts the leader off; its write is lost when 
   await calm.expectRole(old, 'old leader');
   await expect(calm.cell(old, 2)).toHaveAttribute('data-fate', 'doomed');
 
-  await calm.takeTurn('Heal the cut');
+  await calm.takeSuggestedAction('Heal the cut');
   await calm.cluster.agreement();
   await calm.expectRole(old, 'follower');
   await calm.expectDicts([old], 'x', 'kept');
@@ -90,7 +90,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.key('Home');
     const link = playground.link('S1', 'S2');
     const onIt = async (): Promise<void> => {
-      const { x, y } = await middleOf(link);
+      const { x, y } = await centerOf(link);
       await page.mouse.click(x, y, { button: 'right' });
     };
     await onIt();
@@ -102,7 +102,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await onIt();
     await page.getByRole('menuitem', { name: 'Inspect' }).click();
     await expect(playground.inspector.getByRole('heading', { name: 'S1 – S2, cut' })).toBeVisible();
-    await playground.act('Heal S2 → S1');
+    await playground.clickInInspector('Heal S2 → S1');
     await expect(link).toHaveAttribute('data-cut', 'ab');
     await onIt();
     await page.getByRole('menuitem', { name: 'Heal', exact: true }).click();

@@ -1,7 +1,7 @@
 import { expect, test, type Page } from './support/test.ts';
 import { experimentHash, createExperimentInput } from '../src/session/experiments/asking.ts';
-import { complaintsInBothThemes } from './support/axe.ts';
-import { NumbersDesk, ownQuestion } from './support/numbers.ts';
+import { accessibilityViolationsInBothThemes } from './support/axe.ts';
+import { ExperimentsPageObject, smallExperiment } from './support/numbers.ts';
 import { Playground } from './support/playground.ts';
 
 const view = (page: Page, name: string) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name, exact: true }).tap();
@@ -53,7 +53,7 @@ test('elect, crash, elect again, with a finger', { tag: '@full' }, async ({ page
 test('a long press on a node opens its menu, the strip scrubs, the reason strip leads to Why', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page);
   const leader = await playground.elect();
-  const { x, y } = await playground.placeOf(leader);
+  const { x, y } = await playground.positionOf(leader);
   const touch = await page.context().newCDPSession(page);
   await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
   const menu = page.getByRole('menu', { name: `Actions on ${leader}` });
@@ -86,14 +86,14 @@ test('in every view what is to be touched is large enough, and axe finds nothing
         .map(({ element, box }) => `${element.getAttribute('aria-label') ?? element.textContent} is ${Math.round(box.height)} px high`),
     );
     expect(small, name).toEqual([]);
-    expect(await complaintsInBothThemes(page), name).toEqual([]);
+    expect(await accessibilityViolationsInBothThemes(page), name).toEqual([]);
   }
 });
 
 test('a question’s fields fold to their labelled values, and a tap on a dot tells its run', { tag: '@full' }, async ({ page }) => {
-  await Playground.openCalm(page, `./${experimentHash(createExperimentInput(ownQuestion))}`);
-  const desk = new NumbersDesk(page);
-  await desk.answered();
+  await Playground.openCalm(page, `./${experimentHash(createExperimentInput(smallExperiment))}`);
+  const desk = new ExperimentsPageObject(page);
+  await desk.waitForResult();
   await expect(page.getByRole('textbox', { name: 'round trip' })).toBeHidden();
   await expect(page.getByText('round trip 20 ms', { exact: true })).toBeVisible();
   await page.getByText('Your numbers').tap();
@@ -101,5 +101,5 @@ test('a question’s fields fold to their labelled values, and a tap on a dot te
   const { width = 0, height = 0 } = (await desk.plot.boundingBox()) ?? {};
   await desk.plot.tap({ position: { x: 0.83 * width, y: 0.5 * height } });
   await expect(desk.run.getByText('of 60 at 1,000 ms')).toBeInViewport();
-  expect(await complaintsInBothThemes(page)).toEqual([]);
+  expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
 });

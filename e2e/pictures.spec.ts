@@ -3,9 +3,9 @@
  * e2e/pictures/. After an intended visual change, run `FULL=1 npm run e2e -- pictures --update-snapshots=all` and inspect the
  * changed images.
  */
-import { withoutTimersFrom } from './support/pace.ts';
+import { disableLongTimers } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
-import { type Likeness, likenessOf } from './support/renderer.ts';
+import { type RendererMatch, compareRenderer } from './support/renderer.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 /** By their short addresses: a run is the same every time. */
@@ -49,9 +49,9 @@ test.use({
   launchOptions: ({ launchOptions }, use) => use({ ...launchOptions, args: [...(launchOptions.args ?? []), '--disable-partial-raster'] }),
 });
 
-let likeness: Likeness;
+let likeness: RendererMatch;
 test.beforeAll(async ({ browser }) => {
-  likeness = await likenessOf(browser);
+  likeness = await compareRenderer(browser);
   if (likeness === 'same layout')
     process.stdout.write('This Chromium draws other pixels than the one that wrote e2e/pictures, so only the layout is compared.\n');
 });
@@ -71,7 +71,7 @@ async function compare(page: Page, look: string, names: readonly Moment[]): Prom
   test.slow();
   const tolerance = tolerances[likeness];
   // No notice goes away by itself, however slow the machine is.
-  await withoutTimersFrom(page, 2500);
+  await disableLongTimers(page, 2500);
   for (const name of names) {
     await page.goto('about:blank');
     await page.goto(`./${moments[name]}`, { waitUntil: 'networkidle' });

@@ -3,7 +3,7 @@
  * in a second window.
  */
 import { expect, type Page, test } from './support/test.ts';
-import { complaints } from './support/axe.ts';
+import { accessibilityViolations } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
 test.beforeEach(({ page }) => page.setViewportSize({ width: 1280, height: 720 }));
@@ -75,7 +75,7 @@ test('Figure 8 from the first step to the last, and the notes follow and drive',
   await page.keyboard.type('17');
   await expect(told).toContainText('17 hands');
   await expect(notes.getByRole('main')).toContainText('Hands 0, 0, 0, 17.');
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
   await on('Gone, with every disk intact.');
   await on('Now save entry 2.');
   await page.keyboard.press('PageDown');

@@ -2,7 +2,7 @@
  * Browser tests that reproduce the student's raftos lab report, which this project grew out of: once as a story, and once
  * manually with the mouse and form fields.
  */
-import { type Asked, Playground } from './support/playground.ts';
+import { type ClientRequestForm, Playground } from './support/playground.ts';
 import { playStory, shippedStory } from './support/stories.ts';
 import { expect, type Locator, test } from './support/test.ts';
 import { Visitor } from './support/visitor.ts';
@@ -32,7 +32,7 @@ test.describe('with everything shown', () => {
 /** What the two layouts have different controls for. */
 interface Controls {
   show(playground: Playground, view: 'Console' | 'Logs'): Promise<void>;
-  send(playground: Playground, request: Asked): Promise<void>;
+  send(playground: Playground, request: ClientRequestForm): Promise<void>;
   crashLeader(playground: Playground, leader: string): Promise<void>;
   restart(playground: Playground, node: string): Promise<void>;
   showProperties(playground: Playground): Promise<void>;
@@ -62,11 +62,11 @@ const calmControls: Controls = {
     const open = playground.page.getByRole('group', { name: 'Your turn' }).getByRole('button', { expanded: true });
     if (await open.isVisible()) await open.click();
   },
-  crashLeader: (playground, leader) => playground.takeTurn(`Crash ${leader}`),
-  restart: (playground, node) => playground.takeTurn(`Restart ${node}`),
+  crashLeader: (playground, leader) => playground.takeSuggestedAction(`Crash ${leader}`),
+  restart: (playground, node) => playground.takeSuggestedAction(`Restart ${node}`),
   async showProperties(playground) {
     const everything = playground.page.getByRole('switch', { name: 'Show everything', checked: false });
-    await playground.ready(everything);
+    await playground.waitUntilClickable(everything);
     await everything.click();
   },
 };

@@ -1,6 +1,6 @@
 import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
-import { nameClient, read, submitRead } from './support/members.ts';
+import { setClientName, sendRead, submitRead } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 
 test('the request form reads by ReadIndex, and locally at a follower', async ({ page }) => {
@@ -28,25 +28,25 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.cluster.agreement();
     await playground.expectDicts(all, 'x', '7');
 
-    await read(playground, 'x', 'through the log');
+    await sendRead(playground, 'x', 'through the log');
     await playground.cluster.answer();
     await expect(playground.newestRequest).toContainText('read x (log) is 7 at index 3');
 
-    await read(playground, 'x', 'ReadIndex');
+    await sendRead(playground, 'x', 'ReadIndex');
     await playground.select(leader);
     await expect(playground.inspector.getByRole('table', { name: 'Reads that wait' })).toContainText('1 of 2');
     await playground.cluster.answer();
     await expect(playground.newestRequest).toContainText('read x (ReadIndex) is 7');
 
     // Without CheckQuorum nobody promises anything, so there is no lease: it goes the ReadIndex way.
-    await read(playground, 'x', 'by lease');
+    await sendRead(playground, 'x', 'by lease');
     await expect(playground.newestRequest).toContainText('waiting');
     await playground.cluster.answer();
     await expect(playground.newestRequest).toContainText('read x (lease) is 7');
 
-    await read(playground, 'x', 'local, may be stale', follower);
+    await sendRead(playground, 'x', 'local, may be stale', follower);
     await expect(playground.newestRequest).toContainText('is 7, perhaps stale');
-    await read(playground, 'x', 'ReadIndex', follower);
+    await sendRead(playground, 'x', 'ReadIndex', follower);
     await expect(playground.newestRequest).toContainText(`${follower} is not the leader`);
   });
 
@@ -59,7 +59,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       await page.getByRole('menuitem', { name: /the leader/ }).click();
       await playground.idle();
     };
-    await nameClient(playground, 'alice');
+    await setClientName(playground, 'alice');
     await playground.send({ operation: 'append', key: 'list', value: 'a' });
     await playground.cluster.agreement();
     await playground.expectDicts(all, 'list', '[a]');
@@ -71,7 +71,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.cluster.agreement();
     await playground.expectDicts(all, 'list', '[a]');
 
-    await nameClient(playground, '');
+    await setClientName(playground, '');
     await playground.send({ operation: 'append', key: 'list', value: 'b' });
     await playground.cluster.agreement();
     await playground.expectDicts(all, 'list', '[a, b]');

@@ -180,10 +180,10 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     ] as const) {
       await page.setViewportSize({ width, height });
       await settled(page);
-      const before = await playground.placeOf('S3');
+      const before = await playground.positionOf('S3');
       await page.mouse.click(before.x, before.y);
       await expect(playground.inspector).toBeVisible();
-      expect(await playground.placeOf('S3')).toEqual(before);
+      expect(await playground.positionOf('S3')).toEqual(before);
       expect(await page.evaluate(faults)).toEqual([]);
       await playground.key('Escape');
       await expect(playground.inspector).toBeHidden();
@@ -212,7 +212,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.elect();
     await expect(playground.row('S5')).toBeInViewport({ ratio: 1 });
     // What a pointer does is where it points.
-    const { x, y } = await playground.placeOf('S2');
+    const { x, y } = await playground.positionOf('S2');
     await page.mouse.click(x, y, { button: 'right' });
     const menu = page.getByRole('menu', { name: 'Actions on S2' });
     const box = await menu.boundingBox();

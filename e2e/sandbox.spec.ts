@@ -5,7 +5,7 @@
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
-import { classOf, electing, showAnswers } from './support/codeAnswers.ts';
+import { answerLinksOf, raftWithTimeoutCode, openHomeworkAnswers } from './support/codeAnswers.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
 
@@ -137,11 +137,11 @@ test('a link’s code waits for a click, once, and in another page as well', { t
 test('each answer of a class gets its own grade, whatever the ones before it do', { tag: '@full' }, async ({ page }) => {
   test.slow();
   await Playground.open(page);
-  await showAnswers(
+  await openHomeworkAnswers(
     page,
-    classOf({
+    answerLinksOf({
       Polyfill: `const lists = Object.getPrototypeOf([]);\nlists.at = function (i) { return this[i]; };\n${WHOLE_RAFT}`,
-      Hoarder: electing("const all = []; while (node.role !== 'leader') all.push(new Array(1e6).fill(0.5));"),
+      Hoarder: raftWithTimeoutCode("const all = []; while (node.role !== 'leader') all.push(new Array(1e6).fill(0.5));"),
       Right: WHOLE_RAFT,
     }),
   );

@@ -10,7 +10,7 @@ test('a node’s menu takes a snapshot, and a follower that was down is restored
   await calm.cluster.crash(behind);
   await calm.cluster.write('x', '1');
   await calm.button('Logs').click();
-  await calm.chooseOn(leader, 'Take snapshot now');
+  await calm.chooseFromNodeMenu(leader, 'Take snapshot now');
   await expect(page.getByTestId(`snapshot-${leader}`)).toHaveText(/≤2$/);
   await expect(calm.cell(leader, 2)).toHaveCount(0);
   // What was sent before may still bring it the entries.

@@ -16,9 +16,9 @@ test('a click on a node says why it leads and what its crash would do; its menu 
   const whatIf = calm.inspector.getByTestId('what-if');
   await whatIf.getByRole('radio', { name: 'crashed' }).click();
   await expect(whatIf).toContainText('could win the election that follows');
-  await calm.chooseOn(leader, 'Isolate');
+  await calm.chooseFromNodeMenu(leader, 'Isolate');
   await expect(page.locator('[data-cut=both]')).toHaveCount(2);
-  await calm.act('Crash');
+  await calm.clickInInspector('Crash');
   await calm.expectRole(leader, 'crashed');
   await calm.node(leader).getByText('Restart').locator('..').click({ force: true });
   await calm.expectRole(leader, 'follower');
@@ -30,30 +30,30 @@ test.describe('with everything shown', { tag: '@full' }, () => {
   test('a node on the stage: click selects, its menu acts, its badge restarts it', async ({ page }) => {
     const playground = await Playground.open(page);
     const leader = await playground.elect();
-    const { x, y } = await playground.placeOf(leader);
+    const { x, y } = await playground.positionOf(leader);
     await page.mouse.click(x, y);
     await expect(playground.inspector.getByRole('heading', { name: new RegExp(`^${leader}, leader of term`) })).toBeVisible();
     await expect(playground.node(leader)).toHaveAttribute('aria-pressed', 'true');
 
-    await playground.chooseOn(leader, 'Pause');
+    await playground.chooseFromNodeMenu(leader, 'Pause');
     await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, paused leader`));
     await expect(playground.headline).toContainText('paused');
-    await playground.chooseOn(leader, 'Resume');
-    await playground.chooseOn(leader, 'Clock at 2×');
+    await playground.chooseFromNodeMenu(leader, 'Resume');
+    await playground.chooseFromNodeMenu(leader, 'Clock at 2×');
     await expect(playground.node(leader)).toHaveAccessibleName(/clock 2×/);
-    await playground.chooseOn(leader, 'Isolate');
+    await playground.chooseFromNodeMenu(leader, 'Isolate');
     for (const other of await playground.others(leader)) await expect(playground.link(leader, other)).toHaveAttribute('data-cut', 'both');
     await expect(playground.headline).toContainText('can’t reach a majority');
-    await playground.chooseOn(leader, 'Reconnect');
+    await playground.chooseFromNodeMenu(leader, 'Reconnect');
     await expect(playground.headline).toHaveText(/leads term \d+\.$/);
 
-    await playground.chooseOn(leader, 'Crash');
+    await playground.chooseFromNodeMenu(leader, 'Crash');
     await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, crashed`));
     await playground.node(leader).getByText('Restart').locator('..').click({ force: true });
     await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, follower`));
 
     // It makes a node the target of the client bar.
-    await playground.chooseOn(leader, 'Send a command…');
+    await playground.chooseFromNodeMenu(leader, 'Send a command…');
     await expect(page.getByRole('combobox', { name: 'Send to' })).toHaveValue(`node ${leader}`);
     await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
   });
@@ -63,7 +63,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const leader = await playground.elect();
     const term = await playground.term();
     const [follower = ''] = await playground.others(leader);
-    await playground.chooseOn(follower, 'Trigger timeout');
+    await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
     await playground.expectRole(follower, 'candidate');
     // Its vote for itself has to be on its disk before it may ask for others.
     await expect(playground.headline).toContainText(`${follower} has no vote yet and needs three.`);
@@ -90,7 +90,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.node('S4')).toHaveAttribute('aria-pressed', 'false');
     await expect(playground.inspector).toBeHidden();
 
-    const { x, y } = await playground.placeOf('S3');
+    const { x, y } = await playground.positionOf('S3');
     await page.mouse.click(x, y);
     const clock = page.getByTestId('clock');
     await playground.key('ArrowRight');
@@ -140,7 +140,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
   test('a node is made slow from its menu, and its link holds that', async ({ page }) => {
     const playground = await Playground.open(page);
     const leader = await playground.elect();
-    await playground.chooseOn(leader, 'Make it slow…');
+    await playground.chooseFromNodeMenu(leader, 'Make it slow…');
     await page.getByRole('menu').getByText('Busy machine').click();
     await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, slow leader`));
     await page.keyboard.press('Shift+S');

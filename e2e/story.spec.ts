@@ -1,6 +1,6 @@
 /** Browser tests of stories: the narration appears beside the stage, and playback stops at the end of each chapter. */
 import { expect, type Page, test } from './support/test.ts';
-import { complaintsInBothThemes } from './support/axe.ts';
+import { accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
 const rail = (page: Page) => page.getByRole('region', { name: 'Story' });
@@ -13,7 +13,7 @@ const foot = (page: Page, name: string | RegExp) => rail(page).getByRole('button
 /** Opens a scenario of the library by how its name begins. */
 async function open(page: Page, name: RegExp): Promise<Playground> {
   const playground = await Playground.open(page);
-  await playground.openOffered(name);
+  await playground.openFromLibrary(name);
   await expect(rail(page)).toBeVisible();
   return playground;
 }
@@ -22,10 +22,10 @@ test('an address opens a story at a chapter; the reader leaves it by an action, 
   const playground = await Playground.openCalm(page, './#scenario=figure-8-overwritten&at=c');
   await expect(playground.headline).toContainText('S1 leads term 4.');
   await expect(rail(page)).toContainText('On three of five');
-  await playground.chooseOn('S1', 'Crash');
+  await playground.chooseFromNodeMenu('S1', 'Crash');
   await expect(rail(page)).toContainText('You’ve left the story');
   await expect(playground.node('S1')).toHaveAccessibleName(/^S1, crashed/);
-  await playground.ready(foot(page, /^Return to/));
+  await playground.waitUntilClickable(foot(page, /^Return to/));
   await foot(page, /^Return to/).click();
   await expect(playground.headline).toContainText('S1 leads term 4.');
   await foot(page, 'Back').click();
@@ -101,7 +101,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(page.getByTestId('invariants-pill')).toContainText('Commit Rule');
     await expect(page.getByTestId('invariants-pill')).toContainText('violated');
 
-    expect(await complaintsInBothThemes(page, '[data-region=left]')).toEqual([]);
+    expect(await accessibilityViolationsInBothThemes(page, '[data-region=left]')).toEqual([]);
 
     await playground.key('End');
     await playground.key('PageDown');

@@ -26,7 +26,7 @@ test('a step back shows the earlier state; acting there starts a branch, and the
   expect(past.event).toBeLessThan(future.event);
   expect(past.nodes[leader]?.state).toEqual({});
 
-  await calm.takeTurn(`Crash ${leader}`);
+  await calm.takeSuggestedAction(`Crash ${leader}`);
   const branches = time(page).getByRole('button', { name: /^Branch: / });
   await expect(branches).toHaveAccessibleName(`Branch: crash ${leader}, one of 2`);
   await branches.click();

@@ -1,14 +1,14 @@
 /** Browser tests of test results for user code: they refer to the source currently in the editor, and hide no remark or skipped test. */
 import { legalVariants } from '../src/testing/userRafts/legalVariants.ts';
-import { complaints } from './support/axe.ts';
+import { accessibilityViolations } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
-import { WriteDesk } from './support/writeDesk.ts';
+import { EditorPageObject } from './support/writeDesk.ts';
 
 const VERDICTS = ['passed', 'remark', 'failed'].map((status) => `[data-status=${status}], [data-tests=${status}]`).join();
 
 test('verdicts turn grey with the keystroke, and stay so when a result for the older text arrives', { tag: '@full' }, async ({ page }) => {
   test.slow();
-  const desk = await WriteDesk.open(page);
+  const desk = await EditorPageObject.open(page);
   const status = page.locator('[data-tests]');
   const group = (name: string) => page.getByRole('button', { name: new RegExp(`${name} \\d+ of`) });
   await expect(status).toHaveAttribute('data-tests', 'passed');
@@ -24,7 +24,7 @@ test('verdicts turn grey with the keystroke, and stay so when a result for the o
     await expect(group('Properties')).toContainText('2 of 2', { timeout: 150_000 });
     await expect(page.locator(VERDICTS)).toHaveCount(0);
     await expect(page.getByText(/tests pass/)).toHaveCount(0);
-    expect(await complaints(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Close the tests' }).click();
   });
   await expect(status).toHaveAttribute('data-tests', 'failed');
@@ -42,7 +42,7 @@ test(
   'a step offers Next only for the text that has passed, and a skipped test is not among those that pass',
   { tag: '@full' },
   async ({ page }) => {
-    const desk = await WriteDesk.prepare(page);
+    const desk = await EditorPageObject.prepare(page);
     await page.goto('./#write=copy');
     const rail = page.getByRole('region', { name: 'Task' });
     const status = page.locator('[data-tests]');

@@ -6,7 +6,7 @@ import { expect, type Page, test } from './support/test.ts';
 import { libraryScenarios } from '../src/scenarios/library.ts';
 import { zooScenarios } from '../src/scenarios/scenarioZoo.ts';
 import { Playground } from './support/playground.ts';
-import { kindOf, type Moment, momentsOf, type NodeTruth } from './support/truth.ts';
+import { momentKindOf, type ExpectedMoment, distinctMomentsOf, type ExpectedNodeState } from './support/truth.ts';
 
 test.use({ everything: true });
 
@@ -20,7 +20,7 @@ for (const [i, part] of parts.entries()) {
   test(`wherever a run is paused, every view says what is so: ${i + 1} of ${parts.length}`, { tag: '@full' }, async ({ page }) => {
     test.setTimeout(600_000);
     const playground = await Playground.open(page);
-    for (const run of part) await visit(playground, run, momentsOf(run.text));
+    for (const run of part) await visit(playground, run, distinctMomentsOf(run.text));
   });
 }
 
@@ -39,14 +39,14 @@ test('at one moment of each kind, every view says what is so', { tag: '@full' },
   const playground = await Playground.open(page);
   const seen = new Set<string>();
   for (const run of offered.filter(({ id }) => SAMPLE.includes(id))) {
-    const moments = momentsOf(run.text).filter((moment) => !seen.has(kindOf(moment)));
-    for (const moment of moments) seen.add(kindOf(moment));
+    const moments = distinctMomentsOf(run.text).filter((moment) => !seen.has(momentKindOf(moment)));
+    for (const moment of moments) seen.add(momentKindOf(moment));
     await visit(playground, run, moments);
   }
   expect(seen.size).toBe(18);
 });
 
-async function visit(playground: Playground, { kind, id }: (typeof offered)[number], moments: readonly Moment[]): Promise<void> {
+async function visit(playground: Playground, { kind, id }: (typeof offered)[number], moments: readonly ExpectedMoment[]): Promise<void> {
   const untrue: string[] = [];
   for (const [at, moment] of moments.entries()) {
     await playground.goTo(`#${kind}=${id}&at=${moment.event}`);
@@ -92,7 +92,7 @@ async function shown(page: Page) {
 }
 
 /** In which the page says otherwise than it is. */
-function differences(page: Shown, moment: Moment, asked: NodeTruth | undefined): string[] {
+function differences(page: Shown, moment: ExpectedMoment, asked: ExpectedNodeState | undefined): string[] {
   const { nodes, leaders, hindered, committed, broken } = moment;
   const leader = nodes.find(({ id }) => id === leaders[0]);
   const term = leader?.term ?? Math.max(...nodes.map((node) => node.term));

@@ -3,7 +3,7 @@
  * in brackets.
  */
 import { expect, test } from './support/test.ts';
-import { unbracketed } from './support/unbracketed.ts';
+import { findUntranslatedTexts } from './support/unbracketed.ts';
 
 /** What a run itself holds: commands, node names, the lab’s file names, units. */
 const data = /^(\(Ctrl\+K\)|[\d–]+ ms|tail -f|\.log|\.storage|\.state_machine|x|ms|s|kB)$/;
@@ -21,7 +21,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(page.getByRole('heading', { level: 2 }).first()).toContainText('⟦');
     await expect(page.locator('html')).toHaveAttribute('data-idle', 'true');
     await expect(page.getByTestId('before-entries')).toBeVisible();
-    const outside = await unbracketed(page, data);
+    const outside = await findUntranslatedTexts(page, data);
     expect(outside.length, `outside of src/i18n:\n${outside.join('\n')}`).toBeLessThanOrEqual(STILL_OUTSIDE);
 
     // The invariants' sentences come from the checkers, and are translated where they are shown.

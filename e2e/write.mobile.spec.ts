@@ -1,25 +1,25 @@
 /** Browser tests of the "Write Raft" code editor on a phone-sized screen. */
-import { complaints } from './support/axe.ts';
+import { accessibilityViolations } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
-import { lineWith, WriteDesk } from './support/writeDesk.ts';
+import { builtInRaftLineOf, EditorPageObject } from './support/writeDesk.ts';
 
 test.use({ everything: true });
 
 test('a tap changes one of the lines that ran, and the whole text is a tap away', { tag: '@full' }, async ({ page }) => {
-  const desk = await WriteDesk.prepare(page);
+  const desk = await EditorPageObject.prepare(page);
   await Playground.openCalm(page);
   await page.getByRole('button', { name: 'More' }).tap();
   await page.getByRole('menuitem', { name: 'Write Raft' }).tap();
   await desk.settle();
-  const line = lineWith('term <= node');
+  const line = builtInRaftLineOf('term <= node');
   await page.getByRole('list', { name: 'The lines that ran' }).getByTitle(`Change line ${line}`).tap();
   const field = page.getByRole('textbox', { name: `Line ${line}` });
   await field.fill('if (term < node.currentTerm) return');
   await page.getByRole('group', { name: 'Signs and fields' }).getByRole('button', { name: ';' }).tap();
   await expect(field).toHaveValue('if (term < node.currentTerm) return;');
   await expect(field).toBeFocused();
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('button', { name: 'Done' }).tap();
   await expect(desk.strip).toContainText('One Vote');
   await page.getByRole('button', { name: 'Show the whole text' }).tap();

@@ -1,8 +1,8 @@
 /** Browser tests of "Write Raft", the code editor beside the stage. Its main journey is in everywhere.spec.ts. */
 import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
-import { complaints, complaintsInBothThemes } from './support/axe.ts';
+import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
-import { lineWith, WriteDesk } from './support/writeDesk.ts';
+import { builtInRaftLineOf, EditorPageObject } from './support/writeDesk.ts';
 
 test.use({ everything: true });
 
@@ -10,7 +10,7 @@ test.describe('a new visitor', () => {
   test.use({ everything: false });
 
   test('changes one line, and sees the rule and the tests that this breaks', async ({ page }) => {
-    const desk = await WriteDesk.open(page);
+    const desk = await EditorPageObject.open(page);
     await desk.toFirstLeader();
     await desk.change('term <= node', 'term < node');
     await expect(desk.strip).toContainText('One Vote');
@@ -19,13 +19,13 @@ test.describe('a new visitor', () => {
 });
 
 test('a message shows the lines that made it, to eyes, keys and screen readers', { tag: '@full' }, async ({ page }) => {
-  const desk = await WriteDesk.open(page);
+  const desk = await EditorPageObject.open(page);
   const { playground, strip, text } = desk;
   await desk.toFirstLeader();
   await expect(strip).toContainText(/S2 gets S\d’s vote/);
   await expect(desk.decided).toContainText(/3 > 2\.5 yes: S2 leads/);
   await expect(page.getByText(/Line \d+: 3 > 2\.5, yes, S2 leads\./)).toBeAttached();
-  expect(await complaintsInBothThemes(page)).toEqual([]);
+  expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
 
   await text.focus();
   await playground.key('Alt+ArrowUp');
@@ -46,23 +46,23 @@ test('a message shows the lines that made it, to eyes, keys and screen readers',
 });
 
 test('slips get their line, the nodes go on, and a change can begin now', { tag: '@full' }, async ({ page }) => {
-  const desk = await WriteDesk.open(page);
-  const { playground, slip, whoRuns } = desk;
+  const desk = await EditorPageObject.open(page);
+  const { playground, diagnostic, whoRuns } = desk;
   await desk.toFirstLeader();
   await desk.change('if (voteGranted) {', 'if (voteGranted {');
-  await expect(slip).toContainText('Meanwhile the nodes run your last whole text.');
-  await expect(page.locator('.cm-lineNumbers .cm-tone-warn').first()).toHaveText(String(lineWith('if (voteGranted) {')));
+  await expect(diagnostic).toContainText('Meanwhile the nodes run your last whole text.');
+  await expect(page.locator('.cm-lineNumbers .cm-tone-warn').first()).toHaveText(String(builtInRaftLineOf('if (voteGranted) {')));
   await expect(playground.facts).toContainText('S2');
 
   // Half a line is there after a reload.
   await page.reload();
   await expect(whoRuns).toHaveText('The nodes run your last whole text.');
   await playground.key('F8');
-  await expect(slip).toBeInViewport();
+  await expect(diagnostic).toBeInViewport();
   await desk.change('if (voteGranted {', 'while (voteGranted) {');
-  await expect(slip).toContainText(/S\d stopped here\./);
-  expect(await complaints(page, 'main')).toEqual([]);
-  await slip.getByRole('button', { name: 'Undo my last change' }).click();
+  await expect(diagnostic).toContainText(/S\d stopped here\./);
+  expect(await accessibilityViolations(page, 'main')).toEqual([]);
+  await diagnostic.getByRole('button', { name: 'Undo my last change' }).click();
   await expect(whoRuns).toHaveText('All five nodes run this.');
   await expect(playground.facts).toContainText('S2');
 
@@ -79,7 +79,7 @@ test(
   { tag: '@full' },
   async ({ page, context, browser }) => {
     test.slow();
-    const desk = await WriteDesk.open(page);
+    const desk = await EditorPageObject.open(page);
     await desk.change('A whole Raft', 'Ann’s Raft');
     // Several lines in one input, far from the first line that the editor has drawn.
     await desk.change('// ── Replication', '// a\n// b');
@@ -93,18 +93,18 @@ test(
     await expect(desk.text).toContainText('// ── Replication');
     await desk.choose('Earlier versions…');
     await page.getByRole('button', { name: 'Go back to this version' }).click();
-    expect(await desk.downloaded()).toBe(anns);
+    expect(await desk.downloadSource()).toBe(anns);
 
-    const tab = await WriteDesk.open(await context.newPage());
+    const tab = await EditorPageObject.open(await context.newPage());
     const chooser = tab.page.waitForEvent('filechooser');
     await tab.choose('Open a file…');
     const saved = `\uFEFF${WHOLE_RAFT.replace('A whole Raft', 'From a file').replaceAll('\n', '\r\n')}`;
     await (await chooser).setFiles({ name: 'raft.ts', mimeType: 'text/plain', buffer: Buffer.from(saved, 'utf16le') });
-    await expect.poll(() => desk.downloaded()).toBe(WHOLE_RAFT.replace('A whole Raft', 'From a file'));
+    await expect.poll(() => desk.downloadSource()).toBe(WHOLE_RAFT.replace('A whole Raft', 'From a file'));
     // Each page tests and hunts in the background.
     await Promise.all([tab.page.close(), page.close()]);
 
-    const bob = await WriteDesk.open(await browser.newPage());
+    const bob = await EditorPageObject.open(await browser.newPage());
     await bob.change('A whole Raft', 'Bob’s Raft');
     await bob.page.goto(link);
     const held = bob.page.getByRole('dialog', { name: 'This run comes with code' });
@@ -114,7 +114,7 @@ test(
     await bob.change('Ann’s Raft', 'Ann’s changed Raft');
     await bob.page.getByRole('button', { name: 'Go to my Raft' }).click();
     await expect(bob.page.getByRole('button', { name: 'my-raft.js' })).toBeVisible();
-    expect(await bob.downloaded()).toBe(WHOLE_RAFT.replace('A whole Raft', 'Bob’s Raft'));
+    expect(await bob.downloadSource()).toBe(WHOLE_RAFT.replace('A whole Raft', 'Bob’s Raft'));
     await bob.page.close();
   },
 );

@@ -2,15 +2,15 @@
  * Browser tests of the "Write Raft" course: solving a single-rule exercise, presenting it with a clicker, and handing in a Raft
  * as homework.
  */
-import { complaints } from './support/axe.ts';
+import { accessibilityViolations } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
-import { VOTE, WriteDesk } from './support/writeDesk.ts';
+import { STUDENT_VOTE_HANDLER, EditorPageObject } from './support/writeDesk.ts';
 
 test.use({ everything: true });
 
 test('one rule: a wrong answer shows its harm and who had it, the right one the same run clean', { tag: '@full' }, async ({ page }) => {
-  const desk = await WriteDesk.prepare(page);
+  const desk = await EditorPageObject.prepare(page);
   await page.goto('./#write=rule/followerCommit');
   const verdict = page.locator('[data-verdict]');
   const rail = page.getByRole('region', { name: 'Task' });
@@ -20,7 +20,7 @@ test('one rule: a wrong answer shows its harm and who had it, the right one the 
   await expect(verdict).toContainText('Your rule gives 4, and should give 2. In this run that breaks State Machine Safety.');
   await expect(page.getByRole('banner')).toContainText('State Machine Safety');
   await expect(page.getByRole('listitem').filter({ hasText: 'ScyllaDB' })).toContainText('#9965');
-  expect(await complaints(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
 
   // Hints, then the solution, which gives way to the reader's text again.
   for (const name of ['Hint', 'Hint', 'Solution']) await rail.getByRole('button', { name, exact: true }).click();
@@ -65,7 +65,7 @@ test('one rule: a wrong answer shows its harm and who had it, the right one the 
 });
 
 test('Next leads on even while the run of the accepted solution is still opening', { tag: '@full' }, async ({ page }) => {
-  const { playground } = await WriteDesk.prepare(page);
+  const { playground } = await EditorPageObject.prepare(page);
   await page.goto('./#write=rule/quorumSize');
   const rail = page.getByRole('region', { name: 'Task' });
   for (const name of ['Hint', 'Hint']) await rail.getByRole('button', { name, exact: true }).click();
@@ -99,7 +99,7 @@ test(
     const taskLink = await form.getByRole('textbox', { name: 'Link' }).inputValue();
 
     const home = await browser.newContext({ ...(baseURL === undefined ? {} : { baseURL }), viewport: { width: 1280, height: 720 } });
-    const student = await WriteDesk.prepare(await home.newPage());
+    const student = await EditorPageObject.prepare(await home.newPage());
     await student.page.goto(taskLink);
     const rail = student.page.getByRole('region', { name: 'Task' });
     const handIn = async (name: string, verdict: RegExp): Promise<string> => {
@@ -108,7 +108,7 @@ test(
       await expect(rail.getByRole('status')).toHaveText(verdict);
       return rail.getByRole('textbox', { name: 'Link' }).inputValue();
     };
-    await student.write(VOTE);
+    await student.write(STUDENT_VOTE_HANDLER);
     const half = await handIn('Ann', /^\d+ of \d+ tests pass/);
     await student.retype(
       "// The message's own handler runs after this.",
@@ -133,6 +133,6 @@ test(
     await page.getByRole('button', { name: 'Run them' }).click();
     await expect(page.getByRole('row', { name: 'Ann' })).toContainText(/not yet.*first to fail/);
     await expect(page.getByRole('row', { name: 'Ben' })).toContainText('passed');
-    expect(await complaints(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   },
 );

@@ -35,7 +35,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       { bug: 'half-is-enough', name: /^21 Counts half of four as a majority/, breaks: 'Election Safety' },
       { bug: 'lease-without-drift', name: /^22 A lease with no room for drift/, breaks: 'Linearizability' },
     ]) {
-      await playground.openOffered(name);
+      await playground.openFromLibrary(name);
       await expect(chip(page)).toHaveText(`bug on: ${bug}`);
       await expect(page.getByTestId('invariants-pill')).not.toContainText('violated');
       await page
@@ -64,7 +64,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
 
   test('with the bug on the left and without it on the right; and a new run can have one on', async ({ page }) => {
     const playground = await Playground.open(page);
-    await playground.openOffered(/^21 Counts half of four/);
+    await playground.openFromLibrary(/^21 Counts half of four/);
     await chip(page).click();
     await page.getByRole('button', { name: 'Side by side' }).click();
     const pills = page.getByTestId('invariants-pill');

@@ -3,11 +3,11 @@
  * story, lesson or exercise is covered without a change here.
  */
 import { challenges, courseLessons, findTheBugLessons } from '../../src/scenarios/course.ts';
-import { keys, mouse, openLesson, playLesson } from '../support/lessons.ts';
+import { keyboardInput, mouseInput, openLesson, playLesson } from '../support/lessons.ts';
 import { playStory, shippedStories } from '../support/stories.ts';
 import { expect, test } from '../support/test.ts';
 import { Visitor } from '../support/visitor.ts';
-import { solveAndGoOn, writePlaces } from '../support/writeCourse.ts';
+import { solveAndContinue, exerciseRoutes } from '../support/writeCourse.ts';
 
 /** Opening a page costs more than a short story, so several items share one. */
 function inBatches<Item>(items: readonly Item[], size: number): Item[][] {
@@ -15,8 +15,8 @@ function inBatches<Item>(items: readonly Item[], size: number): Item[][] {
 }
 
 const variants = [
-  { name: 'with motion, by mouse', reducedMotion: 'no-preference', hand: mouse },
-  { name: 'with reduced motion, by keyboard', reducedMotion: 'reduce', hand: keys },
+  { name: 'with motion, by mouse', reducedMotion: 'no-preference', hand: mouseInput },
+  { name: 'with reduced motion, by keyboard', reducedMotion: 'reduce', hand: keyboardInput },
 ] as const;
 
 for (const { name, reducedMotion, hand } of variants) {
@@ -28,7 +28,7 @@ for (const { name, reducedMotion, hand } of variants) {
       const visitor = await Visitor.arrive(page, hand, 'sparse');
       await visitor.open('Course');
       await visitor.press(/^0 One rule/);
-      for (const place of writePlaces) await test.step(place, () => solveAndGoOn(visitor, place));
+      for (const place of exerciseRoutes) await test.step(place, () => solveAndContinue(visitor, place));
       const stages = page.getByRole('region', { name: 'Write Raft' }).getByRole('listitem');
       await expect(stages.first()).toBeVisible();
       await expect(stages.filter({ hasNot: page.getByLabel('done', { exact: true }) })).toHaveCount(0);

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import type { Page } from 'playwright/test';
 
 /** The axe rules whose result depends on the theme. */
-const ofColours = ['color-contrast', 'link-in-text-block'];
+const COLOR_RULES = ['color-contrast', 'link-in-text-block'];
 
 /** Returns the minified source of the axe version that `@axe-core/playwright` depends on. */
 function minifiedAxe(): string {
@@ -13,7 +13,7 @@ function minifiedAxe(): string {
 }
 
 /** Returns one line per accessibility violation inside the selector `within`. If `rules` is given, only those axe rules run. */
-export async function complaints(page: Page, within = 'html', rules?: string[]): Promise<string[]> {
+export async function accessibilityViolations(page: Page, within = 'html', rules?: string[]): Promise<string[]> {
   const hasAxe = await page.evaluate(() => {
     // Finish all finite animations first: an element that is still fading in fails the contrast check.
     for (const animation of document.getAnimations()) if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
@@ -31,10 +31,10 @@ export async function complaints(page: Page, within = 'html', rules?: string[]):
 }
 
 /** Returns the violations in the light theme, followed by the colour violations in the dark theme. */
-export async function complaintsInBothThemes(page: Page, within = 'html'): Promise<string[]> {
-  const light = await complaints(page, within);
+export async function accessibilityViolationsInBothThemes(page: Page, within = 'html'): Promise<string[]> {
+  const light = await accessibilityViolations(page, within);
   await page.emulateMedia({ colorScheme: 'dark' });
-  const dark = await complaints(page, within, ofColours);
+  const dark = await accessibilityViolations(page, within, COLOR_RULES);
   await page.emulateMedia({ colorScheme: 'light' });
-  return [...light, ...dark.map((complaint) => `dark: ${complaint}`)];
+  return [...light, ...dark.map((violation) => `dark: ${violation}`)];
 }

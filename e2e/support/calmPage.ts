@@ -4,7 +4,7 @@
  */
 import { expect, type Locator, type Page } from 'playwright/test';
 import type { NewCluster } from '../../src/cli/playwright/playwright.ts';
-import { type Asked, Playground, type Role } from './playground.ts';
+import { type ClientRequestForm, Playground, type RoleLabel } from './playground.ts';
 
 export class CalmPage extends Playground {
   /** Opens the first screen, with the usual first run or with `run`. */
@@ -17,20 +17,20 @@ export class CalmPage extends Playground {
   }
 
   /** The narration column beside the stage, labelled "Now". */
-  get now(): Locator {
+  get narration(): Locator {
     return this.page.getByRole('region', { name: 'Now', exact: true });
   }
 
   /** The heading of the narration column: the headline, or the inspector's heading while something is selected. */
   override get headline(): Locator {
-    return this.now.getByRole('heading', { level: 2 });
+    return this.narration.getByRole('heading', { level: 2 });
   }
 
   button(name: string | RegExp): Locator {
     return this.page.getByRole('button', { name, exact: true });
   }
 
-  override async expectRole(node: string, role: Role): Promise<void> {
+  override async expectRole(node: string, role: RoleLabel): Promise<void> {
     await expect(this.node(node)).toHaveAccessibleName(new RegExp(`^${node}, ${role}\\b`));
   }
 
@@ -42,9 +42,9 @@ export class CalmPage extends Playground {
   }
 
   /** Sends a client request and leaves the form open, with the request shown below it. The first write also opens the logs. */
-  override async send(asked: Asked): Promise<void> {
+  override async send(request: ClientRequestForm): Promise<void> {
     await this.openRequestForm();
-    await this.submitRequest(asked);
+    await this.submitRequest(request);
     await this.idle();
   }
 

@@ -5,10 +5,11 @@ import { Playground } from './playground.ts';
 import type { Page } from './test.ts';
 
 /** Returns the built-in Raft source with `code` inserted at the start of `onElectionTimeout`. */
-export const electing = (code: string): string => WHOLE_RAFT.replace('function onElectionTimeout(node) {', (head) => `${head} ${code}`);
+export const raftWithTimeoutCode = (code: string): string =>
+  WHOLE_RAFT.replace('function onElectionTimeout(node) {', (head) => `${head} ${code}`);
 
 /** Returns one answer link per line, given each student's source by name. */
-export function classOf(codes: Readonly<Record<string, string>>): string {
+export function answerLinksOf(codes: Readonly<Record<string, string>>): string {
   const task = { title: 'Elections', text: '', stage: 'stand' } as const;
   return Object.entries(codes)
     .map(([name, code]) => writeCodeAnswerLink({ task, name, code }))
@@ -16,7 +17,7 @@ export function classOf(codes: Readonly<Record<string, string>>): string {
 }
 
 /** Opens the Homework screen and, if `links` is given, pastes and grades them. */
-export async function showAnswers(page: Page, links?: string): Promise<void> {
+export async function openHomeworkAnswers(page: Page, links?: string): Promise<void> {
   await new Playground(page).find('homework', /set a task/);
   if (links === undefined) return;
   await page.getByRole('textbox', { name: 'Links or a table' }).fill(links);

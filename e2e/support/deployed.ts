@@ -11,7 +11,7 @@ import { contentPolicy } from '../../tools/contentPolicy.mjs';
 import { addServiceWorker } from '../../tools/sitePlugins.mjs';
 import { builtSite } from '../../tools/site.mjs';
 
-const types: Record<string, string> = {
+const CONTENT_TYPES: Record<string, string> = {
   '.html': 'text/html',
   '.js': 'text/javascript',
   '.css': 'text/css',
@@ -21,28 +21,28 @@ const types: Record<string, string> = {
 };
 
 /** A host name that the page doesn't treat as localhost. It resolves to 127.0.0.1 in browsers started with `NON_LOCAL_HOST_ARGUMENTS`. */
-export const farHost = 'site.playground.test';
-export const farHostArguments = [
+export const NON_LOCAL_HOST = 'site.playground.test';
+export const NON_LOCAL_HOST_ARGUMENTS = [
   '--host-resolver-rules=MAP *.playground.test 127.0.0.1',
   '--unsafely-treat-insecure-origin-as-secure=*.playground.test',
 ];
 
-export interface Deployed {
+export interface DeployedSite {
   readonly url: string;
   /** Lists every file that the page may request; `''` is the page itself. */
   files(): Promise<string[]>;
   /** Replaces the site with a version in which every script and style sheet has a different file name. */
-  renew(): Promise<void>;
+  deployNewVersion(): Promise<void>;
   /** Serves `text` for `path`, without a content security policy. Null restores the real file. */
-  give(path: string, text: string | null): void;
+  overrideFile(path: string, text: string | null): void;
   close(): Promise<void>;
 }
 
 /** Starts a server for the built site under the path `under`, such as `/some/path/`. */
-export async function deploy(under: string, host = farHost): Promise<Deployed> {
+export async function deploySite(under: string, host = NON_LOCAL_HOST): Promise<DeployedSite> {
   let folder = await builtSite();
   let renewed: string | null = null;
-  const given = new Map<string, string | null>();
+  const overrides = new Map<string, string | null>();
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost');
     const asked = pathname.startsWith(under) ? pathname.slice(under.length) || 'index' : 'missing';
@@ -53,8 +53,8 @@ export async function deploy(under: string, host = farHost): Promise<Deployed> {
     const path = extname(asked) === '' ? `${asked}.html` : asked;
     readFile(join(folder, path)).then(
       (file) => {
-        const other = given.get(path) ?? null;
-        response.setHeader('content-type', types[extname(path)] ?? 'application/octet-stream');
+        const other = overrides.get(path) ?? null;
+        response.setHeader('content-type', CONTENT_TYPES[extname(path)] ?? 'application/octet-stream');
         if (other === null) response.setHeader('content-security-policy', contentPolicy(path, file.toString()));
         response.end(other ?? file);
       },
@@ -71,14 +71,14 @@ export async function deploy(under: string, host = farHost): Promise<Deployed> {
         .filter((path) => !path.startsWith('.vite') && path !== 'serviceWorker.js')
         .map((path) => (path === 'index.html' ? '' : path));
     },
-    renew: async () => {
+    deployNewVersion: async () => {
       renewed = await mkdtemp(join(tmpdir(), 'renewed-site-'));
       await cp(folder, renewed, { recursive: true });
-      await renameParts(renewed);
+      await renameAssets(renewed);
       await addServiceWorker(renewed);
       folder = renewed;
     },
-    give: (path, text) => given.set(path, text),
+    overrideFile: (path, text) => overrides.set(path, text),
     close: async () => {
       server.closeAllConnections();
       server.close();
@@ -87,7 +87,7 @@ export async function deploy(under: string, host = farHost): Promise<Deployed> {
   };
 }
 
-async function renameParts(site: string): Promise<void> {
+async function renameAssets(site: string): Promise<void> {
   const assets = join(site, 'assets');
   const parts = new Set(await readdir(assets));
   const renamed = (name: string): string => (parts.has(name) ? name.replace(/(\.\w+)$/, '-renewed$1') : name);

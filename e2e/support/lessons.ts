@@ -17,22 +17,22 @@ import { CONCLUSION } from '../../src/testing/conclusions.ts';
 import type { Visitor } from './visitor.ts';
 
 /** How a test operates controls: by keyboard, mouse or touch. */
-export interface Hand {
+export interface InputMethod {
   press(button: Locator): Promise<void>;
   choose(radio: Locator): Promise<void>;
 }
 
-export const keys: Hand = {
+export const keyboardInput: InputMethod = {
   press: (button) => button.press('Enter'),
   choose: (radio) => radio.press('Space'),
 };
 
-export const mouse: Hand = {
+export const mouseInput: InputMethod = {
   press: (button) => button.click(),
   choose: (radio) => radio.locator('..').click(),
 };
 
-export const finger: Hand = {
+export const touchInput: InputMethod = {
   press: (button) => button.tap(),
   // The radio input itself is hidden, so tap its label.
   choose: (radio) => radio.locator('..').tap(),
@@ -46,23 +46,23 @@ const questions = [...courseLessons, ...challenges, ...findTheBugLessons].flatMa
  * Decides whether the test answers this question correctly. Within each kind of question it alternates, so both kinds of feedback
  * are covered.
  */
-function isAnsweredRightly(step: PredictStep): boolean {
+function shouldAnswerCorrectly(step: PredictStep): boolean {
   return questions.filter(({ asks }) => asks.by === step.asks.by).indexOf(step) % 2 === 0;
 }
 
 /** Opens a lesson, a challenge or a find-the-bug exercise from the course page. */
 export async function openLesson(visitor: Visitor, { number, name, question }: CourseLesson): Promise<void> {
-  const { page, hand } = visitor;
+  const { page, input } = visitor;
   await visitor.open('Course');
   const asLesson = page.getByRole('button', { name: `${number} ${name} ${question}` });
   const asChallenge = page.getByTitle(question, { exact: true }).filter({ hasText: name });
   const asBug = page.getByLabel(`${number}. ${name}`, { exact: true });
-  await hand.press(asLesson.or(asChallenge).or(asBug));
+  await input.press(asLesson.or(asChallenge).or(asBug));
 }
 
 /** Plays the open lesson from its first step to its closing card. */
 export async function playLesson(visitor: Visitor, lesson: CourseLesson): Promise<void> {
-  const { page, playground, hand } = visitor;
+  const { page, playground, input } = visitor;
   const panel = page.getByRole('region', { name: 'Lesson' });
   for (const [at, step] of lesson.steps.entries()) {
     await expect(panel).toContainText(lesson.name);
@@ -70,13 +70,13 @@ export async function playLesson(visitor: Visitor, lesson: CourseLesson): Promis
     await playground.idle();
     if (step.kind === 'predict') {
       // Poll, because the screen reader text only catches up with the screen after a second without changes.
-      await expect.poll(() => conclusions(page, lesson.name), step.question).toEqual([]);
-      await predict(panel, step, isAnsweredRightly(step), hand);
-    } else if (step.kind === 'reveal') await look(panel, step, hand);
-    else if (step.kind === 'do') await doIt(panel, step, hand);
+      await expect.poll(() => visibleConclusions(page, lesson.name), step.question).toEqual([]);
+      await answerPrediction(panel, step, shouldAnswerCorrectly(step), input);
+    } else if (step.kind === 'reveal') await playRevealStep(panel, step, input);
+    else if (step.kind === 'do') await playTaskStep(panel, step, input);
     // Answering a prediction moves on to its reveal step without a press of Next.
     if (step.kind !== 'predict' || lesson.steps[at + 1]?.kind !== 'reveal')
-      await press(panel, at + 1 === lesson.steps.length ? 'Finish' : 'Next', hand);
+      await press(panel, at + 1 === lesson.steps.length ? 'Finish' : 'Next', input);
   }
   await expect(panel.getByRole('heading', { level: 2 })).toHaveText(lesson.card.title);
   visitor.expectNoErrors();
@@ -86,7 +86,7 @@ export async function playLesson(visitor: Visitor, lesson: CourseLesson): Promis
  * Returns the texts, accessible names and tooltips outside the lesson panel that state a conclusion, and so might give away or
  * contradict the answer.
  */
-async function conclusions(page: Page, title: string): Promise<string[]> {
+async function visibleConclusions(page: Page, title: string): Promise<string[]> {
   const texts = await page.evaluate(() => {
     const found: string[] = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_ELEMENT | NodeFilter.SHOW_TEXT);
@@ -102,10 +102,10 @@ async function conclusions(page: Page, title: string): Promise<string[]> {
 }
 
 /** Presses the primary button for as long as it says *Read on*, which scrolls the panel's text to its end. */
-export async function readOn(panel: Locator, hand: Hand): Promise<void> {
-  const ink = panel.locator('[data-ink]');
+export async function scrollToEndOfText(panel: Locator, input: InputMethod): Promise<void> {
+  const primaryButton = panel.locator('[data-ink]');
   const isUnread = () =>
-    ink.evaluate(async (button) => {
+    primaryButton.evaluate(async (button) => {
       // The page measures scrolling and growth with the browser's next frame, which is also when a new observer is first called.
       await new Promise((drawn) => new ResizeObserver((_, observer) => drawn(observer.disconnect())).observe(document.body));
       return button.textContent === 'Read on';
@@ -114,7 +114,7 @@ export async function readOn(panel: Locator, hand: Hand): Promise<void> {
   while (await isUnread()) {
     // Scrolling is animated, and the button changes its meaning on the way. So wait until the text has come to rest.
     const target = await text.evaluate(({ scrollTop, clientHeight }) => scrollTop + clientHeight * 0.8);
-    await hand.press(ink);
+    await input.press(primaryButton);
     await expect
       .poll(() => text.evaluate((body, top) => Math.min(top, body.scrollHeight - body.clientHeight) - body.scrollTop, target), {
         intervals: [100],
@@ -123,26 +123,26 @@ export async function readOn(panel: Locator, hand: Hand): Promise<void> {
   }
 }
 
-async function press(panel: Locator, name: string, hand: Hand): Promise<void> {
-  if (name === 'Next' || name === 'Finish') await readOn(panel, hand);
+async function press(panel: Locator, name: string, input: InputMethod): Promise<void> {
+  if (name === 'Next' || name === 'Finish') await scrollToEndOfText(panel, input);
   const button = panel.getByRole('button', { name, exact: true });
   await expect(button).not.toHaveAttribute('aria-disabled', 'true');
-  await hand.press(button);
+  await input.press(button);
 }
 
 /** Answers a prediction question, correctly or not, and checks the feedback. */
-export async function predict(panel: Locator, step: PredictStep, rightly: boolean, hand: Hand): Promise<void> {
+export async function answerPrediction(panel: Locator, step: PredictStep, correctly: boolean, input: InputMethod): Promise<void> {
   const right = correctAnswerOf(step);
-  const answer = rightly ? right : tempting(step, right);
-  expect(isSameAnswer(answer, right)).toBe(rightly);
-  await give(panel, step, answer, hand);
-  await press(panel, 'Find out', hand);
-  await expect(panel).toContainText(rightly ? /\S is right\./ : 'It’s ');
+  const answer = correctly ? right : plausibleWrongAnswer(step, right);
+  expect(isSameAnswer(answer, right)).toBe(correctly);
+  await enterAnswer(panel, step, answer, input);
+  await press(panel, 'Find out', input);
+  await expect(panel).toContainText(correctly ? /\S is right\./ : 'It’s ');
   await expect(panel).toContainText(feedbackForAnswer(step, answer, right));
 }
 
 /** Returns a plausible wrong answer: a mistake that the lesson anticipates, or else any answer other than the right one. */
-function tempting({ asks, run }: PredictStep, right: LessonAnswer): LessonAnswer {
+function plausibleWrongAnswer({ asks, run }: PredictStep, right: LessonAnswer): LessonAnswer {
   switch (right.by) {
     case 'choice':
       return { by: 'choice', option: right.option === 0 ? 1 : 0 };
@@ -157,44 +157,44 @@ function tempting({ asks, run }: PredictStep, right: LessonAnswer): LessonAnswer
   }
 }
 
-async function give(panel: Locator, { asks }: PredictStep, answer: LessonAnswer, hand: Hand): Promise<void> {
+async function enterAnswer(panel: Locator, { asks }: PredictStep, answer: LessonAnswer, input: InputMethod): Promise<void> {
   if (answer.by === 'choice')
-    await hand.choose(
+    await input.choose(
       panel.getByRole('radio', { name: asks.by === 'choice' ? (asks.options[answer.option]?.text ?? '') : '', exact: true }),
     );
-  else if (answer.by === 'node') await hand.choose(panel.getByRole('radio', { name: answer.node ?? 'no node', exact: true }));
+  else if (answer.by === 'node') await input.choose(panel.getByRole('radio', { name: answer.node ?? 'no node', exact: true }));
   else if (answer.by === 'numbers') {
     for (const [i, number] of answer.numbers.entries()) await panel.getByRole('textbox').nth(i).fill(String(number));
   } else {
     // To answer with an empty log, draw an entry and remove it: an untouched drawing doesn't count as an answer.
-    for (const term of answer.numbers.length === 0 ? [1] : answer.numbers) await press(panel, `Term ${term}`, hand);
-    if (answer.numbers.length === 0) await press(panel, 'Remove the last entry', hand);
+    for (const term of answer.numbers.length === 0 ? [1] : answer.numbers) await press(panel, `Term ${term}`, input);
+    if (answer.numbers.length === 0) await press(panel, 'Remove the last entry', input);
   }
 }
 
 /** Plays a reveal step. If it asks what was seen, chooses every wrong option first, checking its feedback, and then the right one. */
-async function look(panel: Locator, step: RevealStep, hand: Hand): Promise<void> {
+async function playRevealStep(panel: Locator, step: RevealStep, input: InputMethod): Promise<void> {
   await expect(panel.getByRole('button', { name: /^Moment \d$/ })).toHaveCount(step.rules.length);
   if (step.saw.length === 0) return;
-  await press(panel, 'Next', hand);
+  await press(panel, 'Next', input);
   const [right = 0] = correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until));
   for (const [i, { text, because }] of step.saw.entries()) {
     if (i === right) continue;
-    await hand.choose(panel.getByRole('radio', { name: text, exact: true }));
+    await input.choose(panel.getByRole('radio', { name: text, exact: true }));
     await expect(panel.getByText(because)).toBeInViewport({ ratio: 0.9 });
     await expect(panel).toContainText('Look again.');
   }
   const seen = step.saw[right];
-  if (seen !== undefined) await hand.choose(panel.getByRole('radio', { name: seen.text, exact: true }));
+  if (seen !== undefined) await input.choose(panel.getByRole('radio', { name: seen.text, exact: true }));
 }
 
 /** Completes a task step by taking each level of help in turn: Hint, Show and Solve. */
-async function doIt(panel: Locator, step: TaskStep, hand: Hand): Promise<void> {
+async function playTaskStep(panel: Locator, step: TaskStep, input: InputMethod): Promise<void> {
   await expect(panel.getByRole('list', { name: 'Goals' }).getByRole('checkbox')).toHaveCount(step.goals.length);
-  await press(panel, 'Hint', hand);
+  await press(panel, 'Hint', input);
   await expect(panel).toContainText(step.hint);
-  await press(panel, 'Show', hand);
+  await press(panel, 'Show', input);
   await expect(panel).toContainText(step.show.text);
-  await press(panel, 'Solve', hand);
+  await press(panel, 'Solve', input);
   await expect(panel).toContainText('Done. This is one way to do it.', { timeout: 120_000 });
 }

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Locator, type Page } from './test.ts';
 
 /** A custom experiment definition, small enough to finish immediately. */
-export const ownQuestion = {
+export const smallExperiment = {
   version: 1,
   name: 'Is a short timeout quicker?',
   measure: 'failover',
@@ -14,7 +14,7 @@ export const ownQuestion = {
   leavesOut: ['Writing to disk takes no time.'],
 };
 
-export class NumbersDesk {
+export class ExperimentsPageObject {
   readonly page: Page;
   readonly advice: Locator;
   readonly plot: Locator;
@@ -27,7 +27,7 @@ export class NumbersDesk {
     this.run = page.getByRole('region', { name: 'The run of one dot' });
   }
 
-  async drop(name: string, text: string): Promise<void> {
+  async dropFile(name: string, text: string): Promise<void> {
     const carried = await this.page.evaluateHandle(
       ([fileName = '', contents = '']) => {
         const transfer = new DataTransfer();
@@ -45,7 +45,7 @@ export class NumbersDesk {
   }
 
   /** Waits until all trials have finished and one trial's run is shown below the plot. */
-  async answered(): Promise<void> {
+  async waitForResult(): Promise<void> {
     await expect(this.page.getByText('run in this page')).toBeVisible({ timeout: 60_000 });
     await expect(this.run.getByRole('button', { name: 'Open on the stage' })).toBeVisible();
   }

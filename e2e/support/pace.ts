@@ -101,7 +101,7 @@ function hurryAnimations(): void {
 }
 
 /** Limits each round of the editor's background fuzzer to `events` events instead of 300,000. Call it before the page is opened. */
-export async function limitBackgroundHunt(page: Page, events = 1): Promise<void> {
+export async function limitBackgroundFuzzer(page: Page, events = 1): Promise<void> {
   await page.addInitScript((limit) => {
     interface Order {
       readonly job?: string;
@@ -109,14 +109,14 @@ export async function limitBackgroundHunt(page: Page, events = 1): Promise<void>
     }
     const post = Reflect.get(MessagePort.prototype, 'postMessage') as (...all: unknown[]) => void;
     MessagePort.prototype.postMessage = function (order: Order | null, ...rest: unknown[]) {
-      const isHunt = order?.job === 'hunt';
-      post.call(this, isHunt ? { ...order, input: { ...order.input, budget: { events: limit } } } : order, ...rest);
+      const isFuzzJob = order?.job === 'hunt';
+      post.call(this, isFuzzJob ? { ...order, input: { ...order.input, budget: { events: limit } } } : order, ...rest);
     };
   }, events);
 }
 
 /** Stops all timeouts of `ms` or longer from firing. Call it before the page is opened. */
-export async function withoutTimersFrom(page: Page, ms: number): Promise<void> {
+export async function disableLongTimers(page: Page, ms: number): Promise<void> {
   await page.addInitScript((limit) => {
     const later = setTimeout;
     Object.assign(window, { setTimeout: (work: () => void, delay = 0) => (delay < limit ? later(work, delay) : 0) });

@@ -6,17 +6,17 @@ import { expect, type Locator, type Page } from 'playwright/test';
 import type { NewCluster } from '../../src/cli/playwright/playwright.ts';
 import { RaftCluster } from '../../src/cli/playwright/raftCluster.ts';
 import { FrameClock } from './frameClock.ts';
-import { untilElementMatches, untilMatches } from './waiting.ts';
+import { waitUntilElementMatches, waitForSelector } from './waiting.ts';
 
 /** The values to enter in the New run dialog. */
-export interface RunChoice {
+export interface NewRunForm {
   readonly size?: number;
   readonly seed?: number;
   readonly preset?: 'Playground' | 'Paper' | 'raftos';
 }
 
 /** The values to enter in the client request form. */
-export interface Asked {
+export interface ClientRequestForm {
   readonly operation?: 'set' | 'delete' | 'compare-and-set' | 'append';
   readonly key: string;
   readonly value?: string;
@@ -31,7 +31,7 @@ export interface Point {
   readonly y: number;
 }
 
-export type Role = 'leader' | 'old leader' | 'follower' | 'candidate' | 'crashed' | 'paused';
+export type RoleLabel = 'leader' | 'old leader' | 'follower' | 'candidate' | 'crashed' | 'paused';
 
 export class Playground {
   /** The area for notices, above the timeline. */
@@ -115,7 +115,7 @@ export class Playground {
 
   /** Waits until nothing is playing and no engine request is pending. */
   async idle(): Promise<void> {
-    await untilMatches(this.page, 'html[data-idle=true]');
+    await waitForSelector(this.page, 'html[data-idle=true]');
   }
 
   /** Chooses a playback speed from the speed menu. */
@@ -135,10 +135,10 @@ export class Playground {
   }
 
   /** Types a query into the command palette and chooses the first result that matches `name`. */
-  async find(wish: string, name: string | RegExp = /./): Promise<void> {
+  async find(query: string, name: string | RegExp = /./): Promise<void> {
     await this.page.keyboard.press('ControlOrMeta+k');
     const palette = this.page.getByRole('dialog', { name: 'Find anything' });
-    await palette.getByRole('combobox').fill(wish);
+    await palette.getByRole('combobox').fill(query);
     await palette.getByRole('option', { name }).first().click();
     await expect(palette).toBeHidden();
     await this.idle();
@@ -164,14 +164,14 @@ export class Playground {
   }
 
   /** Waits until a button accepts clicks. It ignores them briefly after it appears or changes its meaning. */
-  async ready(button: Locator): Promise<void> {
-    await untilElementMatches(button, ':not([data-fresh])');
+  async waitUntilClickable(button: Locator): Promise<void> {
+    await waitUntilElementMatches(button, ':not([data-fresh])');
   }
 
   /** Clicks one of the three suggested actions on the calm page. */
-  async takeTurn(name: string | RegExp): Promise<void> {
+  async takeSuggestedAction(name: string | RegExp): Promise<void> {
     const button = this.page.getByRole('group', { name: 'Your turn' }).getByRole('button', { name });
-    await this.ready(button);
+    await this.waitUntilClickable(button);
     await button.click();
     await this.idle();
   }
@@ -210,7 +210,7 @@ export class Playground {
     return this.page.getByRole('region', { name: 'Logs', exact: true }).getByRole('button', { name: new RegExp(`^${node}, `) });
   }
 
-  async expectRole(node: string, role: Role): Promise<void> {
+  async expectRole(node: string, role: RoleLabel): Promise<void> {
     await expect(this.row(node)).toHaveAccessibleName(new RegExp(`^${node}, ${role}, term \\d+$`));
   }
 
@@ -230,7 +230,7 @@ export class Playground {
   }
 
   async expectDicts(nodes: readonly string[], key: string, value: string): Promise<void> {
-    for (const node of nodes) await expect(this.dict(node, key)).toHaveText(new RegExp(`${escaped(value)}$`));
+    for (const node of nodes) await expect(this.dict(node, key)).toHaveText(new RegExp(`${escapeRegExp(value)}$`));
   }
 
   // The stage
@@ -246,13 +246,13 @@ export class Playground {
   }
 
   /** Returns the centre of the node's circle, in viewport pixels. */
-  async placeOf(node: string): Promise<Point> {
-    return middleOf(this.node(node).locator('circle').first());
+  async positionOf(node: string): Promise<Point> {
+    return centerOf(this.node(node).locator('circle').first());
   }
 
   /** Opens the node's context menu on the stage and chooses `action`. */
-  async chooseOn(node: string, action: string): Promise<void> {
-    const { x, y } = await this.placeOf(node);
+  async chooseFromNodeMenu(node: string, action: string): Promise<void> {
+    const { x, y } = await this.positionOf(node);
     await this.page.mouse.click(x, y, { button: 'right' });
     await this.page
       .getByRole('menu', { name: `Actions on ${node}` })
@@ -266,7 +266,7 @@ export class Playground {
   }
 
   /** Locates in-flight messages by accessible name, such as `AppendEntries S2 to S1, 1 entry, …`. */
-  flying(name: string | RegExp): Locator {
+  messageInFlight(name: string | RegExp): Locator {
     return this.page.getByRole('region', { name: 'Cluster' }).getByRole('button', { name });
   }
 
@@ -293,7 +293,7 @@ export class Playground {
   }
 
   async #between(a: string, b: string): Promise<Point> {
-    const [from, to] = [await this.placeOf(a), await this.placeOf(b)];
+    const [from, to] = [await this.positionOf(a), await this.positionOf(b)];
     return { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   }
 
@@ -310,31 +310,31 @@ export class Playground {
   }
 
   /** Clicks a button in the inspector, which acts on the current selection. */
-  async act(name: string): Promise<void> {
+  async clickInInspector(name: string): Promise<void> {
     await this.inspector.getByRole('button', { name, exact: true }).click();
     await this.idle();
   }
 
   async crash(node: string): Promise<void> {
     await this.select(node);
-    await this.act('Crash');
+    await this.clickInInspector('Crash');
     await this.expectRole(node, 'crashed');
   }
 
   async restart(node: string): Promise<void> {
     await this.select(node);
-    await this.act('Restart');
+    await this.clickInInspector('Restart');
     await expect(this.row(node)).not.toHaveAccessibleName(/crashed/);
   }
 
   /** Fills in the client bar and sends the request. Doesn't wait for the cluster's reply. */
-  async send(asked: Asked): Promise<void> {
-    await this.submitRequest(asked);
+  async send(request: ClientRequestForm): Promise<void> {
+    await this.submitRequest(request);
     // Leave the form, so that keys act as shortcuts again instead of typing the next value.
     await this.page.keyboard.press('Escape');
   }
 
-  protected async submitRequest({ operation = 'set', key, value, expected, to }: Asked): Promise<void> {
+  protected async submitRequest({ operation = 'set', key, value, expected, to }: ClientRequestForm): Promise<void> {
     const form = this.page.getByRole('form', { name: 'Client request' });
     await form.getByRole('combobox', { name: 'Operation' }).selectOption({ label: operation });
     await form.getByRole('textbox', { name: 'key' }).fill(key);
@@ -354,7 +354,7 @@ export class Playground {
   }
 
   /** Chooses an item from the menu of the stage's *Partition* button. */
-  async cut(name: string): Promise<void> {
+  async chooseFromPartitionMenu(name: string): Promise<void> {
     await this.page.getByRole('button', { name: 'Partition' }).click();
     await this.page.getByRole('menuitem', { name }).click();
     await this.idle();
@@ -362,7 +362,7 @@ export class Playground {
 
   /** Opens the Partition dialog and returns it. */
   async chooseGroups(): Promise<Locator> {
-    await this.cut('Choose groups');
+    await this.chooseFromPartitionMenu('Choose groups');
     return this.page.getByRole('dialog', { name: 'Partition' });
   }
 
@@ -381,19 +381,19 @@ export class Playground {
   }
 
   /** Chooses an item from the overflow menu of the stage's toolbar. */
-  async more(name: string): Promise<void> {
+  async chooseFromMoreTools(name: string): Promise<void> {
     await this.page.getByRole('button', { name: 'More tools' }).click();
     await this.page.getByRole('menuitem', { name }).click();
   }
 
   async healAll(): Promise<void> {
-    await this.cut('Heal all');
+    await this.chooseFromPartitionMenu('Heal all');
   }
 
   // The run
 
   /** Starts a run through the New run dialog. The run is paused before its first event. */
-  async newRun({ size, seed, preset }: RunChoice): Promise<void> {
+  async newRun({ size, seed, preset }: NewRunForm): Promise<void> {
     await this.page.getByRole('button', { name: 'New run' }).click();
     const dialog = this.page.getByRole('dialog', { name: 'New run' });
     if (preset !== undefined || seed !== undefined) await dialog.getByRole('button', { name: 'More settings' }).click();
@@ -437,7 +437,7 @@ export class Playground {
   }
 
   /** Opens the first run in the library that matches `name`, paused at its beginning. */
-  async openOffered(name: RegExp): Promise<void> {
+  async openFromLibrary(name: RegExp): Promise<void> {
     const library = await this.openLibrary();
     await library.getByRole('button', { name }).first().click();
     await expect(this.page.getByRole('heading', { name: 'Library', level: 2 })).toBeHidden();
@@ -460,12 +460,12 @@ export class Playground {
 }
 
 /** Returns the centre of an element's bounding box, in viewport pixels. */
-export async function middleOf(element: Locator): Promise<Point> {
+export async function centerOf(element: Locator): Promise<Point> {
   const box = await element.boundingBox();
   if (box === null) throw new Error('It is not on the screen.');
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-function escaped(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }

@@ -17,12 +17,12 @@ interface Renderer {
 }
 
 /** How closely this machine's rendering matches the reference screenshots, which decides how strictly they are compared. */
-export type Likeness = 'same pixels' | 'same layout' | 'other fonts';
+export type RendererMatch = 'same pixels' | 'same layout' | 'other fonts';
 
 const RECORD = new URL('../pictures/renderer.json', import.meta.url);
 
 /** Compares this browser with the one recorded in e2e/pictures/renderer.json. With `--update-snapshots`, records this browser first. */
-export async function likenessOf(browser: Browser): Promise<Likeness> {
+export async function compareRenderer(browser: Browser): Promise<RendererMatch> {
   const here = await rendererOf(browser);
   if (['all', 'changed'].includes(test.info().config.updateSnapshots)) {
     const widths = here.textWidths.join(', ');

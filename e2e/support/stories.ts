@@ -3,7 +3,7 @@ import { comparisonPresets } from '../../src/scenarios/comparisons.ts';
 import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
 import { libraryScenarios } from '../../src/scenarios/library.ts';
 import { zooScenarios } from '../../src/scenarios/scenarioZoo.ts';
-import { readOn } from './lessons.ts';
+import { scrollToEndOfText } from './lessons.ts';
 import { expect, type Locator } from './test.ts';
 import type { Visitor } from './visitor.ts';
 
@@ -32,10 +32,10 @@ const PRESSES_PER_CHAPTER = 8;
 
 /** Presses the forward button until the ending is shown, and expects the whole text of each chapter on the way. */
 export async function playStory(visitor: Visitor, { key, text }: ShippedStory, speed?: '10×'): Promise<void> {
-  const { page, playground, hand } = visitor;
+  const { page, playground, input } = visitor;
   const { name, story } = decodeScenario(text);
   await visitor.open('Library');
-  await hand.press(page.locator(`[data-card="${key}"]`));
+  await input.press(page.locator(`[data-card="${key}"]`));
   await expect(page.getByRole('heading', { name: 'Library', exact: true })).toBeHidden();
   const isComparison = key.startsWith('comparison/');
   if (isComparison) await expect(visitor.button('Close the comparison').or(page.getByLabel('Which cluster'))).toBeVisible();
@@ -47,8 +47,8 @@ export async function playStory(visitor: Visitor, { key, text }: ShippedStory, s
   const forward = visitor.button(/^(Start|Next\b.*)$/, panel);
   const goTo = async (paragraphs: readonly string[]): Promise<void> => {
     for (let presses = 0; presses < PRESSES_PER_CHAPTER; presses += 1) {
-      if (!isComparison) await readOn(panel, hand);
-      await hand.press(forward);
+      if (!isComparison) await scrollToEndOfText(panel, input);
+      await input.press(forward);
       await playground.idle();
       if ((await panel.textContent())?.includes(paragraphs[0] ?? '') === true) break;
     }
@@ -56,7 +56,7 @@ export async function playStory(visitor: Visitor, { key, text }: ShippedStory, s
   };
   for (const chapter of story.chapters) await goTo(chapter.text);
   await goTo([story.ending?.saw ?? '']);
-  if (!isComparison) await readOn(panel, hand);
+  if (!isComparison) await scrollToEndOfText(panel, input);
   await expect(visitor.button('Again', panel)).toBeVisible();
   if (await page.getByRole('dialog').isVisible()) await visitor.press('Close', page.getByRole('dialog'));
   visitor.expectNoErrors();
@@ -70,13 +70,13 @@ async function chooseSpeed(visitor: Visitor, preset: string): Promise<void> {
 
 /** A comparison begins with its story folded: into a strip at the side, or on a phone into two lines under the stage. */
 async function openComparisonText(visitor: Visitor): Promise<Locator> {
-  const { page, hand } = visitor;
+  const { page, input } = visitor;
   const [strip, unfold] = [page.getByTitle('Read the story'), visitor.button('Unfold the story')];
   await expect(strip.or(unfold).or(visitor.button('Fold the story'))).toBeVisible();
   if (await strip.isVisible()) {
-    await hand.press(strip);
+    await input.press(strip);
     return page.getByRole('dialog');
   }
-  if (await unfold.isVisible()) await hand.press(unfold);
+  if (await unfold.isVisible()) await input.press(unfold);
   return page.getByRole('region', { name: 'Story' });
 }

@@ -8,7 +8,7 @@ import { computeLeadership } from '../../src/session/facts/whoLeads.ts';
 import type { ObservedNode } from '../../src/trace/event.ts';
 import { englishReasonFormatter } from '../../src/i18n/en/steps.ts';
 
-export interface NodeTruth {
+export interface ExpectedNodeState {
   readonly id: string;
   readonly status: ObservedNode['status'];
   readonly term: number;
@@ -20,11 +20,11 @@ export interface NodeTruth {
   readonly terms: ReadonlyMap<number, number>;
 }
 
-export interface Moment {
+export interface ExpectedMoment {
   readonly event: number;
   /** Whether this moment is before the end of the run. */
   readonly before: boolean;
-  readonly nodes: readonly NodeTruth[];
+  readonly nodes: readonly ExpectedNodeState[];
   /** The current leaders: one or none, and more only if Election Safety is violated. */
   readonly leaders: readonly string[];
   readonly hindered: boolean;
@@ -35,40 +35,40 @@ export interface Moment {
 }
 
 /** How many evenly spaced events of a run are sampled. The last sample is the end of the run. */
-const PLACES = 40;
+const SAMPLE_COUNT = 40;
 
 /** Returns one sampled moment of each kind that the scenario reaches, including its end. */
-export function momentsOf(text: string): Moment[] {
-  return [...new Map(placesIn(text).map((moment) => [kindOf(moment), moment])).values()];
+export function distinctMomentsOf(text: string): ExpectedMoment[] {
+  return [...new Map(sampleMoments(text).map((moment) => [momentKindOf(moment), moment])).values()];
 }
 
 /**
  * Returns a key that is equal for moments that the page presents alike: number of leaders, stale or blocked leaders, node
  * statuses, and any violation.
  */
-export function kindOf({ nodes, leaders, hindered, broken }: Moment): string {
+export function momentKindOf({ nodes, leaders, hindered, broken }: ExpectedMoment): string {
   const statuses = [...new Set(nodes.map(({ status }) => status))].sort();
   return JSON.stringify([leaders.length, hindered, nodes.some(({ old }) => old), statuses, broken.length > 0]);
 }
 
-function placesIn(text: string): Moment[] {
+function sampleMoments(text: string): ExpectedMoment[] {
   const scenario = decodeScenario(text);
-  const told = createInlineWorld(scenario.setup);
-  const { run } = runToCompletion(runScenarioResumable(scenario, told, englishReasonFormatter));
-  const last = told.simulation.eventCount;
-  const events = new Set(Array.from({ length: PLACES }, (_, i) => Math.max(1, Math.round((last * (i + 1)) / PLACES))));
+  const fullRun = createInlineWorld(scenario.setup);
+  const { run } = runToCompletion(runScenarioResumable(scenario, fullRun, englishReasonFormatter));
+  const last = fullRun.simulation.eventCount;
+  const events = new Set(Array.from({ length: SAMPLE_COUNT }, (_, i) => Math.max(1, Math.round((last * (i + 1)) / SAMPLE_COUNT))));
 
   const committed = new Map<number, number>();
   const held = new Map<string, Map<number, number>>();
   let ledTerm = 0;
-  const shown = createInlineWorld(scenario.setup, {
+  const replay = createInlineWorld(scenario.setup, {
     commands: run.commands,
     listener: (_event, observed) => {
       observed.forEach(noteCommitted);
       for (const { node } of observed) if (node?.role === 'leader') ledTerm = Math.max(ledTerm, node.currentTerm);
     },
   });
-  shown.simulation.observed.forEach(noteCommitted);
+  replay.simulation.observed.forEach(noteCommitted);
   function noteCommitted({ id, node }: ObservedNode): void {
     if (node === null) return;
     const { log, commitIndex } = node;
@@ -79,21 +79,21 @@ function placesIn(text: string): Moment[] {
     for (const [index, term] of terms) if (index > 0 && index <= commitIndex && !committed.has(index)) committed.set(index, term);
   }
   return [...events].map((event) => {
-    while (shown.simulation.eventCount < event && shown.runOne(Infinity));
-    const { leader, rivals, blockedBy, old } = computeLeadership({ ...leadershipInputOf(shown.simulation), ledTerm });
+    while (replay.simulation.eventCount < event && replay.runOne(Infinity));
+    const { leader, rivals, blockedBy, old } = computeLeadership({ ...leadershipInputOf(replay.simulation), ledTerm });
     return {
       event,
       before: event < last,
-      nodes: shown.simulation.observed.map((node) => nodeTruth(node, old.has(node.id))),
+      nodes: replay.simulation.observed.map((node) => expectedNodeState(node, old.has(node.id))),
       leaders: leader === null ? [] : [leader, ...rivals].map(({ id }) => id),
       hindered: blockedBy !== null,
       committed: new Map(committed),
-      broken: shown.violations().map(({ property }) => property),
+      broken: replay.violations().map(({ property }) => property),
     };
   });
 }
 
-function nodeTruth({ id, status, node, disk }: ObservedNode, old: boolean): NodeTruth {
+function expectedNodeState({ id, status, node, disk }: ObservedNode, old: boolean): ExpectedNodeState {
   const { log, currentTerm } = node ?? disk;
   return {
     id,

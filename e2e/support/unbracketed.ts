@@ -5,7 +5,7 @@ import type { Page } from 'playwright/test';
  * Returns the distinct texts, accessible names, tooltips and placeholders outside the pseudo-language's brackets, in document
  * order. Numbers, node names and text that matches `isData` are ignored.
  */
-export async function unbracketed(page: Page, isData: RegExp): Promise<string[]> {
+export async function findUntranslatedTexts(page: Page, isData: RegExp): Promise<string[]> {
   const texts = await page.evaluate(() => {
     const found: string[] = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_ELEMENT | NodeFilter.SHOW_TEXT);

@@ -1,6 +1,6 @@
 /** Simulates a first-time visitor, who navigates by visible controls only, and records the page's uncaught errors. */
-import { type Hand, mouse } from './lessons.ts';
-import { type FramePace, limitBackgroundHunt, paceFrames } from './pace.ts';
+import { type InputMethod, mouseInput } from './lessons.ts';
+import { type FramePace, limitBackgroundFuzzer, paceFrames } from './pace.ts';
 import { Playground } from './playground.ts';
 import { expect, type Locator, type Page } from './test.ts';
 
@@ -13,17 +13,17 @@ export class Visitor {
 
   private constructor(
     readonly page: Page,
-    readonly hand: Hand,
+    readonly input: InputMethod,
   ) {
     this.playground = new Playground(page);
     page.on('pageerror', ({ message }) => this.#errors.push(message));
   }
 
   /** Opens the first screen. */
-  static async arrive(page: Page, hand: Hand = mouse, pace: FramePace = 'fast'): Promise<Visitor> {
-    const visitor = new Visitor(page, hand);
+  static async arrive(page: Page, input: InputMethod = mouseInput, pace: FramePace = 'fast'): Promise<Visitor> {
+    const visitor = new Visitor(page, input);
     await paceFrames(page, pace);
-    await limitBackgroundHunt(page);
+    await limitBackgroundFuzzer(page);
     page.setDefaultTimeout(CONTROL_TIMEOUT_MS);
     await page.goto('./');
     await visitor.playground.idle();
@@ -35,7 +35,7 @@ export class Visitor {
   }
 
   async press(name: string | RegExp, within?: Locator): Promise<void> {
-    await this.hand.press(this.button(name, within));
+    await this.input.press(this.button(name, within));
   }
 
   /** Opens the library or the course: by its button in the top bar, or from the *More* menu where the bar has no room for it. */
@@ -44,7 +44,7 @@ export class Visitor {
     if (await this.button(place, bar).isVisible()) await this.press(place, bar);
     else {
       await this.press('More', bar);
-      await this.hand.press(this.page.getByRole('menuitem', { name: place }));
+      await this.input.press(this.page.getByRole('menuitem', { name: place }));
     }
     await expect(this.page.getByRole('heading', { name: place, exact: true })).toBeVisible();
   }

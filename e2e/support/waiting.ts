@@ -8,14 +8,14 @@ import { expect, type Locator, type Page } from 'playwright/test';
 const OBSERVE_MS = 10_000;
 
 /** Waits until the page has an element that matches a CSS selector. */
-export async function untilMatches(page: Page, selector: string): Promise<void> {
+export async function waitForSelector(page: Page, selector: string): Promise<void> {
   // A navigation ends the observer with an error. `expect` then looks at the new document, and reports a failure well.
   const matches = await page.evaluate(observePage, { selector, limit: OBSERVE_MS }).catch(() => false);
   if (!matches) await expect(page.locator(selector).first()).toBeAttached();
 }
 
 /** Waits until an element is visible and matches a CSS selector. */
-export async function untilElementMatches(element: Locator, selector: string): Promise<void> {
+export async function waitUntilElementMatches(element: Locator, selector: string): Promise<void> {
   await element.evaluate(observeElement, selector, { timeout: OBSERVE_MS }).catch(() => undefined);
   await expect(element.and(element.page().locator(selector))).toBeVisible();
 }

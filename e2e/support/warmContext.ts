@@ -9,7 +9,7 @@
 import type { BrowserContext, Page } from 'playwright/test';
 
 /** Methods that change a context for all its later tabs. So does every method of its clock. */
-const LASTING = [
+const CONTEXT_CHANGING_METHODS = [
   'addCookies',
   'addInitScript',
   'addListener',
@@ -27,7 +27,7 @@ const LASTING = [
   'setOffline',
   'setStorageState',
 ];
-const CLOCK = ['fastForward', 'install', 'pauseAt', 'resume', 'runFor', 'setFixedTime', 'setSystemTime'];
+const CLOCK_METHODS = ['fastForward', 'install', 'pauseAt', 'resume', 'runFor', 'setFixedTime', 'setSystemTime'];
 
 /** A URL on the site's origin that loads no scripts: the server replies with one line of text. */
 const EMPTY_ADDRESS = './between-tests';
@@ -48,8 +48,8 @@ export class WarmContext {
     const markChanged = (): void => void (this.#isChanged = true);
     // Another tab may write to the storage at any time, even while it closes.
     context.on('page', () => (this.#tabsOpened += 1));
-    watchCalls(context, LASTING, markChanged);
-    watchCalls(context.clock, CLOCK, markChanged);
+    watchCalls(context, CONTEXT_CHANGING_METHODS, markChanged);
+    watchCalls(context.clock, CLOCK_METHODS, markChanged);
   }
 
   static async of(context: BrowserContext): Promise<WarmContext> {

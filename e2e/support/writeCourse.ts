@@ -5,10 +5,10 @@ import { expect } from './test.ts';
 import type { Visitor } from './visitor.ts';
 
 /** The part of the URL after `#write=` for each exercise, in course order. */
-export const writePlaces: readonly string[] = [...ruleExercises.map(({ rule }) => `rule/${rule}`), ...courseSteps.map(({ id }) => id)];
+export const exerciseRoutes: readonly string[] = [...ruleExercises.map(({ rule }) => `rule/${rule}`), ...courseSteps.map(({ id }) => id)];
 
 /** Opens every hint and the solution of the current exercise, waits until it is accepted, and moves to the next one. */
-export async function solveAndGoOn(visitor: Visitor, place: string): Promise<void> {
+export async function solveAndContinue(visitor: Visitor, place: string): Promise<void> {
   const { page } = visitor;
   const task = page.getByRole('region', { name: 'Task' });
   await expect(page).toHaveURL(new RegExp(`#write=${place}$`));
@@ -19,7 +19,7 @@ export async function solveAndGoOn(visitor: Visitor, place: string): Promise<voi
   }
   await visitor.press('Solution', task);
   await expect(task).toContainText('Our solution is in the editor now.');
-  const isLast = place === writePlaces.at(-1);
+  const isLast = place === exerciseRoutes.at(-1);
   // The button says *Skip* until the code is accepted. The last step runs the long tests.
   const accepted = isLast
     ? task.getByRole('button', { name: /, done$/ }).and(task.locator('[aria-current]'))

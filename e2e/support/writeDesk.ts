@@ -1,18 +1,18 @@
 /** Page object for the "Write Raft" code editor, operated by keyboard. */
 import { WHOLE_RAFT } from '../../src/userCode/texts/wholeRaft.ts';
-import { limitBackgroundHunt, paceFrames } from './pace.ts';
+import { limitBackgroundFuzzer, paceFrames } from './pace.ts';
 import { Playground } from './playground.ts';
 import { expect, type Locator, type Page } from './test.ts';
 
 /** Returns the number of the first line in the built-in Raft source that contains `code`. */
-export function lineWith(code: string): number {
+export function builtInRaftLineOf(code: string): number {
   const line = WHOLE_RAFT.split('\n').findIndex((each) => each.includes(code)) + 1;
   if (line === 0) throw new Error(`The page's Raft has no ${code}.`);
   return line;
 }
 
 /** A body for `onRequestVote`, as a student might write it. */
-export const VOTE = [
+export const STUDENT_VOTE_HANDLER = [
   'const mine = node.log.at(-1).term;',
   'const isNew = lastLogTerm === mine ? lastLogIndex >= node.log.length - 1 : lastLogTerm > mine;',
   'const yes = term === node.currentTerm && (node.votedFor ?? from) === from && isNew;',
@@ -21,11 +21,11 @@ export const VOTE = [
   "node.send(from, { type: 'RequestVoteReply', term: node.currentTerm, voteGranted: yes });",
 ].join('\n');
 
-export class WriteDesk {
+export class EditorPageObject {
   readonly playground: Playground;
   readonly text: Locator;
   readonly strip: Locator;
-  readonly slip: Locator;
+  readonly diagnostic: Locator;
   readonly whoRuns: Locator;
   readonly decided: Locator;
 
@@ -33,7 +33,7 @@ export class WriteDesk {
     this.playground = new Playground(page);
     this.text = page.getByRole('textbox', { name: /^Code of / });
     this.strip = page.getByRole('group', { name: 'The step on show' });
-    this.slip = page.getByTestId('slip');
+    this.diagnostic = page.getByTestId('slip');
     this.whoRuns = page.getByTestId('who-runs');
     this.decided = this.text.locator('.cm-line.cm-tone-decided');
   }
@@ -42,18 +42,18 @@ export class WriteDesk {
    * Installs the init scripts; call it before the page is opened. `fuzzEvents` is the budget of each round of the background
    * fuzzer, for tests that need one.
    */
-  static async prepare(page: Page, huntEvents?: number): Promise<WriteDesk> {
-    await limitBackgroundHunt(page, huntEvents);
+  static async prepare(page: Page, fuzzEvents?: number): Promise<EditorPageObject> {
+    await limitBackgroundFuzzer(page, fuzzEvents);
     await paceFrames(page, 'sparse');
-    return new WriteDesk(page);
+    return new EditorPageObject(page);
   }
 
   /** Opens the editor by its URL and pauses the run wherever it has got to. */
-  static async open(page: Page, huntEvents?: number): Promise<WriteDesk> {
-    const desk = await WriteDesk.prepare(page, huntEvents);
+  static async open(page: Page, fuzzEvents?: number): Promise<EditorPageObject> {
+    const editor = await EditorPageObject.prepare(page, fuzzEvents);
     await page.goto('./#write');
-    await desk.#pause();
-    return desk;
+    await editor.#pause();
+    return editor;
   }
 
   async #pause(): Promise<void> {
@@ -135,7 +135,7 @@ export class WriteDesk {
   }
 
   /** Downloads and returns the complete source. The editor's DOM only contains the visible lines. */
-  async downloaded(): Promise<string> {
+  async downloadSource(): Promise<string> {
     const coming = this.page.waitForEvent('download');
     await this.choose('Download');
     const chunks = await (await (await coming).createReadStream()).toArray();
