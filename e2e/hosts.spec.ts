@@ -1,6 +1,6 @@
 import { expect, test, type Page } from './support/test.ts';
-import type { Harness } from '../src/testing/browser/harness.ts';
-import type { Script } from '../src/testing/browser/traces.ts';
+import type { WorkerTestHarness } from '../src/testing/browser/harness.ts';
+import type { CommandScript } from '../src/testing/browser/traces.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../src/trace/run.ts';
 import { serveHarness } from '../tools/harness.mjs';
 
@@ -17,9 +17,9 @@ async function harness(page: Page): Promise<void> {
   await page.waitForFunction(() => 'harness' in window);
 }
 
-type WithHarness = { harness: Harness };
+type WithHarness = { harness: WorkerTestHarness };
 
-const quiet: Script = {
+const quiet: CommandScript = {
   setup: { seed: 11, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk },
   steps: [
     { at: 600, command: 'set' },
@@ -31,7 +31,7 @@ const quiet: Script = {
   until: 4000,
 };
 
-const rough: Script = {
+const rough: CommandScript = {
   setup: {
     seed: 5,
     cluster: freshCluster(5, { maxEntriesPerAppend: 2, maxInflightAppends: 3 }),

@@ -1,5 +1,5 @@
 /** Browser tests of test results for user code: they refer to the source currently in the editor, and hide no remark or skipped test. */
-import { legalVariants } from '../src/testing/userRafts/legalVariants.ts';
+import { legalRaftVariants } from '../src/testing/userRafts/legalVariants.ts';
 import { accessibilityViolations } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
 import { EditorPageObject } from './support/writeDesk.ts';
@@ -49,7 +49,7 @@ test(
     await expect(status).toHaveAttribute('data-tests', 'failed');
     await desk.text.focus();
     await page.keyboard.press('ControlOrMeta+a');
-    await page.keyboard.insertText(legalVariants['has terms of its own, like ballots in Paxos'] ?? '');
+    await page.keyboard.insertText(legalRaftVariants['has terms of its own, like ballots in Paxos'] ?? '');
     await expect(status).toContainText(/^\d+ tests pass, \d+ skipped\.$/);
     const [passed = 0, skipped = 0] = (await status.innerText()).match(/\d+/g)?.map(Number) ?? [];
     expect(passed + skipped).toBe(12);

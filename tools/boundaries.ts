@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseSources, typeCircles, violations } from '../src/testing/architecture.ts';
+import { parseSources, findTypeCycles, findArchitectureViolations } from '../src/testing/architecture.ts';
 import { root } from './bootstrap.mjs';
 
 const paths = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
@@ -14,8 +14,8 @@ const paths = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8'
 const mostTypeCircles = 0;
 
 const files = parseSources(new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')])));
-const found = violations(files);
-const circles = typeCircles(files);
+const found = findArchitectureViolations(files);
+const circles = findTypeCycles(files);
 for (const { path, line, rule, message } of found) {
   console.log(`${path}${line > 0 ? `:${line}` : ''}  ${rule}: ${message}`);
 }

@@ -2,17 +2,17 @@
 // the same rules to the real source tree.
 
 import { describe, expect, test } from 'vitest';
-import { type BrokenRule, parseSources, typeCircles, violations } from './architecture.ts';
+import { type ArchitectureViolation, parseSources, findTypeCycles, findArchitectureViolations } from './architecture.ts';
 
-const violationsIn = (files: ReadonlyMap<string, string>): BrokenRule[] => violations(parseSources(files));
+const violationsIn = (files: ReadonlyMap<string, string>): ArchitectureViolation[] => findArchitectureViolations(parseSources(files));
 
 type Planted = readonly [what: string, path: string, text: string];
 
-function rulesBroken(path: string, text: string): BrokenRule['rule'][] {
+function rulesBroken(path: string, text: string): ArchitectureViolation['rule'][] {
   return violationsIn(new Map([[path, text]])).map(({ rule }) => rule);
 }
 
-const planted: Partial<Record<BrokenRule['rule'], readonly Planted[]>> = {
+const planted: Partial<Record<ArchitectureViolation['rule'], readonly Planted[]>> = {
   rank: [
     ['a higher rank', 'src/raft/log.ts', `import { run } from '../simulation/run.ts';`],
     ['a sibling of the same rank', 'src/checking/a.ts', `import { run } from '../simulation/run.ts';`],
@@ -163,7 +163,7 @@ test('files that need each other’s types are one circle, whoever else needs th
     ['src/raft/d.ts', `export type D = 1;`],
     ['src/raft/e.ts', `import type { A } from './a.ts';`],
   ]);
-  expect(typeCircles(parseSources(files))).toEqual([['src/raft/a.ts', 'src/raft/b.ts', 'src/raft/c.ts']]);
+  expect(findTypeCycles(parseSources(files))).toEqual([['src/raft/a.ts', 'src/raft/b.ts', 'src/raft/c.ts']]);
 });
 
 test('a violation names its file and line', () => {

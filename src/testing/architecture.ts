@@ -3,10 +3,10 @@
 // violations. ARCHITECTURE.md gives the reasons.
 
 import { posix } from 'node:path';
-import { type Edge, readSource, type SourceFacts } from './imports.ts';
+import { type ImportEdge, parseSourceFacts, type SourceFacts } from './imports.ts';
 
 /** One place where the source tree breaks an architecture rule. */
-export interface BrokenRule {
+export interface ArchitectureViolation {
   readonly rule: 'rank' | 'feature' | 'package' | 'thread' | 'wall' | 'cycle' | 'place' | 'path' | 'barrel' | 'glob' | 'name';
   readonly path: string;
   /** The line number, starting at 1, or 0 if the violation concerns the whole file. */
@@ -39,7 +39,7 @@ const ranks: Readonly<Record<string, number>> = {
  * The entry points and the cross-layer tests have no rank. No ranked folder may import them, and each may import anything except
  * the folders listed here.
  */
-const barredFrom: Readonly<Record<string, readonly string[]>> = {
+const forbiddenImports: Readonly<Record<string, readonly string[]>> = {
   cli: ['ui', 'testing', 'main'],
   testing: ['main'],
   main: ['cli', 'testing'],
@@ -49,7 +49,7 @@ const barredFrom: Readonly<Record<string, readonly string[]>> = {
  * The ranks of the subfolders of `session` and `ui`. In `ui`, one feature never imports another, `state` connects React to the
  * page and its clusters, and `dev` holds preview pages for components.
  */
-const partRanks: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+const subfolderRanks: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   session: {
     contract: 0,
     facts: 1,
@@ -68,26 +68,26 @@ const partRanks: Readonly<Record<string, Readonly<Record<string, number>>>> = {
 };
 
 /** The globals for threads, which only the folders in `threadAllowances` may use. */
-const threadWords = new Set(['Worker', 'SharedWorker', 'MessagePort', 'MessageChannel']);
+const threadGlobals = new Set(['Worker', 'SharedWorker', 'MessagePort', 'MessageChannel']);
 const threadAllowances: readonly { folder: string; words: readonly string[]; why: string }[] = [
-  { folder: 'src/hosts/worker', words: [...threadWords], why: 'a node lives in a worker and talks over ports' },
+  { folder: 'src/hosts/worker', words: [...threadGlobals], why: 'a node lives in a worker and talks over ports' },
   { folder: 'src/session/page/channel', words: ['Worker'], why: 'the page starts the one network worker' },
   { folder: 'src/session/sandbox', words: ['MessagePort', 'MessageChannel'], why: 'the page talks to the sandbox over ports' },
-  { folder: 'src/sandboxWorker.ts', words: [...threadWords], why: 'one script is every worker of the sandbox' },
+  { folder: 'src/sandboxWorker.ts', words: [...threadGlobals], why: 'one script is every worker of the sandbox' },
   { folder: 'src/session/importedLogs', words: ['Worker'], why: 'other systems’ logs are read in a worker of their own' },
   { folder: 'src/session/experiments', words: ['Worker'], why: 'a question’s runs are spread over workers' },
   { folder: 'src/cli/experiments/trialThreads.ts', words: ['Worker'], why: 'a question’s runs are spread over threads' },
   { folder: 'src/cli/userCode/codeProcess.ts', words: ['Worker'], why: 'a thread watches the memory while the code is stuck' },
   { folder: 'src/cli/userCode/execPrograms.ts', words: ['Worker', 'MessageChannel'], why: 'a thread holds the pipes while a step waits' },
-  { folder: 'src/cli/bench', words: [...threadWords], why: 'the bench holds node workers against bare ports' },
-  { folder: 'src/testing', words: [...threadWords], why: 'cross-layer tests hold the hosts against each other' },
+  { folder: 'src/cli/bench', words: [...threadGlobals], why: 'the bench holds node workers against bare ports' },
+  { folder: 'src/testing', words: [...threadGlobals], why: 'cross-layer tests hold the hosts against each other' },
 ];
 
 /**
  * Folders whose code runs only in workers. Modules that `main` loads statically may import their types but not their values,
  * which keeps that code out of the page's bundle.
  */
-const behindWall = [
+const workerOnlyFolders = [
   'raft',
   'bugs',
   'model',
@@ -102,52 +102,57 @@ const behindWall = [
   'grader',
   'session/engine',
 ];
-const throughWall: readonly { path: string; why: string }[] = [
+const workerOnlyExceptions: readonly { path: string; why: string }[] = [
   { path: 'src/raft/ruleBook.ts', why: 'sentences of the paper, which the page quotes' },
   { path: 'src/raft/quorum.ts', why: 'lists the voters of a configuration' },
   { path: 'src/raft/upToDate.ts', why: 'compares two logs, as the mark of an endless election does' },
   { path: 'src/hosts/worker/pulse.ts', why: 'tells a beat in time from one that came late, on every thread that waits' },
 ];
 
-const screenPackages = ['react', 'react-dom', 'framer-motion', 'radix-ui', 'lucide-react', 'cmdk', '@tanstack/react-virtual'];
+const uiPackages = ['react', 'react-dom', 'framer-motion', 'radix-ui', 'lucide-react', 'cmdk', '@tanstack/react-virtual'];
 const testPackages = ['vitest', 'fast-check'];
 const highestRankWithoutPackages = 3;
 const lowestRankOfPage = 7;
 /** Folders that may not use packages: third-party input is parsed only by our own code. */
 const placesWithoutPackages = ['importers'];
 
-type Facts = SourceFacts & { readonly path: string };
+type ParsedFile = SourceFacts & { readonly path: string };
 
 /**
  * Parses source files for `findArchitectureViolations` and `findTypeCycles`.
  * @param files the text of every TypeScript file in src/, tests included, by path from the project root (such as
  * `src/raft/log.ts`)
  */
-export function parseSources(files: ReadonlyMap<string, string>): Facts[] {
-  return [...files].map(([path, text]) => ({ path, ...readSource(path, text, threadWords) }));
+export function parseSources(files: ReadonlyMap<string, string>): ParsedFile[] {
+  return [...files].map(([path, text]) => ({ path, ...parseSourceFacts(path, text, threadGlobals) }));
 }
 
 /** Returns all violations of the architecture rules: those of single files in file order, then those that span files. */
-export function violations(all: readonly Facts[]): BrokenRule[] {
-  return [...all.flatMap((file) => violationsOf(file)), ...holesInWall(all), ...cycles(all), ...sharedNames(all)];
+export function findArchitectureViolations(all: readonly ParsedFile[]): ArchitectureViolation[] {
+  return [
+    ...all.flatMap((file) => violationsOf(file)),
+    ...findWorkerCodeInPage(all),
+    ...findImportCycles(all),
+    ...findDuplicateTypeNames(all),
+  ];
 }
 
-function violationsOf(file: Facts): BrokenRule[] {
+function violationsOf(file: ParsedFile): ArchitectureViolation[] {
   const { path } = file;
-  const found: BrokenRule[] = [];
-  const add = (rule: BrokenRule['rule'], line: number, message: string): void => {
+  const found: ArchitectureViolation[] = [];
+  const add = (rule: ArchitectureViolation['rule'], line: number, message: string): void => {
     found.push({ rule, path, line, message });
   };
-  const place = placeOf(path);
+  const place = layerOf(path);
   if (place === null) {
     add('place', 0, 'stands in no folder that the ranks in src/testing/architecture.ts name');
     return found;
   }
   for (const edge of file.edges) {
-    const complaint = isRelative(edge.specifier) ? complaintAboutPath(path, edge) : complaintAboutPackage(path, edge);
-    if (complaint !== null) add(complaint.rule, edge.line, complaint.message);
+    const problem = isRelative(edge.specifier) ? checkRelativeImport(path, edge) : checkPackageImport(path, edge);
+    if (problem !== null) add(problem.rule, edge.line, problem.message);
   }
-  for (const { word, line } of file.mentions) {
+  for (const { word, line } of file.globalUses) {
     const allowed = threadAllowances.some(({ folder, words }) => (path === folder || isUnder(path, folder)) && words.includes(word));
     if (!allowed) add('thread', line, `says ${word}, which only src/hosts/worker may`);
   }
@@ -156,14 +161,14 @@ function violationsOf(file: Facts): BrokenRule[] {
   return found;
 }
 
-type Complaint = { readonly rule: BrokenRule['rule']; readonly message: string };
+type ImportProblem = { readonly rule: ArchitectureViolation['rule']; readonly message: string };
 
-function complaintAboutPath(path: string, { kind, specifier }: Edge): Complaint | null {
+function checkRelativeImport(path: string, { kind, specifier }: ImportEdge): ImportProblem | null {
   const target = targetOf(path, specifier);
   if (!/\.\w+$/.test(specifier.replace(/\?\w+$/, ''))) {
     return { rule: 'path', message: `imports ${specifier} without saying its ending` };
   }
-  const to = placeOf(target);
+  const to = layerOf(target);
   // The benchmark uses the tools to build and serve what it measures.
   if (to === null && path.startsWith('src/cli/') && target.startsWith('tools/')) return null;
   if (to === null) return { rule: 'place', message: `reaches ${target}, which is no part of src/` };
@@ -171,9 +176,9 @@ function complaintAboutPath(path: string, { kind, specifier }: Edge): Complaint 
   if (to === 'main' && kind === 'url') return null;
   // Tests in any folder may import the helpers that size their loops and require external programs.
   if (/\.test\.tsx?$/.test(path) && /^src\/testing\/(sweep|installed)\.ts$/.test(target)) return null;
-  const from = placeOf(path);
-  if (from === null || from === to) return from !== null && from in partRanks ? complaintInside(from, path, target) : null;
-  const mayImport = barredFrom[from] === undefined ? isLower(to, from) : !barredFrom[from].includes(to);
+  const from = layerOf(path);
+  if (from === null || from === to) return from !== null && from in subfolderRanks ? checkSubfolderImport(from, path, target) : null;
+  const mayImport = forbiddenImports[from] === undefined ? isLower(to, from) : !forbiddenImports[from].includes(to);
   return mayImport ? null : { rule: 'rank', message: `${from} imports ${target}, but ${to} is not below it` };
 }
 
@@ -183,9 +188,9 @@ function isLower(to: string, from: string): boolean {
   return rankTo !== undefined && rankFrom !== undefined && rankTo < rankFrom;
 }
 
-function complaintInside(place: string, path: string, target: string): Complaint | null {
-  const from = partOf(place, path);
-  const to = partOf(place, target);
+function checkSubfolderImport(place: string, path: string, target: string): ImportProblem | null {
+  const from = subfolderOf(place, path);
+  const to = subfolderOf(place, target);
   if (from === null || to === null) {
     return { rule: 'place', message: `${from === null ? path : target} is in no part of src/${place}/ that has a rank` };
   }
@@ -198,13 +203,13 @@ function complaintInside(place: string, path: string, target: string): Complaint
   return { rule: 'rank', message: `${place}/${from.name} imports ${target}, but ${place}/${to.name} is not below it` };
 }
 
-function complaintAboutPackage(path: string, { specifier, kind }: Edge): Complaint | null {
+function checkPackageImport(path: string, { specifier, kind }: ImportEdge): ImportProblem | null {
   if (kind === 'url') return null;
   const name = packageOf(specifier);
-  const place = placeOf(path) ?? '';
+  const place = layerOf(path) ?? '';
   // Test helpers, which have the suffix "testkit", count as tests.
   if (isTest(path) && (testPackages.includes(name) || name === 'node')) return null;
-  if (place === 'testing' || (place === 'cli' && !screenPackages.includes(name))) return null;
+  if (place === 'testing' || (place === 'cli' && !uiPackages.includes(name))) return null;
   const rank = ranks[place] ?? ranks.ui ?? 0;
   if (name === 'node') return { rule: 'package', message: `imports ${specifier}, which no browser has` };
   if (rank <= highestRankWithoutPackages || placesWithoutPackages.includes(place)) {
@@ -216,25 +221,25 @@ function complaintAboutPackage(path: string, { specifier, kind }: Edge): Complai
   if (rank < lowestRankOfPage && (name === 'zustand' || name === 'd3')) {
     return { rule: 'package', message: `imports ${specifier}, which begins at session` };
   }
-  if (screenPackages.includes(name) && (rank < lowestRankOfPage || place === 'cli')) {
+  if (uiPackages.includes(name) && (rank < lowestRankOfPage || place === 'cli')) {
     return { rule: 'package', message: `imports ${specifier}, which belongs to the screen` };
   }
-  if (screenPackages.includes(name) && isUnder(path, 'src/ui/viz')) {
+  if (uiPackages.includes(name) && isUnder(path, 'src/ui/viz')) {
     return { rule: 'package', message: `imports ${specifier}; ui/viz computes and draws without React` };
   }
   return null;
 }
 
 /** Finds static import chains from src/main.tsx to code that should run only in workers. */
-function holesInWall(all: readonly Facts[]): BrokenRule[] {
+function findWorkerCodeInPage(all: readonly ParsedFile[]): ArchitectureViolation[] {
   const files = new Map(all.map((file) => [file.path, file]));
-  const found: BrokenRule[] = [];
+  const found: ArchitectureViolation[] = [];
   const via = new Map<string, string | null>([['src/main.tsx', null]]);
   for (const path of via.keys()) {
     for (const { kind, specifier, line } of files.get(path)?.edges ?? []) {
       const target = targetOf(path, specifier);
-      if (kind !== 'value' || !isRelative(specifier) || throughWall.some((each) => each.path === target)) continue;
-      if (behindWall.some((folder) => isUnder(target, `src/${folder}`))) {
+      if (kind !== 'value' || !isRelative(specifier) || workerOnlyExceptions.some((each) => each.path === target)) continue;
+      if (workerOnlyFolders.some((folder) => isUnder(target, `src/${folder}`))) {
         const trail = [target];
         for (let at: string | null = path; at !== null; at = via.get(at) ?? null) trail.push(at);
         found.push({ rule: 'wall', path, line, message: `brings the workers’ code to the page: ${trail.reverse().join(' → ')}` });
@@ -245,7 +250,7 @@ function holesInWall(all: readonly Facts[]): BrokenRule[] {
 }
 
 /** Finds cycles of value imports. Type imports are handled by `findTypeCycles`. */
-function cycles(all: readonly Facts[]): BrokenRule[] {
+function findImportCycles(all: readonly ParsedFile[]): ArchitectureViolation[] {
   const targets = new Map<string, string[]>();
   for (const { path, edges } of all) {
     const values = edges.filter(({ kind, specifier }) => kind === 'value' && isRelative(specifier));
@@ -254,7 +259,7 @@ function cycles(all: readonly Facts[]): BrokenRule[] {
       values.map(({ specifier }) => targetOf(path, specifier)),
     );
   }
-  const found: BrokenRule[] = [];
+  const found: ArchitectureViolation[] = [];
   const done = new Set<string>();
   const walk = (path: string, trail: readonly string[]): void => {
     const start = trail.indexOf(path);
@@ -272,9 +277,9 @@ function cycles(all: readonly Facts[]): BrokenRule[] {
 }
 
 /** Finds exported types that share a name, which would confuse readers and searches. Test files are exempt. */
-function sharedNames(all: readonly Facts[]): BrokenRule[] {
+function findDuplicateTypeNames(all: readonly ParsedFile[]): ArchitectureViolation[] {
   const declaredIn = new Map<string, string>();
-  const found: BrokenRule[] = [];
+  const found: ArchitectureViolation[] = [];
   for (const { path, types } of all.filter((file) => !isTest(file.path))) {
     for (const { name, line } of types) {
       const first = declaredIn.get(name);
@@ -290,7 +295,7 @@ function sharedNames(all: readonly Facts[]): BrokenRule[] {
  * Returns the groups of non-test files that import each other in a cycle, counting type imports. Such a group suggests that one
  * concept is split across files, or that a type is in the wrong file. tools/boundaries.ts limits their number.
  */
-export function typeCircles(all: readonly Facts[]): string[][] {
+export function findTypeCycles(all: readonly ParsedFile[]): string[][] {
   const targets = new Map(
     all
       .filter(({ path }) => !isTest(path))
@@ -328,17 +333,17 @@ export function typeCircles(all: readonly Facts[]): string[][] {
  * Returns the file's folder under src/, `main` for the entry files of the page and the workers, or null for a path that the rules
  * don't cover.
  */
-function placeOf(path: string): string | null {
+function layerOf(path: string): string | null {
   if (/^src\/(main\.tsx|(engine|sandbox|service)Worker\.ts)$/.test(path) || /^src\/[\w-]+\.(d\.ts|css)$/.test(path)) return 'main';
   const folder = /^src\/([^/]+)\//.exec(path)?.[1];
-  return folder !== undefined && (folder in ranks || folder in barredFrom) ? folder : null;
+  return folder !== undefined && (folder in ranks || folder in forbiddenImports) ? folder : null;
 }
 
 /** Returns the ranked subfolder that a file belongs to. Files directly in src/ui/ (tokens, types) get the lowest rank. */
-function partOf(place: string, path: string): { name: string; rank: number; feature: string } | null {
+function subfolderOf(place: string, path: string): { name: string; rank: number; feature: string } | null {
   const [name = '', feature = '', deeper] = path.replace(`src/${place}/`, '').split('/');
   if (feature === '' && place === 'ui') return { name: 'styles', rank: 0, feature: '' };
-  const rank = partRanks[place]?.[name];
+  const rank = subfolderRanks[place]?.[name];
   return rank === undefined ? null : { name, rank, feature: deeper === undefined ? '' : feature };
 }
 

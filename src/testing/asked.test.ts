@@ -21,7 +21,7 @@ import { buildHeadline } from '../i18n/en/headline.ts';
 import { logMatrixWords } from '../i18n/en/logWords.ts';
 import { stageNodeWords } from '../i18n/en/stageWords.ts';
 import { plainText } from '../i18n/text.ts';
-import { CONCLUSION } from './conclusions.ts';
+import { CONCLUSION_PATTERN } from './conclusions.ts';
 import { sampleOf } from './sweep.ts';
 
 /** All that the page says of the moment on show, apart from the lesson. */
@@ -58,7 +58,7 @@ describe.each(sampleOf(questions, 8))('%s', (_question, lesson, step, at) => {
     await page.openSavedRun(
       lessonStepToSavedRun({ lesson, at, segment: simulateLessonSegment(step.run, step.at, step.at), shown: 'asks' }),
     );
-    expect(saidOn(page).filter((said) => CONCLUSION.test(said))).toEqual([]);
+    expect(saidOn(page).filter((said) => CONCLUSION_PATTERN.test(said))).toEqual([]);
     expect(page.first.store.getState().frame).toMatchObject({ hidesConclusions: true, invariants: [], bugs: [] });
   });
 });
@@ -71,5 +71,5 @@ it('the same moment in a run of one’s own is judged', async () => {
     ...lessonStepToSavedRun({ lesson, at: 4, segment: simulateLessonSegment(step.run, step.at, step.at), shown: 'plain' }),
     story: null,
   });
-  expect(saidOn(page).filter((said) => CONCLUSION.test(said))).not.toEqual([]);
+  expect(saidOn(page).filter((said) => CONCLUSION_PATTERN.test(said))).not.toEqual([]);
 });

@@ -144,7 +144,7 @@ export const brokenVariants: readonly BrokenVariant[] = [
  * Returns the rules in which `rule` is replaced by the variant with the description `does`.
  * @throws if there is no such variant
  */
-export function variantOf(rule: keyof Rules, does: string): Rules {
+export function brokenRulesFor(rule: keyof Rules, does: string): Rules {
   const found = brokenVariants.find((variant) => variant.rule === rule && variant.does === does);
   if (found === undefined) throw new Error(`no broken ${rule} that ${does}`);
   return found.rules;

@@ -8,7 +8,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import { type ClusterSetup, defaultDisk, defaultNetwork } from '../trace/run.ts';
 
 /** A cluster on a manual network: a message arrives only when the test delivers it. */
-export class ByHand {
+export class ManualCluster {
   readonly simulation: Simulation;
   readonly host: InlineHost;
   readonly checker: Checker;

@@ -7,7 +7,7 @@ import type { InvariantName } from '../checking/invariants.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { PreparedNode } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
-import { prepared, terms } from './preparedLogs.ts';
+import { nodesWithLogs, entriesWithTerms } from './preparedLogs.ts';
 import { createRandomRun } from './randomRun.ts';
 import { sampleOf, sweep } from './sweep.ts';
 
@@ -64,18 +64,22 @@ describe('the paper’s rules', () => {
 });
 
 /** The leader of Figure 7 and its followers (a) to (f). */
-const figure7 = prepared(7, [
-  terms(1, 1, 1, 4, 4, 5, 5, 6, 6, 6),
-  terms(1, 1, 1, 4, 4, 5, 5, 6, 6),
-  terms(1, 1, 1, 4),
-  terms(1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6),
-  terms(1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7),
-  terms(1, 1, 1, 4, 4, 4, 4),
-  terms(1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3),
+const figure7 = nodesWithLogs(7, [
+  entriesWithTerms(1, 1, 1, 4, 4, 5, 5, 6, 6, 6),
+  entriesWithTerms(1, 1, 1, 4, 4, 5, 5, 6, 6),
+  entriesWithTerms(1, 1, 1, 4),
+  entriesWithTerms(1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6),
+  entriesWithTerms(1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7),
+  entriesWithTerms(1, 1, 1, 4, 4, 4, 4),
+  entriesWithTerms(1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3),
 ]);
 
 /** Figure 8 (c): entry 2 of term 2 is on a majority and may still be lost. */
-const figure8c = prepared(4, [terms(1, 2, 4), terms(1, 2), terms(1, 2), terms(1), terms(1, 3)], 1);
+const figure8c = nodesWithLogs(
+  4,
+  [entriesWithTerms(1, 2, 4), entriesWithTerms(1, 2), entriesWithTerms(1, 2), entriesWithTerms(1), entriesWithTerms(1, 3)],
+  1,
+);
 
 describe('the paper’s rules, from the paper’s figures', () => {
   const starts = [

@@ -18,8 +18,8 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { freshCluster, defaultNetwork, type Run, type RunSetup } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
-import { dataDifference } from './dataDifference.ts';
-import { replayRun, traceOfRun } from './replayRun.ts';
+import { firstDataDifference } from './dataDifference.ts';
+import { replayRun, traceHashOfRun } from './replayRun.ts';
 import { sweep } from './sweep.ts';
 
 const SEEDS = Array.from({ length: sweep(2, 12) }, (_, i) => i + 1);
@@ -65,12 +65,12 @@ describe('a run', () => {
   it('replayed from what was recorded gives the same trace and the same end, also after a way through JSON', () => {
     for (const seed of SEEDS) {
       const { run, events, trace, end } = record(seed);
-      expect(traceOfRun(run, events)).toBe(trace);
+      expect(traceHashOfRun(run, events)).toBe(trace);
       const parsed = JSON.parse(JSON.stringify(run)) as Run;
-      expect(traceOfRun(parsed, events)).toBe(trace);
+      expect(traceHashOfRun(parsed, events)).toBe(trace);
       const again = replayRun(run, events, () => undefined);
       // The setup of a replayed run is the run itself; all else is the same.
-      expect(dataDifference({ ...again.checkpoint(), setup: null }, { ...end, setup: null })).toBeNull();
+      expect(firstDataDifference({ ...again.checkpoint(), setup: null }, { ...end, setup: null })).toBeNull();
     }
   });
 
@@ -90,7 +90,7 @@ describe('a run', () => {
       applyCommandNow(simulation, host, { type: 'restart', node: 'S2' });
       applyCommandNow(simulation, host, { type: 'campaign', node: 'S2' });
       runUntil(simulation, host, 500);
-      expect(traceOfRun(simulation.toRun(), simulation.eventCount)).toBe(digest());
+      expect(traceHashOfRun(simulation.toRun(), simulation.eventCount)).toBe(digest());
     }
   });
 

@@ -26,7 +26,7 @@ const sandboxThread: SandboxThreadFactory = (_role, { onMessage }) => {
 };
 
 /** Creates a page that runs on this thread with a one-node run open, and a driver for it. */
-export async function drivenPage(): Promise<{ readonly page: Page; readonly driver: PlaygroundDriver }> {
+export async function createPageWithDriver(): Promise<{ readonly page: Page; readonly driver: PlaygroundDriver }> {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('location', { search: '' });
   vi.stubGlobal('navigator', { languages: ['en'] });
@@ -37,7 +37,7 @@ export async function drivenPage(): Promise<{ readonly page: Page; readonly driv
 }
 
 /** Runs the `scenario` command on a document, with user code allowed, and returns its exit status and output. */
-export async function scenarioCommand(document: ScenarioDocument | string): Promise<{ status: number; stdout: string; stderr: string }> {
+export async function runScenarioCommand(document: ScenarioDocument | string): Promise<{ status: number; stdout: string; stderr: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'driven-'));
   const file = join(folder, 'scenario.json');
   writeFileSync(file, typeof document === 'string' ? document : JSON.stringify(document));
@@ -50,14 +50,14 @@ export async function scenarioCommand(document: ScenarioDocument | string): Prom
 }
 
 /** Returns the message with which `call` rejects, or null if it resolves. */
-export function errorOf(call: Promise<unknown>): Promise<string | null> {
+export function rejectionMessageOf(call: Promise<unknown>): Promise<string | null> {
   return call.then(
     () => null,
     (error: Error) => error.message,
   );
 }
 
-export const ELECTION: readonly StepDocument[] = [{ campaign: 'S1' }, { settle: true }];
+export const ELECTION_STEPS: readonly StepDocument[] = [{ campaign: 'S1' }, { settle: true }];
 
 /** Returns a scenario with these steps, by default for three nodes, on a manual network. */
 export function manualScenario(steps: readonly StepDocument[], cluster: Partial<ScenarioDocument['cluster']> = {}): ScenarioDocument {
@@ -67,15 +67,15 @@ export function manualScenario(steps: readonly StepDocument[], cluster: Partial<
 const ON_TIMEOUT = 'export function onElectionTimeout(node) {';
 
 /** Returns the built-in Raft source with `statement` inserted at the start of `onElectionTimeout`, on line `ELECTION_TIMEOUT_LINE`. */
-export const raftWith = (statement: string): string => WHOLE_RAFT.replace(ON_TIMEOUT, `${ON_TIMEOUT} ${statement}`);
-export const TIMEOUT_LINE = WHOLE_RAFT.split('\n').findIndex((line) => line.includes(ON_TIMEOUT)) + 1;
+export const raftWithTimeoutCode = (statement: string): string => WHOLE_RAFT.replace(ON_TIMEOUT, `${ON_TIMEOUT} ${statement}`);
+export const ELECTION_TIMEOUT_LINE = WHOLE_RAFT.split('\n').findIndex((line) => line.includes(ON_TIMEOUT)) + 1;
 
 /**
  * Steps that leave linearizability undecided: more appends with unknown outcome than the checker can track, then a read that
  * depends on all of them.
  */
 export const UNDECIDED_STEPS: readonly StepDocument[] = [
-  ...ELECTION,
+  ...ELECTION_STEPS,
   ...Array.from({ length: 70 }, (_, i): StepDocument => ({ propose: { to: 'S1', append: ['x', `${i}`] } })),
   { deliver: { from: 'S1' } },
   { crash: 'S1' },

@@ -3,16 +3,16 @@ import { beforeEach, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { StepActionName, ScenarioDocument, StepDocument } from '../trace/scenario.ts';
-import { drivenPage, ELECTION, manualScenario, scenarioCommand } from './drivenPage.ts';
+import { createPageWithDriver, ELECTION_STEPS, manualScenario, runScenarioCommand } from './drivenPage.ts';
 import { sweep } from './sweep.ts';
 
 let driver: PlaygroundDriver;
 beforeEach(async () => {
-  ({ driver } = await drivenPage());
+  ({ driver } = await createPageWithDriver());
 });
 
 const WRITE = { propose: { to: 'S1', set: ['x', '1'] } } as const;
-const manual = (...steps: StepDocument[]): ScenarioDocument => manualScenario([...ELECTION, ...steps]);
+const manual = (...steps: StepDocument[]): ScenarioDocument => manualScenario([...ELECTION_STEPS, ...steps]);
 /** With disks that take time, which `settle` has to wait for. */
 const timed = (...steps: StepDocument[]): ScenarioDocument => ({
   ...manual(...steps, { run: 120 }),
@@ -56,7 +56,7 @@ const examples: Readonly<Record<StepActionName, ScenarioDocument>> = {
   link: timed({ link: { from: 'S1', to: 'S2', latencyMs: [1, 2] } }),
   disk: timed({ disk: { fsyncMs: [5, 9] } }, WRITE),
   slow: timed({ slow: { node: 'S2', busy: 0.5 } }),
-  code: manualScenario([...ELECTION, { code: { text: `${WHOLE_RAFT}// new` } }, WRITE], { code: { text: WHOLE_RAFT } }),
+  code: manualScenario([...ELECTION_STEPS, { code: { text: `${WHOLE_RAFT}// new` } }, WRITE], { code: { text: WHOLE_RAFT } }),
   clockRate: timed({ clockRate: { node: 'S2', rate: 2 } }),
   expect: manual(
     { propose: { ...WRITE.propose, client: 'Ann', seq: 1 } },
@@ -68,7 +68,7 @@ const examples: Readonly<Record<StepActionName, ScenarioDocument>> = {
 it.each(Object.entries(examples))('%s', async (action, scenario) => {
   const { steps = [], version: _version, cluster, ...rest } = scenario;
   expect(steps.some((step) => action in step)).toBe(true);
-  const { status, stdout, stderr } = await scenarioCommand(scenario);
+  const { status, stdout, stderr } = await runScenarioCommand(scenario);
   expect([status, stderr]).toEqual([0, '']);
   await driver.open({ ...cluster, ...rest });
   for (const step of steps) await driver.step(step);

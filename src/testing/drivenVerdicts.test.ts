@@ -8,19 +8,28 @@ import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { ScenarioDocument, ScenarioState, StepDocument } from '../trace/scenario.ts';
-import { drivenPage, ELECTION, errorOf, manualScenario, raftWith, scenarioCommand, TIMEOUT_LINE, UNDECIDED_STEPS } from './drivenPage.ts';
+import {
+  createPageWithDriver,
+  ELECTION_STEPS,
+  rejectionMessageOf,
+  manualScenario,
+  raftWithTimeoutCode,
+  runScenarioCommand,
+  ELECTION_TIMEOUT_LINE,
+  UNDECIDED_STEPS,
+} from './drivenPage.ts';
 import { sampleOf } from './sweep.ts';
 
 let page: Page;
 let driver: PlaygroundDriver;
 beforeEach(async () => {
-  ({ page, driver } = await drivenPage());
+  ({ page, driver } = await createPageWithDriver());
 });
 
 const verdict = async (): Promise<string> => (await driver.checkProperties()).verdict;
 const unknownBecause = (text: string) => ({ verdict: 'unknown', reasons: [expect.stringContaining(text) as string] });
 const zooText = (bug: string): string => zooScenarios.find(({ id }) => id === bug)?.text ?? '';
-const FALSE_EXPECT = manualScenario([...ELECTION, { expect: { nodes: { S1: { term: 42 } } } }, { crash: 'S3' }]);
+const FALSE_EXPECT = manualScenario([...ELECTION_STEPS, { expect: { nodes: { S1: { term: 42 } } } }, { crash: 'S3' }]);
 
 describe.each(sampleOf(zooScenarios, ({ id }) => id === 'forgets-its-vote'))('the zoo’s $id', ({ text }) => {
   const document = JSON.parse(text) as ScenarioDocument;
@@ -28,11 +37,11 @@ describe.each(sampleOf(zooScenarios, ({ id }) => id === 'forgets-its-vote'))('th
     ['with its bug', document],
     ['without it', { ...document, ending: {}, cluster: { ...document.cluster, bugs: [] } }],
   ])('%s ends as the scenario command says', async (_, scenario) => {
-    const { status, stdout, stderr } = await scenarioCommand(scenario);
+    const { status, stdout, stderr } = await runScenarioCommand(scenario);
     await driver.open({ scenario });
     expect(await verdict()).not.toBe('holds');
 
-    const thrown = (await errorOf(driver.playToEnd()))?.replace(/ \(after event \d+\)/g, '').split('\n') ?? [];
+    const thrown = (await rejectionMessageOf(driver.playToEnd()))?.replace(/ \(after event \d+\)/g, '').split('\n') ?? [];
     expect(thrown).toEqual(stderr.split('\n').filter((line) => line.startsWith('step ')));
     const { violations, traceHash } = JSON.parse(stdout) as ScenarioState;
     await driver.step({ expect: { violations, traceHash } });
@@ -50,7 +59,7 @@ describe('playToEnd', () => {
   });
 
   it('throws at a step that can’t be done', async () => {
-    await driver.open({ scenario: manualScenario([{ runEvents: 5 }, ...ELECTION]) });
+    await driver.open({ scenario: manualScenario([{ runEvents: 5 }, ...ELECTION_STEPS]) });
     await expect(driver.playToEnd()).rejects.toThrow('step 1 of 3');
     expect(await verdict()).toBe('unknown');
   });
@@ -62,8 +71,8 @@ describe('playToEnd', () => {
   });
 
   it('checks the expectations against the code that changeCode gave', async () => {
-    await driver.open({ scenario: manualScenario([...ELECTION, { expect: { nodes: { S1: { role: 'leader' } } } }]) });
-    await driver.changeCode(raftWith('return;'));
+    await driver.open({ scenario: manualScenario([...ELECTION_STEPS, { expect: { nodes: { S1: { role: 'leader' } } } }]) });
+    await driver.changeCode(raftWithTimeoutCode('return;'));
     await expect(driver.playToEnd()).rejects.toThrow('expected "leader", got "follower"');
     await driver.changeCode(WHOLE_RAFT);
     await driver.playToEnd();
@@ -73,7 +82,7 @@ describe('playToEnd', () => {
 
 describe('a run is not said to hold', () => {
   it('while steps of its scenario are unplayed', async () => {
-    await driver.open({ scenario: manualScenario(ELECTION) });
+    await driver.open({ scenario: manualScenario(ELECTION_STEPS) });
     expect(await driver.checkProperties()).toEqual(unknownBecause('cluster.playToEnd()'));
     await driver.until(({ leader }) => leader !== null);
     expect(await driver.checkProperties()).toEqual(unknownBecause('step 2 of 2'));
@@ -116,16 +125,16 @@ describe('a run is not said to hold', () => {
     await driver.open({ scenario });
     await driver.playToEnd();
     expect(await driver.checkProperties()).toEqual(unknownBecause('Linearizability is undecided'));
-    expect(await scenarioCommand(scenario)).toMatchObject({ status: 3, stderr: expect.stringContaining('undecided') as string });
+    expect(await runScenarioCommand(scenario)).toMatchObject({ status: 3, stderr: expect.stringContaining('undecided') as string });
     const expected = manualScenario([...UNDECIDED_STEPS, { expect: { linearizable: null } }]);
-    expect(await scenarioCommand(expected)).toMatchObject({ status: 0, stderr: '' });
+    expect(await runScenarioCommand(expected)).toMatchObject({ status: 0, stderr: '' });
   });
 
   it('when a node’s code threw, even if it was restarted since', async () => {
-    const code = { text: raftWith("throw new Error('boom');") };
+    const code = { text: raftWithTimeoutCode("throw new Error('boom');") };
     const steps: StepDocument[] = [{ campaign: 'S1' }, { restart: 'S1' }];
-    const said = new RegExp(`S1 stopped by itself: .*line ${TIMEOUT_LINE}.*boom`);
-    expect(await scenarioCommand(manualScenario(steps, { code }))).toMatchObject({
+    const said = new RegExp(`S1 stopped by itself: .*line ${ELECTION_TIMEOUT_LINE}.*boom`);
+    expect(await runScenarioCommand(manualScenario(steps, { code }))).toMatchObject({
       status: 1,
       stderr: expect.stringMatching(said) as string,
     });
@@ -144,9 +153,9 @@ describe('a scenario does not pass in silence', () => {
 
   it('with one automatic client too many', async () => {
     const message = 'steps[1000]: expected at most 1000 automatic clients';
-    expect(await scenarioCommand(clients(1001))).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(message) as string });
+    expect(await runScenarioCommand(clients(1001))).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(message) as string });
     await expect(driver.open({ scenario: clients(1001) })).rejects.toThrow(message);
-    expect(await scenarioCommand(clients(1000))).toMatchObject({ status: 0, stderr: '' });
+    expect(await runScenarioCommand(clients(1000))).toMatchObject({ status: 0, stderr: '' });
   });
 
   it.each<[StepDocument, hasCode: boolean]>([
@@ -157,14 +166,14 @@ describe('a scenario does not pass in silence', () => {
     [{ addNode: 'S4' }, true],
   ])('with a step that the nodes’ code has no feature for: %#', async (step, hasCode) => {
     const cluster = hasCode ? { code: { text: WHOLE_RAFT } } : {};
-    const scenario = manualScenario([...ELECTION, step, { crash: 'S3' }], cluster);
-    expect(await scenarioCommand(scenario)).toMatchObject({ status: 1, stderr: expect.stringMatching(/^step 3 of 4/) as string });
+    const scenario = manualScenario([...ELECTION_STEPS, step, { crash: 'S3' }], cluster);
+    expect(await runScenarioCommand(scenario)).toMatchObject({ status: 1, stderr: expect.stringMatching(/^step 3 of 4/) as string });
     await driver.open({ scenario });
     expect(page.store.getState().notices).toContainEqual(expect.objectContaining({ tone: 'bad' }));
     await expect(driver.playToEnd()).rejects.toThrow('step 3 of 4');
     expect((await driver.now()).nodes['S3']?.up).toBe(false);
-    const expected = manualScenario([...ELECTION, step, { expect: { refusals: [{ step: 3 }] } }], cluster);
-    expect((await scenarioCommand(expected)).status).toBe(0);
+    const expected = manualScenario([...ELECTION_STEPS, step, { expect: { refusals: [{ step: 3 }] } }], cluster);
+    expect((await runScenarioCommand(expected)).status).toBe(0);
   });
 
   it.each([
@@ -173,8 +182,8 @@ describe('a scenario does not pass in silence', () => {
     [{ nodes: { S1: { term: 1, state: {} } } }, 'nodes.S1.state'],
     [{ nodes: { S1: { term: 1, sessions: {} } }, requests: [{}] }, null],
   ])('with an expect that checks nothing: %j', async (partial, note) => {
-    const steps: StepDocument[] = [...ELECTION, { propose: { to: 'S1', set: ['x', '1'] } }, { settle: true }, { expect: partial }];
-    const { status, stderr } = await scenarioCommand(manualScenario(steps));
+    const steps: StepDocument[] = [...ELECTION_STEPS, { propose: { to: 'S1', set: ['x', '1'] } }, { settle: true }, { expect: partial }];
+    const { status, stderr } = await runScenarioCommand(manualScenario(steps));
     expect([status, stderr]).toEqual([0, note === null ? '' : expect.stringContaining(note)]);
   });
 });

@@ -58,12 +58,12 @@ type FeatureRule =
   | 'isRepeated';
 
 /** Returns the observable part of a step's outcome: the kinds of its notes, its outgoing messages and its client replies. */
-function seen({ sendNow, sendAfterPersist, replies, notes }: Outcome): unknown {
+function observableOutcome({ sendNow, sendAfterPersist, replies, notes }: Outcome): unknown {
   return [notes.map(({ what }) => what), sendNow.length, sendAfterPersist, replies.map(({ status, result }) => [status, result])];
 }
 
 /** Returns a node that was elected at 1000 ms, with two committed entries from term 1 in its log. */
-function leading(rules: Rules, options: Partial<RaftOptions> = {}): RaftNode {
+function createLeader(rules: Rules, options: Partial<RaftOptions> = {}): RaftNode {
   const node = createTestNode({ log: [1, 1], commitIndex: 2, options, rules });
   electLeader(node, 1000, rules);
   return node;
@@ -76,12 +76,12 @@ const ack = (node: RaftNode, from: string, matchIndex: number, now: number, rule
  * Asks a leader for three membership changes: add a learner, add another, then remove the learners. With `commitFirst`, its no-op
  * is committed beforehand.
  */
-function changing(rules: Rules, commitFirst: boolean): unknown {
-  const node = leading(rules, { membership: 'single' });
+function requestThreeChanges(rules: Rules, commitFirst: boolean): unknown {
+  const node = createLeader(rules, { membership: 'single' });
   const voters = ['S1', 'S2', 'S3'];
   if (commitFirst) ack(node, 'S2', 3, 1000, rules);
   const ask = (request: number, learners: string[]): unknown =>
-    seen(feedInput(node, { kind: 'change', request, voters, learners }, 1000, rules));
+    observableOutcome(feedInput(node, { kind: 'change', request, voters, learners }, 1000, rules));
   const first = ask(1, ['S4']);
   // Forget the pending request, as a new leader would, so that only the rule under test can notice the uncommitted entry.
   node.change = null;
@@ -102,7 +102,10 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
     const config = { voters: ['S1', 'S2', 'S3'], votersOutgoing: [], learners: [] };
     const start = { id: 'S1', options: testOptions, config, disk: rules.recover(disk), commitIndex: 0, restarted: true };
     const node = createNode({ ...start, prng: createPrng(1), now: 0 }, rules);
-    return [logTermsOf(node), seen(deliver(node, requestVote({ from: 'S3', term: 3, lastLogIndex: 2, lastLogTerm: 2 }), 0, rules))];
+    return [
+      logTermsOf(node),
+      observableOutcome(deliver(node, requestVote({ from: 'S3', term: 3, lastLogIndex: 2, lastLogTerm: 2 }), 0, rules)),
+    ];
   },
   ignoresVoteRequest: (rules) =>
     [10, 149, 150].map((after) => {
@@ -112,10 +115,11 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
     }),
   mayGrantVotes: (rules) =>
     [createTestNode({ rules }), createTestNode({ id: 'S4', learners: ['S4'], rules })].map((node) => [
-      seen(deliver(node, preVote({ to: node.id }), 0, rules)),
-      seen(deliver(node, requestVote({ to: node.id }), 0, rules)),
+      observableOutcome(deliver(node, preVote({ to: node.id }), 0, rules)),
+      observableOutcome(deliver(node, requestVote({ to: node.id }), 0, rules)),
     ]),
-  answersStalePreVote: (rules) => [2, 3].map((term) => seen(deliver(createTestNode({ term: 3, rules }), preVote({ term }), 0, rules))),
+  answersStalePreVote: (rules) =>
+    [2, 3].map((term) => observableOutcome(deliver(createTestNode({ term: 3, rules }), preVote({ term }), 0, rules))),
   mayCompact: (rules) => {
     const node = createTestNode({ log: [1, 1, 1, 1], commitIndex: 3, rules });
     return [2, 1, 3, 4].map((upTo) => {
@@ -133,7 +137,7 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
       { writes: 70, now: 1000 },
       { writes: 5, now: 2000 },
     ].map(({ writes, now }) => {
-      const node = leading(rules, { snapshotThreshold: 2, maxEntriesPerAppend: 1, maxInflightAppends: 1 });
+      const node = createLeader(rules, { snapshotThreshold: 2, maxEntriesPerAppend: 1, maxInflightAppends: 1 });
       deliver(node, appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex: 2, conflictIndex: 1 }), 1000, rules);
       deliver(node, snapshotReply(2, { term: 2 }), 1000, rules);
       for (let request = 1; request <= writes; request += 1)
@@ -169,11 +173,11 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
     [false, true].map((asks) => {
       const node = createTestNode({ options: { preVote: true }, rules });
       if (asks) feedInput(node, { kind: 'campaign' }, 0, rules);
-      return seen(deliver(node, preVote(), 0, rules));
+      return observableOutcome(deliver(node, preVote(), 0, rules));
     }),
   commitAtStart: (rules) => createTestNode({ log: [1, 1, 1], commitIndex: 1, rules }).commitIndex,
   copiesThatCount: (rules) => {
-    const node = leading(rules, { membership: 'single' });
+    const node = createLeader(rules, { membership: 'single' });
     ack(node, 'S2', 3, 1000, rules);
     const before = node.commitIndex;
     feedInput(node, { kind: 'change', request: 1, voters: ['S2', 'S3'], learners: [] }, 1000, rules);
@@ -181,10 +185,10 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
     ack(node, 'S2', 4, 1010, rules);
     return [before, node.commitIndex];
   },
-  mayChangeMembers: (rules) => [changing(rules, false), changing(rules, true)],
-  oneChangeAtATime: (rules) => changing(rules, true),
+  mayChangeMembers: (rules) => [requestThreeChanges(rules, false), requestThreeChanges(rules, true)],
+  oneChangeAtATime: (rules) => requestThreeChanges(rules, true),
   isCaughtUp: (rules) => {
-    const node = leading(rules);
+    const node = createLeader(rules);
     ack(node, 'S2', 3, 1000, rules);
     const asked = feedInput(node, { kind: 'change', request: 1, voters: ['S1', 'S2', 'S3', 'S4'], learners: [] }, 1000, rules);
     return [asked, ack(node, 'S4', 2, 1010, rules), ack(node, 'S4', 3, 1020, rules)].map(noteKindsOf);
@@ -192,7 +196,7 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
   changeRests: (rules) => {
     // Once with a transfer while S4 catches up, once without.
     return [true, false].map((handsOver) => {
-      const node = leading(rules);
+      const node = createLeader(rules);
       ack(node, 'S2', 3, 1000, rules);
       feedInput(node, { kind: 'change', request: 1, voters: ['S1', 'S2', 'S3', 'S4'], learners: [] }, 1000, rules);
       if (handsOver) feedInput(node, { kind: 'transfer', request: 2, target: 'S3' }, 1000, rules);
@@ -200,18 +204,20 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
     });
   },
   mayServeReads: (rules) => {
-    const node = leading(rules);
+    const node = createLeader(rules);
     const asked = feedInput(node, { kind: 'read', request: 1, key: 'k', mode: 'readIndex' }, 1000, rules);
-    return [asked, ack(node, 'S2', 2, 1000, rules), ack(node, 'S2', 3, 1000, rules), ack(node, 'S2', 3, 1000, rules)].map(seen);
+    return [asked, ack(node, 'S2', 2, 1000, rules), ack(node, 'S2', 3, 1000, rules), ack(node, 'S2', 3, 1000, rules)].map(
+      observableOutcome,
+    );
   },
   countsAck: (rules) =>
     [1, 2].map((term) => {
-      const node = leading(rules);
+      const node = createLeader(rules);
       deliver(node, appendReply({ from: 'S2', term, matchIndex: 2, prevLogIndex: 2 }), 1000, rules);
       return node.progress['S2']?.matchIndex;
     }),
   countsAckAfterRejoin: (rules) => {
-    const node = leading(rules, { membership: 'single' });
+    const node = createLeader(rules, { membership: 'single' });
     ack(node, 'S2', 3, 1000, rules);
     feedInput(node, { kind: 'change', request: 1, voters: ['S1', 'S2'], learners: [] }, 1000, rules);
     persistAll(node, 1000, rules);
@@ -223,20 +229,20 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
     );
   },
   confirmsLeadership: (rules) => {
-    const node = leading(rules);
+    const node = createLeader(rules);
     ack(node, 'S2', 3, 1000, rules);
     const asked = feedInput(node, { kind: 'read', request: 1, key: 'k', mode: 'readIndex' }, 1000, rules);
-    return [asked, ack(node, 'S2', 3, 1000, rules)].map(seen);
+    return [asked, ack(node, 'S2', 3, 1000, rules)].map(observableOutcome);
   },
   keepsLease: (rules) =>
-    [false, true].map((told) => {
-      const node = leading(rules, { checkQuorum: true });
+    [false, true].map((isTransferring) => {
+      const node = createLeader(rules, { checkQuorum: true });
       ack(node, 'S2', 3, 1000, rules);
-      if (told) feedInput(node, { kind: 'transfer', request: 1, target: 'S2' }, 1000, rules);
+      if (isTransferring) feedInput(node, { kind: 'transfer', request: 1, target: 'S2' }, 1000, rules);
       return noteKindsOf(feedInput(node, { kind: 'read', request: 2, key: 'k', mode: 'lease' }, 1010, rules));
     }),
   leaseMs: (rules) => {
-    const node = leading(rules, { checkQuorum: true, clockDriftBound: 0.5 });
+    const node = createLeader(rules, { checkQuorum: true, clockDriftBound: 0.5 });
     ack(node, 'S2', 3, 1000, rules);
     return [99, 100, 149, 150].map((after) =>
       noteKindsOf(feedInput(node, { kind: 'read', request: 1, key: 'k', mode: 'lease' }, 1000 + after, rules)),
@@ -247,7 +253,7 @@ export const featureScenarios: Record<FeatureRule, FeatureScenario> = {
     electLeader(node, 0, rules);
     return [1, 1, 3, 2, 4].map((seq) => {
       feedInput(node, { kind: 'propose', request: 1, command: { append: ['l', `${seq}`], client: 'A', seq } }, 0, rules);
-      return [persistAll(node, 0, rules).map(seen), node.dict.get('l')];
+      return [persistAll(node, 0, rules).map(observableOutcome), node.dict.get('l')];
     });
   },
 };

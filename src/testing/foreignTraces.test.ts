@@ -14,7 +14,7 @@ import { nodeStatesAfter } from '../importers/known.ts';
 import { importLogs } from '../importers/read.ts';
 import type { ImportedTrace } from '../importers/foreignTrace.ts';
 import { requireProgram } from './installed.ts';
-import { etcdHistories } from './linearizability/etcdHistories.ts';
+import { loadEtcdHistories } from './linearizability/etcdHistories.ts';
 import { fullOnly, sampleOf, sweep } from './sweep.ts';
 import { randomTrace, scenarioTrace } from './traceCheck/traces.testkit.ts';
 
@@ -62,7 +62,7 @@ describe('a full trace of ours', () => {
 });
 
 /** The fixture's events as the lines that Jepsen wrote. */
-function jepsenText(events: ReturnType<typeof etcdHistories>[number]['events']): string {
+function jepsenText(events: ReturnType<typeof loadEtcdHistories>[number]['events']): string {
   const calls = new Map(events.flatMap((event) => ('call' in event ? [[event.operation, event.call] as const] : [])));
   return events
     .map((event) => {
@@ -80,7 +80,7 @@ function jepsenText(events: ReturnType<typeof etcdHistories>[number]['events']):
 }
 
 it('gives every recorded etcd history its verdict', () => {
-  const histories = etcdHistories();
+  const histories = loadEtcdHistories();
   const verdicts = sampleOf(histories, 4).map(({ name, linearizable, events }) => [
     name,
     wrong(read(jepsenText(events))).length === 0,

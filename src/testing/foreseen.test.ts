@@ -17,7 +17,7 @@ import type { TraceEvent } from '../trace/event.ts';
 import type { MessageId } from '../trace/names.ts';
 import type { Run } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
-import { dataDifference } from './dataDifference.ts';
+import { firstDataDifference } from './dataDifference.ts';
 import { sweep } from './sweep.ts';
 
 const EVENTS = 900;
@@ -98,7 +98,9 @@ class Again {
     if (known.kind === 'inbox' && known.message !== null) this.#waited.add(known.message.id);
     if (foretold === null || what === null) return null;
     this.#told.add(what.kind === 'command' ? what.command.type : what.envelope.message.type);
-    return dataDifference(foretold.event, happened) ?? dataDifference(placeOf(foretold.copy, known), placeOf(this.#simulation, known));
+    return (
+      firstDataDifference(foretold.event, happened) ?? firstDataDifference(placeOf(foretold.copy, known), placeOf(this.#simulation, known))
+    );
   }
 
   /** The next event; each step of a node is foreseen first. */
@@ -121,11 +123,11 @@ class Again {
     try {
       const done = this.#host.step(id, input);
       this.#simulation.complete(done, null);
-      return dataDifference(outcome, done) ?? dataDifference(after, node);
+      return firstDataDifference(outcome, done) ?? firstDataDifference(after, node);
     } catch (thrown) {
       const reason = thrown instanceof Error ? thrown.message : String(thrown);
       this.#simulation.fail(reason);
-      return dataDifference(error, reason);
+      return firstDataDifference(error, reason);
     }
   }
 }

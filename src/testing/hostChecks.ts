@@ -18,19 +18,19 @@ import type { RunCommand } from '../trace/command.ts';
 import type { VirtualMs } from '../trace/names.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { defaultNetwork, defaultRaftOptions, freshCluster, type Run } from '../trace/run.ts';
-import { dataDifference } from './dataDifference.ts';
+import { firstDataDifference } from './dataDifference.ts';
 
 /** Creates a fresh host. The check that calls it disposes of the host. */
-export type MakeHost = () => NodeHost;
+export type HostFactory = () => NodeHost;
 
 export interface HostCheck {
   readonly name: string;
   /** Runs the check, and rejects with a description of the problem if it fails. */
-  run(makeHost: MakeHost): Promise<void>;
+  run(makeHost: HostFactory): Promise<void>;
 }
 
-function equal(a: unknown, b: unknown, what: string): void {
-  const difference = dataDifference(a, b);
+function assertEqual(a: unknown, b: unknown, what: string): void {
+  const difference = firstDataDifference(a, b);
   if (difference !== null) throw new Error(`${what}: ${difference}`);
 }
 
@@ -52,14 +52,14 @@ function startOf(id: NodeId = 'S1'): NodeStartParams {
 }
 
 /** Inputs that make S1 leader of term 1. */
-const TO_LEAD: readonly NodeInput[] = [
+const ELECTION_INPUTS: readonly NodeInput[] = [
   { kind: 'campaign', now: 10 },
   { kind: 'persisted', now: 11, write: 1 },
   { kind: 'message', now: 12, message: { type: 'RequestVoteReply', from: 'S2', to: 'S1', term: 1, forTerm: 1, voteGranted: true } },
 ];
 
 /** A message from a second leader in S1's own term. That can't happen in Raft, so the core throws. */
-const IMPOSSIBLE: NodeInput = {
+const IMPOSSIBLE_INPUT: NodeInput = {
   kind: 'message',
   now: 20,
   message: {
@@ -86,7 +86,7 @@ async function failureOf(work: () => unknown): Promise<NodeFailure> {
 }
 
 /** Wraps a host and compares every outcome and node state that it returns with the result of calling the Raft core directly. */
-class Compared implements NodeHost {
+class ComparingHost implements NodeHost {
   compared = 0;
   readonly #host: NodeHost;
   readonly #nodes = new Map<NodeId, { core: RaftNode; mirror: RaftNode; expected: RaftNode[] }>();
@@ -98,7 +98,7 @@ class Compared implements NodeHost {
   async start(start: NodeStartParams): Promise<RaftNode> {
     const core = createNode({ ...start, prng: { ...start.prng } }, paperRules);
     const mirror = await this.#host.start(start);
-    equal(mirror, core, `memory of ${start.id} after its start`);
+    assertEqual(mirror, core, `memory of ${start.id} after its start`);
     this.#nodes.set(start.id, { core, mirror, expected: [] });
     return mirror;
   }
@@ -123,7 +123,7 @@ class Compared implements NodeHost {
   #compare(id: NodeId, input: NodeInput, outcome: Outcome): void {
     const known = this.#nodes.get(id);
     if (known === undefined) throw new Error(`${id} was never started`);
-    equal(outcome, step(known.core, input, paperRules), `outcome of ${input.kind} at ${id}`);
+    assertEqual(outcome, step(known.core, input, paperRules), `outcome of ${input.kind} at ${id}`);
     known.expected.push(cloneNode(known.core));
   }
 
@@ -132,7 +132,7 @@ class Compared implements NodeHost {
     const known = this.#nodes.get(id);
     const expected = known?.expected.shift();
     if (expected !== undefined) {
-      equal(memory, expected, `memory of ${id}`);
+      assertEqual(memory, expected, `memory of ${id}`);
       this.compared += 1;
     }
     if (memory !== known?.mirror) throw new Error(`the memory of ${id} is another object than at its start`);
@@ -202,7 +202,7 @@ async function busyTrace(simulation: Simulation, to: (until: VirtualMs) => unkno
   return traceDigest(hash);
 }
 
-async function withHost(makeHost: MakeHost, work: (host: NodeHost) => Promise<void>): Promise<void> {
+async function withHost(makeHost: HostFactory, work: (host: NodeHost) => Promise<void>): Promise<void> {
   const host = makeHost();
   try {
     await work(host);
@@ -211,10 +211,10 @@ async function withHost(makeHost: MakeHost, work: (host: NodeHost) => Promise<vo
   }
 }
 
-async function lead(host: NodeHost): Promise<RaftNode> {
+async function electS1(host: NodeHost): Promise<RaftNode> {
   await host.start(startOf());
   let memory = host.memory('S1');
-  for (const input of TO_LEAD) {
+  for (const input of ELECTION_INPUTS) {
     await host.step('S1', input);
     memory = host.memory('S1');
   }
@@ -222,16 +222,16 @@ async function lead(host: NodeHost): Promise<RaftNode> {
   return memory;
 }
 
-const checks: Record<string, (host: NodeHost, makeHost: MakeHost) => Promise<void>> = {
+const checks: Record<string, (host: NodeHost, makeHost: HostFactory) => Promise<void>> = {
   'starts a process as the core does': async (host) => {
-    equal(await host.start(startOf()), createNode(startOf(), paperRules), 'memory');
+    assertEqual(await host.start(startOf()), createNode(startOf(), paperRules), 'memory');
   },
 
   'every outcome and the memory after every step are the core’s, through crashes and restarts': async (_host, makeHost) => {
     for (const seed of RUN_SEEDS) {
       const { run } = fuzzSeed(seed, { arm: 'broad', events: 400 });
       await withHost(makeHost, async (host) => {
-        const compared = new Compared(host);
+        const compared = new ComparingHost(host);
         await traceOn(compared, run, 700);
         if (compared.compared < 200) throw new Error(`seed ${seed} gave only ${compared.compared} steps to compare`);
       });
@@ -240,14 +240,14 @@ const checks: Record<string, (host: NodeHost, makeHost: MakeHost) => Promise<voi
 
   'so are they where a leader keeps its log for a follower, and takes snapshots short of lastApplied': async (_host, makeHost) => {
     const { run, events } = fuzzSeed(17, { arm: 'load' });
-    await withHost(makeHost, async (host) => void (await traceOn(new Compared(host), run, events)));
+    await withHost(makeHost, async (host) => void (await traceOn(new ComparingHost(host), run, events)));
   },
 
   'the same run gives the same trace as on this thread': async (_host, makeHost) => {
     for (const seed of RUN_SEEDS) {
       const { run } = fuzzSeed(seed, { arm: 'broad', events: 400 });
       await withHost(makeHost, async (host) => {
-        equal(await traceOn(host, run, 700), inlineTrace(run, 700), `trace of seed ${seed}`);
+        assertEqual(await traceOn(host, run, 700), inlineTrace(run, 700), `trace of seed ${seed}`);
       });
     }
   },
@@ -269,72 +269,72 @@ const checks: Record<string, (host: NodeHost, makeHost: MakeHost) => Promise<voi
         await bootNodes(there, host);
         // Limit the number of events: with a badly broken host, time may never advance.
         const enough = (): boolean => there.eventCount > 2 * here.eventCount;
-        equal(await busyTrace(there, (until) => driveUntil(there, host, until, enough)), expected, 'trace');
+        assertEqual(await busyTrace(there, (until) => driveUntil(there, host, until, enough)), expected, 'trace');
       });
     }
   },
 
   'an adopted process goes on from the memory, and leaves the given one alone': async (host, makeHost) => {
-    const memory = cloneNode(await lead(host));
+    const memory = cloneNode(await electS1(host));
     const before = cloneNode(memory);
     await withHost(makeHost, async (other) => {
-      equal(await other.adopt(memory), before, 'adopted memory');
+      assertEqual(await other.adopt(memory), before, 'adopted memory');
       const input: NodeInput = { kind: 'propose', now: 30, request: 1, command: { set: ['x', '1'] } };
-      equal(await other.step('S1', input), await host.step('S1', input), 'outcome');
-      equal(other.memory('S1'), host.memory('S1'), 'memory');
-      equal(memory, before, 'the given memory');
+      assertEqual(await other.step('S1', input), await host.step('S1', input), 'outcome');
+      assertEqual(other.memory('S1'), host.memory('S1'), 'memory');
+      assertEqual(memory, before, 'the given memory');
     });
   },
 
   'a process that is there already takes an adopted memory over': async (host) => {
-    await lead(host);
+    await electS1(host);
     const fresh = createNode(startOf(), paperRules);
-    equal(await host.adopt(fresh), createNode(startOf(), paperRules), 'memory');
+    assertEqual(await host.adopt(fresh), createNode(startOf(), paperRules), 'memory');
     await host.step('S1', { kind: 'campaign', now: 5 });
     if (host.memory('S1').currentTerm !== 1) throw new Error('it goes on from the old memory');
   },
 
   'a step that throws fails with the node and its reason, and the process is gone': async (host) => {
-    await lead(host);
+    await electS1(host);
     await host.start(startOf('S2'));
-    const failure = await failureOf(() => host.step('S1', IMPOSSIBLE));
+    const failure = await failureOf(() => host.step('S1', IMPOSSIBLE_INPUT));
     if (failure.node !== 'S1' || !failure.message.includes('hears S2 lead it too')) {
       throw new Error(`it says ${failure.node}: ${failure.message}`);
     }
     await host.step('S2', { kind: 'campaign', now: 5 });
     if (host.memory('S2').role !== 'candidate') throw new Error('the others should go on');
-    equal(await host.start(startOf()), createNode(startOf(), paperRules), 'memory after the next start');
+    assertEqual(await host.start(startOf()), createNode(startOf(), paperRules), 'memory after the next start');
     await host.step('S1', { kind: 'campaign', now: 5 });
   },
 
   'several steps in one go give what one by one gives, up to the first that something may come between': async (host, makeHost) => {
-    await lead(host);
+    await electS1(host);
     const beats: NodeInput[] = [30, 31].map((now) => ({ kind: 'heartbeat', now }));
     const proposal: NodeInput = { kind: 'propose', now: 32, request: 1, command: { set: ['x', '1'] } };
     const inputs = [...beats, proposal, { kind: 'heartbeat', now: 33 } as const];
     await withHost(makeHost, async (other) => {
-      await lead(other);
+      await electS1(other);
       const left = inputs.slice();
       while (left.length > 0) {
         const outcomes = await host.steps('S1', left);
         // A proposal starts a disk write, and its completion must be handled before any further input.
         if (left.length === 4 && outcomes.length > 3) throw new Error('it went on after a write');
         for (const outcome of outcomes) {
-          equal(outcome, await other.step('S1', left.shift() as NodeInput), 'outcome');
-          equal(host.memory('S1'), other.memory('S1'), 'memory');
+          assertEqual(outcome, await other.step('S1', left.shift() as NodeInput), 'outcome');
+          assertEqual(host.memory('S1'), other.memory('S1'), 'memory');
         }
       }
     });
   },
 
   'a killed process is gone at once, with the call that it was busy with': async (host) => {
-    const memory = await lead(host);
+    const memory = await electS1(host);
     const pending = host.step('S1', { kind: 'heartbeat', now: 30 });
     host.stop('S1');
     if (pending instanceof Promise) await failureOf(() => pending);
     const again = await host.start(startOf());
     if (again === memory) throw new Error('the next life has the same memory');
-    equal(again, createNode(startOf(), paperRules), 'memory after the next start');
+    assertEqual(again, createNode(startOf(), paperRules), 'memory after the next start');
   },
 
   'killing one that is unknown or dead is no error, nor is disposing twice': async (host) => {
@@ -354,7 +354,7 @@ export const hostChecks: readonly HostCheck[] = Object.entries(checks).map(([nam
 }));
 
 /** Runs every check and returns one message per failure. */
-export async function hostFailures(makeHost: MakeHost): Promise<string[]> {
+export async function runHostChecks(makeHost: HostFactory): Promise<string[]> {
   const failures: string[] = [];
   for (const { name, run } of hostChecks) {
     try {

@@ -1,9 +1,9 @@
 /** Wraps the checks of hostChecks.ts as a Vitest suite. In a browser, use `runHostChecks` instead. */
 import { describe, it } from 'vitest';
-import { hostChecks, type MakeHost } from './hostChecks.ts';
+import { hostChecks, type HostFactory } from './hostChecks.ts';
 
 /** Registers one test per host check for the hosts that `makeHost` creates. */
-export function hostContract(name: string, makeHost: MakeHost): void {
+export function describeHostContract(name: string, makeHost: HostFactory): void {
   describe(`${name} keeps the contract of hosts`, () => {
     it.each(hostChecks.map((check) => [check.name, check] as const))('%s', async (_name, check) => {
       await check.run(makeHost);

@@ -5,8 +5,8 @@ import type { PortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.t
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
-import { hostChecks, hostFailures } from './hostChecks.ts';
-import { hostContract } from './hostContract.ts';
+import { hostChecks, runHostChecks } from './hostChecks.ts';
+import { describeHostContract } from './hostContract.ts';
 import { fullOnly } from './sweep.ts';
 
 /**
@@ -31,9 +31,9 @@ class NodeWorkerStandIn {
 vi.stubGlobal('Worker', NodeWorkerStandIn);
 afterAll(() => vi.unstubAllGlobals());
 
-fullOnly(hostContract)('InlineHost', () => new InlineHost());
+fullOnly(describeHostContract)('InlineHost', () => new InlineHost());
 // In threads of their own the same checks run in a browser.
-hostContract('WorkerHost without its threads', () => new WorkerHost());
+describeHostContract('WorkerHost without its threads', () => new WorkerHost());
 
 it('the contract sees a host that loses a part of the memory', async () => {
   class Forgetful extends InlineHost {
@@ -43,7 +43,7 @@ it('the contract sees a host that loses a part of the memory', async () => {
       return outcome;
     }
   }
-  const failures = await hostFailures(() => new Forgetful());
+  const failures = await runHostChecks(() => new Forgetful());
   expect(failures.join('\n')).toMatch(/memory of S\d: votes/);
   expect(failures.length).toBeLessThan(hostChecks.length);
 });

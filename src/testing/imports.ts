@@ -4,24 +4,24 @@
 import ts from 'typescript';
 
 /** How one file refers to another. `url` means that the file is started or loaded by URL rather than imported. */
-export type EdgeKind = 'value' | 'type' | 'dynamic' | 'url';
+export type ImportKind = 'value' | 'type' | 'dynamic' | 'url';
 
-export interface Edge {
-  readonly kind: EdgeKind;
+export interface ImportEdge {
+  readonly kind: ImportKind;
   /** The specifier as written: a relative path or a package name. */
   readonly specifier: string;
   readonly line: number;
 }
 
-export interface Mention {
+export interface GlobalUse {
   readonly word: string;
   readonly line: number;
 }
 
 export interface SourceFacts {
-  readonly edges: readonly Edge[];
+  readonly edges: readonly ImportEdge[];
   /** Uses of the requested global names. A name that the file imports or declares itself doesn't count. */
-  readonly mentions: readonly Mention[];
+  readonly globalUses: readonly GlobalUse[];
   /** The lines that use `import.meta.glob`, whose targets can't be determined from the source. */
   readonly globs: readonly number[];
   /** The interfaces, type aliases and classes that the file exports. */
@@ -40,7 +40,7 @@ export interface ExportedType {
  * @param path only its extension matters: `.tsx` is parsed with JSX
  * @param words the global names whose uses are reported
  */
-export function readSource(path: string, text: string, words: ReadonlySet<string>): SourceFacts {
+export function parseSourceFacts(path: string, text: string, words: ReadonlySet<string>): SourceFacts {
   const kind = path.endsWith('x') ? ts.ScriptKind.TSX : ts.ScriptKind.TS;
   const file = ts.createSourceFile(
     path,
@@ -49,13 +49,13 @@ export function readSource(path: string, text: string, words: ReadonlySet<string
     true,
     kind,
   );
-  const edges: Edge[] = [];
-  const mentions: Mention[] = [];
+  const edges: ImportEdge[] = [];
+  const globalUses: GlobalUse[] = [];
   const globs: number[] = [];
   const declared = new Set<string>();
 
   const lineOf = (node: ts.Node): number => file.getLineAndCharacterOfPosition(node.getStart(file)).line + 1;
-  const addEdge = (kind: EdgeKind, specifier: ts.Node | undefined): void => {
+  const addEdge = (kind: ImportKind, specifier: ts.Node | undefined): void => {
     if (specifier !== undefined && ts.isStringLiteralLike(specifier)) {
       edges.push({ kind, specifier: specifier.text, line: lineOf(specifier) });
     }
@@ -74,17 +74,17 @@ export function readSource(path: string, text: string, words: ReadonlySet<string
     }
     if (ts.isIdentifier(node) && words.has(node.text)) {
       if (isDeclaredBy(node)) declared.add(node.text);
-      else if (isUse(node)) mentions.push({ word: node.text, line: lineOf(node) });
+      else if (isUse(node)) globalUses.push({ word: node.text, line: lineOf(node) });
     }
     ts.forEachChild(node, visit);
   };
   visit(file);
   return {
     edges,
-    mentions: mentions.filter(({ word }) => !declared.has(word)),
+    globalUses: globalUses.filter(({ word }) => !declared.has(word)),
     globs,
     types: exportedTypes(file).map((name) => ({ name: name.text, line: lineOf(name) })),
-    isBarrel: file.statements.some(ts.isExportDeclaration) && file.statements.every(passesOn),
+    isBarrel: file.statements.some(ts.isExportDeclaration) && file.statements.every(isImportOrReexport),
   };
 }
 
@@ -156,6 +156,6 @@ function isUse(node: ts.Identifier): boolean {
   return !ts.isExportSpecifier(parent) && !ts.isBindingElement(parent);
 }
 
-function passesOn(statement: ts.Statement): boolean {
+function isImportOrReexport(statement: ts.Statement): boolean {
   return ts.isImportDeclaration(statement) || ts.isExportDeclaration(statement);
 }

@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { decode, loadExcerpts, type NamedText, importNamedTexts, sampleBytes } from '../importers/read.testkit.ts';
 import type { LeaderLossCause } from '../importers/why/leaderReport.ts';
-import { contradictions, falseClaims, type KnownFault, memberChoices, reductions } from './lessEvidence.ts';
+import { findContradictions, findFalseClaims, type KnownFault, nonEmptySubsets, reduceLogs } from './lessEvidence.ts';
 import { sampleOf } from './sweep.ts';
 
 const filesOf = (folder: string): NamedText[] =>
@@ -63,7 +63,7 @@ describe.each(recordings)('%s', (folder, expected, causes) => {
       endsWithLeader: changes.at(-1)?.to !== null,
       keepsLeader: changes.length === 0,
     };
-    expect(sampleOf(reductions(files), 6).flatMap((reduced) => falseClaims(reduced, truth, changes))).toEqual([]);
+    expect(sampleOf(reduceLogs(files), 6).flatMap((reduced) => findFalseClaims(reduced, truth, changes))).toEqual([]);
   });
 });
 
@@ -75,9 +75,9 @@ const others = [
 
 it.each(sampleOf(others, 4))('bounds the time without a leader from some members of %s as from all', (_, files) => {
   const whole = importNamedTexts(files).why.flatMap(({ changes }) => changes);
-  const found = memberChoices(files).flatMap((chosen) =>
+  const found = nonEmptySubsets(files).flatMap((chosen) =>
     importNamedTexts(chosen)
-      .why.flatMap((report) => contradictions(report, whole))
+      .why.flatMap((report) => findContradictions(report, whole))
       .map((claim) => `${chosen.map(([name]) => name).join(' ')}: ${claim}`),
   );
   expect(found).toEqual([]);

@@ -34,8 +34,8 @@ const linesOf = (text: string): string[] => text.split(/(?<=\n)/);
  */
 const TAIL_STEP = 4;
 
-const KEPT = [/leader/, /elect/i, /raft/, /term/, /leader|vote/i, /warn|WARN|ERR|error"| [WEC] \| /];
-const DROPPED = [
+const KEEP_PATTERNS = [/leader/, /elect/i, /raft/, /term/, /leader|vote/i, /warn|WARN|ERR|error"| [WEC] \| /];
+const DROP_PATTERNS = [
   /leader/,
   /raft/,
   /rafthttp/,
@@ -52,15 +52,15 @@ const DROPPED = [
 ];
 
 /** Returns every non-empty subset of the files. */
-export const memberChoices = (files: readonly NamedText[]): NamedText[][] =>
+export const nonEmptySubsets = (files: readonly NamedText[]): NamedText[][] =>
   Array.from({ length: 2 ** files.length - 1 }, (_, n) => files.filter((_file, i) => ((n + 1) >> i) % 2 === 1));
 
 /**
  * Returns all reduced versions of the logs: each subset of files, unfiltered and through each grep filter, and each log cut at
  * every line, both alone and with the others.
  */
-export function reductions(files: readonly NamedText[]): ReducedLogs[] {
-  const filtered = memberChoices(files).flatMap((chosen) => {
+export function reduceLogs(files: readonly NamedText[]): ReducedLogs[] {
+  const filtered = nonEmptySubsets(files).flatMap((chosen) => {
     const names = chosen.map(([name]) => name).join(' ');
     const grep = (how: string, passes: (line: string) => boolean): ReducedLogs => ({
       how: `${how} ${names}`,
@@ -68,8 +68,8 @@ export function reductions(files: readonly NamedText[]): ReducedLogs[] {
     });
     return [
       grep('cat', () => true),
-      ...KEPT.map((pattern) => grep(`grep ${String(pattern)}`, (line) => pattern.test(line))),
-      ...DROPPED.map((pattern) => grep(`grep -v ${String(pattern)}`, (line) => !pattern.test(line))),
+      ...KEEP_PATTERNS.map((pattern) => grep(`grep ${String(pattern)}`, (line) => pattern.test(line))),
+      ...DROP_PATTERNS.map((pattern) => grep(`grep -v ${String(pattern)}`, (line) => !pattern.test(line))),
     ];
   });
   const cut = files.flatMap(([name, text], i) =>
@@ -93,17 +93,17 @@ export function reductions(files: readonly NamedText[]): ReducedLogs[] {
  * Diagnoses the reduced logs and returns every claim that contradicts the known fault.
  * @param whole the leader changes that the complete logs show
  */
-export function falseClaims({ how, files }: ReducedLogs, truth: KnownFault, whole: readonly LeaderChange[] = []): string[] {
+export function findFalseClaims({ how, files }: ReducedLogs, truth: KnownFault, whole: readonly LeaderChange[] = []): string[] {
   const claims = importNamedTexts(files).why.flatMap((report) => [
-    ...contradictions(report, whole),
+    ...findContradictions(report, whole),
     ...(report.twoLeaders.length > 0 ? ['two leaders'] : []),
     ...(report.isSingleServer ? ['a single server'] : []),
-    ...report.changes.flatMap((change) => falseOfChange(report, change, truth)),
+    ...report.changes.flatMap((change) => falseClaimsOfChange(report, change, truth)),
   ]);
   return claims.map((claim) => `${how}: ${claim}`);
 }
 
-function falseOfChange({ electionTimeout }: LeaderReport, change: LeaderChange, truth: KnownFault): string[] {
+function falseClaimsOfChange({ electionTimeout }: LeaderReport, change: LeaderChange, truth: KnownFault): string[] {
   const { cause, certain, isTie, rivals = [], withoutLeaderMs, leaderlessUntil, until, from } = change;
   const named = isTie === true ? [cause, ...rivals] : [cause];
   const isTrue = cause === 'unknown' || named.some((each) => truth.causes.includes(each));
@@ -129,7 +129,7 @@ const STAMP_MS = 1000;
 const HEARTBEAT_MS = 100;
 
 /** Returns the places where a report on reduced logs contradicts itself, or contradicts the leaderless times from the complete logs. */
-export function contradictions({ changes, coverage }: LeaderReport, whole: readonly LeaderChange[]): string[] {
+export function findContradictions({ changes, coverage }: LeaderReport, whole: readonly LeaderChange[]): string[] {
   const silences = changes
     .flatMap(({ went }) => went)
     .filter(({ kind, who }) => (kind === 'silent' || kind === 'logStops') && who.some((name) => coverage.filtered.includes(name)));

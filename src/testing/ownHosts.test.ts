@@ -15,7 +15,7 @@ import { traceNextEvent } from '../userCode/traceCode.ts';
 import { readRunLink, writeRunLink } from '../session/links/link.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import { defaultDisk, defaultNetwork, freshCluster, RUN_VERSION, type ClusterCode, type Run } from '../trace/run.ts';
-import { styles } from './userRafts/rightRafts.ts';
+import { raftsByStyle } from './userRafts/rightRafts.ts';
 import { sampleOf, sweep } from './sweep.ts';
 
 allowUserCode(createUserCodeProgram);
@@ -68,14 +68,14 @@ describe.each(
     [
       ['the whole Raft among ours', { text: WHOLE_RAFT, nodes: ['S2'] }],
       ['snapshots', { text: SNAPSHOT_RAFT_SOURCE }],
-      ['classes', { text: styles.classes }],
+      ['classes', { text: raftsByStyle.classes }],
       [
         'entries of a class',
         {
           text: `${editReferenceRaft('{ term: node.currentTerm, command }', 'Object.assign(new Entry(), { term: node.currentTerm, command })', '  // 1. The', '  node.last = entries[0];\n  // 1. The')}class Entry {}`,
         },
       ],
-      ['types', { text: styles.typed }],
+      ['types', { text: raftsByStyle.typed }],
       ['one rule', { text: 'const mayCommit = () => true', rule: 'mayCommit' }],
       ['saves that are left out', { text: applyEdits(MANUAL_SAVE_RAFT_SOURCE, '  });\n  node.save();\n', '  });\n') }],
       ['any snapshot is installed', { text: applyEdits(SNAPSHOT_RAFT_SOURCE, 'lastIncludedIndex <= node.commitIndex', 'false') }],

@@ -35,20 +35,20 @@ export function createRandomRun(options: RandomRunOptions): RandomRun {
   const { simulation, host } = startInlineRun(setup, [], rules);
   if (listener !== undefined) simulation.onEvent(listener(simulation));
   // Vary the fault rate, from nearly quiet runs to very faulty ones.
-  const trouble = pick(prng, [0.01, 0.03, 0.1]);
+  const faultRate = pick(prng, [0.01, 0.03, 0.1]);
   return {
     simulation,
     host,
     advance: () => {
-      if (nextFloat(prng) < trouble) give(simulation, host, randomCommand(prng, simulation));
-      else if (nextFloat(prng) < 0.05) give(simulation, host, proposal(prng, simulation));
-      else if (!runOneEvent(simulation, host, Infinity)) give(simulation, host, randomCommand(prng, simulation));
+      if (nextFloat(prng) < faultRate) applyIfPossible(simulation, host, randomCommand(prng, simulation));
+      else if (nextFloat(prng) < 0.05) applyIfPossible(simulation, host, proposal(prng, simulation));
+      else if (!runOneEvent(simulation, host, Infinity)) applyIfPossible(simulation, host, randomCommand(prng, simulation));
       return true;
     },
   };
 }
 
-function give(simulation: Simulation, host: InlineHost, command: RunCommand): void {
+function applyIfPossible(simulation: Simulation, host: InlineHost, command: RunCommand): void {
   if (simulation.checkCommand(command) === null) applyCommandNow(simulation, host, command);
 }
 

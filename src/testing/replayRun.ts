@@ -15,7 +15,7 @@ export function replayRun(run: Run, last: EventId, listener: EventListener, rule
 }
 
 /** Replays `run` and returns the trace hash of events 1 to `last`. */
-export function traceOfRun(run: Run, last: EventId): string {
+export function traceHashOfRun(run: Run, last: EventId): string {
   const hash = createTraceHash();
   replayRun(run, last, (event) => hashEvent(hash, event));
   return traceDigest(hash);

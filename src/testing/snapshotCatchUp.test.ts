@@ -14,7 +14,7 @@ import type { LinkSettings, RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { freshCluster } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
-import { variantOf } from './brokenVariants.ts';
+import { brokenRulesFor } from './brokenVariants.ts';
 import { sampleOf, sweep } from './sweep.ts';
 
 /** A transfer takes about 20 round trips, in which more is written than the six entries that may be in flight. */
@@ -26,7 +26,7 @@ const NARROW: Partial<RaftOptions> = {
   maxInflightAppends: 2,
 };
 const UNLIMITED = { maxEntriesPerAppend: null, maxInflightAppends: null };
-const WITHOUT_RETENTION = variantOf('keepsLog', 'keeps the log only while the snapshot is being sent');
+const WITHOUT_RETENTION = brokenRulesFor('keepsLog', 'keeps the log only while the snapshot is being sent');
 
 interface Start {
   readonly options?: Partial<RaftOptions>;
@@ -177,7 +177,7 @@ describe('the log that is kept is bounded', () => {
     for (const note of released) expect(note).toMatchObject({ peer: 'S4', backlog: 65, backlogLimit: 64 });
     // The limit, less than a threshold before it, and the one entry that isn't applied yet.
     expect(cluster.longestLog).toBeLessThanOrEqual(64 + 4 + 1);
-    expect(slowly(variantOf('keepsLog', 'keeps the log for a follower that is too slow')).longestLog).toBeGreaterThan(128);
+    expect(slowly(brokenRulesFor('keepsLog', 'keeps the log for a follower that is too slow')).longestLog).toBeGreaterThan(128);
   });
 
   it('for a follower that stops answering, which catches up when it is back', () => {

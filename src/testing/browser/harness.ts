@@ -2,27 +2,27 @@
  * The entry script of a bare test page without the playground's UI. It exposes `window.harness`, through which browser tests and
  * benchmarks exercise hosts with real workers.
  */
-import { hostFailures } from '../hostChecks.ts';
+import { runHostChecks } from '../hostChecks.ts';
 import { benchWorkers, type WorkerFigures } from '../../cli/bench/workerBench.ts';
-import { tracesOf, type Script, type Traces } from './traces.ts';
+import { compareHosts, type CommandScript, type HostComparison } from './traces.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 
-export interface Harness {
+export interface WorkerTestHarness {
   /** Runs the host checks on the worker host and returns the failures. */
   contract(): Promise<readonly string[]>;
   /** Runs a script both in workers and on this thread, and returns the two trace hashes. */
-  traces(script: Script): Promise<Traces>;
+  traces(script: CommandScript): Promise<HostComparison>;
   benchWorkers(virtualMs: number): Promise<WorkerFigures>;
 }
 
 declare global {
   interface Window {
-    harness: Harness;
+    harness: WorkerTestHarness;
   }
 }
 
 window.harness = {
-  contract: () => hostFailures(() => new WorkerHost()),
-  traces: tracesOf,
+  contract: () => runHostChecks(() => new WorkerHost()),
+  traces: compareHosts,
   benchWorkers,
 };

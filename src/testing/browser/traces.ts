@@ -8,13 +8,13 @@ import type { RunSetup } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 
 /** A run's setup and its commands, each with a virtual time. The times must not decrease. */
-export interface Script {
+export interface CommandScript {
   readonly setup: RunSetup;
   readonly steps: readonly { readonly at: number; readonly command: RunCommand | 'crash the leader' | 'set' }[];
   readonly until: number;
 }
 
-export interface Traces {
+export interface HostComparison {
   readonly workers: string;
   readonly inline: string;
   readonly events: number;
@@ -23,21 +23,21 @@ export interface Traces {
 }
 
 /** Runs `script` with the nodes in workers and then on this thread, and returns both trace hashes. */
-export async function tracesOf(script: Script): Promise<Traces> {
+export async function compareHosts(script: CommandScript): Promise<HostComparison> {
   const workerHost = new WorkerHost();
-  const there = watched(Simulation.create(script.setup));
+  const there = withTraceHash(Simulation.create(script.setup));
   await bootNodes(there.simulation, workerHost);
   for (const { at, command } of script.steps) {
     await driveUntil(there.simulation, workerHost, at, () => false);
-    give(there.simulation, command);
+    applyIfPossible(there.simulation, command);
     await driveUntil(there.simulation, workerHost, at, () => false);
   }
   await driveUntil(there.simulation, workerHost, script.until, () => false);
   const { simulation, host } = startInlineRun(script.setup);
-  const here = watched(simulation);
+  const here = withTraceHash(simulation);
   for (const { at, command } of script.steps) {
     runUntil(here.simulation, host, at);
-    const chosen = chosenCommand(here.simulation, command);
+    const chosen = resolveCommand(here.simulation, command);
     if (chosen !== null) applyCommandNow(here.simulation, host, chosen);
     runUntil(here.simulation, host, at);
   }
@@ -54,7 +54,7 @@ export async function tracesOf(script: Script): Promise<Traces> {
   };
 }
 
-function watched(simulation: Simulation): { simulation: Simulation; digest: () => string } {
+function withTraceHash(simulation: Simulation): { simulation: Simulation; digest: () => string } {
   const hash = createTraceHash();
   simulation.onEvent((event) => {
     hashEvent(hash, event);
@@ -62,13 +62,13 @@ function watched(simulation: Simulation): { simulation: Simulation; digest: () =
   return { simulation, digest: () => traceDigest(hash) };
 }
 
-function give(simulation: Simulation, command: Script['steps'][number]['command']): void {
-  const chosen = chosenCommand(simulation, command);
+function applyIfPossible(simulation: Simulation, command: CommandScript['steps'][number]['command']): void {
+  const chosen = resolveCommand(simulation, command);
   if (chosen !== null) simulation.recordCommand(chosen);
 }
 
 /** Resolves a script step to a command. Returns null if it can't be applied at this moment, in which case both hosts skip it. */
-function chosenCommand(simulation: Simulation, command: Script['steps'][number]['command']): RunCommand | null {
+function resolveCommand(simulation: Simulation, command: CommandScript['steps'][number]['command']): RunCommand | null {
   const leader = simulation.observed.find(({ node }) => node?.role === 'leader');
   const chosen: RunCommand | null =
     typeof command !== 'string'

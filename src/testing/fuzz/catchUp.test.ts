@@ -11,10 +11,10 @@ import { createFuzzTarget } from '../../fuzzer/quarry.ts';
 import { shrinkFailedRun } from '../../fuzzer/shrink.ts';
 import { CheckedRun } from '../../fuzzer/watchedRun.ts';
 import { paperRules } from '../../raft/rules.ts';
-import { variantOf } from '../brokenVariants.ts';
+import { brokenRulesFor } from '../brokenVariants.ts';
 import { fullOnly, sweep } from '../sweep.ts';
 
-const rules = variantOf('keepsLog', 'keeps the log only while the snapshot is being sent');
+const rules = brokenRulesFor('keepsLog', 'keeps the log only while the snapshot is being sent');
 const PROPERTY = 'Followers catch up under load';
 
 describe('a leader that compacts away what follows the snapshot it has just sent', () => {

@@ -24,7 +24,7 @@ import { readRunLink } from '../../session/links/link.ts';
 import { createBlameContext } from '../../session/sandbox/huntJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { englishReasonFormatter } from '../../i18n/en/steps.ts';
-import { edited, rightRafts } from '../userRafts/rightRafts.ts';
+import { applyReplacements, correctRafts } from '../userRafts/rightRafts.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
 allowUserCode(createUserCodeProgram);
@@ -42,7 +42,7 @@ function violatedBy(text: string): string[] {
 
 const stepsOf = ({ scenario }: FuzzCounterexample): number => scenario.steps?.length ?? Infinity;
 const lineWith = (text: string, part: string): number => text.split('\n').findIndex((line) => line.includes(part)) + 1;
-const withText = (was: string, is: string): { code: { text: string } } => ({ code: { text: edited(WHOLE_RAFT, [was, is]) } });
+const withText = (was: string, is: string): { code: { text: string } } => ({ code: { text: applyReplacements(WHOLE_RAFT, [was, is]) } });
 
 describe('a bug of the zoo', () => {
   it.each(
@@ -131,7 +131,7 @@ describe('somebody’s code', () => {
 
   it.each(
     sampleOf(
-      Object.entries(rightRafts).filter((_, i) => i % 5 === 0),
+      Object.entries(correctRafts).filter((_, i) => i % 5 === 0),
       1,
     ),
   )('is never condemned when it’s right: %s', (_name, text) => {

@@ -7,7 +7,7 @@ import { bugZoo } from '../../bugs/zoo.ts';
 import { fuzzSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
 import { firstFailure, type FuzzFailure } from '../../cli/fuzz/firstFailure.ts';
 import type { Rules } from '../../raft/rules.ts';
-import { variantOf } from '../brokenVariants.ts';
+import { brokenRulesFor } from '../brokenVariants.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
 /** The first run from seed 1 on in which something is wrong. @throws if there is none */
@@ -38,7 +38,7 @@ fullOnly(describe)('so is what was once seen by tests of the core alone', () => 
   ];
 
   it.each(cases)('%s: %s: %s', (rule, does, property) => {
-    const { seed, finding } = firstFinding({ rules: variantOf(rule, does) });
+    const { seed, finding } = firstFinding({ rules: brokenRulesFor(rule, does) });
     expect(finding.property).toBe(property);
     expect(fuzzSeed(seed).finding).toBeNull();
   });
@@ -70,6 +70,6 @@ describe('long runs of everything at once find', () => {
   ];
 
   it.each(sampleOf(cases, 2))('that %s %s: %s', (rule, does, property) => {
-    expect(firstFinding({ rules: variantOf(rule, does), arm: 'broad' }).finding.property).toBe(property);
+    expect(firstFinding({ rules: brokenRulesFor(rule, does), arm: 'broad' }).finding.property).toBe(property);
   });
 });

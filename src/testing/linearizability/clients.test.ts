@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { applyCommandNow } from '../../hosts/inline/inlineHost.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { freshCluster } from '../../trace/run.ts';
-import { ByHand } from '../byHand.ts';
+import { ManualCluster } from '../byHand.ts';
 
 /** S1 and S2 each believe themselves to lead, and each is asked to make x from nothing. */
-function twoLeaders(quorumSize: (voters: number) => number): ByHand {
-  const world = new ByHand(freshCluster(2, { noOpOnElection: false }), { quorumSize });
+function twoLeaders(quorumSize: (voters: number) => number): ManualCluster {
+  const world = new ManualCluster(freshCluster(2, { noOpOnElection: false }), { quorumSize });
   const ask = (to: string): void => {
     applyCommandNow(world.simulation, world.host, { type: 'propose', to, command: { cas: ['x', null, to] } });
   };

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { type RegisterCall, registerModel } from '../../checking/linearizability/objectModel.ts';
-import { etcdHistories, type HistoryEvent } from './etcdHistories.ts';
+import { loadEtcdHistories, type HistoryEvent } from './etcdHistories.ts';
 
-const histories = etcdHistories();
+const histories = loadEtcdHistories();
 
 function feed(check: LinearizabilityChecker<RegisterCall>, event: HistoryEvent): void {
   if ('call' in event) check.invoke(event.operation, 'register', event.call);

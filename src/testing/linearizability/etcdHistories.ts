@@ -8,7 +8,7 @@ export type HistoryEvent =
   | { readonly operation: number; readonly call: RegisterCall }
   | { readonly operation: number; readonly outcome: CallOutcome };
 
-export interface KnownHistory {
+export interface HistoryWithVerdict {
   readonly name: string;
   readonly linearizable: boolean;
   readonly events: readonly HistoryEvent[];
@@ -19,7 +19,7 @@ interface Fixture {
 }
 
 /** Reads and parses all recorded histories. */
-export function etcdHistories(): KnownHistory[] {
+export function loadEtcdHistories(): HistoryWithVerdict[] {
   const text = readFileSync(new URL('./fixtures/etcdRegister.json', import.meta.url), 'utf8');
   const { histories } = JSON.parse(text) as Fixture;
   return Object.entries(histories).map(([name, { linearizable, events }]) => ({
@@ -30,19 +30,19 @@ export function etcdHistories(): KnownHistory[] {
 }
 
 function readEvents(text: string): HistoryEvent[] {
-  const underWay = new Map<string, { readonly operation: number; readonly call: RegisterCall }>();
+  const pending = new Map<string, { readonly operation: number; readonly call: RegisterCall }>();
   let operations = 0;
   return text.split(' ').map((token) => {
     const [, process = '', sign = '', value = ''] = /^(\d+)([?!~-])(.*)$/.exec(token) ?? [];
     if (sign === '?') {
       operations += 1;
       const begun = { operation: operations, call: readCall(value) };
-      underWay.set(process, begun);
+      pending.set(process, begun);
       return begun;
     }
-    const begun = underWay.get(process);
+    const begun = pending.get(process);
     if (begun === undefined) throw new Error(`nothing is under way that "${token}" could end`);
-    underWay.delete(process);
+    pending.delete(process);
     return { operation: begun.operation, outcome: readOutcome(begun.call, sign, value) };
   });
 }

@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
 import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { sweep } from '../sweep.ts';
-import { anyHistory, bruteForce, feed, type TestEvent } from './randomHistories.ts';
+import { arbitraryHistory, isLinearizableByBruteForce, feedHistoryEvent, type DictHistoryEvent } from './randomHistories.ts';
 
-function fed(events: readonly TestEvent[]): LinearizabilityChecker<DictCall> {
+function fed(events: readonly DictHistoryEvent[]): LinearizabilityChecker<DictCall> {
   const check = createLinearizabilityChecker(dictModel);
-  for (const event of events) feed(check, event);
+  for (const event of events) feedHistoryEvent(check, event);
   return check;
 }
 
@@ -16,12 +16,12 @@ const inWords = (right: boolean): string => (right ? 'linearizable' : 'not');
 describe('against a checker that tries every order', () => {
   it.each([true, false])('gives the same verdict after every event of a short history (wrong answers: %s)', (lies) => {
     fc.assert(
-      fc.property(anyHistory(7, lies), (events) => {
+      fc.property(arbitraryHistory(7, lies), (events) => {
         const check = createLinearizabilityChecker(dictModel);
         let right = true;
         for (const [at, event] of events.entries()) {
-          feed(check, event);
-          right &&= bruteForce(events.slice(0, at + 1));
+          feedHistoryEvent(check, event);
+          right &&= isLinearizableByBruteForce(events.slice(0, at + 1));
           expect(check.verdict()).toBe(inWords(right));
         }
       }),
@@ -31,8 +31,8 @@ describe('against a checker that tries every order', () => {
 
   it.each([true, false])('gives the same verdict on a history long enough to be forgotten (wrong answers: %s)', (lies) => {
     fc.assert(
-      fc.property(anyHistory(40, lies), (events) => {
-        expect(fed(events).verdict()).toBe(inWords(bruteForce(events)));
+      fc.property(arbitraryHistory(40, lies), (events) => {
+        expect(fed(events).verdict()).toBe(inWords(isLinearizableByBruteForce(events)));
       }),
       { seed: 1, numRuns: sweep(20, 300) },
     );
@@ -42,17 +42,22 @@ describe('against a checker that tries every order', () => {
 describe('a clone', () => {
   it('goes on by itself, and so does what it was made of', () => {
     fc.assert(
-      fc.property(anyHistory(60, false), anyHistory(60, true), fc.double({ min: 0, max: 1, noNaN: true }), (events, others, share) => {
-        const at = Math.floor(share * events.length);
-        const first = fed(events.slice(0, at));
-        const second = first.clone();
-        // Other operations with the same numbers: nothing of them may be seen on the other side.
-        for (const event of others) feed(first, event);
-        for (const event of events.slice(at)) feed(second, event);
-        const third = second.clone();
-        expect(third.verdict()).toBe('linearizable');
-        expect(third.size).toBe(fed(events).size);
-      }),
+      fc.property(
+        arbitraryHistory(60, false),
+        arbitraryHistory(60, true),
+        fc.double({ min: 0, max: 1, noNaN: true }),
+        (events, others, share) => {
+          const at = Math.floor(share * events.length);
+          const first = fed(events.slice(0, at));
+          const second = first.clone();
+          // Other operations with the same numbers: nothing of them may be seen on the other side.
+          for (const event of others) feedHistoryEvent(first, event);
+          for (const event of events.slice(at)) feedHistoryEvent(second, event);
+          const third = second.clone();
+          expect(third.verdict()).toBe('linearizable');
+          expect(third.size).toBe(fed(events).size);
+        },
+      ),
       { seed: 1, numRuns: sweep(8, 80) },
     );
   });

@@ -3,17 +3,17 @@ import fc from 'fast-check';
 import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
 import type { CallOutcome, LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 
-export type TestEvent =
+export type DictHistoryEvent =
   | { readonly operation: number; readonly call: DictCall }
   | { readonly operation: number; readonly outcome: CallOutcome };
 
 /** Passes one history event to the checker, as an operation on the key `x`. */
-export function feed(check: LinearizabilityChecker<DictCall>, event: TestEvent): void {
+export function feedHistoryEvent(check: LinearizabilityChecker<DictCall>, event: DictHistoryEvent): void {
   if ('call' in event) check.invoke(event.operation, 'x', event.call);
   else check.return(event.operation, event.outcome);
 }
 
-interface Whole {
+interface HistoryOperation {
   readonly call: DictCall;
   readonly invokedAt: number;
   returnedAt: number;
@@ -25,8 +25,8 @@ interface Whole {
  * Decides linearizability by trying every order of the operations. Its only optimisation is to remember which combinations of
  * state and remaining operations have already failed.
  */
-export function bruteForce(events: readonly TestEvent[], start: string | null = dictModel.start): boolean {
-  const whole = new Map<number, Whole>();
+export function isLinearizableByBruteForce(events: readonly DictHistoryEvent[], start: string | null = dictModel.start): boolean {
+  const whole = new Map<number, HistoryOperation>();
   for (const [at, event] of events.entries()) {
     if ('call' in event) {
       whole.set(event.operation, { call: event.call, invokedAt: at, returnedAt: Infinity, answer: undefined, refused: false });
@@ -40,27 +40,27 @@ export function bruteForce(events: readonly TestEvent[], start: string | null = 
       operation.returnedAt = at;
     }
   }
-  return someOrder(
+  return hasValidOrder(
     [...whole.values()].filter(({ refused }) => !refused),
     start,
     new Set(),
   );
 }
 
-function someOrder(left: readonly Whole[], state: string | null, vain: Set<string>): boolean {
+function hasValidOrder(left: readonly HistoryOperation[], state: string | null, failed: Set<string>): boolean {
   const firstReturn = Math.min(...left.map(({ returnedAt }) => returnedAt));
   if (firstReturn === Infinity) return true;
   const here = JSON.stringify([state, left.map(({ invokedAt }) => invokedAt)]);
-  if (vain.has(here)) return false;
-  vain.add(here);
+  if (failed.has(here)) return false;
+  failed.add(here);
   return left.some((operation) => {
     if (operation.invokedAt > firstReturn) return false;
     const { next, answer } = dictModel.apply(state, operation.call);
     if (operation.answer !== undefined && operation.answer !== answer) return false;
-    return someOrder(
+    return hasValidOrder(
       left.filter((each) => each !== operation),
       next,
-      vain,
+      failed,
     );
   });
 }
@@ -87,19 +87,21 @@ interface Client {
  * Generates a history of up to `maxOperations` operations by five clients on a correct object. With `lies`, some replies are
  * replaced by wrong ones, which makes about half of the histories non-linearizable.
  */
-export function anyHistory(most: number, lies: boolean): fc.Arbitrary<TestEvent[]> {
-  const steps = fc.array(anyStep, { minLength: 3 * most, maxLength: 3 * most });
-  return fc.tuple(steps, fc.nat(99)).map(([list, honesty]) => played(list, most, lies ? 1 + (honesty % (900 / most)) : 0));
+export function arbitraryHistory(maxOperations: number, lies: boolean): fc.Arbitrary<DictHistoryEvent[]> {
+  const steps = fc.array(anyStep, { minLength: 3 * maxOperations, maxLength: 3 * maxOperations });
+  return fc
+    .tuple(steps, fc.nat(99))
+    .map(([list, honesty]) => simulateHistory(list, maxOperations, lies ? 1 + (honesty % (900 / maxOperations)) : 0));
 }
 
-function played(
+function simulateHistory(
   steps: readonly { readonly client: number; readonly call: DictCall; readonly luck: number }[],
-  most: number,
+  maxOperations: number,
   lying: number,
-): TestEvent[] {
+): DictHistoryEvent[] {
   // Make failures rarer in longer histories, because each operation with an unknown outcome slows every later search.
-  const trouble = Math.ceil(600 / most);
-  const events: TestEvent[] = [];
+  const failureRate = Math.ceil(600 / maxOperations);
+  const events: DictHistoryEvent[] = [];
   const clients = new Map<number, Client>();
   const orphans: Client[] = [];
   let state = dictModel.start;
@@ -112,26 +114,26 @@ function played(
   for (const { client: name, call, luck } of steps) {
     const client = clients.get(name);
     if (client === undefined) {
-      if (operations === most) continue;
+      if (operations === maxOperations) continue;
       operations += 1;
       clients.set(name, { operation: operations, call });
       events.push({ operation: operations, call });
       if (luck % 10 === 0 && orphans[0] !== undefined) takeEffect(orphans.shift() as Client);
-    } else if (client.answer === undefined && luck >= trouble) takeEffect(client);
+    } else if (client.answer === undefined && luck >= failureRate) takeEffect(client);
     else {
       clients.delete(name);
       const { answer } = client;
-      const status = answer === undefined ? (luck < trouble / 2 ? 'refused' : 'unknown') : luck < trouble / 4 ? 'unknown' : 'ok';
+      const status = answer === undefined ? (luck < failureRate / 2 ? 'refused' : 'unknown') : luck < failureRate / 4 ? 'unknown' : 'ok';
       if (status === 'unknown' && answer === undefined) orphans.push(client);
-      const told = luck > 399 - lying ? wrong(client.call, answer ?? null) : (answer ?? null);
-      const outcome: CallOutcome = status === 'ok' ? { status, answer: told } : { status };
+      const reported = luck > 399 - lying ? wrongAnswer(client.call, answer ?? null) : (answer ?? null);
+      const outcome: CallOutcome = status === 'ok' ? { status, answer: reported } : { status };
       events.push({ operation: client.operation, outcome });
     }
   }
   return events;
 }
 
-function wrong(call: DictCall, answer: CallAnswer): CallAnswer {
+function wrongAnswer(call: DictCall, answer: CallAnswer): CallAnswer {
   if (typeof answer === 'boolean') return !answer;
   if ('read' in call) return answer === 's1' ? null : 's1';
   if ('append' in call) return answer === 1 ? 2 : 1;

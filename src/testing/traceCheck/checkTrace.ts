@@ -6,7 +6,7 @@ import { commitsByQuorum, followersCommitWhatIsProven, leadersAreComplete, match
 import { changesAreSafe, latestConfigInForce } from './configs.ts';
 import { disksChangeByWrites, persistsBeforeSending } from './disks.ts';
 import { oneLeaderPerTerm, oneVotePerTerm, termsNeverFall, votesForUpToDateLogs, wonElectionsAreTaken } from './elections.ts';
-import type { Line, TracedCheck } from './format.ts';
+import type { TracedLine, TracedCheck } from './format.ts';
 import { committedIsForEver, followersCutConflictsOnly, leadersAppendOnly, logsMatch } from './logs.ts';
 import { messagesBalance } from './messages.ts';
 import { eventsInOrder, requestsAnsweredOnce } from './order.ts';
@@ -38,7 +38,7 @@ const checks: Readonly<Record<string, () => TracedCheck>> = {
   preVotesChangeNothing,
 };
 
-export interface Complaint {
+export interface TraceProblem {
   readonly event: number;
   /** The name of the check that failed. */
   readonly check: string;
@@ -57,10 +57,10 @@ export class UnknownTrace extends Error {
  * Runs all checks on an NDJSON trace and returns the problems in event order.
  * @throws UnknownTrace if the text isn't a full trace in the supported format
  */
-export function checkTrace(text: string): Complaint[] {
+export function checkTrace(text: string): TraceProblem[] {
   const running = Object.entries(checks).map(([name, create]) => ({ name, check: create() }));
-  const found: Complaint[] = [];
-  let before: Line | null = null;
+  const found: TraceProblem[] = [];
+  let before: TracedLine | null = null;
   for (const [i, written] of text.split('\n').entries()) {
     if (written === '') continue;
     const line = readLine(written, i + 1);
@@ -74,16 +74,16 @@ export function checkTrace(text: string): Complaint[] {
   return found;
 }
 
-function readLine(written: string, number: number): Line {
+function readLine(written: string, number: number): TracedLine {
   try {
-    return JSON.parse(written) as Line;
+    return JSON.parse(written) as TracedLine;
   } catch {
     throw new UnknownTrace(`Line ${number} of this trace isn’t JSON.`);
   }
 }
 
 /** Rejects anything but a full trace in the supported format, since another format would produce false violations. */
-function checkStart(line: Partial<Line> | null): void {
+function checkStart(line: Partial<TracedLine> | null): void {
   const { kind, format } = line ?? {};
   if (format !== undefined && format !== FORMAT) {
     throw new UnknownTrace(
@@ -93,4 +93,4 @@ function checkStart(line: Partial<Line> | null): void {
   if (kind !== 'start' || format === undefined) throw new UnknownTrace('This isn’t a full trace. Write one with --trace FILE --full.');
 }
 
-export const checkNames = Object.keys(checks);
+export const traceCheckNames = Object.keys(checks);

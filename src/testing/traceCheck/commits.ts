@@ -1,5 +1,5 @@
 /** Trace checks for commitment: commit indexes, match indexes and Leader Completeness. */
-import { consumedIn, isQuorum, lastIndex, type Line, nodesOf, termAt, type TracedCheck } from './format.ts';
+import { handledMessageOf, isQuorum, lastIndex, type TracedLine, nodesOf, termAt, type TracedCheck } from './format.ts';
 
 /**
  * Checks that a leader only commits an entry of its own term that a quorum has on disk, and that other nodes only commit what a
@@ -27,7 +27,7 @@ export function commitsByQuorum(): TracedCheck {
   };
 }
 
-function holdsOnDisk(line: Line, id: string, index: number, term: number | undefined): boolean {
+function holdsOnDisk(line: TracedLine, id: string, index: number, term: number | undefined): boolean {
   const disk = line.processes[id]?.disk;
   return disk !== undefined && (disk.snapshotIndex >= index || termAt(disk, index) === term);
 }
@@ -62,9 +62,9 @@ export function matchIsHeld(): TracedCheck {
 /** Checks that a follower commits no further than min(leaderCommit, the last index that the message verified) (paper, Figure 2). */
 export function followersCommitWhatIsProven(): TracedCheck {
   return function* ({ line, before }) {
-    const came = consumedIn(line);
-    if (came?.type !== 'AppendEntries' && came?.type !== 'InstallSnapshot') return;
-    const { to, entries = [], prevLogIndex = came.lastIncludedIndex ?? 0, leaderCommit = came.lastIncludedIndex ?? 0 } = came;
+    const received = handledMessageOf(line);
+    if (received?.type !== 'AppendEntries' && received?.type !== 'InstallSnapshot') return;
+    const { to, entries = [], prevLogIndex = received.lastIncludedIndex ?? 0, leaderCommit = received.lastIncludedIndex ?? 0 } = received;
     const [was, node] = [before?.nodes[to], line.nodes[to]];
     if (was === undefined || node?.up !== true || node.commitIndex <= was.commitIndex) return;
     const proven = prevLogIndex + entries.length;

@@ -1,17 +1,17 @@
 /** Trace checks for cluster configurations and membership changes. */
-import { type Config, lastIndex, nodesOf, termAt, type TracedCheck, type TracedEntry } from './format.ts';
+import { type TracedConfig, lastIndex, nodesOf, termAt, type TracedCheck, type TracedEntry } from './format.ts';
 import { TracedHistory } from './history.ts';
 
-function configOf({ command }: TracedEntry): Config | null {
-  return (command as { readonly config?: Config } | null)?.config ?? null;
+function configOf({ command }: TracedEntry): TracedConfig | null {
+  return (command as { readonly config?: TracedConfig } | null)?.config ?? null;
 }
 
 /** Checks that each node uses the latest configuration in its log, whether committed or not, including compacted entries (paper §6). */
 export function latestConfigInForce(): TracedCheck {
   const history = new TracedHistory();
-  const boot = new Map<string, Config>();
+  const boot = new Map<string, TracedConfig>();
   return function* ({ line, before }) {
-    history.see(line, before);
+    history.record(line, before);
     for (const { id, node } of nodesOf(line)) {
       const { voters = [], learners = [] } = line.run?.cluster ?? {};
       if (!boot.has(id)) boot.set(id, before === null ? { voters, votersOutgoing: [], learners } : node.config);
@@ -56,7 +56,7 @@ export function changesAreSafe(): TracedCheck {
 }
 
 /** Checks that a change adds or removes at most one voter, or enters or leaves a joint configuration. */
-function overlaps(from: Config, to: Config): boolean {
+function overlaps(from: TracedConfig, to: TracedConfig): boolean {
   const same = (a: readonly string[], b: readonly string[]): boolean => a.length === b.length && a.every((id) => b.includes(id));
   if (to.voters.length === 0) return false;
   if (from.votersOutgoing.length > 0) return to.votersOutgoing.length === 0 && same(from.voters, to.voters);

@@ -1,12 +1,12 @@
 /** Trace checks for durability: how disks change, and what must be on disk before a message is sent. */
-import { type DiskState, lastIndex, type Line, nodesOf, termAt, type TracedCheck, type Write } from './format.ts';
+import { type TracedDisk, lastIndex, type TracedLine, nodesOf, termAt, type TracedCheck, type TracedWrite } from './format.ts';
 
 /**
  * Checks that a disk changes only by whole writes, in the order in which they were issued, and that a node restarts with exactly
  * its disk's state.
  */
 export function disksChangeByWrites(): TracedCheck {
-  const pending = new Map<string, Write[]>();
+  const pending = new Map<string, TracedWrite[]>();
   return function* ({ line, before }) {
     for (const { id, node, process } of nodesOf(line)) {
       const was = before?.processes[id];
@@ -29,12 +29,12 @@ export function disksChangeByWrites(): TracedCheck {
   };
 }
 
-function holdsSame(disk: DiskState, { term, votedFor, logTerms, snapshotIndex, snapshotTerm }: DiskState): boolean {
+function holdsSame(disk: TracedDisk, { term, votedFor, logTerms, snapshotIndex, snapshotTerm }: TracedDisk): boolean {
   return JSON.stringify(disk) === JSON.stringify({ term, votedFor, logTerms, snapshotIndex, snapshotTerm });
 }
 
 /** Returns the disk after a write, applying the truncation first, then the snapshot, then the appended entries. */
-function afterWrite(disk: DiskState, { hardState, truncateFrom, snapshot, append }: Write): DiskState {
+function afterWrite(disk: TracedDisk, { hardState, truncateFrom, snapshot, append }: TracedWrite): TracedDisk {
   const term = hardState?.currentTerm ?? disk.term;
   const votedFor = hardState === null ? disk.votedFor : hardState.votedFor;
   let { logTerms, snapshotIndex, snapshotTerm } = disk;
@@ -78,13 +78,13 @@ export function persistsBeforeSending(): TracedCheck {
   };
 }
 
-function rememberLog(logs: Map<number, Map<number, number>>, term: number, { log }: Line['nodes'][string]): void {
+function rememberLog(logs: Map<number, Map<number, number>>, term: number, { log }: TracedLine['nodes'][string]): void {
   const known = logs.get(term) ?? new Map<number, number>();
   logs.set(term, known);
   for (const entry of log) known.set(entry.index, entry.term);
 }
 
 /** Returns the messages that this event put on the network, excluding those that were only rescheduled. */
-function newlySent(line: Line): Line['sent'] {
+function newlySent(line: TracedLine): TracedLine['sent'] {
   return line.sent.filter(({ id }) => !line.removed.includes(id));
 }

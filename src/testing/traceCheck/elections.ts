@@ -1,5 +1,5 @@
 /** Trace checks for terms, votes and elections. */
-import { consumedIn, isQuorum, lastIndex, nodesOf, termAt, type TracedCheck } from './format.ts';
+import { handledMessageOf, isQuorum, lastIndex, nodesOf, termAt, type TracedCheck } from './format.ts';
 
 /**
  * Checks that each term has at most one leader, elected by a majority, and that followers in that term name no other leader
@@ -53,8 +53,9 @@ export function oneVotePerTerm(): TracedCheck {
       if (message.type === 'RequestVoteReply' && message.voteGranted === true) said.push(votesOnce(message.from, message.term, message.to));
     }
     for (const each of said) if (each !== null) yield each;
-    const came = consumedIn(line);
-    if (came?.type === 'RequestVoteReply' && came.voteGranted === true) heard.add(`${came.from} ${came.to} ${came.forTerm}`);
+    const received = handledMessageOf(line);
+    if (received?.type === 'RequestVoteReply' && received.voteGranted === true)
+      heard.add(`${received.from} ${received.to} ${received.forTerm}`);
     for (const { id, node } of nodesOf(line)) {
       if (node.role !== 'candidate' && node.role !== 'leader') continue;
       for (const voter of node.votesGranted) {
@@ -74,10 +75,10 @@ export function oneVotePerTerm(): TracedCheck {
 export function wonElectionsAreTaken(): TracedCheck {
   const heard = new Set<string>();
   return function* ({ line, before }) {
-    const came = consumedIn(line);
-    if (came?.type === 'RequestVoteReply' && came.voteGranted === true) {
-      const asked = before?.nodes[came.to];
-      if (asked?.role === 'candidate' && asked.term === came.forTerm) heard.add(`${came.from} ${came.to} ${came.forTerm}`);
+    const received = handledMessageOf(line);
+    if (received?.type === 'RequestVoteReply' && received.voteGranted === true) {
+      const asked = before?.nodes[received.to];
+      if (asked?.role === 'candidate' && asked.term === received.forTerm) heard.add(`${received.from} ${received.to} ${received.forTerm}`);
     }
     for (const { id, node } of nodesOf(line)) {
       if (node.role !== 'candidate') continue;
@@ -98,17 +99,17 @@ export function termsNeverFall(): TracedCheck {
       if (node.up && node.term < process.disk.term) yield `${id} is in term ${node.term} with ${process.disk.term} on disk`;
       if (node.role === 'candidate' && node.votedFor !== id) yield `${id} is a candidate and voted for ${node.votedFor ?? 'nobody'}`;
     }
-    const came = consumedIn(line);
-    if (came === null || !/^(AppendEntries|InstallSnapshot)/.test(came.type)) return;
-    const hears = line.nodes[came.to];
-    if (hears?.up === true && hears.term < came.term) yield `${came.to} heard term ${came.term} and is in term ${hears.term}`;
+    const received = handledMessageOf(line);
+    if (received === null || !/^(AppendEntries|InstallSnapshot)/.test(received.type)) return;
+    const hears = line.nodes[received.to];
+    if (hears?.up === true && hears.term < received.term) yield `${received.to} heard term ${received.term} and is in term ${hears.term}`;
   };
 }
 
 /** Checks that a node only votes for a candidate whose log is at least as up to date as its own (paper §5.4.1). */
 export function votesForUpToDateLogs(): TracedCheck {
   return function* ({ line, before }) {
-    const asks = consumedIn(line);
+    const asks = handledMessageOf(line);
     if (asks?.type !== 'RequestVote') return;
     const { from, to, term, lastLogTerm = 0, lastLogIndex = 0 } = asks;
     const [was, voter] = [before?.nodes[to], line.nodes[to]];

@@ -9,7 +9,7 @@ export interface TracedEntry {
   readonly command: unknown;
 }
 
-export interface Config {
+export interface TracedConfig {
   readonly voters: readonly string[];
   readonly votersOutgoing: readonly string[];
   readonly learners: readonly string[];
@@ -28,14 +28,14 @@ export interface TracedNode {
   readonly snapshotTerm: number;
   readonly commitIndex: number;
   readonly lastApplied: number;
-  readonly config: Config;
+  readonly config: TracedConfig;
   readonly state: Readonly<Record<string, unknown>>;
   readonly votesGranted: readonly string[];
   readonly nextIndex: Readonly<Record<string, number>>;
   readonly matchIndex: Readonly<Record<string, number>>;
 }
 
-export interface DiskState {
+export interface TracedDisk {
   readonly term: number;
   readonly votedFor: string | null;
   readonly logTerms: readonly number[];
@@ -43,14 +43,14 @@ export interface DiskState {
   readonly snapshotTerm: number;
 }
 
-export interface Process {
+export interface TracedProcess {
   readonly status: string;
-  readonly disk: DiskState;
+  readonly disk: TracedDisk;
   readonly pendingWrites: readonly number[];
   readonly inbox: readonly number[];
 }
 
-export interface Write {
+export interface TracedWrite {
   readonly id: number;
   readonly hardState: { readonly currentTerm: number; readonly votedFor: string | null } | null;
   readonly truncateFrom: number | null;
@@ -89,7 +89,7 @@ export interface TracedEnvelope {
 }
 
 /** One line of a full trace: an event, and the state of the whole cluster after it. */
-export interface Line {
+export interface TracedLine {
   readonly id: number;
   readonly time: number;
   readonly kind: string;
@@ -98,13 +98,13 @@ export interface Line {
   readonly command: { readonly type: string } | null;
   readonly sent: readonly TracedEnvelope[];
   readonly removed: readonly number[];
-  readonly persist: readonly Write[];
+  readonly persist: readonly TracedWrite[];
   readonly error: string | null;
   readonly consumed: number | null;
   readonly lost: readonly number[];
   readonly requests: readonly { readonly id: number; readonly status: string }[];
   readonly nodes: Readonly<Record<string, TracedNode>>;
-  readonly processes: Readonly<Record<string, Process>>;
+  readonly processes: Readonly<Record<string, TracedProcess>>;
   /** The format version. Like `run`, it is only present on the first line. */
   readonly format?: number;
   readonly run?: {
@@ -119,34 +119,34 @@ export interface Line {
 
 /** A trace line together with the previous one, which is null for the first line. */
 export interface TracedStep {
-  readonly line: Line;
-  readonly before: Line | null;
+  readonly line: TracedLine;
+  readonly before: TracedLine | null;
 }
 
 /** A check that is called with every line in order, and yields one message per problem. */
 export type TracedCheck = (step: TracedStep) => Iterable<string>;
 
 /** Returns the index of a log's last entry. */
-export function lastIndex({ snapshotIndex, logTerms }: Pick<DiskState, 'snapshotIndex' | 'logTerms'>): number {
+export function lastIndex({ snapshotIndex, logTerms }: Pick<TracedDisk, 'snapshotIndex' | 'logTerms'>): number {
   return snapshotIndex + logTerms.length;
 }
 
 /** Returns the term at `index`, or undefined if the log doesn't reach that index or has compacted it. */
-export function termAt(log: Pick<DiskState, 'snapshotIndex' | 'snapshotTerm' | 'logTerms'>, index: number): number | undefined {
+export function termAt(log: Pick<TracedDisk, 'snapshotIndex' | 'snapshotTerm' | 'logTerms'>, index: number): number | undefined {
   return index === log.snapshotIndex ? log.snapshotTerm : log.logTerms[index - log.snapshotIndex - 1];
 }
 
 /** Checks whether the nodes that `yes` accepts are a majority of the voters, and also of the outgoing voters in a joint configuration. */
-export function isQuorum({ voters, votersOutgoing }: Config, yes: (id: string) => boolean): boolean {
+export function isQuorum({ voters, votersOutgoing }: TracedConfig, yes: (id: string) => boolean): boolean {
   return [voters, votersOutgoing].every((half) => half.length === 0 || half.filter(yes).length * 2 > half.length);
 }
 
 /** Returns the message that this event's node handled, or null. */
-export function consumedIn({ consumed, message }: Line): TracedMessage | null {
+export function handledMessageOf({ consumed, message }: TracedLine): TracedMessage | null {
   return consumed === null ? null : (message?.message ?? null);
 }
 
 /** Returns each node of a line together with its process state (status, disk and inbox). */
-export function nodesOf({ nodes, processes }: Line): { id: string; node: TracedNode; process: Process }[] {
-  return Object.entries(nodes).map(([id, node]) => ({ id, node, process: processes[id] as Process }));
+export function nodesOf({ nodes, processes }: TracedLine): { id: string; node: TracedNode; process: TracedProcess }[] {
+  return Object.entries(nodes).map(([id, node]) => ({ id, node, process: processes[id] as TracedProcess }));
 }

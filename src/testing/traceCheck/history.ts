@@ -1,5 +1,5 @@
 /** Lets the trace checks reconstruct a node's complete log, including compacted entries. */
-import type { Line, TracedEntry } from './format.ts';
+import type { TracedLine, TracedEntry } from './format.ts';
 import { termAt } from './format.ts';
 
 /** Remembers every entry that ever appeared in a log or a message, together with the term of the entry before it. */
@@ -7,7 +7,7 @@ export class TracedHistory {
   readonly #entries = new Map<string, { readonly command: unknown; readonly termBefore: number }>();
 
   /** Records the entries that appear for the first time in this line. */
-  see(line: Line, before: Line | null): void {
+  record(line: TracedLine, before: TracedLine | null): void {
     for (const [id, node] of Object.entries(line.nodes)) {
       if (before !== null && id !== line.node) continue;
       for (const entry of node.log) this.#add(entry, termAt(node, entry.index - 1));

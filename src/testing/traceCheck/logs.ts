@@ -1,5 +1,5 @@
 /** Trace checks for logs: Log Matching, Leader Append-Only, truncation, and State Machine Safety. */
-import { type TracedCheck, consumedIn, type TracedEntry, lastIndex, type TracedNode, nodesOf, termAt } from './format.ts';
+import { type TracedCheck, handledMessageOf, type TracedEntry, lastIndex, type TracedNode, nodesOf, termAt } from './format.ts';
 
 /**
  * Checks Log Matching: entries with the same index and term have the same command and the same preceding term, in every log and
@@ -60,15 +60,15 @@ export function leadersAppendOnly(): TracedCheck {
 /** Checks that a follower truncates its log only where a received entry conflicts with its own (paper §5.3). */
 export function followersCutConflictsOnly(): TracedCheck {
   return function* ({ line, before }) {
-    const came = consumedIn(line);
-    if (came?.type !== 'AppendEntries') return;
-    const [was, node] = [before?.nodes[came.to], line.nodes[came.to]];
+    const received = handledMessageOf(line);
+    if (received?.type !== 'AppendEntries') return;
+    const [was, node] = [before?.nodes[received.to], line.nodes[received.to]];
     if (was === undefined || node?.up !== true) return;
     const gone = was.log.find(({ index, term }) => index > node.snapshotIndex && termAt(node, index) !== term);
     if (gone === undefined) return;
-    const sent = came.entries?.find(({ index }) => index === gone.index);
+    const sent = received.entries?.find(({ index }) => index === gone.index);
     if (sent === undefined || sent.term === gone.term)
-      yield `${came.to} cuts its entry ${gone.index} of term ${gone.term} without a conflict`;
+      yield `${received.to} cuts its entry ${gone.index} of term ${gone.term} without a conflict`;
   };
 }
 

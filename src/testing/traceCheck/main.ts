@@ -6,12 +6,12 @@ import { readFileSync } from 'node:fs';
 import { checkTrace, UnknownTrace } from './checkTrace.ts';
 
 try {
-  const complaints = checkTrace(readFileSync(process.argv[2] ?? 0, 'utf8'));
-  for (const { event, check, detail } of complaints) console.log(`event ${event}: ${check}: ${detail}`);
-  process.exitCode = complaints.length > 0 ? 1 : 0;
+  const problems = checkTrace(readFileSync(process.argv[2] ?? 0, 'utf8'));
+  for (const { event, check, detail } of problems) console.log(`event ${event}: ${check}: ${detail}`);
+  process.exitCode = problems.length > 0 ? 1 : 0;
 } catch (error) {
-  const isTheirs = error instanceof UnknownTrace || (error instanceof Error && 'syscall' in error);
-  if (!isTheirs) throw error;
+  const isInputError = error instanceof UnknownTrace || (error instanceof Error && 'syscall' in error);
+  if (!isInputError) throw error;
   console.error(error.message);
   process.exitCode = 2;
 }

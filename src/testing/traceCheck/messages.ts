@@ -1,7 +1,7 @@
 /** The trace check that accounts for every message, from sending to delivery or loss. */
-import type { Line, TracedCheck, TracedEnvelope } from './format.ts';
+import type { TracedLine, TracedCheck, TracedEnvelope } from './format.ts';
 
-interface Carried {
+interface PendingMessages {
   readonly inFlight: Set<number>;
   readonly inboxes: Map<string, Set<number>>;
 }
@@ -13,7 +13,7 @@ interface Carried {
 export function messagesBalance(): TracedCheck {
   const sent = new Map<number, TracedEnvelope>();
   const gone = new Set<number>();
-  const carried: Carried = { inFlight: new Set(), inboxes: new Map() };
+  const carried: PendingMessages = { inFlight: new Set(), inboxes: new Map() };
   let highest = 0;
   return function* ({ line }) {
     for (const envelope of line.sent) {
@@ -32,16 +32,16 @@ export function messagesBalance(): TracedCheck {
       if (envelope.lost !== null && !line.lost.includes(id)) yield `message ${id} is lost when sent, and not among the lost`;
       sent.set(id, envelope);
     }
-    yield* leaving(line, carried, sent, gone);
+    yield* removeDeparted(line, carried, sent, gone);
     for (const { id, lost } of line.sent) if (lost === null && !gone.has(id)) carried.inFlight.add(id);
-    yield* comparison(line, carried, sent);
+    yield* comparePending(line, carried, sent);
   };
 }
 
 /** Removes the messages that this event delivered, queued or lost from the tracked network, and yields any inconsistency. */
-function* leaving(
-  line: Line,
-  { inFlight, inboxes }: Carried,
+function* removeDeparted(
+  line: TracedLine,
+  { inFlight, inboxes }: PendingMessages,
   sent: ReadonlyMap<number, TracedEnvelope>,
   gone: Set<number>,
 ): Iterable<string> {
@@ -70,7 +70,11 @@ function* leaving(
   }
 }
 
-function* comparison(line: Line, { inFlight, inboxes }: Carried, sent: ReadonlyMap<number, TracedEnvelope>): Iterable<string> {
+function* comparePending(
+  line: TracedLine,
+  { inFlight, inboxes }: PendingMessages,
+  sent: ReadonlyMap<number, TracedEnvelope>,
+): Iterable<string> {
   const listed = line.inFlight.map(({ id }) => id);
   const expected = [...inFlight].sort((a, b) => a - b);
   if (!same(listed, expected)) yield `in flight are ${listed.join(' ')}; by what was sent and taken it is ${expected.join(' ')}`;

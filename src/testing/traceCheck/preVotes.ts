@@ -1,5 +1,5 @@
 /** The trace check for the PreVote extension. */
-import { consumedIn, isQuorum, nodesOf, type TracedCheck } from './format.ts';
+import { handledMessageOf, isQuorum, nodesOf, type TracedCheck } from './format.ts';
 
 /**
  * Checks that a pre-vote changes neither term nor vote, and that a node only starts a real election with a majority of pre-votes
@@ -9,20 +9,20 @@ export function preVotesChangeNothing(): TracedCheck {
   let preVote = false;
   return function* ({ line, before }) {
     if (before === null) preVote = line.run?.cluster.options?.preVote ?? false;
-    const came = consumedIn(line);
+    const received = handledMessageOf(line);
     for (const { id, node } of nodesOf(line)) {
       const was = before?.nodes[id];
       if (was?.up !== true || !node.up) continue;
       const isSame = node.term === was.term && node.votedFor === was.votedFor;
-      if (came?.type === 'PreVote' && !isSame) yield `${id} hears a PreVote and changes its term or vote`;
-      if (node.role === 'preCandidate' && was.role !== 'preCandidate' && node.term !== was.term && came === null) {
+      if (received?.type === 'PreVote' && !isSame) yield `${id} hears a PreVote and changes its term or vote`;
+      if (node.role === 'preCandidate' && was.role !== 'preCandidate' && node.term !== was.term && received === null) {
         yield `${id} asks whether it could win and raises its term to ${node.term}`;
       }
-      if (!preVote || node.role !== 'candidate' || node.term === was.term || came?.type === 'TimeoutNow') continue;
+      if (!preVote || node.role !== 'candidate' || node.term === was.term || received?.type === 'TimeoutNow') continue;
       const yes = new Set([id]);
       if (was.role === 'preCandidate') {
         for (const voter of was.votesGranted) yes.add(voter);
-        if (came?.type === 'PreVoteReply' && came.voteGranted === true && came.forTerm === node.term) yes.add(came.from);
+        if (received?.type === 'PreVoteReply' && received.voteGranted === true && received.forTerm === node.term) yes.add(received.from);
       }
       if (!isQuorum(was.config, (voter) => yes.has(voter))) yield `${id} campaigns with the pre-votes of ${[...yes].join(' ')}`;
     }

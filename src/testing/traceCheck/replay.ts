@@ -23,10 +23,10 @@ export function stateIsReplayed(): TracedCheck {
   const dict = new Map<string, unknown>();
   const sessions = new Map<string, Session>();
   const states: string[] = ['[]'];
-  let most: number | null = null;
+  let maxSessions: number | null = null;
   return function* ({ line, before }) {
-    history.see(line, before);
-    if (before === null) most = line.run?.cluster.options?.maxSessions ?? null;
+    history.record(line, before);
+    if (before === null) maxSessions = line.run?.cluster.options?.maxSessions ?? null;
     for (const { id, node } of nodesOf(line)) {
       if (!node.up || (before !== null && id !== line.node)) continue;
       const { lastApplied } = node;
@@ -37,7 +37,7 @@ export function stateIsReplayed(): TracedCheck {
         continue;
       }
       for (const { index, command } of entries) {
-        apply(dict, sessions, most, index, command ?? {});
+        apply(dict, sessions, maxSessions, index, command ?? {});
         states.push(asText(dict));
       }
       if (asText(new Map(Object.entries(node.state))) !== states[lastApplied]) {
@@ -51,7 +51,13 @@ function asText(dict: ReadonlyMap<string, unknown>): string {
   return JSON.stringify([...dict].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function apply(dict: Map<string, unknown>, sessions: Map<string, Session>, most: number | null, index: number, command: Command): void {
+function apply(
+  dict: Map<string, unknown>,
+  sessions: Map<string, Session>,
+  maxSessions: number | null,
+  index: number,
+  command: Command,
+): void {
   const { client, seq = 0 } = command;
   if (client === undefined) return change(dict, command);
   const session = sessions.get(client);
@@ -59,7 +65,7 @@ function apply(dict: Map<string, unknown>, sessions: Map<string, Session>, most:
   if (session?.seq !== seq) change(dict, command);
   sessions.set(client, { seq, usedAt: index, expired: false });
   const open = [...sessions.values()].filter(({ expired }) => !expired).sort((a, b) => a.usedAt - b.usedAt);
-  if (session === undefined && most !== null && open.length > most && open[0] !== undefined) open[0].expired = true;
+  if (session === undefined && maxSessions !== null && open.length > maxSessions && open[0] !== undefined) open[0].expired = true;
 }
 
 function change(dict: Map<string, unknown>, command: Command): void {

@@ -2,12 +2,12 @@
 
 import { describe, expect, it } from 'vitest';
 import { sampleOf } from '../sweep.ts';
-import { checkNames, checkTrace } from './checkTrace.ts';
-import type { Line, TracedNode } from './format.ts';
+import { traceCheckNames, checkTrace } from './checkTrace.ts';
+import type { TracedLine, TracedNode } from './format.ts';
 import { scenarioTrace } from './traces.testkit.ts';
 
 type Mutable<T> = T extends object ? { -readonly [K in keyof T]: Mutable<T[K]> } : T;
-type Draft = Mutable<Line>;
+type Draft = Mutable<TracedLine>;
 
 const document = JSON.stringify({
   version: 1,
@@ -300,6 +300,6 @@ describe('a trace that somebody changed', () => {
   });
 
   it('is seen by every check that there is', () => {
-    expect([...new Set(changes.map(([check]) => check))].sort()).toEqual([...checkNames].sort());
+    expect([...new Set(changes.map(([check]) => check))].sort()).toEqual([...traceCheckNames].sort());
   });
 });

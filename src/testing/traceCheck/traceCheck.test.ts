@@ -8,7 +8,7 @@ import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { checkTrace } from './checkTrace.ts';
-import type { Line } from './format.ts';
+import type { TracedLine } from './format.ts';
 import { randomTrace, scenarioTrace } from './traces.testkit.ts';
 
 describe('the traces of the library', () => {
@@ -27,7 +27,7 @@ describe('the traces of random runs', () => {
 
   fullOnly(it)('have everything that is there to check', () => {
     const lines = Array.from({ length: 24 }, (_, i) => randomTrace({ seed: i + 1, events: 500 }).split('\n')).flat();
-    const events = lines.map((line) => JSON.parse(line) as Line);
+    const events = lines.map((line) => JSON.parse(line) as TracedLine);
     const kinds = new Set(events.map(({ kind }) => kind));
     expect([...kinds].sort()).toEqual(['client', 'command', 'deliver', 'disk', 'inbox', 'lost', 'start', 'timer']);
     const messages = new Set(events.flatMap(({ consumed, message }) => (consumed === null ? [] : message?.message.type)));

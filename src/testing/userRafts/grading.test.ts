@@ -19,7 +19,7 @@ import { gradeAnswer, type GradingOptions, GRADING_TIMEOUT_MS } from '../../sess
 import { summarizeTestVerdicts, writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { writeRaftWords } from '../../i18n/en/writeWords.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
-import { laterStyles, rightRafts, styles } from './rightRafts.ts';
+import { heldOutRaftsByStyle, correctRafts, raftsByStyle } from './rightRafts.ts';
 
 const TWO_VOTES = editReferenceRaft('&& isFree', '');
 
@@ -46,7 +46,7 @@ describe('the grader, without the code', () => {
   it.each(
     sampleOf(
       [
-        ['classes', styles.classes],
+        ['classes', raftsByStyle.classes],
         ['snapshots', SNAPSHOT_RAFT_SOURCE],
         ['two votes', TWO_VOTES],
         [
@@ -143,7 +143,7 @@ describe('one answer', () => {
 });
 
 it('seed 271246: a repeated command right after an entry that the code doesn’t apply is applied at its own index', () => {
-  const run = new UserCodeRun(rightRafts['an empty entry that isn’t applied'] ?? '').wait();
+  const run = new UserCodeRun(correctRafts['an empty entry that isn’t applied'] ?? '').wait();
   const repeated = { append: ['list', 'a'], client: 'c', seq: 1 } as const;
   run.apply({ type: 'propose', to: run.leader, command: repeated }).wait(200).reboot(run.leader).wait(1000);
   run.apply({ type: 'propose', to: run.leader, command: repeated }).write('1');
@@ -152,7 +152,7 @@ it('seed 271246: a repeated command right after an entry that the code doesn’t
 });
 
 fullOnly(it)('says in a row’s note and in the CSV which tests a pass doesn’t cover', () => {
-  const code = laterStyles['hashicorpLike'] ?? expect.unreachable();
+  const code = heldOutRaftsByStyle['hashicorpLike'] ?? expect.unreachable();
   const request: GradeRequest = { code: { text: code }, stages: ['repair', 'snapshots'] };
   const report = graded(request);
   const verdicts = 'verdicts' in report ? report.verdicts : expect.unreachable();

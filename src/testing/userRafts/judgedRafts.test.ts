@@ -19,10 +19,10 @@ import { graderWords } from '../../i18n/en/ownTests.ts';
 import { specTestWords } from '../../i18n/en/ownTestTitles.ts';
 import { plainText } from '../../i18n/text.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
-import { laterRight, laterWrong } from './laterRafts.ts';
-import { legalVariants } from './legalVariants.ts';
-import { edited, rightRafts, styles } from './rightRafts.ts';
-import { commonMistakes, subtleMistakes, type WrongRaft } from './wrongRafts.ts';
+import { heldOutCorrectRafts, heldOutBuggyRafts } from './laterRafts.ts';
+import { legalRaftVariants } from './legalVariants.ts';
+import { applyReplacements, correctRafts, raftsByStyle } from './rightRafts.ts';
+import { commonMistakes, subtleMistakes, type BuggyRaft } from './wrongRafts.ts';
 
 allowUserCode(createUserCodeProgram);
 
@@ -39,14 +39,18 @@ function said(verdict: TestVerdict | undefined): string {
 }
 
 /** The stages after the one that tells a mistake can't come first, and are left out for speed. */
-function upToItsStage({ text, told }: WrongRaft): CodeGradeResult {
-  return judged(text, { stages: courseParts.slice(0, courseParts.indexOf(coursePartOfTest(told)) + 1) });
+function upToItsStage({ text, firstFailingTest }: BuggyRaft): CodeGradeResult {
+  return judged(text, { stages: courseParts.slice(0, courseParts.indexOf(coursePartOfTest(firstFailingTest)) + 1) });
 }
 
 describe('a right Raft is never condemned', () => {
-  test.each(sampleOf(Object.entries({ ...rightRafts, ...laterRight, ...legalVariants }), 1))('%s', { timeout: 300_000 }, (_, text) => {
-    expect(notPassed(judged(text))).toEqual([]);
-  });
+  test.each(sampleOf(Object.entries({ ...correctRafts, ...heldOutCorrectRafts, ...legalRaftVariants }), 1))(
+    '%s',
+    { timeout: 300_000 },
+    (_, text) => {
+      expect(notPassed(judged(text))).toEqual([]);
+    },
+  );
 
   fullOnly(test)('ours passes every test that there is, with no remark', { timeout: 120_000 }, () => {
     const { verdicts, randomRuns } = judged(SNAPSHOT_RAFT_SOURCE, { quick: false });
@@ -60,7 +64,7 @@ describe('a right Raft is never condemned', () => {
   });
 
   test('what etcd does too is a remark', () => {
-    const remarks = judged(styles.assistant, { stages: ['vote'] }).verdicts.filter(({ finding }) => finding !== null);
+    const remarks = judged(raftsByStyle.assistant, { stages: ['vote'] }).verdicts.filter(({ finding }) => finding !== null);
     expect(remarks).toMatchObject([{ test: 'refusalKeepsTimer', status: 'passed' }]);
   });
 });
@@ -68,7 +72,7 @@ describe('a right Raft is never condemned', () => {
 describe('the first test that fails names the rule', () => {
   test.each(sampleOf(commonMistakes, 2))('$does', (wrong) => {
     const judgement = upToItsStage(wrong);
-    expect(failed(judgement)[0]?.test).toBe(wrong.told);
+    expect(failed(judgement)[0]?.test).toBe(wrong.firstFailingTest);
     expect(failed(judgement)[0]?.finding?.line).toBeGreaterThan(0);
     if (wrong.breaks !== true || ['unsafe', 'losesData'].includes(judgement.worst?.finding?.harm ?? '')) return;
     expect(
@@ -78,11 +82,11 @@ describe('the first test that fails names the rule', () => {
   });
 
   test.each(sampleOf(subtleMistakes, 2))('$does', (wrong) => {
-    expect(failed(upToItsStage(wrong))[0]?.test).toBe(wrong.told);
+    expect(failed(upToItsStage(wrong))[0]?.test).toBe(wrong.firstFailingTest);
   });
 });
 
-fullOnly(test.each(Object.entries(laterWrong)))('a Raft is caught that %s', { timeout: 300_000 }, (_, text) => {
+fullOnly(test.each(Object.entries(heldOutBuggyRafts)))('a Raft is caught that %s', { timeout: 300_000 }, (_, text) => {
   const verdicts = gradeUserCode({ code: { text } });
   let next = verdicts.next();
   while (next.done !== true && next.value?.status !== 'failed') next = verdicts.next();
@@ -114,7 +118,7 @@ describe('a verdict', () => {
   });
 
   test('names the deciding line of a text that was never ours', () => {
-    const text = edited(styles.literal, ['length * 2 > n.peers.length + 1', 'length * 2 >= n.peers.length + 1']);
+    const text = applyReplacements(raftsByStyle.literal, ['length * 2 > n.peers.length + 1', 'length * 2 >= n.peers.length + 1']);
     const line = failed(judged(text, { stages: ['stand'] }))[0]?.finding?.line ?? 0;
     expect(text.split('\n')[line - 1]).toContain('length * 2 >=');
   });
@@ -138,7 +142,7 @@ describe('a verdict', () => {
   });
 
   test('names the handler that doesn’t answer', () => {
-    const text = styles.typed.replace(/(?<=onRequestVote = .*\n)[^]*?(?=^\};)/m, '');
+    const text = raftsByStyle.typed.replace(/(?<=onRequestVote = .*\n)[^]*?(?=^\};)/m, '');
     const { finding } = failed(judged('', { code: { text, nodes: ['S2'] }, stages: ['vote'] }))[0] ?? expect.unreachable();
     expect(text.split('\n')[(finding?.line ?? 0) - 1]).toContain('onRequestVote =');
   });
@@ -149,7 +153,7 @@ describe('a verdict', () => {
   });
 
   test('tells a slip of the pen once', () => {
-    const judgement = judged(edited(WHOLE_RAFT, ['node.votes.add(from)', 'node.votes.push(from)']));
+    const judgement = judged(applyReplacements(WHOLE_RAFT, ['node.votes.add(from)', 'node.votes.push(from)']));
     expect(failed(judgement)).toMatchObject([{ finding: { mismatch: { kind: 'stopped' }, line: 82 } }]);
   });
 

@@ -5,26 +5,26 @@
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {
-  after,
-  backTo,
-  batchOf,
-  before,
-  edited,
-  laterStyles,
-  noOp,
-  optimistic,
-  persistent,
-  styles,
-  type TextEdit,
-  volatile,
+  insertAfter,
+  backtrackTo,
+  limitBatchSize,
+  insertBefore,
+  applyReplacements,
+  heldOutRaftsByStyle,
+  appendNoOpOnElection,
+  optimisticNextIndex,
+  addPersistentField,
+  raftsByStyle,
+  type SourceReplacement,
+  addVolatileField,
 } from './rightRafts.ts';
 
-const ours = (...edits: readonly TextEdit[]): string => edited(WHOLE_RAFT, ...edits);
+const editBuiltIn = (...edits: readonly SourceReplacement[]): string => applyReplacements(WHOLE_RAFT, ...edits);
 const STORES = 'if (node.log[index]?.term !== entry.term) node.log.splice(index, Infinity, entry);';
 
-export const laterRight: Readonly<Record<string, string>> = {
-  ...laterStyles,
-  'no placeholder in the log': edited(
+export const heldOutCorrectRafts: Readonly<Record<string, string>> = {
+  ...heldOutRaftsByStyle,
+  'no placeholder in the log': applyReplacements(
     WHOLE_RAFT.replaceAll('node.log.length - 1', 'node.log.length').replaceAll('node.log.at(-1).term', '(node.log.at(-1)?.term ?? 0)'),
     ['log: [{ term: 0 }]', 'log: []'],
     ['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] = node.log.length + 1'],
@@ -35,157 +35,167 @@ export const laterRight: Readonly<Record<string, string>> = {
     ['node.log[index].term', 'node.log[index - 1].term'],
     ['node.log[node.lastApplied]', 'node.log[node.lastApplied - 1]'],
   ),
-  'one message under way to each peer': ours(
-    volatile('busy: {}'),
+  'one message under way to each peer': editBuiltIn(
+    addVolatileField('busy: {}'),
     [
       'command });\n  onHeartbeatTimeout(node);',
       'command });\n  for (const peer of node.peers) if (!node.busy[peer]) sendEntries(node, peer);',
     ],
-    after('function sendEntries(node, peer) {\n', '  node.busy[peer] = true;\n'),
-    before('  if (success) {', '  node.busy[from] = false;\n'),
-    after('    advanceCommitIndex(node);\n', '    if (node.nextIndex[from] < node.log.length) sendEntries(node, from);\n'),
+    insertAfter('function sendEntries(node, peer) {\n', '  node.busy[peer] = true;\n'),
+    insertBefore('  if (success) {', '  node.busy[from] = false;\n'),
+    insertAfter('    advanceCommitIndex(node);\n', '    if (node.nextIndex[from] < node.log.length) sendEntries(node, from);\n'),
   ),
-  'deletes the conflict when it refuses': ours([
+  'deletes the conflict when it refuses': editBuiltIn([
     'prevLogTerm) return reply({ success: false });',
     'prevLogTerm) {\n    node.log.splice(prevLogIndex);\n    return reply({ success: false });\n  }',
   ]),
-  'gives up when a majority refuses': ours(
-    volatile('refusals: new Set()'),
-    after('  node.votes = new Set([node.id]);\n', '  node.refusals = new Set();\n'),
-    before(
+  'gives up when a majority refuses': editBuiltIn(
+    addVolatileField('refusals: new Set()'),
+    insertAfter('  node.votes = new Set([node.id]);\n', '  node.refusals = new Set();\n'),
+    insertBefore(
       '  if (voteGranted) node.votes.add',
       "  if (!voteGranted && isMajority(node, node.refusals.add(from).size)) return void (node.role = 'follower');\n",
     ),
   ),
-  'ignores whatever comes from an earlier term': ours(
+  'ignores whatever comes from an earlier term': editBuiltIn(
     ['if (term < node.currentTerm) return reply({ success: false });', 'if (term < node.currentTerm) return;'],
-    before('  const myLastIndex', '  if (term < node.currentTerm) return;\n'),
+    insertBefore('  const myLastIndex', '  if (term < node.currentTerm) return;\n'),
   ),
-  'answers only when it votes': ours([
+  'answers only when it votes': editBuiltIn([
     "  node.send(from, { type: 'RequestVoteReply'",
     "  if (voteGranted) node.send(from, { type: 'RequestVoteReply'",
   ]),
-  'applies when the next message or heartbeat comes': ours(
+  'applies when the next message or heartbeat comes': editBuiltIn(
     ['index);\n  while (', 'index);\n}\n\nfunction applyAll(node) {\n  while ('],
-    after('onMessage(node, { term }) {\n', '  applyAll(node);\n'),
-    after('export function onHeartbeatTimeout(node) {\n', '  applyAll(node);\n'),
+    insertAfter('onMessage(node, { term }) {\n', '  applyAll(node);\n'),
+    insertAfter('export function onHeartbeatTimeout(node) {\n', '  applyAll(node);\n'),
   ),
-  'counts its restarts on disk, with an empty entry and batches': ours(
-    persistent('elections: 0'),
-    after('  node.currentTerm += 1;\n', '  node.elections += 1;\n'),
-    noOp('{ term: node.currentTerm, command: {} }'),
-    batchOf(5),
+  'counts its restarts on disk, with an empty entry and batches': editBuiltIn(
+    addPersistentField('elections: 0'),
+    insertAfter('  node.currentTerm += 1;\n', '  node.elections += 1;\n'),
+    appendNoOpOnElection('{ term: node.currentTerm, command: {} }'),
+    limitBatchSize(5),
   ),
-  'backs up by chance': ours(
-    backTo('node.matchIndex[from] + 1 + Math.floor(node.random() * (node.nextIndex[from] - node.matchIndex[from] - 1))'),
+  'backs up by chance': editBuiltIn(
+    backtrackTo('node.matchIndex[from] + 1 + Math.floor(node.random() * (node.nextIndex[from] - node.matchIndex[from] - 1))'),
   ),
-  'has itself in matchIndex': ours(
+  'has itself in matchIndex': editBuiltIn(
     [
       'const holders = node.peers.filter((peer) => node.matchIndex[peer] >= index);',
       'const holders = Object.values(node.matchIndex).filter((match) => match >= index);',
     ],
     ['holders.length + 1', 'holders.length'],
-    after('function advanceCommitIndex(node) {\n', '  node.matchIndex[node.id] = node.log.length - 1;\n'),
+    insertAfter('function advanceCommitIndex(node) {\n', '  node.matchIndex[node.id] = node.log.length - 1;\n'),
   ),
 };
 
-export const laterWrong: Readonly<Record<string, string>> = {
-  'counts voters by the first letter and a digit below 6': ours([
+export const heldOutBuggyRafts: Readonly<Record<string, string>> = {
+  'counts voters by the first letter and a digit below 6': editBuiltIn([
     'node.matchIndex[peer] >= index',
     "node.matchIndex[peer > 'S5' ? 'S5' : peer] >= index",
   ]),
-  'raises its term by one for a higher term': ours(['  node.currentTerm = term;', '  node.currentTerm += 1;']),
-  'steps down for a higher term only if it is two ahead, as leader': ours(
-    after('onMessage(node, { term }) {\n', "  if (node.role === 'leader' && term === node.currentTerm + 1) return;\n"),
+  'raises its term by one for a higher term': editBuiltIn(['  node.currentTerm = term;', '  node.currentTerm += 1;']),
+  'steps down for a higher term only if it is two ahead, as leader': editBuiltIn(
+    insertAfter('onMessage(node, { term }) {\n', "  if (node.role === 'leader' && term === node.currentTerm + 1) return;\n"),
   ),
-  'frees its vote when its timer was restarted by a second request': ours([
+  'frees its vote when its timer was restarted by a second request': editBuiltIn([
     '    node.votedFor = from;',
     '    node.votedFor = node.votedFor === from ? null : from;',
   ]),
-  'takes the first entry’s term for the last': ours([
+  'takes the first entry’s term for the last': editBuiltIn([
     'myLastTerm = node.log.at(-1).term',
     'myLastTerm = (node.log[1] ?? node.log[0]).term',
   ]),
-  'votes for any log after a restart': ours(volatile('hasHeard: false'), after('  node.leaderId = from;\n', '  node.hasHeard = true;\n'), [
-    'isFree && isUpToDate',
-    'isFree && (isUpToDate || !node.hasHeard)',
-  ]),
-  'votes for any log of its former leader': ours(volatile('former: null'), after('  node.leaderId = from;\n', '  node.former = from;\n'), [
-    'isFree && isUpToDate',
-    'isFree && (isUpToDate || node.former === from)',
-  ]),
-  'begins matchIndex at its commitIndex': ours(['node.matchIndex[peer] = 0', 'node.matchIndex[peer] = node.commitIndex']),
-  'begins matchIndex at its last index': ours(['node.matchIndex[peer] = 0', 'node.matchIndex[peer] = node.log.length - 1']),
-  'keeps nextIndex from its last term': ours(['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] ??= node.log.length']),
-  'adds up what is confirmed': ours(
+  'votes for any log after a restart': editBuiltIn(
+    addVolatileField('hasHeard: false'),
+    insertAfter('  node.leaderId = from;\n', '  node.hasHeard = true;\n'),
+    ['isFree && isUpToDate', 'isFree && (isUpToDate || !node.hasHeard)'],
+  ),
+  'votes for any log of its former leader': editBuiltIn(
+    addVolatileField('former: null'),
+    insertAfter('  node.leaderId = from;\n', '  node.former = from;\n'),
+    ['isFree && isUpToDate', 'isFree && (isUpToDate || node.former === from)'],
+  ),
+  'begins matchIndex at its commitIndex': editBuiltIn(['node.matchIndex[peer] = 0', 'node.matchIndex[peer] = node.commitIndex']),
+  'begins matchIndex at its last index': editBuiltIn(['node.matchIndex[peer] = 0', 'node.matchIndex[peer] = node.log.length - 1']),
+  'keeps nextIndex from its last term': editBuiltIn(['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] ??= node.log.length']),
+  'adds up what is confirmed': editBuiltIn(
     ['reply({ success: true, matchIndex })', 'reply({ success: true, matchIndex: entries.length })'],
     ['Math.max(node.matchIndex[from], matchIndex)', 'Math.min(node.log.length - 1, node.matchIndex[from] + matchIndex)'],
   ),
-  'looks for a conflict in the first entry only': ours([
+  'looks for a conflict in the first entry only': editBuiltIn([
     STORES,
     'if (node.log[index] === undefined || (i === 0 && node.log[index].term !== entry.term)) node.log.splice(index, Infinity, entry);',
   ]),
-  'cuts its log after the last entry of a message with several': ours(
-    before('  // 5. ', '  if (entries.length > 2) node.log.length = prevLogIndex + entries.length + 1;\n'),
+  'cuts its log after the last entry of a message with several': editBuiltIn(
+    insertBefore('  // 5. ', '  if (entries.length > 2) node.log.length = prevLogIndex + entries.length + 1;\n'),
   ),
-  'accepts a later term at the entry before': ours([
+  'accepts a later term at the entry before': editBuiltIn([
     'node.log[prevLogIndex]?.term !== prevLogTerm',
     '!(node.log[prevLogIndex]?.term >= prevLogTerm)',
   ]),
-  'commits before it checks': ours(before('  // 2. ', '  commit(node, Math.min(leaderCommit, prevLogIndex, node.log.length - 1));\n')),
-  'commits entries from the term before its own': ours([
+  'commits before it checks': editBuiltIn(
+    insertBefore('  // 2. ', '  commit(node, Math.min(leaderCommit, prevLogIndex, node.log.length - 1));\n'),
+  ),
+  'commits entries from the term before its own': editBuiltIn([
     'node.log[index].term === node.currentTerm',
     'node.log[index].term >= node.currentTerm - 1',
   ]),
-  'deletes what isn’t committed when it steps down': ours(
-    before('  node.votedFor = null;\n  node.role', "  if (node.role === 'leader') node.log.length = node.commitIndex + 1;\n"),
+  'deletes what isn’t committed when it steps down': editBuiltIn(
+    insertBefore('  node.votedFor = null;\n  node.role', "  if (node.role === 'leader') node.log.length = node.commitIndex + 1;\n"),
   ),
-  'deletes what isn’t committed when it wins': ours(
-    after("  node.role = 'leader';\n", '  if (node.commitIndex > 0) node.log.length = node.commitIndex + 1;\n'),
+  'deletes what isn’t committed when it wins': editBuiltIn(
+    insertAfter("  node.role = 'leader';\n", '  if (node.commitIndex > 0) node.log.length = node.commitIndex + 1;\n'),
   ),
-  'gives old entries its own term when it wins': ours(
-    after(
+  'gives old entries its own term when it wins': editBuiltIn(
+    insertAfter(
       "  node.role = 'leader';\n",
       '  node.log = node.log.map((entry, i) => (i > node.commitIndex ? { ...entry, term: node.currentTerm } : entry));\n',
     ),
   ),
-  'sends no heartbeat to a peer that has everything': ours([
+  'sends no heartbeat to a peer that has everything': editBuiltIn([
     'node.peers) sendEntries(node, peer);',
     'node.peers) if (node.matchIndex[peer] === 0 || node.matchIndex[peer] < node.log.length - 1) sendEntries(node, peer);',
   ]),
-  'gives a peer up after twenty unanswered messages': ours(
-    volatile('unanswered: {}'),
-    after(
+  'gives a peer up after twenty unanswered messages': editBuiltIn(
+    addVolatileField('unanswered: {}'),
+    insertAfter(
       'function sendEntries(node, peer) {\n',
       '  node.unanswered[peer] = (node.unanswered[peer] ?? 0) + 1;\n  if (node.unanswered[peer] > 20) return;\n',
     ),
-    before('  if (success) {', '  node.unanswered[from] = 0;\n'),
+    insertBefore('  if (success) {', '  node.unanswered[from] = 0;\n'),
   ),
-  'is optimistic, and never takes nextIndex back': ours(optimistic, backTo('node.nextIndex[from]')),
-  'keeps indexes in a byte': ours(['reply({ success: true, matchIndex })', 'reply({ success: true, matchIndex: matchIndex & 255 })']),
-  'applies at most eight commands and skips the rest': ours(
-    after('Math.max(node.commitIndex, index);\n', '  node.lastApplied = Math.max(node.lastApplied, node.commitIndex - 8);\n'),
+  'is optimistic, and never takes nextIndex back': editBuiltIn(optimisticNextIndex, backtrackTo('node.nextIndex[from]')),
+  'keeps indexes in a byte': editBuiltIn([
+    'reply({ success: true, matchIndex })',
+    'reply({ success: true, matchIndex: matchIndex & 255 })',
+  ]),
+  'applies at most eight commands and skips the rest': editBuiltIn(
+    insertAfter('Math.max(node.commitIndex, index);\n', '  node.lastApplied = Math.max(node.lastApplied, node.commitIndex - 8);\n'),
   ),
-  'saves its vote after it has answered': edited(
+  'saves its vote after it has answered': applyReplacements(
     MANUAL_SAVE_RAFT_SOURCE,
     ['    node.votedFor = from;\n    node.save();\n', '    node.votedFor = from;\n'],
-    after('voteGranted });\n', '  node.save();\n'),
+    insertAfter('voteGranted });\n', '  node.save();\n'),
   ),
-  'saves entries after it has confirmed them': edited(
+  'saves entries after it has confirmed them': applyReplacements(
     MANUAL_SAVE_RAFT_SOURCE,
     ['entry);\n  });\n  node.save();', 'entry);\n  });'],
-    after('  reply({ success: true, matchIndex });\n', '  node.save();\n'),
+    insertAfter('  reply({ success: true, matchIndex });\n', '  node.save();\n'),
   ),
-  'keeps lastApplied when it installs a snapshot': edited(SNAPSHOT_RAFT_SOURCE, ['  node.lastApplied = lastIncludedIndex;\n', '']),
-  'gives its snapshot’s last entry its own term': edited(SNAPSHOT_RAFT_SOURCE, [
+  'keeps lastApplied when it installs a snapshot': applyReplacements(SNAPSHOT_RAFT_SOURCE, [
+    '  node.lastApplied = lastIncludedIndex;\n',
+    '',
+  ]),
+  'gives its snapshot’s last entry its own term': applyReplacements(SNAPSHOT_RAFT_SOURCE, [
     '[{ term: lastIncludedTerm }, ...later]',
     '[{ term: node.currentTerm }, ...later]',
   ]),
-  'an assistant’s, which takes a snapshot’s answer for its whole log': edited(styles.assistant, [
+  'an assistant’s, which takes a snapshot’s answer for its whole log': applyReplacements(raftsByStyle.assistant, [
     'recordMatch(node, msg.from, msg.upTo)',
     'recordMatch(node, msg.from, getLastLogIndex(node))',
   ]),
-  'with classes, which keeps its votes for the next election': edited(styles.classes, [
+  'with classes, which keeps its votes for the next election': applyReplacements(raftsByStyle.classes, [
     'node.peers.map(() => false)',
     'node.peers.map((_, place) => node.granted[place] === true)',
   ]),

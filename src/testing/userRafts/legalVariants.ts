@@ -5,20 +5,20 @@
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {
-  after,
-  backTo,
-  batchOf,
-  before,
-  edited,
-  noOp,
-  onlyOnHeartbeats,
-  persistent,
-  styles,
-  type TextEdit,
-  volatile,
+  insertAfter,
+  backtrackTo,
+  limitBatchSize,
+  insertBefore,
+  applyReplacements,
+  appendNoOpOnElection,
+  sendOnlyOnHeartbeats,
+  addPersistentField,
+  raftsByStyle,
+  type SourceReplacement,
+  addVolatileField,
 } from './rightRafts.ts';
 
-const ours = (...edits: readonly TextEdit[]): string => edited(WHOLE_RAFT, ...edits);
+const editBuiltIn = (...edits: readonly SourceReplacement[]): string => applyReplacements(WHOLE_RAFT, ...edits);
 
 const ON_MESSAGE = 'onMessage(node, { term }) {\n';
 const ON_TIMEOUT = 'export function onElectionTimeout(node) {\n';
@@ -27,36 +27,39 @@ const FOLLOWS = "  node.role = 'follower';\n  node.leaderId = from;\n";
 const WINS = "  node.role = 'leader';\n";
 const COUNTS_VOTE = '  if (voteGranted) node.votes.add';
 const TAKES_COMMAND = '  node.log.push({ term: node.currentTerm, command });\n  onHeartbeatTimeout(node);\n';
-const EMPTY_ENTRY = noOp('{ term: node.currentTerm }');
+const EMPTY_ENTRY = appendNoOpOnElection('{ term: node.currentTerm }');
 
-const firstInOnMessage = (code: string): TextEdit => [ON_MESSAGE, `onMessage(node, message) {\n  const { type, term } = message;\n${code}`];
+const firstInOnMessage = (code: string): SourceReplacement => [
+  ON_MESSAGE,
+  `onMessage(node, message) {\n  const { type, term } = message;\n${code}`,
+];
 
 /**
  * Returns edits that run `code` only when the heartbeat timer fires. A new leader still sends to all peers; add
  * `commandsBroadcast` for a new command to do so too.
  */
-const onTick = (code: string): readonly TextEdit[] => [
+const onTick = (code: string): readonly SourceReplacement[] => [
   ['  }\n  onHeartbeatTimeout(node);', '  }\n  broadcast(node);'],
-  after(ON_HEARTBEAT, `${code}\n}\n\nfunction broadcast(node) {\n`),
+  insertAfter(ON_HEARTBEAT, `${code}\n}\n\nfunction broadcast(node) {\n`),
 ];
-const commandsBroadcast: TextEdit = ['command });\n  onHeartbeatTimeout(node);', 'command });\n  broadcast(node);'];
+const commandsBroadcast: SourceReplacement = ['command });\n  onHeartbeatTimeout(node);', 'command });\n  broadcast(node);'];
 
-const checkQuorum = (beats: number): readonly TextEdit[] => [
-  volatile('silence: {}'),
-  after(WINS, '  node.silence = {};\n'),
-  before('  if (success) {', '  node.silence[from] = 0;\n'),
+const checkQuorum = (beats: number): readonly SourceReplacement[] => [
+  addVolatileField('silence: {}'),
+  insertAfter(WINS, '  node.silence = {};\n'),
+  insertBefore('  if (success) {', '  node.silence[from] = 0;\n'),
   ...onTick(`  for (const peer of node.peers) node.silence[peer] = (node.silence[peer] ?? 0) + 1;
   if (isMajority(node, 1 + node.peers.filter((peer) => node.silence[peer] <= ${beats}).length)) broadcast(node);
   else node.role = 'follower';`),
 ];
 
 /** Returns edits that queue commands while the expression `isBusy` is true. The expression `drained` takes them out of the queue. */
-const queued = (isBusy: string, drained = 'node.queue.splice(0)'): readonly TextEdit[] => [
-  volatile('queue: []'),
-  after(WINS, '  node.queue = [];\n'),
+const queued = (isBusy: string, drained = 'node.queue.splice(0)'): readonly SourceReplacement[] => [
+  addVolatileField('queue: []'),
+  insertAfter(WINS, '  node.queue = [];\n'),
   [TAKES_COMMAND, '  node.queue.push(command);\n  flush(node);\n'],
-  after('    advanceCommitIndex(node);\n', '    flush(node);\n'),
-  before(
+  insertAfter('    advanceCommitIndex(node);\n', '    flush(node);\n'),
+  insertBefore(
     '// ── Commitment',
     `function flush(node) {
   if (node.queue.length === 0 || (${isBusy})) return;
@@ -69,15 +72,21 @@ const queued = (isBusy: string, drained = 'node.queue.splice(0)'): readonly Text
 ];
 
 const elections: Readonly<Record<string, string>> = {
-  'PreVote as in etcd': styles.etcdLike,
-  'PreVote and CheckQuorum as in etcd': edited(styles.etcdLike, ['CHECK_QUORUM = false', 'CHECK_QUORUM = true']),
-  'takes the term that a pre-candidate is in, with one handler for all messages': edited(
-    styles.etcdLike.replace(/(export const on\w+ = \(r, m\) => step\(r, m\);\n)+/, 'export const onMessage = (r, m) => step(r, m);\n'),
-    before('  if (m.term > r.currentTerm) {\n', "  if (m.type === 'PreVote' && m.term - 1 > r.currentTerm) follow(r, m.term - 1, null);\n"),
+  'PreVote as in etcd': raftsByStyle.etcdLike,
+  'PreVote and CheckQuorum as in etcd': applyReplacements(raftsByStyle.etcdLike, ['CHECK_QUORUM = false', 'CHECK_QUORUM = true']),
+  'takes the term that a pre-candidate is in, with one handler for all messages': applyReplacements(
+    raftsByStyle.etcdLike.replace(
+      /(export const on\w+ = \(r, m\) => step\(r, m\);\n)+/,
+      'export const onMessage = (r, m) => step(r, m);\n',
+    ),
+    insertBefore(
+      '  if (m.term > r.currentTerm) {\n',
+      "  if (m.type === 'PreVote' && m.term - 1 > r.currentTerm) follow(r, m.term - 1, null);\n",
+    ),
   ),
-  'answers a repeated request for its vote with no': ours([' || node.votedFor === from', '']),
-  'asks for votes three times before the next term': ours(
-    volatile('tries: 0'),
+  'answers a repeated request for its vote with no': editBuiltIn([' || node.votedFor === from', '']),
+  'asks for votes three times before the next term': editBuiltIn(
+    addVolatileField('tries: 0'),
     [
       '  node.currentTerm += 1;\n',
       "  const isAgain = node.role === 'candidate' && node.tries < 3;\n  node.tries = isAgain ? node.tries + 1 : 0;\n  if (!isAgain) node.currentTerm += 1;\n",
@@ -85,75 +94,86 @@ const elections: Readonly<Record<string, string>> = {
     ['  node.votes = new Set([node.id]);', '  if (!isAgain) node.votes = new Set([node.id]);'],
   ),
   // The next two are safe because no other node has counted the candidate's vote for itself.
-  'gives way to a rival with a later name': ours(
-    before(
+  'gives way to a rival with a later name': editBuiltIn(
+    insertBefore(
       '  const isFree',
       `  const yields = node.role === 'candidate' && term === node.currentTerm && from > node.id && isUpToDate;
   if (yields) Object.assign(node, { role: 'follower', votedFor: null });\n`,
     ),
   ),
-  'frees the vote for itself when it has lost': ours(before(FOLLOWS, "  if (node.role === 'candidate') node.votedFor = null;\n")),
+  'frees the vote for itself when it has lost': editBuiltIn(
+    insertBefore(FOLLOWS, "  if (node.role === 'candidate') node.votedFor = null;\n"),
+  ),
   // Safe because the leader has already won, and any recorded vote stops the node from voting for a rival.
-  'notes the leader as its vote': ours(after(FOLLOWS, '  node.votedFor = from;\n')),
-  'skips a term when an election has failed': ours(['node.currentTerm += 1', "node.currentTerm += node.role === 'candidate' ? 2 : 1"]),
-  'has terms of its own, like ballots in Paxos': ours([
+  'notes the leader as its vote': editBuiltIn(insertAfter(FOLLOWS, '  node.votedFor = from;\n')),
+  'skips a term when an election has failed': editBuiltIn([
+    'node.currentTerm += 1',
+    "node.currentTerm += node.role === 'candidate' ? 2 : 1",
+  ]),
+  'has terms of its own, like ballots in Paxos': editBuiltIn([
     '  node.currentTerm += 1;\n',
     '  do node.currentTerm += 1;\n  while ((node.currentTerm - Number(node.id.slice(1))) % (node.peers.length + 1) !== 0);\n',
   ]),
-  'restarts its timer in a new term, at each vote that it gets, and when it wins': ours(
-    before('  node.currentTerm = term;\n', '  node.resetElectionTimer();\n'),
-    before(COUNTS_VOTE, '  if (voteGranted) node.resetElectionTimer();\n'),
-    after(WINS, '  node.resetElectionTimer();\n'),
+  'restarts its timer in a new term, at each vote that it gets, and when it wins': editBuiltIn(
+    insertBefore('  node.currentTerm = term;\n', '  node.resetElectionTimer();\n'),
+    insertBefore(COUNTS_VOTE, '  if (voteGranted) node.resetElectionTimer();\n'),
+    insertAfter(WINS, '  node.resetElectionTimer();\n'),
   ),
-  'keeps the timer when it votes': ours(['    node.resetElectionTimer();\n', '']),
-  'waits for its first heartbeat': ours(['  }\n  onHeartbeatTimeout(node);', '  }']),
-  'counts votes as leader too': ours(["node.role !== 'candidate' || term", "node.role === 'follower' || term"]),
-  'stays with its leader, and steps down without a quorum': ours(
+  'keeps the timer when it votes': editBuiltIn(['    node.resetElectionTimer();\n', '']),
+  'waits for its first heartbeat': editBuiltIn(['  }\n  onHeartbeatTimeout(node);', '  }']),
+  'counts votes as leader too': editBuiltIn(["node.role !== 'candidate' || term", "node.role === 'follower' || term"]),
+  'stays with its leader, and steps down without a quorum': editBuiltIn(
     firstInOnMessage("  if (type === 'RequestVote' && (node.leaderId !== null || node.role === 'leader')) return;\n"),
     ...checkQuorum(3),
     commandsBroadcast,
   ),
-  'sends only with heartbeats, and steps down after two without a quorum': ours(...onlyOnHeartbeats, ...checkQuorum(2)),
+  'sends only with heartbeats, and steps down after two without a quorum': editBuiltIn(...sendOnlyOnHeartbeats, ...checkQuorum(2)),
 };
 
 const replication: Readonly<Record<string, string>> = {
-  'closures, and lengths in place of indexes': styles.closures,
-  'leaves out a heartbeat to a peer that has just had entries': ours(
-    volatile('served: {}'),
+  'closures, and lengths in place of indexes': raftsByStyle.closures,
+  'leaves out a heartbeat to a peer that has just had entries': editBuiltIn(
+    addVolatileField('served: {}'),
     ...onTick(`  for (const peer of node.peers) if (!node.served[peer]) sendEntries(node, peer);
   node.served = {};`),
     commandsBroadcast,
-    after('function sendEntries(node, peer) {\n', '  node.served[peer] = true;\n'),
+    insertAfter('function sendEntries(node, peer) {\n', '  node.served[peer] = true;\n'),
   ),
-  'pipelines two entries to a message': ours(
-    batchOf(2),
-    after('    leaderCommit: node.commitIndex,\n  });\n', '  node.nextIndex[peer] = Math.min(node.log.length, prevLogIndex + 3);\n'),
+  'pipelines two entries to a message': editBuiltIn(
+    limitBatchSize(2),
+    insertAfter('    leaderCommit: node.commitIndex,\n  });\n', '  node.nextIndex[peer] = Math.min(node.log.length, prevLogIndex + 3);\n'),
     ['prevLogTerm) return reply({ success: false })', 'prevLogTerm) return reply({ success: false, retry: node.commitIndex + 1 })'],
     ['success, matchIndex }) {', 'success, matchIndex, retry = 1 }) {'],
     ['node.nextIndex[from] = node.matchIndex[from] + 1;', ''],
-    backTo('Math.max(node.matchIndex[from] + 1, Math.min(retry, node.log.length))'),
+    backtrackTo('Math.max(node.matchIndex[from] + 1, Math.min(retry, node.log.length))'),
     ['    sendEntries(node, from);\n', ''],
   ),
-  'forgets matchIndex at a refusal': ours(before('    const between', '    node.matchIndex[from] = 0;\n')),
+  'forgets matchIndex at a refusal': editBuiltIn(insertBefore('    const between', '    node.matchIndex[from] = 0;\n')),
   // As the dissertation's TLA+ specification does.
-  'lets a late answer set matchIndex back': ours(['Math.max(node.matchIndex[from], matchIndex)', 'matchIndex']),
-  'confirms its whole log if that ends in the leader’s term': ours([
+  'lets a late answer set matchIndex back': editBuiltIn(['Math.max(node.matchIndex[from], matchIndex)', 'matchIndex']),
+  'confirms its whole log if that ends in the leader’s term': editBuiltIn([
     'const matchIndex = prevLogIndex + entries.length;',
     'const matchIndex = node.log.at(-1).term === term ? node.log.length - 1 : prevLogIndex + entries.length;',
   ]),
-  'stores four entries of a message, and says how far it got': ours(
+  'stores four entries of a message, and says how far it got': editBuiltIn(
     ['entries.forEach', 'entries.slice(0, 4).forEach'],
     ['prevLogIndex + entries.length', 'prevLogIndex + Math.min(4, entries.length)'],
     ['reply({ success: true, matchIndex })', 'reply({ success: true, upTo: matchIndex })'],
     ['success, matchIndex }) {', 'success, upTo: matchIndex }) {'],
   ),
-  'confirms entries only with the message after them': ours(
-    before('  // 3. and 4.', '  const had = entries.filter((entry, i) => node.log[prevLogIndex + 1 + i]?.term === entry.term).length;\n'),
+  'confirms entries only with the message after them': editBuiltIn(
+    insertBefore(
+      '  // 3. and 4.',
+      '  const had = entries.filter((entry, i) => node.log[prevLogIndex + 1 + i]?.term === entry.term).length;\n',
+    ),
     ['reply({ success: true, matchIndex })', 'reply({ success: true, matchIndex: prevLogIndex + had })'],
   ),
-  'holds commands until its empty entry is committed': ours(EMPTY_ENTRY, ...queued('node.log[node.commitIndex].term < node.currentTerm')),
+  'holds commands until its empty entry is committed': editBuiltIn(
+    EMPTY_ENTRY,
+    ...queued('node.log[node.commitIndex].term < node.currentTerm'),
+  ),
   // Commands that are queued together are concurrent, so any order is linearizable.
-  'has one batch under way, the newest command first': ours(
+  'has one batch under way, the newest command first': editBuiltIn(
     EMPTY_ENTRY,
     ...queued(
       'node.commitIndex < node.log.length - 1',
@@ -164,74 +184,74 @@ const replication: Readonly<Record<string, string>> = {
 
 const commitment: Readonly<Record<string, string>> = {
   // Safe because every possible future leader has the entry too (paper §5.4.2).
-  'commits an old entry that all nodes have': ours([
+  'commits an old entry that all nodes have': editBuiltIn([
     'isOfMyTerm && isMajority(node, holders.length + 1)',
     'holders.length === node.peers.length || (isOfMyTerm && isMajority(node, holders.length + 1))',
   ]),
-  'learns from its followers what is committed': ours(
+  'learns from its followers what is committed': editBuiltIn(
     ['reply({ success: true, matchIndex })', 'reply({ success: true, matchIndex, known: Math.min(node.commitIndex, matchIndex) })'],
     ['success, matchIndex }) {', 'success, matchIndex, known = 0 }) {'],
-    before('    advanceCommitIndex(node);\n', '    commit(node, known);\n'),
+    insertBefore('    advanceCommitIndex(node);\n', '    commit(node, known);\n'),
   ),
   // As the dissertation's TLA+ specification does.
-  'lets commitIndex fall': ours([
+  'lets commitIndex fall': editBuiltIn([
     'Math.max(node.commitIndex, index)',
     "node.role === 'leader' ? Math.max(node.commitIndex, index) : index",
   ]),
-  'as a follower, commits one message late': ours(volatile('due: 0'), [
+  'as a follower, commits one message late': editBuiltIn(addVolatileField('due: 0'), [
     '  commit(node, Math.min(leaderCommit, matchIndex));',
     '  commit(node, node.due);\n  node.due = Math.min(leaderCommit, matchIndex);',
   ]),
-  'counts copies at every second heartbeat': ours(
-    volatile('beats: 0'),
+  'counts copies at every second heartbeat': editBuiltIn(
+    addVolatileField('beats: 0'),
     ['    advanceCommitIndex(node);\n', ''],
     ...onTick('  if (++node.beats % 2 === 0) advanceCommitIndex(node);\n  broadcast(node);'),
     commandsBroadcast,
   ),
-  'applies three entries at a time': ours(
+  'applies three entries at a time': editBuiltIn(
     ['while (node.lastApplied < node.commitIndex) {', 'for (let i = 0; i < 3 && node.lastApplied < node.commitIndex; i += 1) {'],
-    after(ON_HEARTBEAT, '  commit(node, 0);\n'),
+    insertAfter(ON_HEARTBEAT, '  commit(node, 0);\n'),
   ),
 };
 
 const storage: Readonly<Record<string, string>> = {
-  'saves before and after everything': edited(
+  'saves before and after everything': applyReplacements(
     MANUAL_SAVE_RAFT_SOURCE,
-    after(ON_MESSAGE, '  node.save();\n'),
-    after(ON_TIMEOUT, '  node.save();\n'),
-    after(ON_HEARTBEAT, '  node.save();\n'),
-    after('node.lastApplied].command);\n', '    node.save();\n'),
+    insertAfter(ON_MESSAGE, '  node.save();\n'),
+    insertAfter(ON_TIMEOUT, '  node.save();\n'),
+    insertAfter(ON_HEARTBEAT, '  node.save();\n'),
+    insertAfter('node.lastApplied].command);\n', '    node.save();\n'),
   ),
   // See §10.2.1 of the dissertation.
-  'as the leader, sends first and saves then': edited(MANUAL_SAVE_RAFT_SOURCE, [
+  'as the leader, sends first and saves then': applyReplacements(MANUAL_SAVE_RAFT_SOURCE, [
     'command });\n  node.save();\n  onHeartbeatTimeout(node);\n',
     'command });\n  onHeartbeatTimeout(node);\n  node.save();\n',
   ]),
   // Safe because everything that it sends later waits for that write.
-  'asks for votes first and saves then': edited(
+  'asks for votes first and saves then': applyReplacements(
     MANUAL_SAVE_RAFT_SOURCE,
     ['  node.votedFor = node.id;\n  node.save();\n', '  node.votedFor = node.id;\n'],
-    before('  becomeLeaderIfElected(node); // In', '  node.save();\n'),
+    insertBefore('  becomeLeaderIfElected(node); // In', '  node.save();\n'),
   ),
-  'marks the entries that hold a command': ours(
+  'marks the entries that hold a command': editBuiltIn(
     ['currentTerm, command }', "currentTerm, type: 'command', command }"],
     ['    node.apply(', "    if (node.log[node.lastApplied].type === 'command') node.apply("],
   ),
-  'keeps the command inside a payload': ours(
+  'keeps the command inside a payload': editBuiltIn(
     ['currentTerm, command }', 'currentTerm, payload: { command } }'],
     ['node.lastApplied].command', 'node.lastApplied].payload.command'],
   ),
-  'has its leader and commitIndex on disk, with an empty entry': ours(
+  'has its leader and commitIndex on disk, with an empty entry': editBuiltIn(
     ['  commitIndex: 0,\n', ''],
     ['  leaderId: null, // Where I send clients.\n', ''],
-    persistent('commitIndex: 0'),
-    persistent('leaderId: null'),
+    addPersistentField('commitIndex: 0'),
+    addPersistentField('leaderId: null'),
     EMPTY_ENTRY,
   ),
-  'keeps eight entries behind its snapshot for slow peers': edited(
+  'keeps eight entries behind its snapshot for slow peers': applyReplacements(
     SNAPSHOT_RAFT_SOURCE,
-    volatile('trail: []'),
-    before(
+    addVolatileField('trail: []'),
+    insertBefore(
       '  node.log = [{ term: lastIncludedTerm }',
       '  node.trail = fits ? [...(node.trail.length > 0 ? node.trail : [node.log[0]]), ...node.log.slice(1, placeOf(node, lastIncludedIndex) + 1)].slice(-9) : [];\n',
     ),
@@ -244,16 +264,16 @@ const storage: Readonly<Record<string, string>> = {
     ['entryAt(node, prevLogIndex).term', 'known[at].term'],
     ['node.log.slice(placeOf(node, prevLogIndex) + 1)', 'known.slice(at + 1)'],
   ),
-  'takes a snapshot only if it saves five entries': edited(
+  'takes a snapshot only if it saves five entries': applyReplacements(
     SNAPSHOT_RAFT_SOURCE,
-    after(
+    insertAfter(
       'export function onSnapshot(node, snapshot) {\n',
       '  if (placeOf(node, snapshot.lastIncludedIndex) >= 5) compact(node, snapshot);\n}\n\nfunction compact(node, snapshot) {\n',
     ),
     ['  onSnapshot(node, { last', '  compact(node, { last'],
   ),
   // Safe because a snapshot contains only committed entries, whoever sends it.
-  'takes the data of an old leader’s snapshot, and nothing else': edited(SNAPSHOT_RAFT_SOURCE, [
+  'takes the data of an old leader’s snapshot, and nothing else': applyReplacements(SNAPSHOT_RAFT_SOURCE, [
     "  if (term < node.currentTerm) return reply(false);\n  node.role = 'follower';\n  node.leaderId = from;\n  node.resetElectionTimer();\n",
     `  if (term < node.currentTerm && node.role === 'leader') return reply(false);
   if (term === node.currentTerm) {
@@ -263,4 +283,4 @@ const storage: Readonly<Record<string, string>> = {
   ]),
 };
 
-export const legalVariants: Readonly<Record<string, string>> = { ...elections, ...replication, ...commitment, ...storage };
+export const legalRaftVariants: Readonly<Record<string, string>> = { ...elections, ...replication, ...commitment, ...storage };

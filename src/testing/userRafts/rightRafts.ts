@@ -8,55 +8,62 @@ import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/te
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 
 /** A search string and its replacement. */
-export type TextEdit = readonly [was: string, is: string];
+export type SourceReplacement = readonly [was: string, is: string];
 
 /**
  * Applies the search-and-replace edits in order.
  * @throws Error unless each search string occurs exactly once
  */
-export function edited(text: string, ...edits: readonly TextEdit[]): string {
+export function applyReplacements(source: string, ...edits: readonly SourceReplacement[]): string {
   return edits.reduce((now, [was, is]) => {
     if (now.split(was).length !== 2) throw new Error(`This stands ${now.split(was).length - 1} times in the text: ${was}`);
     return now.replace(was, () => is);
-  }, text);
+  }, source);
 }
 
-export const after = (was: string, more: string): TextEdit => [was, was + more];
-export const before = (was: string, more: string): TextEdit => [was, more + was];
+export const insertAfter = (was: string, more: string): SourceReplacement => [was, was + more];
+export const insertBefore = (was: string, more: string): SourceReplacement => [was, more + was];
 
-function style(file: string): string {
+function readStyle(file: string): string {
   return readFileSync(join(import.meta.dirname, 'styles', `${file}.txt`), 'utf8');
 }
 
 /** Complete Rafts in different coding styles, read from the styles/ folder. */
-export const styles = {
-  assistant: style('assistant.js'),
-  typed: style('typed.ts'),
-  classes: style('classes.js'),
-  literal: style('literal.js'),
-  etcdLike: style('etcdLike.js'),
-  closures: style('closures.js'),
+export const raftsByStyle = {
+  assistant: readStyle('assistant.js'),
+  typed: readStyle('typed.ts'),
+  classes: readStyle('classes.js'),
+  literal: readStyle('literal.js'),
+  etcdLike: readStyle('etcdLike.js'),
+  closures: readStyle('closures.js'),
 };
 
 /** Complete Rafts with different designs, written after the grader's tests. Model-written and model-labelled. */
-export const laterStyles = Object.fromEntries(
-  ['hashicorpLike', 'reducer', 'specActions', 'pulling', 'callbacks', 'fromCommit'].map((name) => [name, style(`${name}.js`)]),
+export const heldOutRaftsByStyle = Object.fromEntries(
+  ['hashicorpLike', 'reducer', 'specActions', 'pulling', 'callbacks', 'fromCommit'].map((name) => [name, readStyle(`${name}.js`)]),
 );
 
-const ours = (...edits: readonly TextEdit[]): string => edited(WHOLE_RAFT, ...edits);
+const editBuiltIn = (...edits: readonly SourceReplacement[]): string => applyReplacements(WHOLE_RAFT, ...edits);
 
-export const noOp = (entry: string): TextEdit => after('    node.matchIndex[peer] = 0;\n  }\n', `  node.log.push(${entry});\n`);
-export const batchOf = (most: number): TextEdit => ['slice(prevLogIndex + 1)', `slice(prevLogIndex + 1, prevLogIndex + 1 + ${most})`];
+export const appendNoOpOnElection = (entry: string): SourceReplacement =>
+  insertAfter('    node.matchIndex[peer] = 0;\n  }\n', `  node.log.push(${entry});\n`);
+export const limitBatchSize = (maxEntries: number): SourceReplacement => [
+  'slice(prevLogIndex + 1)',
+  `slice(prevLogIndex + 1, prevLogIndex + 1 + ${maxEntries})`,
+];
 /** Returns an edit that sets nextIndex to the expression `next` after a rejected AppendEntries. */
-export const backTo = (next: string): TextEdit => ['Math.ceil(between / 2)', next];
-export const volatile = (field: string): TextEdit => after('export const volatileState = {\n', `  ${field},\n`);
-export const persistent = (field: string): TextEdit => after('export const persistentState = {\n', `  ${field},\n`);
+export const backtrackTo = (next: string): SourceReplacement => ['Math.ceil(between / 2)', next];
+export const addVolatileField = (field: string): SourceReplacement => insertAfter('export const volatileState = {\n', `  ${field},\n`);
+export const addPersistentField = (field: string): SourceReplacement => insertAfter('export const persistentState = {\n', `  ${field},\n`);
 /** An edit that advances nextIndex as soon as entries are sent. */
-export const optimistic = after('    leaderCommit: node.commitIndex,\n  });\n', '  node.nextIndex[peer] = node.log.length;\n');
+export const optimisticNextIndex = insertAfter(
+  '    leaderCommit: node.commitIndex,\n  });\n',
+  '  node.nextIndex[peer] = node.log.length;\n',
+);
 
 /** Returns an edit that makes the leader commit the median matchIndex. `sorted` is the expression that picks it from the array `all`. */
-export const median = (sorted: string): TextEdit =>
-  after(
+export const commitMedianMatchIndex = (sorted: string): SourceReplacement =>
+  insertAfter(
     'function advanceCommitIndex(node) {\n',
     `  const all = [node.log.length - 1, ...node.peers.map((peer) => node.matchIndex[peer])];
   const middle = ${sorted};
@@ -64,27 +71,27 @@ export const median = (sorted: string): TextEdit =>
 `,
   );
 
-export const onlyOnHeartbeats: readonly TextEdit[] = [
+export const sendOnlyOnHeartbeats: readonly SourceReplacement[] = [
   ['command });\n  onHeartbeatTimeout(node);', 'command });'],
   ['    sendEntries(node, from);\n', ''],
 ];
-const byOne = backTo('Math.max(1, node.nextIndex[from] - 1)');
+const byOne = backtrackTo('Math.max(1, node.nextIndex[from] - 1)');
 
-export const rightRafts: Readonly<Record<string, string>> = {
+export const correctRafts: Readonly<Record<string, string>> = {
   ours: WHOLE_RAFT,
   'ours, saving by hand': MANUAL_SAVE_RAFT_SOURCE,
   'ours, with snapshots': SNAPSHOT_RAFT_SOURCE,
-  'as an assistant writes it, with snapshots': styles.assistant,
-  'TypeScript, Maps, other messages': styles.typed,
-  'classes, lists, etcd’s names': styles.classes,
-  'Figure 2 word for word': styles.literal,
-  'an empty entry on election': ours(noOp('{ term: node.currentTerm }')),
-  'an empty entry that isn’t applied': ours(noOp("{ term: node.currentTerm, command: 'no-op' }"), [
+  'as an assistant writes it, with snapshots': raftsByStyle.assistant,
+  'TypeScript, Maps, other messages': raftsByStyle.typed,
+  'classes, lists, etcd’s names': raftsByStyle.classes,
+  'Figure 2 word for word': raftsByStyle.literal,
+  'an empty entry on election': editBuiltIn(appendNoOpOnElection('{ term: node.currentTerm }')),
+  'an empty entry that isn’t applied': editBuiltIn(appendNoOpOnElection("{ term: node.currentTerm, command: 'no-op' }"), [
     '    node.apply(',
     "    if (node.log[node.lastApplied].command !== 'no-op') node.apply(",
   ]),
-  'back by one': ours(byOne),
-  'back by a term': ours(
+  'back by one': editBuiltIn(byOne),
+  'back by a term': editBuiltIn(
     [
       'prevLogTerm) return reply({ success: false })',
       `prevLogTerm) {
@@ -94,70 +101,73 @@ export const rightRafts: Readonly<Record<string, string>> = {
   }`,
     ],
     ['success, matchIndex }) {', 'success, matchIndex, conflictTerm, conflictIndex = 1 }) {'],
-    backTo('Math.min(node.log.length, node.log.findLastIndex((entry) => entry.term === conflictTerm) + 1 || conflictIndex)'),
+    backtrackTo('Math.min(node.log.length, node.log.findLastIndex((entry) => entry.term === conflictTerm) + 1 || conflictIndex)'),
   ),
-  'from the beginning of the log': ours(['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] = 1']),
-  'one entry to a message': ours(batchOf(1)),
-  'only with heartbeats': ours(...onlyOnHeartbeats),
-  'only with heartbeats, three entries, back by one': ours(...onlyOnHeartbeats, batchOf(3), byOne),
-  'takes commands and counts copies with its heartbeats': ours(
-    volatile('queue: []'),
+  'from the beginning of the log': editBuiltIn(['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] = 1']),
+  'one entry to a message': editBuiltIn(limitBatchSize(1)),
+  'only with heartbeats': editBuiltIn(...sendOnlyOnHeartbeats),
+  'only with heartbeats, three entries, back by one': editBuiltIn(...sendOnlyOnHeartbeats, limitBatchSize(3), byOne),
+  'takes commands and counts copies with its heartbeats': editBuiltIn(
+    addVolatileField('queue: []'),
     ['  node.log.push({ term: node.currentTerm, command });\n  onHeartbeatTimeout(node);\n', '  node.queue.push(command);\n'],
-    after("  node.role = 'leader';\n", '  node.queue = [];\n'),
+    insertAfter("  node.role = 'leader';\n", '  node.queue = [];\n'),
     ['    advanceCommitIndex(node);\n', ''],
-    after(
+    insertAfter(
       'export function onHeartbeatTimeout(node) {\n',
       '  for (const command of node.queue.splice(0)) node.log.push({ term: node.currentTerm, command });\n  advanceCommitIndex(node);\n',
     ),
   ),
-  'an optimistic nextIndex': ours(
-    optimistic,
+  'an optimistic nextIndex': editBuiltIn(
+    optimisticNextIndex,
     ['node.nextIndex[from] = node.matchIndex[from] + 1;', ''],
-    backTo('node.matchIndex[from] + 1'),
+    backtrackTo('node.matchIndex[from] + 1'),
   ),
-  'tells of each commit at once': ours([
+  'tells of each commit at once': editBuiltIn([
     '    advanceCommitIndex(node);\n  } else',
     '    const known = node.commitIndex;\n    advanceCommitIndex(node);\n    if (node.commitIndex > known) onHeartbeatTimeout(node);\n  } else',
   ]),
-  'the term of its vote on disk': ours(
-    persistent('votedIn: 0'),
-    after('  node.votedFor = node.id;\n', '  node.votedIn = node.currentTerm;\n'),
-    after('    node.votedFor = from;\n', '    node.votedIn = term;\n'),
+  'the term of its vote on disk': editBuiltIn(
+    addPersistentField('votedIn: 0'),
+    insertAfter('  node.votedFor = node.id;\n', '  node.votedIn = node.currentTerm;\n'),
+    insertAfter('    node.votedFor = from;\n', '    node.votedIn = term;\n'),
     ['node.votedFor === null ||', '(node.votedFor === null && node.votedIn < term) ||'],
   ),
-  'its last term on disk': ours(
-    persistent('lastTerm: 0'),
-    after('command });\n', '  node.lastTerm = node.currentTerm;\n'),
-    after('Infinity, entry);\n  });\n', '  node.lastTerm = node.log.at(-1).term;\n'),
+  'its last term on disk': editBuiltIn(
+    addPersistentField('lastTerm: 0'),
+    insertAfter('command });\n', '  node.lastTerm = node.currentTerm;\n'),
+    insertAfter('Infinity, entry);\n  });\n', '  node.lastTerm = node.log.at(-1).term;\n'),
     ['lastLogTerm: node.log.at(-1).term', 'lastLogTerm: node.lastTerm'],
     ['myLastTerm = node.log.at(-1).term', 'myLastTerm = node.lastTerm'],
   ),
-  'commitIndex on disk': ours(['  commitIndex: 0,\n', ''], persistent('commitIndex: 0')),
-  'the median is committed': ours(median('all.sort((a, b) => a - b)[Math.floor((all.length - 1) / 2)]')),
-  'copies every entry': ours(
+  'commitIndex on disk': editBuiltIn(['  commitIndex: 0,\n', ''], addPersistentField('commitIndex: 0')),
+  'the median is committed': editBuiltIn(commitMedianMatchIndex('all.sort((a, b) => a - b)[Math.floor((all.length - 1) / 2)]')),
+  'copies every entry': editBuiltIn(
     ['node.log.slice(prevLogIndex + 1)', 'structuredClone(node.log.slice(prevLogIndex + 1))'],
     ['Infinity, entry)', 'Infinity, { ...entry })'],
     ['currentTerm, command }', 'currentTerm, command: { ...command }, index: node.log.length }'],
   ),
-  'stays with a leader that it hears': ours(
+  'stays with a leader that it hears': editBuiltIn(
     [
       'onMessage(node, { term }) {\n',
       "onMessage(node, { type, term }) {\n  if (type === 'RequestVote' && node.leaderId !== null) return;\n",
     ],
-    before('  const myLastIndex', '  if (node.leaderId !== null) return;\n'),
+    insertBefore('  const myLastIndex', '  if (node.leaderId !== null) return;\n'),
   ),
-  'notes a heartbeat, and looks when the timer runs out': ours(
-    volatile('heard: false'),
+  'notes a heartbeat, and looks when the timer runs out': editBuiltIn(
+    addVolatileField('heard: false'),
     ['  node.leaderId = from;\n  node.resetElectionTimer();', '  node.leaderId = from;\n  node.heard = true;'],
-    after('onElectionTimeout(node) {\n', '  if (node.heard) {\n    node.heard = false;\n    return node.resetElectionTimer();\n  }\n'),
+    insertAfter(
+      'onElectionTimeout(node) {\n',
+      '  if (node.heard) {\n    node.heard = false;\n    return node.resetElectionTimer();\n  }\n',
+    ),
   ),
-  'steps down when no majority answers': ours(
-    volatile('beats: 0'),
-    volatile('answered: new Set()'),
+  'steps down when no majority answers': editBuiltIn(
+    addVolatileField('beats: 0'),
+    addVolatileField('answered: new Set()'),
     ['  }\n  onHeartbeatTimeout(node);', '  }\n  node.beats = 0;\n  broadcast(node);'],
     ['command });\n  onHeartbeatTimeout(node);', 'command });\n  broadcast(node);'],
-    before('  if (success) {', '  node.answered.add(from);\n'),
-    after(
+    insertBefore('  if (success) {', '  node.answered.add(from);\n'),
+    insertAfter(
       'export function onHeartbeatTimeout(node) {\n',
       `  if (++node.beats % 6 === 0) {
     if (!isMajority(node, node.answered.size + 1)) return void (node.role = 'follower');
@@ -170,10 +180,10 @@ function broadcast(node) {
 `,
     ),
   ),
-  'asks before it stands': ours(
-    volatile('willing: new Set()'),
+  'asks before it stands': editBuiltIn(
+    addVolatileField('willing: new Set()'),
     ['onMessage(node, { term }) {\n', "onMessage(node, { type, term }) {\n  if (type === 'PreVote') return;\n"],
-    after(
+    insertAfter(
       'export function onElectionTimeout(node) {\n',
       `  node.resetElectionTimer();
   node.leaderId = null;
@@ -198,8 +208,8 @@ function stand(node) {
 `,
     ),
   ),
-  'saves only before it sends': edited(
+  'saves only before it sends': applyReplacements(
     MANUAL_SAVE_RAFT_SOURCE.replaceAll(/^ +node\.save\(\);\n/gm, '').replaceAll(/node\.send\((?=peer|from)/g, 'post(node, '),
-    before('// ── Elections', 'function post(node, to, message) {\n  node.save();\n  node.send(to, message);\n}\n\n'),
+    insertBefore('// ── Elections', 'function post(node, to, message) {\n  node.save();\n  node.send(to, message);\n}\n\n'),
   ),
 };

@@ -17,15 +17,15 @@ import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { summarizeTestVerdicts } from '../../session/homework/codeHomework.ts';
 import { graderWords } from '../../i18n/en/ownTests.ts';
 import { sampleOf, sweep } from '../sweep.ts';
-import { legalVariants } from './legalVariants.ts';
-import { before, edited, laterStyles, styles, type TextEdit } from './rightRafts.ts';
+import { legalRaftVariants } from './legalVariants.ts';
+import { insertBefore, applyReplacements, heldOutRaftsByStyle, raftsByStyle, type SourceReplacement } from './rightRafts.ts';
 import { commonMistakes, subtleMistakes } from './wrongRafts.ts';
 
 allowUserCode(createUserCodeProgram);
 
 const judged = (text: string, ...stages: CoursePart[]): CodeGradeResult =>
   runToCompletion(gradeUserCode({ code: { text }, quick: true, stages }));
-const legal = (name: string): string => legalVariants[name] ?? expect.unreachable(name);
+const legal = (name: string): string => legalRaftVariants[name] ?? expect.unreachable(name);
 const wrong = (name: string): string =>
   [...commonMistakes, ...subtleMistakes].find(({ does }) => does === name)?.text ?? expect.unreachable(name);
 const verdictOn = ({ verdicts }: CodeGradeResult, id: GraderTestId): TestVerdict =>
@@ -96,7 +96,7 @@ describe('a harmless deviation is a remark', () => {
 
 describe('a test that didn’t ask its question is no pass', () => {
   test('with pre-vote, one that needs a hopeless candidate is skipped, also when only its stage is asked for', () => {
-    const judgement = judged(styles.etcdLike, 'vote');
+    const judgement = judged(raftsByStyle.etcdLike, 'vote');
     expect(verdictOn(judgement, 'oldTermGetsNone')).toMatchObject({
       status: 'skipped',
       finding: { mismatch: { reason: 'refusedPreVote' } },
@@ -110,7 +110,7 @@ describe('a test that didn’t ask its question is no pass', () => {
   });
 
   test('one that begins with entries which lack the code’s own fields is skipped, and claims no lost data', () => {
-    const judgement = judged(laterStyles['hashicorpLike'] ?? '', 'repair');
+    const judgement = judged(heldOutRaftsByStyle['hashicorpLike'] ?? '', 'repair');
     expect(verdictOn(judgement, 'figure7')).toMatchObject({ status: 'skipped', finding: { mismatch: { reason: 'needsOwnEntries' } } });
     expect(printed(judgement)).not.toContain('State Machine Safety');
   });
@@ -137,7 +137,7 @@ describe('a test that didn’t ask its question is no pass', () => {
   });
 
   test('one that waits for a stage that wasn’t asked for keeps the whole from passing', () => {
-    const text = edited(styles.etcdLike, ['const voteGranted = mayVote &&', 'const voteGranted = false &&']);
+    const text = applyReplacements(raftsByStyle.etcdLike, ['const voteGranted = mayVote &&', 'const voteGranted = false &&']);
     const judgement = judged(text, 'vote');
     expect(tallyVerdicts(judgement.verdicts)).toMatchObject({ passed: 0, skipped: 0 });
     expect(isPassed(judgement)).toBe(false);
@@ -159,21 +159,21 @@ describe('among our nodes, code with other messages', () => {
       1,
     ),
   )('skips what can’t be judged, and says why: %s, %s', (style, stage, id, difference) => {
-    const judgement = amongOurs(styles[style], stage);
+    const judgement = amongOurs(raftsByStyle[style], stage);
     expect(verdictOn(judgement, id)).toMatchObject({ status: 'skipped', finding: { mismatch: { kind: 'otherFormat', ...difference } } });
     expect(tallyVerdicts(judgement.verdicts)).toMatchObject({ failed: 0, waiting: 0 });
     expect(printed(judgement)).toMatch(/\d+ tests? can’t be judged among our nodes/);
   });
 
   test('still fails for its own mistake, and only for that', () => {
-    const text = edited(styles.etcdLike, ['r.votedFor === null && r.lead === null', 'r.lead === null']);
+    const text = applyReplacements(raftsByStyle.etcdLike, ['r.votedFor === null && r.lead === null', 'r.lead === null']);
     const failed = amongOurs(text, 'stand', 'vote').verdicts.filter(({ status }) => status === 'failed');
     expect(failed.map((each) => each.test)).toEqual(['secondGetsNone']);
   });
 
   test('isn’t excused by a field that Figure 2 has too', () => {
     // Both sides count one entry too many, which works only among themselves.
-    const text = edited(
+    const text = applyReplacements(
       WHOLE_RAFT,
       ['lastLogIndex: node.log.length - 1', 'candidateId: node.id, lastLogIndex: node.log.length'],
       ['myLastIndex = node.log.length - 1', 'myLastIndex = node.log.length'],
@@ -183,7 +183,7 @@ describe('among our nodes, code with other messages', () => {
 });
 
 describe('what is legal excuses no mistake', () => {
-  const etcdLike = (edit: TextEdit): string => edited(styles.etcdLike, edit);
+  const etcdLike = (edit: SourceReplacement): string => applyReplacements(raftsByStyle.etcdLike, edit);
   test.each(
     sampleOf(
       [
@@ -196,34 +196,37 @@ describe('what is legal excuses no mistake', () => {
         ],
         [
           'entries with a field of their own, and old terms that are committed by counting',
-          edited(laterStyles['hashicorpLike'] ?? '', ['if (termAt(r, index) === r.currentTerm) ', '']),
+          applyReplacements(heldOutRaftsByStyle['hashicorpLike'] ?? '', ['if (termAt(r, index) === r.currentTerm) ', '']),
           'forgotten',
           'oldEntryIsNotCounted',
         ],
         [
           'entries with a field of their own, and no command that is applied',
-          edited(laterStyles['hashicorpLike'] ?? '', ["entry.kind === 'command'", "entry.kind === 'cmd'"]),
+          applyReplacements(heldOutRaftsByStyle['hashicorpLike'] ?? '', ["entry.kind === 'command'", "entry.kind === 'cmd'"]),
           'forgotten',
           'newEntryCommitsOld',
         ],
         [
           'asking before saving, and no save at all',
-          edited(legal('asks for votes first and saves then'), ['  node.save();\n  becomeLeaderIfElected', '  becomeLeaderIfElected']),
+          applyReplacements(legal('asks for votes first and saves then'), [
+            '  node.save();\n  becomeLeaderIfElected',
+            '  becomeLeaderIfElected',
+          ]),
           'disk',
           'keepsTerm',
         ],
         [
           'skipped terms, and no votes',
-          edited(legal('has terms of its own, like ballots in Paxos'), ['isFree && isUpToDate', 'false']),
+          applyReplacements(legal('has terms of its own, like ballots in Paxos'), ['isFree && isUpToDate', 'false']),
           'vote',
           'firstGetsVote',
         ],
         [
           'a leader that steps down with a quorum',
-          edited(
+          applyReplacements(
             WHOLE_RAFT,
             ['  }\n  onHeartbeatTimeout(node);', '  }\n  for (const peer of node.peers) sendEntries(node, peer);'],
-            before(
+            insertBefore(
               '  for (const peer of node.peers) sendEntries(node, peer);\n}\n\n/** I send',
               "  return void (node.role = 'follower');\n",
             ),
@@ -233,7 +236,7 @@ describe('what is legal excuses no mistake', () => {
         ],
         [
           'a leader that steps down and frees its vote',
-          edited(legal('sends only with heartbeats, and steps down after two without a quorum'), [
+          applyReplacements(legal('sends only with heartbeats, and steps down after two without a quorum'), [
             "else node.role = 'follower';",
             "else Object.assign(node, { role: 'follower', votedFor: null });",
           ]),
@@ -242,7 +245,7 @@ describe('what is legal excuses no mistake', () => {
         ],
         [
           'snapshots that are never taken',
-          edited(legal('takes a snapshot only if it saves five entries'), ['>= 5', '>= Infinity']),
+          applyReplacements(legal('takes a snapshot only if it saves five entries'), ['>= 5', '>= Infinity']),
           'snapshots',
           'compacts',
         ],

@@ -3,35 +3,39 @@ import type { GraderTestId } from '../../grader/testList.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import {
-  after,
-  backTo,
-  batchOf,
-  before,
-  edited,
-  median,
-  noOp,
-  optimistic,
-  persistent,
-  styles,
-  type TextEdit,
-  volatile,
+  insertAfter,
+  backtrackTo,
+  limitBatchSize,
+  insertBefore,
+  applyReplacements,
+  commitMedianMatchIndex,
+  appendNoOpOnElection,
+  optimisticNextIndex,
+  addPersistentField,
+  raftsByStyle,
+  type SourceReplacement,
+  addVolatileField,
 } from './rightRafts.ts';
 
-export interface WrongRaft {
+export interface BuggyRaft {
   readonly does: string;
   /** The first spec test that must fail. */
-  readonly told: GraderTestId;
+  readonly firstFailingTest: GraderTestId;
   readonly text: string;
   /** Set if one of the grader's runs also violates a safety property. */
   readonly breaks?: true;
 }
 
-const from =
+const variantsOf =
   (text: string) =>
-  (does: string, told: GraderTestId, ...edits: readonly TextEdit[]): WrongRaft => ({ does, told, text: edited(text, ...edits) });
-const wrong = from(WHOLE_RAFT);
-const breaks = (...given: Parameters<typeof wrong>): WrongRaft => ({ ...wrong(...given), breaks: true });
-const without = (was: string): TextEdit => [was, ''];
+  (does: string, firstFailingTest: GraderTestId, ...edits: readonly SourceReplacement[]): BuggyRaft => ({
+    does,
+    firstFailingTest,
+    text: applyReplacements(text, ...edits),
+  });
+const wrong = variantsOf(WHOLE_RAFT);
+const breaks = (...given: Parameters<typeof wrong>): BuggyRaft => ({ ...wrong(...given), breaks: true });
+const without = (was: string): SourceReplacement => [was, ''];
 
 const MAJORITY = 'count > (node.peers.length + 1) / 2';
 const HIGHER_TERM = 'if (term <= node.currentTerm) return;';
@@ -43,7 +47,7 @@ const FOLLOWS = "  node.role = 'follower';\n  node.leaderId = from;\n";
 const LOG = '  log: [{ term: 0 }], // A placeholder, so that the first entry is log[1].\n';
 
 /** Rafts with the mistakes that implementers commonly make. */
-export const commonMistakes: readonly WrongRaft[] = [
+export const commonMistakes: readonly BuggyRaft[] = [
   breaks('takes half of the nodes for a majority', 'halfIsTooFew', [MAJORITY, 'count > node.peers.length / 2']),
   wrong('never switches to a higher term', 'takesHigherTerm', [HIGHER_TERM, 'return;']),
   breaks('steps down and votes again at an equal term', 'staysCandidate', [HIGHER_TERM, 'if (term < node.currentTerm) return;']),
@@ -64,7 +68,7 @@ export const commonMistakes: readonly WrongRaft[] = [
   breaks(
     'truncates on heartbeats as well',
     'lateMessageDeletesNothing',
-    before('  entries.forEach(', '  node.log.length = prevLogIndex + 1;\n'),
+    insertBefore('  entries.forEach(', '  node.log.length = prevLogIndex + 1;\n'),
   ),
   breaks('overwrites, and keeps what follows', 'deletesConflicts', ['node.log.splice(index, Infinity, entry)', 'node.log[index] = entry']),
   breaks('commits old terms by counting', 'oldEntryIsNotCounted', without('isOfMyTerm && ')),
@@ -73,25 +77,25 @@ export const commonMistakes: readonly WrongRaft[] = [
   breaks('counts answers from earlier terms', 'oldAnswerIsVoid', ["'leader' || term !== node.currentTerm", "'leader'"]),
   breaks('confirms all of its log', 'confirmsOnlyChecked', ['prevLogIndex + entries.length', 'node.log.length - 1']),
   breaks('believes its old matchIndex', 'leadsAfresh', ['node.matchIndex[peer] = 0', 'node.matchIndex[peer] ??= 0']),
-  breaks('has votedFor in memory', 'keepsVote', without('  votedFor: null,\n'), volatile('votedFor: null')),
-  breaks('has currentTerm in memory', 'keepsTerm', without('  currentTerm: 0,\n'), volatile('currentTerm: 0')),
-  breaks('has the log in memory', 'keepsLog', without(LOG), volatile('log: [{ term: 0 }]')),
+  breaks('has votedFor in memory', 'keepsVote', without('  votedFor: null,\n'), addVolatileField('votedFor: null')),
+  breaks('has currentTerm in memory', 'keepsTerm', without('  currentTerm: 0,\n'), addVolatileField('currentTerm: 0')),
+  breaks('has the log in memory', 'keepsLog', without(LOG), addVolatileField('log: [{ term: 0 }]')),
   wrong(
     'restarts the timer on any request',
     'refusalKeepsTimer',
     without('    node.resetElectionTimer();\n'),
-    before('  if (voteGranted) {', '  node.resetElectionTimer();\n'),
+    insertBefore('  if (voteGranted) {', '  node.resetElectionTimer();\n'),
   ),
   wrong('keeps the timer when it hears the leader', 'leaderRestartsTimer', [`${FOLLOWS}  node.resetElectionTimer();\n`, FOLLOWS]),
   wrong('lets a candidate’s timer run once', 'standsAgain', ['[node.id]);\n  node.resetElectionTimer();', '[node.id]);']),
-  wrong('restarts the timer for an old leader', 'oldLeaderKeepsTimer', before('  // 1. ', '  node.resetElectionTimer();\n')),
-  wrong('erases its log when it stands', 'tellsItsLog', before('  becomeLeaderIfElected(node); // In', '  node.log.length = 1;\n')),
+  wrong('restarts the timer for an old leader', 'oldLeaderKeepsTimer', insertBefore('  // 1. ', '  node.resetElectionTimer();\n')),
+  wrong('erases its log when it stands', 'tellsItsLog', insertBefore('  becomeLeaderIfElected(node); // In', '  node.log.length = 1;\n')),
   wrong(
     'drops its last entry when it wins',
     'tellsItsLog',
-    after("  node.role = 'leader';\n", '  if (node.log.length > 2) node.log.pop();\n'),
+    insertAfter("  node.role = 'leader';\n", '  if (node.log.length > 2) node.log.pop();\n'),
   ),
-  wrong('erases its log when it votes', 'voterKeepsLog', after('  if (voteGranted) {\n', '    node.log.length = 1;\n')),
+  wrong('erases its log when it votes', 'voterKeepsLog', insertAfter('  if (voteGranted) {\n', '    node.log.length = 1;\n')),
   wrong('stays a candidate under a leader', 'candidateFollows', [FOLLOWS, '  node.leaderId = from;\n']),
   wrong('sends the same after a refusal', 'backsUp', without('    node.nextIndex[from] = Math.ceil(between / 2);\n')),
   wrong('takes nextIndex for prevLogIndex', 'announcesItself', ['node.nextIndex[peer] - 1', 'node.nextIndex[peer]']),
@@ -99,21 +103,21 @@ export const commonMistakes: readonly WrongRaft[] = [
     'applies the entry before',
     'appliesInOrder',
     without('    node.lastApplied += 1;\n'),
-    after('lastApplied].command);\n', '    node.lastApplied += 1;\n'),
+    insertAfter('lastApplied].command);\n', '    node.lastApplied += 1;\n'),
   ),
   wrong('doesn’t count its own copy', 'majorityCommits', ['holders.length + 1', 'holders.length']),
 ];
 
-const saving = from(MANUAL_SAVE_RAFT_SOURCE);
-const snapshots = from(SNAPSHOT_RAFT_SOURCE);
-const assistant = from(styles.assistant);
-const typed = from(styles.typed);
-const classes = from(styles.classes);
-const literal = from(styles.literal);
-const unsaved = (line: string): TextEdit => [`${line}\n${/^ */.exec(line)?.[0]}node.save();`, line];
+const saving = variantsOf(MANUAL_SAVE_RAFT_SOURCE);
+const snapshots = variantsOf(SNAPSHOT_RAFT_SOURCE);
+const assistant = variantsOf(raftsByStyle.assistant);
+const typed = variantsOf(raftsByStyle.typed);
+const classes = variantsOf(raftsByStyle.classes);
+const literal = variantsOf(raftsByStyle.literal);
+const unsaved = (line: string): SourceReplacement => [`${line}\n${/^ */.exec(line)?.[0]}node.save();`, line];
 
 /** Rafts whose mistake only shows with certain cluster sizes, values or message orders, and mistakes in Rafts of other coding styles. */
-export const subtleMistakes: readonly WrongRaft[] = [
+export const subtleMistakes: readonly BuggyRaft[] = [
   wrong('has a majority that is right for odd sizes', 'halfIsTooFew', [MAJORITY, 'count >= Math.ceil((node.peers.length + 1) / 2)']),
   wrong('takes three for a majority of seven', 'halfIsTooFew', [MAJORITY, `count >= 3 || ${MAJORITY}`]),
   wrong('wants a majority of its peers too', 'majorityWins', [MAJORITY, 'count - 1 > node.peers.length / 2']),
@@ -141,7 +145,7 @@ export const subtleMistakes: readonly WrongRaft[] = [
   ]),
   wrong('doesn’t note its vote', 'secondGetsNone', without('    node.votedFor = from;\n')),
   wrong('votes in earlier terms', 'oldTermGetsNone', without('term === node.currentTerm && ')),
-  wrong('frees its vote when it follows', 'followingKeepsVote', after(FOLLOWS, '  node.votedFor = null;\n')),
+  wrong('frees its vote when it follows', 'followingKeepsVote', insertAfter(FOLLOWS, '  node.votedFor = null;\n')),
   wrong('ignores the term of answers', 'takesHigherTerm', ['{ term }) {\n', "{ term, type }) {\n  if (type.endsWith('Reply')) return;\n"]),
   wrong('ignores the term of a candidate whose log is shorter', 'takesHigherTerm', [
     '{ term }) {\n',
@@ -162,7 +166,7 @@ export const subtleMistakes: readonly WrongRaft[] = [
     'commits only with the next command',
     'appliesInOrder',
     without('    advanceCommitIndex(node);\n  } else {\n    // I'),
-    before(' go half way', '  } else {\n    // I'),
+    insertBefore(' go half way', '  } else {\n    // I'),
     ['let index = node.log.length - 1', 'let index = node.log.length - 2'],
   ),
   wrong('commits as a follower only with entries', 'appliesInOrder', [
@@ -172,8 +176,12 @@ export const subtleMistakes: readonly WrongRaft[] = [
   wrong('applies only the last of several', 'appliesInOrder', ['node.lastApplied += 1', 'node.lastApplied = node.commitIndex']),
   wrong('applies before it commits', 'minorityCommitsNothing', ['Math.min(leaderCommit, matchIndex)', 'matchIndex']),
   wrong('waits for all nodes', 'majorityCommits', ['isMajority(node, holders.length + 1)', 'holders.length === node.peers.length']),
-  wrong('commits the upper median', 'minorityCommitsNothing', median('all.sort((a, b) => a - b)[Math.floor(all.length / 2)]')),
-  wrong('sorts matchIndex as texts', 'largeNumbers', median('all.sort()[Math.floor((all.length - 1) / 2)]')),
+  wrong(
+    'commits the upper median',
+    'minorityCommitsNothing',
+    commitMedianMatchIndex('all.sort((a, b) => a - b)[Math.floor(all.length / 2)]'),
+  ),
+  wrong('sorts matchIndex as texts', 'largeNumbers', commitMedianMatchIndex('all.sort()[Math.floor((all.length - 1) / 2)]')),
   wrong('looks at the term of its last entry', 'oldEntryIsNotCounted', [
     'node.log[index].term === node.currentTerm',
     'node.log.at(-1).term === node.currentTerm',
@@ -181,15 +189,15 @@ export const subtleMistakes: readonly WrongRaft[] = [
   wrong(
     'counts old entries, after an empty one, in batches',
     'oldEntryIsNotCounted',
-    noOp('{ term: node.currentTerm }'),
-    batchOf(16),
+    appendNoOpOnElection('{ term: node.currentTerm }'),
+    limitBatchSize(16),
     without('isOfMyTerm && '),
   ),
   wrong('takes an answer for all that it has', 'confirmsOnlyChecked', [
     'Math.max(node.matchIndex[from], matchIndex)',
     'node.log.length - 1',
   ]),
-  wrong('takes an answer for all that it has sent', 'confirmsOnlyChecked', optimistic, backTo('node.matchIndex[from] + 1'), [
+  wrong('takes an answer for all that it has sent', 'confirmsOnlyChecked', optimisticNextIndex, backtrackTo('node.matchIndex[from] + 1'), [
     '[from], matchIndex)',
     '[from], node.nextIndex[from] - 1)',
   ]),
@@ -202,18 +210,18 @@ export const subtleMistakes: readonly WrongRaft[] = [
   wrong('replaces only by later terms', 'deletesConflicts', [CONFLICT, '!(node.log[index]?.term >= entry.term)']),
   wrong('gives entries its own term', 'deletesConflicts', ['Infinity, entry)', 'Infinity, { ...entry, term })']),
   wrong('stores ten entries of a message, and confirms all', 'manyAtOnce', ['entries.forEach', 'entries.slice(0, 10).forEach']),
-  wrong('can’t back up to the beginning', 'backsUp', backTo('Math.max(2, node.nextIndex[from] - 1)')),
-  wrong('backs up below the beginning', 'lateRefusalDoesNoHarm', backTo('node.nextIndex[from] - 1')),
+  wrong('can’t back up to the beginning', 'backsUp', backtrackTo('Math.max(2, node.nextIndex[from] - 1)')),
+  wrong('backs up below the beginning', 'lateRefusalDoesNoHarm', backtrackTo('node.nextIndex[from] - 1')),
   wrong(
     'restarts the timer only if logs match',
     'leaderRestartsTimer',
     [`${FOLLOWS}  node.resetElectionTimer();\n`, FOLLOWS],
-    before('  // 3. and 4.', '  node.resetElectionTimer();\n'),
+    insertBefore('  // 3. and 4.', '  node.resetElectionTimer();\n'),
   ),
   wrong(
     'sends entries only with a command',
     'backsUp',
-    volatile('fresh: false'),
+    addVolatileField('fresh: false'),
     ['command });\n  onHeartbeatTimeout(node);', 'command });\n  node.fresh = true;\n  onHeartbeatTimeout(node);\n  node.fresh = false;'],
     ['entries: node.log', 'entries: !node.fresh ? [] : node.log'],
   ),
@@ -224,26 +232,30 @@ export const subtleMistakes: readonly WrongRaft[] = [
   wrong(
     'drops a command equal to the last',
     'manyAtOnce',
-    before('  node.log.push(', '  if (JSON.stringify(node.log.at(-1).command) === JSON.stringify(command)) return;\n'),
+    insertBefore('  node.log.push(', '  if (JSON.stringify(node.log.at(-1).command) === JSON.stringify(command)) return;\n'),
   ),
-  wrong('has lastApplied on disk', 'appliesAgain', without('  lastApplied: 0,\n'), persistent('lastApplied: 0')),
+  wrong('has lastApplied on disk', 'appliesAgain', without('  lastApplied: 0,\n'), addPersistentField('lastApplied: 0')),
   wrong(
     'has its role on disk',
     'returnsAsFollower',
     without("  role: 'follower', // or 'candidate', or 'leader'\n"),
-    persistent("role: 'follower'"),
+    addPersistentField("role: 'follower'"),
   ),
   saving('doesn’t save its vote', 'keepsVote', unsaved('    node.votedFor = from;')),
   saving('doesn’t save its own vote', 'keepsTerm', unsaved('  node.votedFor = node.id;')),
   saving('doesn’t save as leader', 'leaderKeepsLog', unsaved('  node.log.push({ term: node.currentTerm, command });')),
   saving('doesn’t save as follower', 'keepsLog', ['entry);\n  });\n  node.save();', 'entry);\n  });']),
-  saving('saves only a log that has grown', 'keepsRepair', before('  entries.forEach', '  const { length } = node.log;\n'), [
+  saving('saves only a log that has grown', 'keepsRepair', insertBefore('  entries.forEach', '  const { length } = node.log;\n'), [
     'entry);\n  });\n  node.save();',
     'entry);\n  });\n  if (node.log.length > length) node.save();',
   ]),
   snapshots('drops its whole log for a snapshot', 'compacts', ['const later = fits ?', 'const later = false ?']),
   snapshots('keeps conflicts after a snapshot', 'snapshotDeletesConflicts', ['const later = fits ?', 'const later = true ?']),
-  snapshots('drops its log for a leader’s snapshot', 'snapshotKeepsTail', before('  onSnapshot(node, { last', '  node.log.length = 1;\n')),
+  snapshots(
+    'drops its log for a leader’s snapshot',
+    'snapshotKeepsTail',
+    insertBefore('  onSnapshot(node, { last', '  node.log.length = 1;\n'),
+  ),
   snapshots(
     'installs old snapshots',
     'oldSnapshotChangesNothing',
@@ -269,7 +281,7 @@ export const subtleMistakes: readonly WrongRaft[] = [
   assistant(
     'an assistant’s, which frees its vote whenever it steps down',
     'followingKeepsVote',
-    before('  node.role = FOLLOWER;', '  node.votedFor = null;\n'),
+    insertBefore('  node.role = FOLLOWER;', '  node.votedFor = null;\n'),
   ),
   assistant('an assistant’s, which commits up to its own last entry', 'commitsOnlyChecked', [
     'leaderCommit, lastNewIndex',
@@ -282,15 +294,18 @@ export const subtleMistakes: readonly WrongRaft[] = [
   ),
   typed('in TypeScript, which sorts as texts', 'largeNumbers', ['.sort((a, b) => b - a)', '.sort().reverse()']),
   typed('in TypeScript, which counts answers from earlier terms', 'oldAnswerIsVoid', without(' || m.request.term !== node.currentTerm')),
-  wrong('counts answers from earlier terms, two entries at a time', 'oldAnswerIsVoid', noOp('{ term: node.currentTerm }'), batchOf(2), [
-    "'leader' || term !== node.currentTerm",
-    "'leader'",
-  ]),
+  wrong(
+    'counts answers from earlier terms, two entries at a time',
+    'oldAnswerIsVoid',
+    appendNoOpOnElection('{ term: node.currentTerm }'),
+    limitBatchSize(2),
+    ["'leader' || term !== node.currentTerm", "'leader'"],
+  ),
   wrong(
     'counts a vote twice, with a field of its own on disk',
     'voteCountsOnce',
-    persistent('elections: 0'),
-    after('  node.currentTerm += 1;\n', '  node.elections += 1;\n'),
+    addPersistentField('elections: 0'),
+    insertAfter('  node.currentTerm += 1;\n', '  node.elections += 1;\n'),
     ['node.votes.add(from)', 'node.votes.add(from + node.votes.size)'],
   ),
   classes('with classes, and a majority for odd sizes', 'halfIsTooFew', ['Math.ceil(this', 'Math.floor(this']),

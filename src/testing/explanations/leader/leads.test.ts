@@ -19,9 +19,9 @@ import { findLeaderPeriods } from '../../../ui/features/compare/paintCompare.ts'
 import { buildHeadline } from '../../../i18n/en/headline.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { eventsOf, momentsOf } from '../why/moments.ts';
-import { fuzzedRun, libraryRuns, type MadeRun, offeredRuns } from '../why/runs.ts';
+import { fuzzedRun, libraryRuns, type ReplayableRun, builtInRuns } from '../why/runs.ts';
 import { sweep } from '../../sweep.ts';
-import { formsOf, whoLeads } from './whoLeads.ts';
+import { roleByView, leaderByView } from './whoLeads.ts';
 import { canCommit } from './trial.ts';
 
 /** Most moments of one run; where the answer changes is looked at whatever their number. */
@@ -34,7 +34,7 @@ interface Told {
 }
 
 /** What isn't so, in words. */
-function untrue(run: MadeRun): string[] {
+function untrue(run: ReplayableRun): string[] {
   const { setup, events: count } = run;
   const found: string[] = [];
   const hold = (event: number, what: string, is: unknown, expected: unknown): void => {
@@ -62,7 +62,7 @@ function untrue(run: MadeRun): string[] {
       frame,
     });
 
-    const views = whoLeads(frame, setup.cluster.options);
+    const views = leaderByView(frame, setup.cluster.options);
     for (const [view, told] of Object.entries(views)) hold(event, view, told, views['the top bar']);
     for (const node of frame.nodes) {
       const is =
@@ -73,7 +73,7 @@ function untrue(run: MadeRun): string[] {
             : node.role === 'leader'
               ? /^leader$/
               : /^(other|paused)$/;
-      for (const [view, form] of Object.entries(formsOf(frame, node.id)))
+      for (const [view, form] of Object.entries(roleByView(frame, node.id)))
         if (!is.test(form)) found.push(`event ${event}: ${view} calls ${node.id} ${form}`);
     }
     if (setup.cluster.bugs.length > 0) continue;
@@ -84,7 +84,12 @@ function untrue(run: MadeRun): string[] {
 }
 
 /** Told from its end, each moment of a run is what it was when it was live. */
-function pastUntrue({ setup }: MadeRun, events: readonly TraceEvent[], changes: readonly NodeChange[], moments: readonly Told[]): string[] {
+function pastUntrue(
+  { setup }: ReplayableRun,
+  events: readonly TraceEvent[],
+  changes: readonly NodeChange[],
+  moments: readonly Told[],
+): string[] {
   const found: string[] = [];
   const end = moments.at(-1);
   if (end === undefined) return found;
@@ -153,7 +158,7 @@ it('a leader with three of five leads for as long as you like while the other tw
   expect([terms.size > 10, commit]).toEqual([true, 2]);
 });
 
-const offered = sweep(() => libraryRuns(['old-leader-returns', 'paused-leader', 'transfer']), offeredRuns)();
+const offered = sweep(() => libraryRuns(['old-leader-returns', 'paused-leader', 'transfer']), builtInRuns)();
 const runs = [...offered, ...Array.from({ length: sweep(1, 12) }, (_, i) => fuzzedRun(i + 1))];
 
 describe.each(runs)('$name', ({ make }) => {

@@ -14,10 +14,10 @@ import type { Simulation } from '../../../simulation/simulation.ts';
 import type { NodeSlot } from '../../../simulation/slots.ts';
 
 /** Enough heartbeat rounds to resend everything that a follower lacks, including a snapshot in small chunks. */
-const ROUNDS = 400;
+const MAX_ROUNDS = 400;
 
 /** A node input without `now`, which is filled in from the receiving node's own clock. */
-type Timeless = NodeInput extends infer Input ? (Input extends NodeInput ? Omit<Input, 'now'> : never) : never;
+type InputWithoutTime = NodeInput extends infer Input ? (Input extends NodeInput ? Omit<Input, 'now'> : never) : never;
 
 /**
  * Proposes one more entry and returns whether it commits under the best conditions: messages to and from the leader arrive
@@ -38,7 +38,7 @@ export function canCommit(simulation: Simulation, leader: NodeId): boolean {
     if (from !== leader && to !== leader) return;
     if (!isCut(network, from, to) && !isCut(network, to, from) && slotOf(to)?.status === 'up') queue.push(message);
   };
-  const handle = (id: NodeId, input: Timeless): void => {
+  const handle = (id: NodeId, input: InputWithoutTime): void => {
     const slot = slotOf(id);
     if (slot?.status !== 'up' || slot.node === null) return;
     const { node } = slot;
@@ -67,7 +67,7 @@ export function canCommit(simulation: Simulation, leader: NodeId): boolean {
   const isLeaving = !allVoters(memory.config).includes(leader);
   const wanted = isLeaving ? memory.configIndex : memory.log.snapshotIndex + memory.log.entries.length;
   const isDone = (): boolean => memory.currentTerm === led && memory.commitIndex >= wanted;
-  for (let round = 0; round < ROUNDS && memory.role === 'leader' && !isDone(); round += 1) {
+  for (let round = 0; round < MAX_ROUNDS && memory.role === 'leader' && !isDone(); round += 1) {
     handle(leader, { kind: 'heartbeat' });
     while (!isDone() && deliver((message) => !isAhead(message)));
   }

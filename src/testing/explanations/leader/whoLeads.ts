@@ -21,7 +21,7 @@ import { plainText } from '../../../i18n/text.ts';
 export type LeaderText = string;
 
 /** Returns the leader according to each view. Views that don't mention the leader at this moment are left out. */
-export function whoLeads(frame: Frame, options: RaftOptions): Readonly<Record<string, LeaderText>> {
+export function leaderByView(frame: Frame, options: RaftOptions): Readonly<Record<string, LeaderText>> {
   const leaders = currentLeaders(frame).map(({ id }) => id);
   const title = buildHeadline(headlineFacts(frame, options))
     .title.map(({ text }) => plainText(text))
@@ -31,17 +31,17 @@ export function whoLeads(frame: Frame, options: RaftOptions): Readonly<Record<st
   const { leader, term } = fingerprintRun(frame, []);
   const views = {
     'the top bar': leaders.length === 0 ? 'none' : `${leaders.join(', ')}${isLeaderBlocked(frame) ? `, ${appWords.facts.hindered}` : ''}`,
-    'the headline': inSentence(title),
-    'the browser’s tab': inSentence(tab),
+    'the headline': leaderInSentence(title),
+    'the browser’s tab': leaderInSentence(tab),
     'the table of the comparison': row === undefined ? '' : compareWords.figures.value(row),
   };
   const [first = 'none'] = leaders;
   if ((leader ?? 'none') !== first || term !== displayedTerm(frame)) throw new Error(`a link says ${leader} of term ${term}`);
-  return Object.fromEntries(Object.entries(views).filter(([, told]) => told !== ''));
+  return Object.fromEntries(Object.entries(views).filter(([, leaderText]) => leaderText !== ''));
 }
 
 /** Extracts the leader from a sentence. Returns an empty string if the sentence is about something else. */
-function inSentence(text: string): LeaderText {
+function leaderInSentence(text: string): LeaderText {
   if (/^(Nobody|No node) (leads|can lead)|^Every node is down/.test(text)) return 'none';
   const [, who, rest = ''] = /^(.+?) (?:both |all )?leads? term \d+([^.·]*)/.exec(text) ?? [];
   if (who === undefined) return '';
@@ -50,7 +50,7 @@ function inSentence(text: string): LeaderText {
 }
 
 /** Returns the role that each view shows for a node, such as `leader`, `old leader` or `other`. */
-export function formsOf(frame: Frame, id: NodeId): Readonly<Record<string, string>> {
+export function roleByView(frame: Frame, id: NodeId): Readonly<Record<string, string>> {
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) throw new Error(`no node ${id}`);
   const old = isStaleLeader(node, frame);

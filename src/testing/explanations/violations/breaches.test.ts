@@ -11,26 +11,27 @@ import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import type { ViolationDetail } from '../../../trace/verdict.ts';
 import { describeViolation } from '../../../i18n/en/violations.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { fuzzedRun, type MadeRun, runOf } from '../why/runs.ts';
+import { fuzzedRun, type ReplayableRun, runOfScenario } from '../why/runs.ts';
 import { sweep } from '../../sweep.ts';
-import { isTrue } from './claims.ts';
-import { BreachHistory } from './history.ts';
+import { isViolationDetailTrue } from './claims.ts';
+import { NodeStateHistory } from './history.ts';
 
 /** Sentences that the run beside them doesn't bear out. */
 function untrueIn(
-  { setup, commands, events }: MadeRun,
+  { setup, commands, events }: ReplayableRun,
   bugs: readonly string[],
   heard: (detail: ViolationDetail) => ViolationDetail = (detail) => detail,
 ): string[] {
   const cluster = { ...setup.cluster, bugs };
   const { simulation, host } = startInlineRun({ ...setup, cluster }, commands);
   const checker = createChecker(cluster, simulation.observed);
-  const history = new BreachHistory(simulation.observed);
+  const history = new NodeStateHistory(simulation.observed);
   const untrue: string[] = [];
   simulation.onEvent((event, observed) => {
     history.add(event, observed);
     for (const { detail } of checker.afterEvent(event, observed, simulation.requests)) {
-      if (!isTrue(heard(detail), history)) untrue.push(`event ${event.id}: ${detail.kind}: ${plainText(describeViolation(detail))}`);
+      if (!isViolationDetailTrue(heard(detail), history))
+        untrue.push(`event ${event.id}: ${detail.kind}: ${plainText(describeViolation(detail))}`);
     }
   });
   runToEventCount(simulation, host, events);
@@ -40,7 +41,7 @@ function untrueIn(
 /** In these a checker has told what didn't happen. */
 const seeds = [4, 10, 16, 17, 21, 28, 29, 35, 36, 40, 58, 71, 195, 210, 247, 250];
 const random = seeds.map((seed) => ({ name: `seed ${seed}`, run: fuzzedRun(seed).make() }));
-const infected = zooScenarios.map(({ id, text }) => ({ name: id, run: runOf(decodeScenario(text)) }));
+const infected = zooScenarios.map(({ id, text }) => ({ name: id, run: runOfScenario(decodeScenario(text)) }));
 
 describe('what is said of a broken property', () => {
   it.each(bugZoo.map(({ name }) => name))(

@@ -3,42 +3,42 @@ import type { Message } from '../../../raft/messages.ts';
 import { decodeSnapshotState } from '../../../raft/snapshotState.ts';
 import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { ViolationDetail } from '../../../trace/verdict.ts';
-import type { BreachHistory, LogEverSeen, NodeStood } from './history.ts';
+import type { NodeStateHistory, RecordedLog, RecordedNodeState } from './history.ts';
 
-type Of<K extends ViolationDetail['kind']> = Extract<ViolationDetail, { readonly kind: K }>;
+type DetailOfKind<K extends ViolationDetail['kind']> = Extract<ViolationDetail, { readonly kind: K }>;
 type SeenEntry = Pick<Entry, 'index' | 'term' | 'command'>;
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
-const lastOf = ({ snapshotIndex, entries }: LogEverSeen): LogIndex => snapshotIndex + entries.length;
-const entryOf = (log: LogEverSeen, index: LogIndex) => log.entries[index - log.snapshotIndex - 1];
-const termOf = (log: LogEverSeen, index: LogIndex): Term | null =>
+const lastOf = ({ snapshotIndex, entries }: RecordedLog): LogIndex => snapshotIndex + entries.length;
+const entryOf = (log: RecordedLog, index: LogIndex) => log.entries[index - log.snapshotIndex - 1];
+const termOf = (log: RecordedLog, index: LogIndex): Term | null =>
   index === log.snapshotIndex ? log.snapshotTerm : (entryOf(log, index)?.term ?? null);
-const logsOf = ({ node, disk }: NodeStood): LogEverSeen[] => (node === null ? [disk.log] : [node.log, disk.log]);
-const holds = (stood: NodeStood, { index, term, command }: SeenEntry): boolean =>
-  logsOf(stood).some((log) => same([entryOf(log, index)?.term, entryOf(log, index)?.command], [term, command]));
+const logsOf = ({ node, disk }: RecordedNodeState): RecordedLog[] => (node === null ? [disk.log] : [node.log, disk.log]);
+const holds = (state: RecordedNodeState, { index, term, command }: SeenEntry): boolean =>
+  logsOf(state).some((log) => same([entryOf(log, index)?.term, entryOf(log, index)?.command], [term, command]));
 const majority = (ids: readonly NodeId[], voters: readonly NodeId[]): boolean =>
   voters.filter((id) => ids.includes(id)).length > voters.length / 2;
 const isQuorum = (ids: readonly NodeId[], { voters, votersOutgoing }: Pick<Configuration, 'voters' | 'votersOutgoing'>): boolean =>
   majority(ids, voters) && (votersOutgoing.length === 0 || majority(ids, votersOutgoing));
 
 /** Checks whether the voter's memory or disk ever showed this vote. */
-const hasVoted = (run: BreachHistory, voter: NodeId, term: Term, candidate: NodeId): boolean =>
+const hasVoted = (run: NodeStateHistory, voter: NodeId, term: Term, candidate: NodeId): boolean =>
   run
     .all(voter)
     .some(
       ({ node, disk }) =>
         (node?.currentTerm === term && node.votedFor === candidate) || (disk.currentTerm === term && disk.votedFor === candidate),
     );
-const leads = ({ node }: NodeStood, term: Term): boolean => node?.role === 'leader' && node.currentTerm === term;
-const sent = (run: BreachHistory, wanted: (message: Message) => boolean): boolean =>
+const leads = ({ node }: RecordedNodeState, term: Term): boolean => node?.role === 'leader' && node.currentTerm === term;
+const sent = (run: NodeStateHistory, wanted: (message: Message) => boolean): boolean =>
   run.event?.sent.some(({ message }) => wanted(message)) === true;
 
 /**
  * Checks whether `id` ever had this entry committed while it was in `commitTerm`. The term isn't compared for the initial state,
  * where it is unknown.
  */
-function hadCommitted(run: BreachHistory, id: NodeId, index: LogIndex, term: Term, commitTerm: Term | null): boolean {
-  const held = run.all(id).map((stood) => logsOf(stood).some((log) => termOf(log, index) === term));
+function hadCommitted(run: NodeStateHistory, id: NodeId, index: LogIndex, term: Term, commitTerm: Term | null): boolean {
+  const held = run.all(id).map((state) => logsOf(state).some((log) => termOf(log, index) === term));
   return run.all(id).some(({ node }, i) => {
     if (node === null || node.commitIndex < index) return false;
     if (i > 0 && commitTerm !== null && node.currentTerm !== commitTerm) return false;
@@ -47,13 +47,13 @@ function hadCommitted(run: BreachHistory, id: NodeId, index: LogIndex, term: Ter
 }
 
 /** Returns the node's in-memory or on-disk log before the latest event. For a node that was down, both are the log on its disk. */
-function oldLog(run: BreachHistory, id: NodeId, where: 'log' | 'disk'): LogEverSeen {
+function oldLog(run: NodeStateHistory, id: NodeId, where: 'log' | 'disk'): RecordedLog {
   const { node, disk } = run.before(id);
   return where === 'disk' || node === null ? disk.log : node.log;
 }
 
 /** Checks whether the latest event removed, changed or rewrote the entry at `index`. */
-function isReplaced(run: BreachHistory, id: NodeId, where: 'log' | 'disk', index: LogIndex): boolean {
+function isReplaced(run: NodeStateHistory, id: NodeId, where: 'log' | 'disk', index: LogIndex): boolean {
   const { node, disk } = run.now(id);
   const log = where === 'disk' || node === null ? disk.log : node.log;
   const [was, is] = [entryOf(oldLog(run, id, where), index), entryOf(log, index)];
@@ -63,34 +63,34 @@ function isReplaced(run: BreachHistory, id: NodeId, where: 'log' | 'disk', index
 }
 
 function isCut(
-  run: BreachHistory,
-  { node, where, index, lastIndex }: Pick<Of<'cutCommitted'>, 'node' | 'where' | 'index' | 'lastIndex'>,
+  run: NodeStateHistory,
+  { node, where, index, lastIndex }: Pick<DetailOfKind<'cutCommitted'>, 'node' | 'where' | 'index' | 'lastIndex'>,
 ): boolean {
   return lastOf(oldLog(run, node, where)) === lastIndex && isReplaced(run, node, where, index);
 }
 
-const acknowledges = (run: BreachHistory, matchIndex: LogIndex): boolean =>
+const acknowledges = (run: NodeStateHistory, matchIndex: LogIndex): boolean =>
   sent(run, (message) => message.type === 'AppendEntriesReply' && message.success && message.matchIndex === matchIndex);
 
 /** Checks whether any log of `other` ever held an entry with `index` and `term` directly after one of `prevTerm`. */
-const followed = (run: BreachHistory, other: NodeId, index: LogIndex, term: Term, prevTerm: Term): boolean =>
+const everHeldAfterTerm = (run: NodeStateHistory, other: NodeId, index: LogIndex, term: Term, prevTerm: Term): boolean =>
   run
     .all(other)
-    .some((stood) => logsOf(stood).some((log) => entryOf(log, index)?.term === term && (termOf(log, index - 1) ?? 0) === prevTerm));
+    .some((state) => logsOf(state).some((log) => entryOf(log, index)?.term === term && (termOf(log, index - 1) ?? 0) === prevTerm));
 
-const configAt = (log: LogEverSeen, index: LogIndex): Configuration | null => {
+const configAt = (log: RecordedLog, index: LogIndex): Configuration | null => {
   const command = entryOf(log, index)?.command ?? null;
   return command !== null && 'config' in command ? command.config : null;
 };
 
-export const claims: { readonly [K in ViolationDetail['kind']]: (of: Of<K>, run: BreachHistory) => boolean } = {
+export const violationClaims: { readonly [K in ViolationDetail['kind']]: (of: DetailOfKind<K>, run: NodeStateHistory) => boolean } = {
   leadsWithoutOwnVote: ({ node, term, votedFor }, run) => leads(run.now(node), term) && run.now(node).node?.votedFor === votedFor,
   electedWithoutQuorum: ({ node, term, voters, config }, run) =>
     leads(run.now(node), term) &&
     !leads(run.before(node), term) &&
     voters.every((id) => hasVoted(run, id, term, node)) &&
     !isQuorum(voters, config),
-  secondLeader: ({ node, term, first }, run) => leads(run.now(node), term) && run.all(first).some((stood) => leads(stood, term)),
+  secondLeader: ({ node, term, first }, run) => leads(run.now(node), term) && run.all(first).some((state) => leads(state, term)),
   wonAndDoesNotLead: ({ node, term, voters, config }, run) =>
     !leads(run.now(node), term) && voters.every((id) => hasVoted(run, id, term, node)) && isQuorum(voters, config),
   voteTakenBack: ({ node, term, votedFor }, run) =>
@@ -111,15 +111,15 @@ export const claims: { readonly [K in ViolationDetail['kind']]: (of: Of<K>, run:
   },
   campaignsUnasked: ({ node, term }, run) => run.now(node).node?.currentTerm === term && run.now(node).node?.votedFor === node,
   preVoteBinds: ({ node, before, after }, run) => {
-    const ballots = [run.before(node), run.now(node)].map((stood) => ({ term: stood.node?.currentTerm, votedFor: stood.node?.votedFor }));
+    const ballots = [run.before(node), run.now(node)].map((state) => ({ term: state.node?.currentTerm, votedFor: state.node?.votedFor }));
     return same(ballots, [before, after]);
   },
 
   entriesDiffer: ({ node, entry, other, otherEntry }, run) =>
-    holds(run.now(node), entry) && run.all(other).some((stood) => holds(stood, otherEntry)),
+    holds(run.now(node), entry) && run.all(other).some((state) => holds(state, otherEntry)),
   entriesBeforeDiffer: ({ node, index, term, prevTerm, other, otherPrevTerm }, run) =>
     logsOf(run.now(node)).some((log) => entryOf(log, index)?.term === term && (termOf(log, index - 1) ?? 0) === prevTerm) &&
-    followed(run, other, index, term, otherPrevTerm),
+    everHeldAfterTerm(run, other, index, term, otherPrevTerm),
   entryMisplaced: ({ node, index, itsIndex }, run) => logsOf(run.now(node)).some((log) => entryOf(log, index)?.index === itsIndex),
   termFallsInLog: ({ node, index, term, prevTerm }, run) =>
     logsOf(run.now(node)).some((log) => termOf(log, index) === term && termOf(log, index - 1) === prevTerm) && term < prevTerm,
@@ -165,7 +165,7 @@ export const claims: { readonly [K in ViolationDetail['kind']]: (of: Of<K>, run:
       (id) => (termOf(run.now(id).disk.log, index) === term || index < run.now(id).disk.log.snapshotIndex) === holders.includes(id),
     ),
   leaderLacks: ({ node, term, index, entryTerm, committedBy, commitTerm, has, past }, run) => {
-    const lacks = (stood: NodeStood): boolean => leads(stood, term) && stood.node !== null && termOf(stood.node.log, index) === has;
+    const lacks = (state: RecordedNodeState): boolean => leads(state, term) && state.node !== null && termOf(state.node.log, index) === has;
     return (
       (past ? run.all(node).some(lacks) : lacks(run.now(node))) &&
       has !== entryTerm &&
@@ -199,7 +199,7 @@ export const claims: { readonly [K in ViolationDetail['kind']]: (of: Of<K>, run:
   },
 
   fell: ({ node, what, from, to }, run) => {
-    const of = ({ node: memory, disk }: NodeStood) => ({
+    const of = ({ node: memory, disk }: RecordedNodeState) => ({
       currentTerm: memory?.currentTerm ?? disk.currentTerm,
       commitIndex: memory?.commitIndex ?? disk.log.snapshotIndex,
       lastApplied: memory?.lastApplied ?? disk.log.snapshotIndex,
@@ -273,7 +273,7 @@ export const claims: { readonly [K in ViolationDetail['kind']]: (of: Of<K>, run:
   snapshotFollowedByOther: ({ node, index, term, snapshotTerm, other, otherPrevTerm }, run) =>
     logsOf(run.now(node)).some(
       (log) => log.snapshotIndex === index - 1 && log.snapshotTerm === snapshotTerm && entryOf(log, index)?.term === term,
-    ) && followed(run, other, index, term, otherPrevTerm),
+    ) && everHeldAfterTerm(run, other, index, term, otherPrevTerm),
   snapshotsDiffer: ({ node, index, other }, run) =>
     [node, other].every((id) =>
       run
@@ -325,6 +325,6 @@ export const claims: { readonly [K in ViolationDetail['kind']]: (of: Of<K>, run:
 };
 
 /** Checks whether a violation detail's claim agrees with the recorded history. */
-export function isTrue(of: ViolationDetail, run: BreachHistory): boolean {
-  return (claims[of.kind] as (of: ViolationDetail, run: BreachHistory) => boolean)(of, run);
+export function isViolationDetailTrue(of: ViolationDetail, run: NodeStateHistory): boolean {
+  return (violationClaims[of.kind] as (of: ViolationDetail, run: NodeStateHistory) => boolean)(of, run);
 }

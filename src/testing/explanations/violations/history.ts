@@ -2,30 +2,30 @@
 import type { NodeId } from '../../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
 
-export type LogEverSeen = ObservedNode['disk']['log'];
+export type RecordedLog = ObservedNode['disk']['log'];
 
 /** One node's memory and disk after an event, with the mutable parts copied. */
-export type NodeStood = Pick<ObservedNode, 'id' | 'node' | 'disk'>;
+export type RecordedNodeState = Pick<ObservedNode, 'id' | 'node' | 'disk'>;
 
-export class BreachHistory {
+export class NodeStateHistory {
   /** The states that each node went through, oldest first. */
-  readonly #stood = new Map<NodeId, NodeStood[]>();
+  readonly #states = new Map<NodeId, RecordedNodeState[]>();
   event: TraceEvent | null = null;
 
   constructor(observed: readonly ObservedNode[]) {
-    for (const each of observed) this.#keep(each);
+    for (const each of observed) this.#record(each);
   }
 
   /** Records the state after `event`. Only the event's own node can have changed. */
   add(event: TraceEvent, observed: readonly ObservedNode[]): void {
     this.event = event;
-    for (const each of observed) if (each.id === event.node || !this.#stood.has(each.id)) this.#keep(each);
+    for (const each of observed) if (each.id === event.node || !this.#states.has(each.id)) this.#record(each);
   }
 
-  #keep({ id, node, disk }: ObservedNode): void {
-    const states = this.#stood.get(id) ?? [];
-    this.#stood.set(id, states);
-    const copy = (log: LogEverSeen): LogEverSeen => ({ ...log, entries: log.entries.slice() });
+  #record({ id, node, disk }: ObservedNode): void {
+    const states = this.#states.get(id) ?? [];
+    this.#states.set(id, states);
+    const copy = (log: RecordedLog): RecordedLog => ({ ...log, entries: log.entries.slice() });
     states.push({
       id,
       node: node === null ? null : { ...node, log: copy(node.log), dict: new Map(node.dict), progress: structuredClone(node.progress) },
@@ -33,24 +33,24 @@ export class BreachHistory {
     });
   }
 
-  now(id: NodeId): NodeStood {
+  now(id: NodeId): RecordedNodeState {
     return this.#at(id, -1);
   }
 
   /** Returns the node's state before the latest event, which is its current state if that event didn't involve it. */
-  before(id: NodeId): NodeStood {
+  before(id: NodeId): RecordedNodeState {
     return this.event?.node === id && this.all(id).length > 1 ? this.#at(id, -2) : this.now(id);
   }
 
-  all(id: NodeId): readonly NodeStood[] {
-    return this.#stood.get(id) ?? [];
+  all(id: NodeId): readonly RecordedNodeState[] {
+    return this.#states.get(id) ?? [];
   }
 
   get ids(): readonly NodeId[] {
-    return [...this.#stood.keys()];
+    return [...this.#states.keys()];
   }
 
-  #at(id: NodeId, place: number): NodeStood {
+  #at(id: NodeId, place: number): RecordedNodeState {
     const found = this.all(id).at(place);
     if (found === undefined) throw new RangeError(`nothing is known of ${id}`);
     return found;

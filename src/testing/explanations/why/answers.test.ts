@@ -7,12 +7,12 @@
  */
 import { expect, it } from 'vitest';
 import { fullOnly, sampleOf, sweep } from '../../sweep.ts';
-import { kindsOfAnswers } from './held.ts';
-import { type HowOften, Asked, untrueIn } from './hold.ts';
+import { explanationKinds } from './held.ts';
+import { type CheckIntervals, ExplanationCoverage, findFalseClaimsInRun } from './hold.ts';
 import { fuzzedRun, libraryRuns } from './runs.ts';
 
-const often: HowOften = { asked: 17, foreseen: 120 };
-const asked = new Asked();
+const often: CheckIntervals = { nodesAndEntries: 17, dryRuns: 120 };
+const asked = new ExplanationCoverage();
 
 /** One bug each. */
 const infected = ['returns-with-empty-disk', 'commits-old-term'];
@@ -35,11 +35,11 @@ const runs = [...libraryRuns(sampleOf(stories, 3)), ...sweep([], random)];
 it.each(runs.map(({ name, make }) => [name, make] as const))(
   '%s',
   (_name, make) => {
-    expect(untrueIn(make(), often, asked)).toEqual([]);
+    expect(findFalseClaimsInRun(make(), often, asked)).toEqual([]);
   },
   600_000,
 );
 
 fullOnly(it)('has asked everything that can be asked', () => {
-  expect([...asked.kinds.keys()].sort()).toEqual([...kindsOfAnswers].sort());
+  expect([...asked.kinds.keys()].sort()).toEqual([...explanationKinds].sort());
 });

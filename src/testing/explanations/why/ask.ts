@@ -15,7 +15,7 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 type Events = readonly TraceEvent[];
 
 /** Yields the explanations for every node and for every entry in its log. */
-export function* askedOfNodes(frame: Frame, events: Events): Generator<Explanation> {
+export function* explainNodesAndEntries(frame: Frame, events: Events): Generator<Explanation> {
   for (const node of frame.nodes) {
     yield* explainNode(frame, events, node);
     for (let index = 1; index <= node.snapshotIndex + node.entries.length; index += 1) {
@@ -26,34 +26,34 @@ export function* askedOfNodes(frame: Frame, events: Events): Generator<Explanati
 }
 
 /** Yields the explanation of the latest event, and the what-if explanation for every action available on every node. */
-export function* askedOfWhatMayCome(frame: Frame, events: Events, simulation: Simulation): Generator<Explanation> {
+export function* explainEventAndWhatIfs(frame: Frame, events: Events, simulation: Simulation): Generator<Explanation> {
   const latest = events[frame.eventCount - 1];
   if (latest !== undefined) yield explainEvent(events, latest);
   for (const node of frame.nodes) {
     for (const step of availableWhatIfSteps(node)) {
       const what = toHypotheticalInput(node.id, step, messagesInFlightTo(frame, node.id)[0] ?? null);
-      const foresight = what === null ? null : dryRunInput(simulation, what, frame.time);
-      if (foresight !== null) yield explainWhatIf(frame, foresight);
+      const dryRunResult = what === null ? null : dryRunInput(simulation, what, frame.time);
+      if (dryRunResult !== null) yield explainWhatIf(frame, dryRunResult);
     }
   }
 }
 
-export interface AskedMessage {
+export interface ExplainedMessage {
   readonly envelope: Envelope;
   readonly fate: MessageStatus;
   readonly why: Explanation | null;
 }
 
 /** How many events back to look for lost messages that the user could still ask about. */
-const LOST_SINCE = 100;
+const LOST_MESSAGE_WINDOW = 100;
 
 /** Yields the explanation for every message that is in flight, was sent or received in the last three events, or was lost recently. */
-export function* askedOfMessages(frame: Frame, events: Events, simulation: Simulation): Generator<AskedMessage> {
+export function* explainMessages(frame: Frame, events: Events, simulation: Simulation): Generator<ExplainedMessage> {
   const recent = events
     .slice(Math.max(0, frame.eventCount - 3), frame.eventCount)
     .flatMap(({ sent, message }) => [...sent, ...(message === null ? [] : [message])]);
   const lost = events
-    .slice(Math.max(0, frame.eventCount - LOST_SINCE), frame.eventCount)
+    .slice(Math.max(0, frame.eventCount - LOST_MESSAGE_WINDOW), frame.eventCount)
     .flatMap(({ kind, sent, message }) => [
       ...sent.filter((envelope) => envelope.lost !== null),
       ...(kind === 'lost' && message !== null ? [message] : []),
@@ -63,8 +63,8 @@ export function* askedOfMessages(frame: Frame, events: Events, simulation: Simul
     if (seen.has(envelope.id)) continue;
     seen.add(envelope.id);
     const fate = messageStatus(frame, events, envelope);
-    const told = (what: HypotheticalInput) => dryRunInput(simulation, what, frame.time);
-    const [arrival = null, again = null] = dryRunInputsForMessage(events, envelope, fate).map(told);
+    const dryRunOf = (what: HypotheticalInput) => dryRunInput(simulation, what, frame.time);
+    const [arrival = null, again = null] = dryRunInputsForMessage(events, envelope, fate).map(dryRunOf);
     yield { envelope, fate, why: explainMessage(frame, events, envelope, fate, { arrival, again }) };
   }
 }

@@ -2,10 +2,10 @@
 import type { Message } from '../../../raft/messages.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { EntryCopyState, EntryQuestions, ExplainedEntry } from '../../../session/facts/why/whyQuestions.ts';
-import type { Checks, Claims } from './claims.ts';
-import type { Now } from './now.ts';
+import type { ExplanationChecks, ClaimResults } from './claims.ts';
+import type { GroundTruth } from './now.ts';
 
-export const entryChecks: Checks<EntryQuestions> = {
+export const entryChecks: ExplanationChecks<EntryQuestions> = {
   compacted: ({ node, index, through }, now) => ({
     is: {
       'it is compacted there': now.log(node).snapshotIndex === through && index <= through,
@@ -17,12 +17,12 @@ export const entryChecks: Checks<EntryQuestions> = {
     const term = now.termAt(leader, index);
     const committing = now.run.after(
       now.at,
-      (_, stood) => stood?.node === leader && stood.role === 'leader' && stood.term === now.term(leader) && stood.commitIndex >= index,
-      now.run.unhelped(now.at),
+      (_, state) => state?.node === leader && state.role === 'leader' && state.term === now.term(leader) && state.commitIndex >= index,
+      now.run.lastEventBeforeRepair(now.at),
     );
     return {
       is: {
-        ...stands(of, now),
+        ...entryExistsClaim(of, now),
         'its leader has the same': now.memory(leader).role === 'leader' && term === now.termAt(of.node, index),
         'it isn’t committed': now.committed(index)?.term !== term,
         'the leader is paused': paused === (now.slot(leader).status === 'paused'),
@@ -32,9 +32,9 @@ export const entryChecks: Checks<EntryQuestions> = {
             : older.term === term && older.leaderTerm === now.term(leader) && term < older.leaderTerm,
         'a later entry is of the leader’s term':
           older === null || older.later === (now.termAt(leader, now.last(leader)) === older.leaderTerm),
-        ...copiesAre(now, leader, index, copies.states),
+        ...copyStateClaims(now, leader, index, copies.states),
       },
-      promised: {
+      underPaperRules: {
         'those that count have it on disk': [...copies.states].every(
           ([id, state]) => state !== 'counted' || now.hasOnDisk(id, index, term),
         ),
@@ -47,7 +47,7 @@ export const entryChecks: Checks<EntryQuestions> = {
     const term = now.termAt(of.node, of.index);
     return {
       is: {
-        ...stands(of, now),
+        ...entryExistsClaim(of, now),
         'it is committed': first?.term === term,
         'they have it on disk': holders.every((id) => now.hasOnDisk(id, of.index, term)),
         'they are a majority':
@@ -62,10 +62,10 @@ export const entryChecks: Checks<EntryQuestions> = {
           together === null ||
           now.run.commits.some(
             ({ event, node, index }) =>
-              event <= now.at && node === together.by && index === of.index && now.run.stoodAfter(event)?.commitIndex === together.to,
+              event <= now.at && node === together.by && index === of.index && now.run.stateAfter(event)?.commitIndex === together.to,
           ),
       },
-      promised: {
+      underPaperRules: {
         'no other is ever committed there': now.run.commits.every((commit) => commit.index !== of.index || commit.term === term),
       },
     };
@@ -78,7 +78,7 @@ export const entryChecks: Checks<EntryQuestions> = {
     );
     return {
       is: {
-        ...stands(of, now),
+        ...entryExistsClaim(of, now),
         'it has that one there': now.termAt(of.node, from) === mine && from <= of.index && now.last(of.node) === last,
         'another is committed there': now.committed(from)?.term === theirs && theirs !== mine,
         'what is before agrees': Array.from({ length: from - 1 }, (_, i) => i + 1).every((index) =>
@@ -103,7 +103,7 @@ export const entryChecks: Checks<EntryQuestions> = {
             ),
           ),
       },
-      promised: {
+      underPaperRules: {
         'it is never committed': now.run.commits.every(({ index, term }) => index !== of.index || term !== now.termAt(of.node, of.index)),
         'it goes from there on': cut === null || cut.persist.some(({ truncateFrom }) => truncateFrom === from),
       },
@@ -113,7 +113,7 @@ export const entryChecks: Checks<EntryQuestions> = {
     const term = now.termAt(of.node, of.index);
     return {
       is: {
-        ...stands(of, now),
+        ...entryExistsClaim(of, now),
         'it isn’t committed': now.committed(of.index)?.term !== term,
         'they have it, and nobody else': now.slots.every(({ id }) => holders.includes(id) === (now.termAt(id, of.index) === term)),
         'that one leads':
@@ -121,7 +121,7 @@ export const entryChecks: Checks<EntryQuestions> = {
             ? now.slots.every(
                 ({ node }) =>
                   node?.role !== 'leader' ||
-                  now.run.before(now.at, (_, stood) => stood?.role === 'leader' && stood.term > node.currentTerm) !== null,
+                  now.run.before(now.at, (_, state) => state?.role === 'leader' && state.term > node.currentTerm) !== null,
               )
             : now.leads(leader.node, leader.term),
         'the leader hasn’t got it': leader === null || !now.has(leader.node, of.index, term),
@@ -141,7 +141,7 @@ export const entryChecks: Checks<EntryQuestions> = {
     const snapshots = now.slots.map(({ id }) => now.log(id)).filter(({ snapshotIndex }) => snapshotIndex >= of.index);
     return {
       is: {
-        ...stands(of, now),
+        ...entryExistsClaim(of, now),
         'that much is committed': now.committedTo === committed && committed >= of.index,
         'others have compacted it': snapshots.length > 0,
         'this log doesn’t reach into what they have': snapshots.some(
@@ -155,7 +155,7 @@ export const entryChecks: Checks<EntryQuestions> = {
     const term = now.termAt(of.node, of.index);
     return {
       is: {
-        ...stands(of, now),
+        ...entryExistsClaim(of, now),
         'they take it for committed': same.every((id) => takes(id) && now.has(id, of.index, term)),
         'they take another for committed': other.every((id) => takes(id) && !now.has(id, of.index, term)),
         'nobody else does': now.slots.every(({ id }) => !takes(id) || now.last(id) < of.index || same.includes(id) || other.includes(id)),
@@ -164,13 +164,13 @@ export const entryChecks: Checks<EntryQuestions> = {
   },
 };
 
-function stands({ node, index, command }: ExplainedEntry, now: Now): Claims {
+function entryExistsClaim({ node, index, command }: ExplainedEntry, now: GroundTruth): ClaimResults {
   const { entries, snapshotIndex } = now.log(node);
   return { 'it stands there': entries[index - snapshotIndex - 1]?.command === command };
 }
 
 /** Verifies the state that the explanation gives for each voter's copy of an entry, such as counted, in flight or being written. */
-function copiesAre(now: Now, leader: NodeId, index: LogIndex, states: ReadonlyMap<NodeId, EntryCopyState>): Claims {
+function copyStateClaims(now: GroundTruth, leader: NodeId, index: LogIndex, states: ReadonlyMap<NodeId, EntryCopyState>): ClaimResults {
   const { config, progress = {} } = now.memory(leader);
   const term = now.termAt(leader, index);
   const acknowledged = (voter: NodeId) => (message: Message) =>
@@ -188,15 +188,15 @@ function copiesAre(now: Now, leader: NodeId, index: LogIndex, states: ReadonlyMa
   const is: { readonly [S in EntryCopyState]: (voter: NodeId) => boolean } = {
     counted: (voter) => (voter === leader ? (now.memory(voter).durableIndex ?? 0) : (progress[voter]?.matchIndex ?? 0)) >= index,
     answering: (voter) =>
-      (now.comes(acknowledged(voter)) || now.isInInbox(leader, acknowledged(voter))) && now.hasOnDisk(voter, index, term),
-    unheard: (voter) => now.hasOnDisk(voter, index, term) && !now.comes(acknowledged(voter)),
+      (now.isInFlight(acknowledged(voter)) || now.isInInbox(leader, acknowledged(voter))) && now.hasOnDisk(voter, index, term),
+    unheard: (voter) => now.hasOnDisk(voter, index, term) && !now.isInFlight(acknowledged(voter)),
     writing: (voter) => now.has(voter, index, term) && !now.hasOnDisk(voter, index, term),
-    inFlight: (voter) => now.comes(brings(voter)) && !now.has(voter, index, term),
+    inFlight: (voter) => now.isInFlight(brings(voter)) && !now.has(voter, index, term),
     beyond: (voter) => now.term(voter) > now.term(leader),
     down: (voter) => now.slots.every(({ id }) => id !== voter) || now.slot(voter).status === 'down',
     paused: (voter) => now.slot(voter).status === 'paused',
-    cut: (voter) => !now.isOpen(leader, voter) || !now.isOpen(voter, leader),
-    missing: (voter) => !now.has(voter, index, term) && !now.comes(brings(voter)),
+    cut: (voter) => !now.isLinkOpen(leader, voter) || !now.isLinkOpen(voter, leader),
+    missing: (voter) => !now.has(voter, index, term) && !now.isInFlight(brings(voter)),
   };
   return {
     'every voter is named': [...(config?.voters ?? []), ...(config?.votersOutgoing ?? [])].every((voter) => states.has(voter)),

@@ -2,19 +2,19 @@
 import type { EventQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { EventId } from '../../../trace/names.ts';
-import type { Checks } from './claims.ts';
-import { comesOf } from './supposedSteps.ts';
-import { tells } from './notes.ts';
-import type { Now } from './now.ts';
+import type { ExplanationChecks } from './claims.ts';
+import { checkWhatIf } from './supposedSteps.ts';
+import { checkEventNotes } from './notes.ts';
+import type { GroundTruth } from './now.ts';
 
 /** Checks whether the node was down right after that event. */
-function isDown(now: Now, event: EventId, id: NodeId): boolean {
-  const stood = now.run.stoodThen(event, id);
-  return stood === null ? now.simulation.setup.cluster.nodes.some((node) => node.id === id && !node.up) : stood.status === 'down';
+function isDown(now: GroundTruth, event: EventId, id: NodeId): boolean {
+  const state = now.run.nodeStateAt(event, id);
+  return state === null ? now.simulation.setup.cluster.nodes.some((node) => node.id === id && !node.up) : state.status === 'down';
 }
 
 /** The kinds of note that can answer each question about an event. An empty list accepts any note. */
-const told: { readonly [A in EventQuestions['event']['asks']]: readonly string[] } = {
+const answeringNotes: { readonly [A in EventQuestions['event']['asks']]: readonly string[] } = {
   why: [],
   did: [],
   where: [],
@@ -24,23 +24,23 @@ const told: { readonly [A in EventQuestions['event']['asks']]: readonly string[]
   vote: ['voteGranted'],
 };
 
-export const eventChecks: Checks<EventQuestions> = {
+export const eventChecks: ExplanationChecks<EventQuestions> = {
   event: ({ asks, event, only }, now) => {
     const { node, message } = event;
-    const stood = now.run.before(event.id - 1, (_, each) => each?.node === node);
-    const before = stood === null ? null : now.run.stoodAfter(stood.id);
+    const state = now.run.before(event.id - 1, (_, each) => each?.node === node);
+    const before = state === null ? null : now.run.stateAfter(state.id);
     return {
       is: {
         'it is an event of this run': now.run.events[event.id - 1]?.notes === event.notes,
         'it has that reason': only === undefined || event.notes.includes(only),
         'it led or stood for election, and does no more':
           asks !== 'stepDown' ||
-          (before !== null && ['leader', 'candidate'].includes(before.role) && now.run.stoodAfter(event.id)?.role !== before.role),
-        'the answer is about what is asked': told[asks].length === 0 || told[asks].includes(only?.what ?? ''),
+          (before !== null && ['leader', 'candidate'].includes(before.role) && now.run.stateAfter(event.id)?.role !== before.role),
+        'the answer is about what is asked': answeringNotes[asks].length === 0 || answeringNotes[asks].includes(only?.what ?? ''),
         'there is a sender to speak of': !['refuse', 'ignore', 'vote'].includes(asks) || message !== null,
         'it still votes for that one': asks !== 'vote' || (node !== null && now.memory(node).votedFor === message?.message.from),
         'it has happened': event.id <= now.at || asks === 'did',
-        ...(event.id === now.at ? tells(event, now) : {}),
+        ...(event.id === now.at ? checkEventNotes(event, now) : {}),
       },
     };
   },
@@ -64,6 +64,6 @@ export const eventChecks: Checks<EventQuestions> = {
       },
     };
   },
-  arrives: ({ dryRun }, now) => ({ is: comesOf('hear', dryRun, now) }),
-  whatIf: ({ step, dryRun }, now) => ({ is: comesOf(step, dryRun, now) }),
+  arrives: ({ dryRun }, now) => ({ is: checkWhatIf('hear', dryRun, now) }),
+  whatIf: ({ step, dryRun }, now) => ({ is: checkWhatIf(step, dryRun, now) }),
 };

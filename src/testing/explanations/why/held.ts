@@ -1,22 +1,22 @@
 /** Checks one explanation against the run, using the check for its kind. */
 import type { Explanation, WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
-import type { Checks, Held } from './claims.ts';
+import type { ExplanationChecks, ExplanationClaims } from './claims.ts';
 import { entryChecks } from './entries.ts';
 import { eventChecks } from './events.ts';
 import { memberChecks } from './members.ts';
 import { nodeChecks } from './nodes.ts';
-import { beside } from './values.ts';
-import type { Now } from './now.ts';
+import { checkExplanationDetails } from './values.ts';
+import type { GroundTruth } from './now.ts';
 
-const checks: Checks<WhyQuestions> = { ...nodeChecks, ...memberChecks, ...entryChecks, ...eventChecks };
+const checks: ExplanationChecks<WhyQuestions> = { ...nodeChecks, ...memberChecks, ...entryChecks, ...eventChecks };
 
-export const kindsOfAnswers: readonly string[] = Object.keys(checks);
+export const explanationKinds: readonly string[] = Object.keys(checks);
 
 /** Returns the descriptions of the explanation's claims that are false. */
-export function untrue(why: Explanation, now: Now): string[] {
+export function falseClaimsOf(why: Explanation, now: GroundTruth): string[] {
   const { about, uncertainty } = why;
-  const check = checks[about.kind] as (question: WhyQuestionOf<keyof WhyQuestions>, now: Now) => Held;
-  const { is, promised = {} } = check(about, now);
-  const claims = { ...is, ...beside(why, now), ...(uncertainty === null ? promised : {}) };
+  const check = checks[about.kind] as (question: WhyQuestionOf<keyof WhyQuestions>, now: GroundTruth) => ExplanationClaims;
+  const { is, underPaperRules = {} } = check(about, now);
+  const claims = { ...is, ...checkExplanationDetails(why, now), ...(uncertainty === null ? underPaperRules : {}) };
   return Object.entries(claims).flatMap(([claim, holds]) => (holds ? [] : [claim]));
 }

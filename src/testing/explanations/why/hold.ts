@@ -4,24 +4,24 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { whyWords as words } from '../../../i18n/en/why/whyWords.ts';
-import { askedOfMessages, askedOfNodes, askedOfWhatMayCome } from './ask.ts';
-import { untrue } from './held.ts';
+import { explainMessages, explainNodesAndEntries, explainEventAndWhatIfs } from './ask.ts';
+import { falseClaimsOf } from './held.ts';
 import { momentsOf } from './moments.ts';
-import { Now } from './now.ts';
+import { GroundTruth } from './now.ts';
 import { RunRecord } from './record.ts';
-import type { MadeRun } from './runs.ts';
+import type { ReplayableRun } from './runs.ts';
 
 /**
  * How many events lie between checks. Explanations that need a dry run cost ten times as much as those of nodes and entries, so
  * they have their own interval.
  */
-export interface HowOften {
-  readonly asked: number;
-  readonly foreseen: number;
+export interface CheckIntervals {
+  readonly nodesAndEntries: number;
+  readonly dryRuns: number;
 }
 
 /** Counts the moments and the kinds of explanation that were checked, across all runs. */
-export class Asked {
+export class ExplanationCoverage {
   moments = 0;
   readonly kinds = new Map<string, number>();
 
@@ -31,15 +31,19 @@ export class Asked {
 }
 
 /** Returns one message per false claim, with the text of the first explanation that made it. */
-export function untrueIn(made: MadeRun, { asked: every, foreseen }: HowOften, asked: Asked): string[] {
+export function findFalseClaimsInRun(
+  made: ReplayableRun,
+  { nodesAndEntries: every, dryRuns }: CheckIntervals,
+  coverage: ExplanationCoverage,
+): string[] {
   const run = new RunRecord(made);
   const found = new Map<string, string>();
-  for (const { frame, simulation } of momentsOf(made, (event) => event % every === 0 || event % foreseen === 0)) {
-    const now = new Now(run, simulation);
-    asked.moments += 1;
-    for (const why of answersAt(frame, simulation, run, frame.eventCount % every === 0, frame.eventCount % foreseen === 0)) {
-      asked.add(why);
-      for (const claim of untrue(why, now)) {
+  for (const { frame, simulation } of momentsOf(made, (event) => event % every === 0 || event % dryRuns === 0)) {
+    const now = new GroundTruth(run, simulation);
+    coverage.moments += 1;
+    for (const why of explanationsAt(frame, simulation, run, frame.eventCount % every === 0, frame.eventCount % dryRuns === 0)) {
+      coverage.add(why);
+      for (const claim of falseClaimsOf(why, now)) {
         const key = `${why.about.kind}: ${claim}`;
         if (!found.has(key)) found.set(key, `event ${frame.eventCount}, not so: ${claim}. ${asText(why)}`);
       }
@@ -48,17 +52,17 @@ export function untrueIn(made: MadeRun, { asked: every, foreseen }: HowOften, as
   return [...found.values()];
 }
 
-function* answersAt(
+function* explanationsAt(
   frame: Frame,
   simulation: Simulation,
   { events }: RunRecord,
-  stands: boolean,
-  mayCome: boolean,
+  includesNodes: boolean,
+  includesDryRuns: boolean,
 ): Generator<Explanation> {
-  if (stands) yield* askedOfNodes(frame, events);
-  if (!mayCome) return;
-  yield* askedOfWhatMayCome(frame, events, simulation);
-  for (const { why } of askedOfMessages(frame, events, simulation)) if (why !== null) yield why;
+  if (includesNodes) yield* explainNodesAndEntries(frame, events);
+  if (!includesDryRuns) return;
+  yield* explainEventAndWhatIfs(frame, events, simulation);
+  for (const { why } of explainMessages(frame, events, simulation)) if (why !== null) yield why;
 }
 
 function asText(why: Explanation): string {

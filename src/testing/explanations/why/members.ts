@@ -1,10 +1,10 @@
 /** Verifies explanations of membership: joint configurations, and nodes that are joining or have been removed. */
 import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { MemberQuestions } from '../../../session/facts/why/whyQuestions.ts';
-import type { Checks } from './claims.ts';
-import type { Now } from './now.ts';
+import type { ExplanationChecks } from './claims.ts';
+import type { GroundTruth } from './now.ts';
 
-export const memberChecks: Checks<MemberQuestions> = {
+export const memberChecks: ExplanationChecks<MemberQuestions> = {
   joint: ({ node, index, config, tally }, now) => {
     const { config: own, configIndex, commitIndex = 0 } = now.memory(node);
     return {
@@ -14,7 +14,7 @@ export const memberChecks: Checks<MemberQuestions> = {
         'the entry is committed': (tally === null) === commitIndex >= index,
         'so many copies are known':
           tally === null ||
-          tally.halves.every(({ voters, have }) => have === voters.filter((id) => knownTo(now, node, id) >= index).length),
+          tally.halves.every(({ voters, have }) => have === voters.filter((id) => knownMatchIndex(now, node, id) >= index).length),
       },
     };
   },
@@ -25,7 +25,7 @@ export const memberChecks: Checks<MemberQuestions> = {
         return (
           catchUp?.round === round &&
           catchUp.target === target &&
-          joining.every((each) => each.match === knownTo(now, id, each.node) && !node?.config.voters.includes(each.node))
+          joining.every((each) => each.match === knownMatchIndex(now, id, each.node) && !node?.config.voters.includes(each.node))
         );
       }),
     },
@@ -33,16 +33,16 @@ export const memberChecks: Checks<MemberQuestions> = {
   new: ({ node }, now) => ({
     is: {
       'no configuration in force has it': now.slots.every(
-        ({ node: each }) => each === null || each.role !== 'leader' || !isIn(each.config, node),
+        ({ node: each }) => each === null || each.role !== 'leader' || !isMember(each.config, node),
       ),
-      'nobody sends it anything': !now.comes(({ to }) => to === node),
+      'nobody sends it anything': !now.isInFlight(({ to }) => to === node),
       'it doesn’t campaign': now.simulation.timersOf(node).electionAt === null,
     },
   }),
   removed: ({ node, index, campaigns }, now) => ({
     is: {
-      'that entry took it out': tookOut(now, node, index),
-      'it knows': !isIn(now.memory(node).config, node),
+      'that entry took it out': wasRemovedAt(now, node, index),
+      'it knows': !isMember(now.memory(node).config, node),
       'it campaigns': campaigns === (now.simulation.timersOf(node).electionAt !== null),
       'it doesn’t know yet that this is committed': !campaigns || (now.memory(node).commitIndex ?? 0) < (now.memory(node).configIndex ?? 0),
       'it counts in no majority':
@@ -54,15 +54,16 @@ export const memberChecks: Checks<MemberQuestions> = {
   }),
   mistaken: ({ node, index, leader }, now) => ({
     is: {
-      'it goes by that entry': isIn(now.memory(node).config, node) && now.memory(node).configIndex === index,
+      'it goes by that entry': isMember(now.memory(node).config, node) && now.memory(node).configIndex === index,
       'that was never committed': now.committed(index)?.term !== now.termAt(node, index),
-      'the leader goes by another one': leader === null || (now.memory(leader).role === 'leader' && !isIn(now.memory(leader).config, node)),
+      'the leader goes by another one':
+        leader === null || (now.memory(leader).role === 'leader' && !isMember(now.memory(leader).config, node)),
     },
   }),
   notTold: ({ node, index, sends, campaigns }, now) => ({
     is: {
-      'that entry took it out': tookOut(now, node, index),
-      'it takes itself for a member': isIn(now.memory(node).config, node),
+      'that entry took it out': wasRemovedAt(now, node, index),
+      'it takes itself for a member': isMember(now.memory(node).config, node),
       'that leader still sends to it, or none does':
         sends === null
           ? now.slots.every(({ node: each }) => each?.role !== 'leader' || each.progress[node] === undefined)
@@ -73,23 +74,26 @@ export const memberChecks: Checks<MemberQuestions> = {
 };
 
 /** Returns the last index that `leader` knows to be stored on `id`: the match index, or its own durable index. */
-export function knownTo(now: Now, leader: NodeId, id: NodeId): LogIndex {
+export function knownMatchIndex(now: GroundTruth, leader: NodeId, id: NodeId): LogIndex {
   const { durableIndex = 0, progress = {} } = now.memory(leader);
   return id === leader ? durableIndex : (progress[id]?.matchIndex ?? 0);
 }
 
-function isIn(config: Configuration | undefined, id: NodeId): boolean {
+function isMember(config: Configuration | undefined, id: NodeId): boolean {
   return config !== undefined && [...config.voters, ...config.votersOutgoing, ...config.learners].includes(id);
 }
 
 /** Checks whether a configuration entry at `index` (null: at any index) has removed the node from the cluster. */
-function tookOut(now: Now, node: NodeId, index: LogIndex | null): boolean {
+function wasRemovedAt(now: GroundTruth, node: NodeId, index: LogIndex | null): boolean {
   return now.run.events
     .slice(0, now.at)
     .some(({ notes }) =>
       notes.some(
         ({ what, values }) =>
-          what === 'configInForce' && (index === null || values.index === index) && !isIn(values.config, node) && isIn(values.before, node),
+          what === 'configInForce' &&
+          (index === null || values.index === index) &&
+          !isMember(values.config, node) &&
+          isMember(values.before, node),
       ),
     );
 }

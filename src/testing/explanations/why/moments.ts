@@ -8,10 +8,10 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { mergeEngineUpdate } from '../../../session/page/engineCluster.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { MadeRun } from './runs.ts';
+import type { ReplayableRun } from './runs.ts';
 
 /** Replays a run and returns all its events in order. */
-export function eventsOf({ setup, commands, events: count }: MadeRun): readonly TraceEvent[] {
+export function eventsOf({ setup, commands, events: count }: ReplayableRun): readonly TraceEvent[] {
   const events: TraceEvent[] = [];
   const { simulation, host } = startInlineRun(setup, commands);
   simulation.onEvent((event) => events.push(event));
@@ -29,7 +29,7 @@ export interface RunMoment {
  * Yields the moment after each event whose number `wanted` accepts. The simulation is shared, so a moment is only valid until the
  * next one is requested.
  */
-export function* momentsOf({ setup, commands, events }: MadeRun, wanted: (event: number) => boolean): Generator<RunMoment> {
+export function* momentsOf({ setup, commands, events }: ReplayableRun, wanted: (event: number) => boolean): Generator<RunMoment> {
   const { simulation, host } = startInlineRun(setup, commands);
   const frames = new FrameBuilder();
   const history = new BranchHistory(0, 0, 0, null);

@@ -3,40 +3,40 @@ import type { Message } from '../../../raft/messages.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { MissingVotes, NodeQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
-import type { Checks, Claims } from './claims.ts';
-import type { Now } from './now.ts';
+import type { ExplanationChecks, ClaimResults } from './claims.ts';
+import type { GroundTruth } from './now.ts';
 
-export const nodeChecks: Checks<NodeQuestions> = {
+export const nodeChecks: ExplanationChecks<NodeQuestions> = {
   leads: ({ node, term, votes, followers, timed, latest, enough, committed }, now) => {
     const { votes: given = {}, config } = now.memory(node);
     return {
       is: {
         'it leads that term': now.leads(node, term),
         'nobody has won a later one':
-          latest === (now.run.before(now.at, (_, stood) => stood?.role === 'leader' && stood.term > term) === null),
+          latest === (now.run.before(now.at, (_, state) => state?.role === 'leader' && state.term > term) === null),
         'so many voted for it': votes === null || Object.values(given).filter(Boolean).length === votes,
         'they follow it': followers.every(
-          (id) => now.isUp(id) && now.memory(id).leaderId === node && now.term(id) === term && now.isOpen(node, id),
+          (id) => now.isUp(id) && now.memory(id).leaderId === node && now.term(id) === term && now.isLinkOpen(node, id),
         ),
         'timers run': timed === (now.simulation.setup.network.mode === 'timed'),
-        'it reaches a majority': config !== undefined && enough === now.isEnough(config, (id) => now.talk(node, id)),
+        'it reaches a majority': config !== undefined && enough === now.isQuorumByRules(config, (id) => now.canTalk(node, id)),
         'all of its log is committed': committed === null || (committed === now.last(node) && committed === now.committedTo),
       },
     };
   },
   thinksItLeads: ({ node, term, successor, later, passedOver, commits }, now) => {
-    const heard = now.run.before(now.at, (event, stood) => {
+    const heard = now.run.before(now.at, (event, state) => {
       const message = event.kind === 'deliver' && event.node === node ? event.message?.message : undefined;
-      return message !== undefined && !message.type.startsWith('PreVote') && message.term > term && stood?.term === term;
+      return message !== undefined && !message.type.startsWith('PreVote') && message.term > term && state?.term === term;
     });
     const more = now.run.after(
       now.at,
-      (_, stood) =>
-        stood?.node === node &&
-        stood.role === 'leader' &&
-        stood.term === term &&
-        stood.commitIndex > (commits ?? now.memory(node).commitIndex ?? 0),
-      now.run.unhelped(now.at),
+      (_, state) =>
+        state?.node === node &&
+        state.role === 'leader' &&
+        state.term === term &&
+        state.commitIndex > (commits ?? now.memory(node).commitIndex ?? 0),
+      now.run.lastEventBeforeRepair(now.at),
     );
     return {
       is: {
@@ -47,7 +47,7 @@ export const nodeChecks: Checks<NodeQuestions> = {
         'they are in a later term': later.term > term && later.up.every((id) => now.term(id) > term && now.slot(id).status !== 'down'),
         'it has heard of no later term, or only by that request': (passedOver === null) === (heard === null),
       },
-      promised: { 'it commits no more than that': more === null },
+      underPaperRules: { 'it commits no more than that': more === null },
     };
   },
   notElected: ({ node, term, tally, missing, ownVote }, now) => ({
@@ -55,13 +55,13 @@ export const nodeChecks: Checks<NodeQuestions> = {
       'it is a candidate of that term': now.memory(node).role === 'candidate' && now.term(node) === term,
       'its own vote counts': (ownVote === 'counts') === (now.memory(node).votes?.[node] === true),
       'its vote waits for what it promised': (ownVote === 'isPromised') === (typeof now.memory(node).ownVoteAt === 'number'),
-      ...votes(now, node, term, 'RequestVote', tally, missing),
+      ...voteClaims(now, node, term, 'RequestVote', tally, missing),
     },
   }),
   asks: ({ node, term, tally, missing }, now) => ({
     is: {
       'it asks first': now.memory(node).role === 'preCandidate' && now.term(node) === term - 1,
-      ...votes(now, node, term, 'PreVote', tally, missing),
+      ...voteClaims(now, node, term, 'PreVote', tally, missing),
     },
   }),
   handsOver: ({ node, target, told, match, last }, now) => {
@@ -79,7 +79,7 @@ export const nodeChecks: Checks<NodeQuestions> = {
       'that one leads': now.leads(leader, term) && now.isUp(leader),
       'it follows': now.memory(node).role === 'follower' && now.memory(node).leaderId === leader && now.term(node) === term,
       'it has heard it in this term': heard(now, node, leader, term),
-      'it goes on hearing it': now.isOpen(leader, node) && now.memory(leader).progress?.[node] !== undefined,
+      'it goes on hearing it': now.isLinkOpen(leader, node) && now.memory(leader).progress?.[node] !== undefined,
       'timers run': timed === (now.simulation.setup.network.mode === 'timed'),
     },
   }),
@@ -88,14 +88,14 @@ export const nodeChecks: Checks<NodeQuestions> = {
       'it takes itself for a learner': now.memory(node).role === 'learner' && now.memory(leader).role === 'leader',
       'it counts in a majority':
         promoted === [...(now.memory(leader).config?.voters ?? []), ...(now.memory(leader).config?.votersOutgoing ?? [])].includes(node),
-      'it is sent entries': now.memory(leader).progress?.[node] !== undefined && now.isOpen(leader, node),
+      'it is sent entries': now.memory(leader).progress?.[node] !== undefined && now.isLinkOpen(leader, node),
     },
   }),
   notFollowing: ({ node, term, leader, leaderTerm, because, next, short }, now) => ({
     is: {
       'that one leads': now.leads(leader, leaderTerm),
       'it is in that term': now.term(node) === term,
-      'the link is cut': because !== 'cut' || !now.isOpen(leader, node),
+      'the link is cut': because !== 'cut' || !now.isLinkOpen(leader, node),
       'the leader is paused': because !== 'paused' || now.slot(leader).status === 'paused',
       'its term is later': (because === 'beyond') === term > leaderTerm,
       'it hasn’t heard that this one leads': because !== 'untold' || now.term(node) < leaderTerm || now.memory(node).leaderId === null,
@@ -103,11 +103,11 @@ export const nodeChecks: Checks<NodeQuestions> = {
         (because === 'another') ===
         (term === leaderTerm &&
           ![null, undefined, leader].includes(now.memory(node).leaderId) &&
-          now.isOpen(leader, node) &&
+          now.isLinkOpen(leader, node) &&
           now.isUp(leader)),
       'its timer fires then': (because === 'untold' && next === null) || next === now.simulation.timersOf(node).electionAt,
     },
-    promised: { 'it can’t win': short === null || !now.wouldWin(node) },
+    underPaperRules: { 'it can’t win': short === null || !now.wouldWin(node) },
   }),
   behind: ({ node, leader, applied, committed, lack, rollbacks }, now) => {
     const { progress = {}, commitIndex = 0 } = now.memory(leader);
@@ -116,7 +116,7 @@ export const nodeChecks: Checks<NodeQuestions> = {
       Array.from({ length: to }, (_, i) => i + 1).every(
         (index) => now.has(node, index, now.termAt(leader, index)) || index <= now.log(leader).snapshotIndex,
       );
-    const claims: Claims =
+    const claims: ClaimResults =
       lack.of === 'word'
         ? { 'it has all that is committed': agreesTo(committed), 'its leader knows': lack.leaderKnows === commitIndex >= committed }
         : lack.of === 'nothing'
@@ -133,7 +133,7 @@ export const nodeChecks: Checks<NodeQuestions> = {
                 'what it has agrees': agreesTo(lack.from - 1),
                 'it is on its way':
                   (lack.state === 'coming') ===
-                  now.comes(
+                  now.isInFlight(
                     (message) =>
                       message.type === 'AppendEntries' &&
                       message.to === node &&
@@ -153,11 +153,12 @@ export const nodeChecks: Checks<NodeQuestions> = {
       is: {
         'it has applied that much': now.memory(node).lastApplied === applied,
         'that much is committed': now.committedTo === committed,
-        'it follows that leader': now.memory(node).leaderId === leader && now.memory(leader).role === 'leader' && now.isOpen(leader, node),
+        'it follows that leader':
+          now.memory(node).leaderId === leader && now.memory(leader).role === 'leader' && now.isLinkOpen(leader, node),
         'nextIndex has moved back so often': (known?.rollbacks ?? 0) === rollbacks,
         ...claims,
       },
-      promised: {
+      underPaperRules: {
         'its leader has all that is committed': Array.from({ length: committed }, (_, i) => i + 1).every((index) =>
           now.has(leader, index, now.committed(index)?.term ?? null),
         ),
@@ -171,7 +172,7 @@ export const nodeChecks: Checks<NodeQuestions> = {
         'the leader has compacted what it needs': now.log(leader).snapshotIndex === compacted && needs <= compacted,
         'the leader sends that next': now.memory(leader).progress?.[node]?.nextIndex === needs,
         'that much is there': has === null ? incoming === null : incoming?.data.length === has.bytes,
-        'it can be sent': now.isOpen(leader, node) && now.isUp(leader),
+        'it can be sent': now.isLinkOpen(leader, node) && now.isUp(leader),
       },
     };
   },
@@ -190,13 +191,13 @@ export const nodeChecks: Checks<NodeQuestions> = {
             ? timers.length === 0
             : next.at === Math.min(...timers) && now.simulation.timersOf(next.node).electionAt === next.at,
       },
-      promised: { 'it can’t win': short === null || !now.wouldWin(node) },
+      underPaperRules: { 'it can’t win': short === null || !now.wouldWin(node) },
     };
   },
   paused: ({ node }, now) => ({ is: { 'it is paused': now.slot(node).status === 'paused' } }),
   down: ({ node, error, disk, recovers, up, voters, majority }, now) => {
     const slot = now.slot(node);
-    const back = now.having({ type: 'restart', node });
+    const back = now.afterCommand({ type: 'restart', node });
     const configs = now.slots.map(({ node: each }) => each?.config).filter((config) => config !== undefined);
     return {
       is: {
@@ -208,7 +209,7 @@ export const nodeChecks: Checks<NodeQuestions> = {
           back.memory(node).votedFor === (recovers ? disk.votedFor : null),
         'its disk has that': slot.disk.currentTerm === disk.term && slot.disk.votedFor === disk.votedFor && now.last(node) === disk.last,
       },
-      promised: {
+      underPaperRules: {
         'so many are up, and a majority can talk':
           configs.length === 0 ||
           configs.some((config) => {
@@ -216,7 +217,7 @@ export const nodeChecks: Checks<NodeQuestions> = {
             return (
               all.length === voters &&
               all.filter((id) => now.isUp(id)).length === up &&
-              majority === all.some((id) => now.isUp(id) && now.isMajority(config, (other) => now.talk(id, other)))
+              majority === all.some((id) => now.isUp(id) && now.isMajority(config, (other) => now.canTalk(id, other)))
             );
           }),
       },
@@ -225,7 +226,7 @@ export const nodeChecks: Checks<NodeQuestions> = {
 };
 
 /** Checks whether the node has handled a message from that leader in that term. */
-function heard(now: Now, node: NodeId, leader: NodeId, term: Term): boolean {
+function heard(now: GroundTruth, node: NodeId, leader: NodeId, term: Term): boolean {
   return (
     now.run.before(
       now.at,
@@ -236,7 +237,7 @@ function heard(now: Now, node: NodeId, leader: NodeId, term: Term): boolean {
 }
 
 /** Checks whether a matching message was lost or dropped by the user, or may never have been sent because `voter` crashed. */
-function wasLost(now: Now, voter: NodeId, fits: (message: Message) => boolean): boolean {
+function wasLost(now: GroundTruth, voter: NodeId, fits: (message: Message) => boolean): boolean {
   return (
     now.run.before(
       now.at,
@@ -249,14 +250,14 @@ function wasLost(now: Now, voter: NodeId, fits: (message: Message) => boolean): 
 }
 
 /** Verifies the tally of a candidate or pre-candidate: who has granted a vote, and the reason given for each missing vote. */
-function votes(
-  now: Now,
+function voteClaims(
+  now: GroundTruth,
   node: NodeId,
   term: Term,
   type: 'RequestVote' | 'PreVote',
   { halves, reached }: VoteCount,
   missing: readonly MissingVotes[],
-): Claims {
+): ClaimResults {
   const { votes: given = {}, config = { voters: [], votersOutgoing: [], learners: [] }, preVoteRound } = now.memory(node);
   const round = (message: Message) => type === 'RequestVote' || ('round' in message && message.round === preVoteRound);
   const asks = (voter: NodeId) => (message: Message) =>
@@ -271,19 +272,19 @@ function votes(
   const hears = (voter: NodeId) =>
     now.run.after(
       now.at,
-      (event, stood) =>
+      (event, state) =>
         event.kind === 'deliver' &&
         event.message !== null &&
         answers(voter)(event.message.message) &&
-        stood?.node === node &&
-        stood.term <= term,
-      now.run.unhelped(now.at),
+        state?.node === node &&
+        state.term <= term,
+      now.run.lastEventBeforeRepair(now.at),
     ) !== null;
   const because: Record<MissingVotes['because'], (voter: NodeId) => boolean> = {
     no: (voter) => given[voter] === false,
-    asked: (voter) => now.comes(asks(voter)) || now.isInInbox(voter, asks(voter)),
+    asked: (voter) => now.isInFlight(asks(voter)) || now.isInInbox(voter, asks(voter)),
     writing: (voter) => now.isHeldBack(voter, answers(voter)),
-    answering: (voter) => now.comes(answers(voter)) || now.isInInbox(node, answers(voter)),
+    answering: (voter) => now.isInFlight(answers(voter)) || now.isInInbox(node, answers(voter)),
     ignores: (voter) =>
       !hears(voter) &&
       now.run.before(
@@ -297,7 +298,7 @@ function votes(
     lost: (voter) => !hears(voter) && wasLost(now, voter, (message) => asks(voter)(message) || answers(voter)(message)),
     down: (voter) => now.slots.every(({ id }) => id !== voter) || now.slot(voter).status === 'down',
     paused: (voter) => now.slot(voter).status === 'paused',
-    cut: (voter) => !now.isOpen(node, voter) || !now.isOpen(voter, node),
+    cut: (voter) => !now.isLinkOpen(node, voter) || !now.isLinkOpen(voter, node),
   };
   const named = missing.flatMap(({ nodes }) => nodes);
   const others = [...new Set([...config.voters, ...config.votersOutgoing])].filter((id) => id !== node && given[id] !== true);

@@ -4,67 +4,70 @@ import type { Note, NoteKind, NoteValues } from '../../../raft/notes.ts';
 import type { RaftNode } from '../../../raft/state.ts';
 import type { LogIndex, NodeId, RequestId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { Claims } from './claims.ts';
-import type { Now } from './now.ts';
+import type { ClaimResults } from './claims.ts';
+import type { GroundTruth } from './now.ts';
 
 /** An event and the state of its node right after it. */
-interface After {
-  readonly now: Now;
+interface StateAfterEvent {
+  readonly now: GroundTruth;
   readonly event: TraceEvent;
   readonly id: NodeId;
   readonly node: RaftNode;
 }
 
-type Saying = { readonly [K in NoteKind]: (values: NoteValues[K], after: After) => boolean };
+type NoteChecks = { readonly [K in NoteKind]: (values: NoteValues[K], after: StateAfterEvent) => boolean };
 
 /** Checks whether the event also has a note of one of these kinds. A later action in an event can undo an earlier one. */
-const also = ({ event }: After, ...kinds: NoteKind[]): boolean => event.notes.some(({ what }) => kinds.includes(what));
+const alsoHasNote = ({ event }: StateAfterEvent, ...kinds: NoteKind[]): boolean => event.notes.some(({ what }) => kinds.includes(what));
 
-const heard = <T extends MessageType>({ event }: After, type: T): Extract<Message, { type: T }> | null =>
+const receivedMessage = <T extends MessageType>({ event }: StateAfterEvent, type: T): Extract<Message, { type: T }> | null =>
   event.message?.message.type === type ? (event.message.message as Extract<Message, { type: T }>) : null;
 
 /** Checks whether the node's log ends at this index and term. */
-const ends = ({ now, id }: After, last: LogIndex, term: Term): boolean => now.last(id) === last && (now.termAt(id, last) ?? 0) === term;
+const logEndsAt = ({ now, id }: StateAfterEvent, last: LogIndex, term: Term): boolean =>
+  now.last(id) === last && (now.termAt(id, last) ?? 0) === term;
 
-const yes = ({ node }: After): number =>
+const grantedVotes = ({ node }: StateAfterEvent): number =>
   [...new Set([...node.config.voters, ...node.config.votersOutgoing])].filter((id) => node.votes[id] === true).length;
 
-const answered = ({ event }: After, request: RequestId): boolean => event.replies.some((reply) => reply.request === request);
+const answered = ({ event }: StateAfterEvent, request: RequestId): boolean => event.replies.some((reply) => reply.request === request);
 
 /** Checks the last index and term that a vote note reports for both the candidate's and the voter's log. */
-function compared(after: After, values: NoteValues['voteGranted'] | NoteValues['preVoteGranted']): boolean {
-  const asked = heard(after, 'RequestVote') ?? heard(after, 'PreVote');
+function reportsBothLogs(after: StateAfterEvent, values: NoteValues['voteGranted'] | NoteValues['preVoteGranted']): boolean {
+  const asked = receivedMessage(after, 'RequestVote') ?? receivedMessage(after, 'PreVote');
   return (
     asked !== null &&
     asked.from === values.candidate &&
     asked.lastLogIndex === values.candidateLastIndex &&
     asked.lastLogTerm === values.candidateLastTerm &&
-    ends(after, values.lastLogIndex, values.lastLogTerm)
+    logEndsAt(after, values.lastLogIndex, values.lastLogTerm)
   );
 }
 
-const sayings: Saying = {
+const noteChecks: NoteChecks = {
   electionStarted: ({ term }, after) =>
-    after.node.currentTerm === term && after.node.votedFor === after.id && (after.node.role === 'candidate' || also(after, 'becameLeader')),
+    after.node.currentTerm === term &&
+    after.node.votedFor === after.id &&
+    (after.node.role === 'candidate' || alsoHasNote(after, 'becameLeader')),
   campaignIgnored: ({ role }, { node }) => node.role === role,
   becameLeader: ({ term, votes, needed }, after) =>
-    after.node.role === 'leader' && after.node.currentTerm === term && yes(after) === votes && votes >= needed,
+    after.node.role === 'leader' && after.node.currentTerm === term && grantedVotes(after) === votes && votes >= needed,
   steppedDown: ({ currentTerm, messageTerm }, after) =>
     after.node.role !== 'leader' &&
     after.node.currentTerm >= messageTerm &&
     messageTerm >= currentTerm &&
-    (after.node.role !== 'candidate' || also(after, 'electionStarted')),
+    (after.node.role !== 'candidate' || alsoHasNote(after, 'electionStarted')),
   voteVoid: ({ votedIn, votedFor }, { node }) => node.currentTerm > votedIn || node.votedFor !== votedFor,
   leaderKnown: ({ leader, term }, { node }) => node.leaderId === leader && node.currentTerm === term,
   voteGranted: (values, after) =>
-    after.node.votedFor === values.candidate && after.node.currentTerm === values.messageTerm && compared(after, values),
+    after.node.votedFor === values.candidate && after.node.currentTerm === values.messageTerm && reportsBothLogs(after, values),
   voteRefused: (values, after) =>
     (after.node.votedFor !== values.candidate || values.messageTerm < after.node.currentTerm) &&
     after.node.currentTerm === values.currentTerm &&
-    compared(after, values),
+    reportsBothLogs(after, values),
   voteCounted: ({ voter, granted, votes, needed }, after) =>
     (after.node.votes[voter] === granted || after.node.ownVoteAt !== null) &&
-    yes(after) === votes &&
+    grantedVotes(after) === votes &&
     (after.node.role === 'leader' || votes < needed || after.node.config.votersOutgoing.length > 0),
   replyIgnored: ({ currentTerm, role }, { node }) => node.currentTerm === currentTerm && node.role === role,
   heartbeatSent: ({ term, peers }, after) => {
@@ -72,7 +75,7 @@ const sayings: Saying = {
     const to = new Set(
       event.sent.flatMap(({ message }) => (message.type === 'AppendEntries' || message.type === 'InstallSnapshot' ? [message.to] : [])),
     );
-    return node.currentTerm === term && to.size === peers && (node.role === 'leader' || also(after, 'quorumLost', 'steppedDown'));
+    return node.currentTerm === term && to.size === peers && (node.role === 'leader' || alsoHasNote(after, 'quorumLost', 'steppedDown'));
   },
   heartbeatAccepted: ({ leader, term }, { node }) => node.leaderId === leader && node.currentTerm === term,
   appendRefused: ({ messageTerm, currentTerm, prevLogIndex, haveTerm, lastLogIndex }, { now, id, node }) =>
@@ -82,7 +85,7 @@ const sayings: Saying = {
   truncated: ({ from, haveTerm, newTerm }, { now, id }) =>
     (haveTerm !== newTerm || now.simulation.setup.cluster.bugs.length > 0) && now.termAt(id, from) === newTerm,
   appended: ({ from, to, already }, after) => {
-    const { entries = [], prevLogIndex = 0 } = heard(after, 'AppendEntries') ?? {};
+    const { entries = [], prevLogIndex = 0 } = receivedMessage(after, 'AppendEntries') ?? {};
     return (
       prevLogIndex + entries.length === to &&
       already === entries.filter(({ index }) => index < from).length &&
@@ -99,7 +102,7 @@ const sayings: Saying = {
   rolledBack: ({ peer, from, to, rollbacks }, { node }) =>
     from > to && node.progress[peer]?.nextIndex === to && node.progress[peer]?.rollbacks === rollbacks,
   sentAgain: ({ peer, to }, { node, event, ...after }) =>
-    (node.progress[peer]?.matchIndex === to - 1 || also({ node, event, ...after }, 'quorumLost', 'steppedDown', 'changeDone')) &&
+    (node.progress[peer]?.matchIndex === to - 1 || alsoHasNote({ node, event, ...after }, 'quorumLost', 'steppedDown', 'changeDone')) &&
     event.sent.some(({ message }) => message.to === peer),
   commitAdvanced: ({ from, to, copies, needed, leaderCommit, proven }, { node }) =>
     from < to &&
@@ -109,19 +112,21 @@ const sayings: Saying = {
     node.commitIndex < index && now.termAt(id, index) === entryTerm && node.currentTerm === currentTerm && entryTerm < currentTerm,
   applied: ({ from, to }, { node }) => from <= to && node.lastApplied >= to,
   requestRefused: ({ request, leader, role }, after) =>
-    answered(after, request) && after.node.leaderId === leader && (after.node.role === role || also(after, 'steppedDown')),
-  requestLost: ({ request }, after) => answered(after, request) && (after.node.role !== 'leader' || also(after, 'becameLeader')),
+    answered(after, request) && after.node.leaderId === leader && (after.node.role === role || alsoHasNote(after, 'steppedDown')),
+  requestLost: ({ request }, after) => answered(after, request) && (after.node.role !== 'leader' || alsoHasNote(after, 'becameLeader')),
 
   preVoteStarted: ({ term, proposedTerm }, after) =>
     proposedTerm === term + 1 &&
-    (also(after, 'electionStarted') || (after.node.role === 'preCandidate' && after.node.currentTerm === term)),
-  preVoteGranted: (values, after) => after.node.currentTerm === values.currentTerm && compared(after, values),
-  preVoteRefused: (values, after) => after.node.currentTerm === values.currentTerm && compared(after, values),
+    (alsoHasNote(after, 'electionStarted') || (after.node.role === 'preCandidate' && after.node.currentTerm === term)),
+  preVoteGranted: (values, after) => after.node.currentTerm === values.currentTerm && reportsBothLogs(after, values),
+  preVoteRefused: (values, after) => after.node.currentTerm === values.currentTerm && reportsBothLogs(after, values),
   preVoteDropped: ({ proposedTerm, currentTerm }, { node, event }) =>
     proposedTerm < currentTerm + 1 && node.currentTerm === currentTerm && event.sent.length === 0,
   preVoteCounted: ({ voter, granted, votes, needed }, after) =>
-    also(after, 'electionStarted') ||
-    (after.node.votes[voter] === granted && yes(after) === votes && (votes < needed || after.node.config.votersOutgoing.length > 0)),
+    alsoHasNote(after, 'electionStarted') ||
+    (after.node.votes[voter] === granted &&
+      grantedVotes(after) === votes &&
+      (votes < needed || after.node.config.votersOutgoing.length > 0)),
   voteIgnored: ({ candidate, currentTerm, leader, heardMsAgo, leastTimeoutMs }, { node, event }) =>
     node.currentTerm === currentTerm &&
     node.leaderId === leader &&
@@ -139,7 +144,7 @@ const sayings: Saying = {
     after.now.last(after.id) === lastLogIndex &&
     after.node.progress[target]?.matchIndex === matchIndex,
   timeoutNowSent: ({ target, term }, { now, id, node }) => node.currentTerm === term && node.progress[target]?.matchIndex === now.last(id),
-  timeoutNowTaken: (_, after) => after.node.role === 'candidate' || also(after, 'becameLeader'),
+  timeoutNowTaken: (_, after) => after.node.role === 'candidate' || alsoHasNote(after, 'becameLeader'),
   timeoutNowIgnored: ({ role, messageTerm, currentTerm }, { node }) =>
     node.role === role && node.currentTerm === currentTerm && messageTerm <= currentTerm,
   transferDone: ({ target, term }, { node }) => node.leaderId === target && node.currentTerm === term && node.transfer === null,
@@ -171,7 +176,7 @@ const sayings: Saying = {
     after.node.configIndex >= index &&
     (after.node.configIndex !== index || same(after.node.config, config)),
   configReverted: ({ index, config }, after) =>
-    also(after, 'configInForce') || (after.node.configIndex === index && same(after.node.config, config)),
+    alsoHasNote(after, 'configInForce') || (after.node.configIndex === index && same(after.node.config, config)),
   catchUpStarted: ({ round, target, peers }, { node }) =>
     node.change?.catchUp?.round === round &&
     node.change.catchUp.target === target &&
@@ -190,7 +195,7 @@ const sayings: Saying = {
   readServed: ({ request, lastApplied, confirmed, needed }, after) =>
     answered(after, request) && after.node.lastApplied >= lastApplied && (confirmed === null || needed === null || confirmed >= needed),
 
-  sessionOpened: ({ client }, after) => after.node.sessions.has(client) || also(after, 'sessionExpired', 'snapshotInstalled'),
+  sessionOpened: ({ client }, after) => after.node.sessions.has(client) || alsoHasNote(after, 'sessionExpired', 'snapshotInstalled'),
   sessionExpired: ({ client }, after) => after.node.sessions.get(client)?.expired !== false,
   commandRepeated: ({ seq, lastSeq, index }, { node }) => seq <= lastSeq && node.lastApplied >= index,
   sessionRefused: ({ index }, { node }) => node.lastApplied >= index,
@@ -201,16 +206,19 @@ function same(a: unknown, b: unknown): boolean {
 }
 
 /** Checks every note of `event`, which must be the event that has just happened. */
-export function tells(event: TraceEvent, now: Now): Claims {
+export function checkEventNotes(event: TraceEvent, now: GroundTruth): ClaimResults {
   const slot = now.slots.find(({ id }) => id === event.node);
   const node = slot?.node;
   if (slot === undefined || node === undefined || node === null)
     return { 'nobody is there to decide anything': event.notes.length === 0 || event.error !== null };
-  const after: After = { now, event, id: slot.id, node };
-  const said = event.notes.map(
+  const after: StateAfterEvent = { now, event, id: slot.id, node };
+  const results = event.notes.map(
     (note) =>
-      [`${note.what}: it is so`, (sayings[note.what] as (values: Note['values'], after: After) => boolean)(note.values, after)] as const,
+      [
+        `${note.what}: it is so`,
+        (noteChecks[note.what] as (values: Note['values'], after: StateAfterEvent) => boolean)(note.values, after),
+      ] as const,
   );
   // Put false claims last, so that a true claim with the same key can't overwrite them.
-  return Object.fromEntries(said.sort(([, a], [, b]) => Number(b) - Number(a)));
+  return Object.fromEntries(results.sort(([, a], [, b]) => Number(b) - Number(a)));
 }

@@ -10,10 +10,10 @@ import type { Simulation } from '../../../simulation/simulation.ts';
 import type { NodeSlot } from '../../../simulation/slots.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/names.ts';
-import type { RunRecord, Commit } from './record.ts';
-import { Trial } from './trial.ts';
+import type { RunRecord, RecordedCommit } from './record.ts';
+import { ManualFork } from './trial.ts';
 
-export class Now {
+export class GroundTruth {
   readonly run: RunRecord;
   readonly simulation: Simulation;
 
@@ -83,7 +83,7 @@ export class Now {
   }
 
   /** Returns the first commit of the entry at `index` by any node, or null if none has committed it yet. */
-  committed(index: LogIndex): Commit | null {
+  committed(index: LogIndex): RecordedCommit | null {
     return this.run.commits.find((commit) => commit.index === index && commit.event <= this.at) ?? null;
   }
 
@@ -91,19 +91,19 @@ export class Now {
     return this.run.committedTo(this.at);
   }
 
-  isOpen(from: NodeId, to: NodeId): boolean {
+  isLinkOpen(from: NodeId, to: NodeId): boolean {
     return !this.simulation.conditions.cuts.some((cut) => cut.from === from && cut.to === to);
   }
 
-  talk(a: NodeId, b: NodeId): boolean {
-    return a === b || (this.isUp(a) && this.isUp(b) && this.isOpen(a, b) && this.isOpen(b, a));
+  canTalk(a: NodeId, b: NodeId): boolean {
+    return a === b || (this.isUp(a) && this.isUp(b) && this.isLinkOpen(a, b) && this.isLinkOpen(b, a));
   }
 
   /** Checks whether a matching message is in flight and will arrive if nothing changes. */
-  comes(fits: (message: Message) => boolean): boolean {
+  isInFlight(fits: (message: Message) => boolean): boolean {
     return this.simulation
       .inFlight()
-      .some(({ message }) => fits(message) && this.isOpen(message.from, message.to) && this.slot(message.to).status !== 'down');
+      .some(({ message }) => fits(message) && this.isLinkOpen(message.from, message.to) && this.slot(message.to).status !== 'down');
   }
 
   /** Checks whether a matching message from `id` is waiting for a disk write before it is sent. */
@@ -131,20 +131,20 @@ export class Now {
   }
 
   /** Like `isMajority`, but with the quorum size that this cluster's rules use, which a bug may change. */
-  isEnough({ voters, votersOutgoing }: Configuration, agrees: (id: NodeId) => boolean): boolean {
+  isQuorumByRules({ voters, votersOutgoing }: Configuration, agrees: (id: NodeId) => boolean): boolean {
     const { quorumSize } = rulesWithBugs(this.simulation.setup.cluster.bugs);
     return [voters, votersOutgoing].every((half) => half.length === 0 || half.filter(agrees).length >= quorumSize(half.length));
   }
 
   /** Checks whether `id` would win an election started now, with the current network cuts. */
   wouldWin(id: NodeId): boolean {
-    return new Trial(this.simulation).elects(id).wins;
+    return new ManualFork(this.simulation).runElection(id).wins;
   }
 
   /** Returns the state that would result from applying `command` with nothing else happening. */
-  having(command: RunCommand): Now {
-    const trial = new Trial(this.simulation);
-    trial.does(command);
-    return new Now(this.run, trial.simulation);
+  afterCommand(command: RunCommand): GroundTruth {
+    const fork = new ManualFork(this.simulation);
+    fork.apply(command);
+    return new GroundTruth(this.run, fork.simulation);
   }
 }

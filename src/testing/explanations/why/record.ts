@@ -4,7 +4,7 @@ import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd } from '../../../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/names.ts';
-import type { MadeRun } from './runs.ts';
+import type { ReplayableRun } from './runs.ts';
 
 /** The state of an event's node right after the event. */
 export interface NodeAfterEvent {
@@ -16,7 +16,7 @@ export interface NodeAfterEvent {
 }
 
 /** The event at which a node marked an entry as committed. */
-export interface Commit {
+export interface RecordedCommit {
   readonly event: EventId;
   readonly node: NodeId;
   readonly index: LogIndex;
@@ -26,8 +26,8 @@ export interface Commit {
 export class RunRecord {
   readonly events: TraceEvent[] = [];
   /** The state of each event's node, by event id. Null for an event without a node. */
-  readonly #stood: (NodeAfterEvent | null)[] = [null];
-  readonly commits: Commit[] = [];
+  readonly #states: (NodeAfterEvent | null)[] = [null];
+  readonly commits: RecordedCommit[] = [];
   /** The link directions that were cut after each event, by event id. */
   readonly #cuts: (readonly LinkEnd[])[] = [];
   /** The highest commit index that any node had reached, by event id. */
@@ -35,7 +35,7 @@ export class RunRecord {
   /** The terms in each node's log by index, including entries that have since been compacted. */
   readonly #terms = new Map<NodeId, (Term | undefined)[]>();
 
-  constructor({ setup, commands, events: count }: MadeRun) {
+  constructor({ setup, commands, events: count }: ReplayableRun) {
     const { simulation, host } = startInlineRun(setup, commands);
     for (const each of simulation.observed) this.#commit(null, each, 0);
     const highest = (): LogIndex => Math.max(this.#reached.at(-1) ?? 0, ...simulation.observed.map(({ node }) => node?.commitIndex ?? 0));
@@ -45,9 +45,11 @@ export class RunRecord {
     simulation.onEvent((event, observed) => {
       this.events.push(event);
       this.#reached.push(highest());
-      this.#cuts.push(event.command !== null && cuts.has(event.command.type) ? simulation.conditions.cuts : (this.#cuts.at(-1) ?? []));
+      this.#cuts.push(
+        event.command !== null && linkCommands.has(event.command.type) ? simulation.conditions.cuts : (this.#cuts.at(-1) ?? []),
+      );
       const of = observed.find(({ id }) => id === event.node);
-      this.#stood.push(of === undefined ? null : stoodOf(of));
+      this.#states.push(of === undefined ? null : nodeStateOf(of));
       if (of === undefined) return;
       this.#commit(event, of, before.get(of.id) ?? 0);
       before.set(of.id, of.node?.commitIndex ?? 0);
@@ -81,29 +83,29 @@ export class RunRecord {
   }
 
   /** Returns the node's state right after the event, or null if no event had involved the node by then. */
-  stoodThen(event: EventId, node: NodeId): NodeAfterEvent | null {
+  nodeStateAt(event: EventId, node: NodeId): NodeAfterEvent | null {
     const last = this.before(event, (each) => each.node === node);
-    return last === null ? null : this.stoodAfter(last.id);
+    return last === null ? null : this.stateAfter(last.id);
   }
 
-  stoodAfter(event: EventId): NodeAfterEvent | null {
-    return this.#stood[event] ?? null;
+  stateAfter(event: EventId): NodeAfterEvent | null {
+    return this.#states[event] ?? null;
   }
 
   /** Returns the first event after `at`, up to `until`, that `wanted` accepts, or null. */
-  after(at: EventId, wanted: (event: TraceEvent, stood: NodeAfterEvent | null) => boolean, until: EventId = Infinity): TraceEvent | null {
+  after(at: EventId, wanted: (event: TraceEvent, state: NodeAfterEvent | null) => boolean, until: EventId = Infinity): TraceEvent | null {
     for (let i = at; i < this.events.length && i < until; i += 1) {
       const event = this.events[i];
-      if (event !== undefined && wanted(event, this.stoodAfter(event.id))) return event;
+      if (event !== undefined && wanted(event, this.stateAfter(event.id))) return event;
     }
     return null;
   }
 
   /** Returns the last event up to and including `at` that `wanted` accepts, or null. */
-  before(at: EventId, wanted: (event: TraceEvent, stood: NodeAfterEvent | null) => boolean): TraceEvent | null {
+  before(at: EventId, wanted: (event: TraceEvent, state: NodeAfterEvent | null) => boolean): TraceEvent | null {
     for (let i = at - 1; i >= 0; i -= 1) {
       const event = this.events[i];
-      if (event !== undefined && wanted(event, this.stoodAfter(event.id))) return event;
+      if (event !== undefined && wanted(event, this.stateAfter(event.id))) return event;
     }
     return null;
   }
@@ -112,16 +114,16 @@ export class RunRecord {
    * Returns the last event before the next command after `at` that could help the cluster, such as a restart, a healed link or a
    * membership change. Infinity if there is none.
    */
-  unhelped(at: EventId): EventId {
-    return (this.after(at, ({ command }) => command !== null && helps.has(command.type))?.id ?? Infinity) - 1;
+  lastEventBeforeRepair(at: EventId): EventId {
+    return (this.after(at, ({ command }) => command !== null && repairCommands.has(command.type))?.id ?? Infinity) - 1;
   }
 }
 
-const cuts: ReadonlySet<string> = new Set(['partition', 'cut', 'heal', 'addNode']);
+const linkCommands: ReadonlySet<string> = new Set(['partition', 'cut', 'heal', 'addNode']);
 
-const helps: ReadonlySet<string> = new Set(['restart', 'resume', 'take', 'heal', 'partition', 'change', 'addNode']);
+const repairCommands: ReadonlySet<string> = new Set(['restart', 'resume', 'take', 'heal', 'partition', 'change', 'addNode']);
 
-function stoodOf({ id, status, node, disk }: ObservedNode): NodeAfterEvent {
+function nodeStateOf({ id, status, node, disk }: ObservedNode): NodeAfterEvent {
   return {
     node: id,
     status,

@@ -16,7 +16,7 @@ import type { EventId } from '../../../trace/names.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 
 /** Everything needed to replay a run: its setup, its commands and its number of events. */
-export interface MadeRun {
+export interface ReplayableRun {
   readonly setup: RunSetup;
   readonly commands: readonly RecordedCommand[];
   readonly events: EventId;
@@ -25,18 +25,18 @@ export interface MadeRun {
 /** A test run with a display name. `make` builds it on demand. */
 export interface NamedRun {
   readonly name: string;
-  readonly make: () => MadeRun;
+  readonly make: () => ReplayableRun;
 }
 
 /** Plays a scenario and returns the resulting run. */
-export function runOf(scenario: Scenario): MadeRun {
+export function runOfScenario(scenario: Scenario): ReplayableRun {
   const world = createInlineWorld(scenario.setup);
   const { commands } = runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter)).run;
   return { setup: scenario.setup, commands, events: world.simulation.eventCount };
 }
 
 /** Returns the runs of all lessons, challenges and find-the-bug exercises. A run shared by several steps appears once. */
-function taught(): NamedRun[] {
+function lessonRuns(): NamedRun[] {
   const seen = new Map<Scenario, string>();
   for (const { name, steps } of [...courseLessons, ...challenges]) {
     for (const [i, { run }] of steps.entries()) if (!seen.has(run)) seen.set(run, `${name}, step ${i + 1}`);
@@ -44,35 +44,38 @@ function taught(): NamedRun[] {
   for (const { bug, steps } of findTheBugLessons) {
     for (const { run } of steps) if (!seen.has(run)) seen.set(run, `find ${bug.name}`);
   }
-  return [...seen].map(([run, name]) => ({ name, make: () => runOf(run) }));
+  return [...seen].map(([run, name]) => ({ name, make: () => runOfScenario(run) }));
 }
 
 /** Returns the library's stories with these ids, or all of them by default. */
 export function libraryRuns(ids: readonly string[] = libraryScenarios.map(({ id }) => id)): NamedRun[] {
   return libraryScenarios
     .filter(({ id }) => ids.includes(id))
-    .map(({ id, text }) => ({ name: id, make: () => runOf(decodeScenario(text)) }));
+    .map(({ id, text }) => ({ name: id, make: () => runOfScenario(decodeScenario(text)) }));
 }
 
 /**
  * Returns every distinct built-in run: stories, known bugs, both sides of each comparison, lessons, challenges and find-the-bug
  * exercises.
  */
-export function offeredRuns(): NamedRun[] {
-  const told = [...libraryScenarios, ...zooScenarios, ...comparisonPresets].map(({ id, text }) => ({
+export function builtInRuns(): NamedRun[] {
+  const stories = [...libraryScenarios, ...zooScenarios, ...comparisonPresets].map(({ id, text }) => ({
     name: id,
-    make: () => runOf(decodeScenario(text)),
+    make: () => runOfScenario(decodeScenario(text)),
   }));
   const others = comparisonPresets.map(({ id, text, options }) => ({
     name: `${id}, the other side`,
     make: () => {
       const scenario = decodeScenario(text);
       const { cluster } = scenario.setup;
-      return runOf({ ...scenario, setup: { ...scenario.setup, cluster: { ...cluster, options: { ...cluster.options, ...options } } } });
+      return runOfScenario({
+        ...scenario,
+        setup: { ...scenario.setup, cluster: { ...cluster, options: { ...cluster.options, ...options } } },
+      });
     },
   }));
   const seen = new Set<string>();
-  return [...told, ...others, ...taught()].flatMap(({ name, make }) => {
+  return [...stories, ...others, ...lessonRuns()].flatMap(({ name, make }) => {
     const made = make();
     const same = JSON.stringify(made);
     if (seen.has(same)) return [];

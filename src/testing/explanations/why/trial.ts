@@ -15,27 +15,27 @@ import type { RunCommand } from '../../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 
 /** The most heartbeat rounds that a leader needs to find where the other logs match its own. */
-const ROUNDS = 40;
+const MAX_ROUNDS = 40;
 
 /** The most elections that a candidate needs to pass every term it hears of and reach one in which no node has voted. */
-const TRIES = 4;
+const MAX_ELECTIONS = 4;
 
 /** The result of an election held on a fork. */
-export interface Election {
+export interface ForkElectionResult {
   readonly wins: boolean;
   /** The nodes whose last reply to the candidate granted the vote. Those whose last reply refused it are in `no`. */
   readonly yes: ReadonlySet<NodeId>;
   readonly no: ReadonlySet<NodeId>;
 }
 
-export class Trial {
+export class ManualFork {
   readonly simulation: Simulation;
   readonly #host: InlineHost;
   readonly events: TraceEvent[] = [];
 
   constructor(of: Simulation, rules: Rules = rulesWithBugs(of.setup.cluster.bugs)) {
     this.#host = new InlineHost(new BuiltInRaftProgram(rules));
-    this.simulation = restoreInlineRun(stoodStill(of.checkpoint()), this.#host, []);
+    this.simulation = restoreInlineRun(toManualMode(of.checkpoint()), this.#host, []);
     this.simulation.onEvent((event) => this.events.push(event));
   }
 
@@ -43,15 +43,15 @@ export class Trial {
    * A further fork, advanced by the longest election timeout, so that no node ignores a vote request because it recently heard a
    * leader (dissertation §4.2.3).
    */
-  get later(): Trial {
-    const trial = new Trial(this.simulation);
+  get later(): ManualFork {
+    const fork = new ManualFork(this.simulation);
     const [, longest] = this.simulation.setup.cluster.options.electionTimeoutMs;
-    trial.does({ type: 'advance', node: null, byMs: longest, look: false });
-    return trial;
+    fork.apply({ type: 'advance', node: null, byMs: longest, look: false });
+    return fork;
   }
 
   /** Applies a command, processes the events that are due immediately, and returns the command's own event. */
-  does(command: RunCommand): TraceEvent | null {
+  apply(command: RunCommand): TraceEvent | null {
     const before = this.events.length;
     applyCommandNow(this.simulation, this.#host, command);
     while (runOneEvent(this.simulation, this.#host, this.simulation.now));
@@ -59,57 +59,57 @@ export class Trial {
   }
 
   /** Resumes a frozen node, leaving its queued inputs in the inbox. */
-  goesOn(node: NodeId): void {
+  resume(node: NodeId): void {
     const command = { type: 'resume', node, keepInbox: true } as const;
-    if (this.simulation.checkCommand(command) === null) this.does(command);
+    if (this.simulation.checkCommand(command) === null) this.apply(command);
   }
 
   /** Delivers a message from the network or from its receiver's inbox, and returns the event. Null if the message is in neither. */
-  hears({ id, message: { to } }: Envelope): TraceEvent | null {
+  deliver({ id, message: { to } }: Envelope): TraceEvent | null {
     const waits =
       this.#slots.find((each) => each.id === to)?.inbox.findIndex((item) => item.kind === 'message' && item.envelope.id === id) ?? -1;
     const before = this.events.length;
-    if (waits >= 0) this.does({ type: 'take', node: to, nth: waits + 1 });
-    else if (this.simulation.inFlight(id).length > 0) this.does({ type: 'deliver', message: id });
+    if (waits >= 0) this.apply({ type: 'take', node: to, nth: waits + 1 });
+    else if (this.simulation.inFlight(id).length > 0) this.apply({ type: 'deliver', message: id });
     return this.events.slice(before).find(({ kind, message }) => kind !== 'command' && message?.id === id) ?? null;
   }
 
   /** Completes the pending disk writes of all nodes that are up. */
-  writes(): void {
+  flushDisks(): void {
     for (let writer; (writer = this.#slots.find(({ status, writes }) => status === 'up' && writes.length > 0)) !== undefined;)
-      this.does({ type: 'write', node: writer.id });
+      this.apply({ type: 'write', node: writer.id });
     for (const { id: node, status, inbox } of this.#slots) {
       for (let nth; status === 'up' && (nth = inbox.findIndex(({ kind }) => kind === 'disk') + 1) > 0;)
-        this.does({ type: 'take', node, nth });
+        this.apply({ type: 'take', node, nth });
     }
   }
 
   /** Starts an election on `candidate` and delivers its vote requests and replies wherever a link is open. */
-  elects(candidate: NodeId): Election {
+  runElection(candidate: NodeId): ForkElectionResult {
     const answers = new Map<NodeId, boolean>();
     const command = { type: 'campaign', node: candidate } as const;
     const leads = (): boolean => this.#slots.some(({ id, node }) => id === candidate && node?.role === 'leader');
-    if (this.simulation.checkCommand(command) !== null || leads()) return { wins: false, ...sides(answers) };
+    if (this.simulation.checkCommand(command) !== null || leads()) return { wins: false, ...splitVotes(answers) };
     // Flush the disks first, so that messages which were waiting for a write aren't counted as part of this election.
-    this.writes();
+    this.flushDisks();
     const began = this.simulation.eventCount;
-    this.does(command);
-    this.#carries(
+    this.apply(command);
+    this.#deliverMatching(
       ({ sentBy, message: { type, from, to } }) => sentBy > began && type.includes('Vote') && (from === candidate || to === candidate),
       () => false,
       (message) => 'voteGranted' in message && answers.set(message.from, message.voteGranted),
     );
-    return { wins: leads(), ...sides(answers) };
+    return { wins: leads(), ...splitVotes(answers) };
   }
 
   /** Lets every leader learn of later terms, from messages already in flight and from nodes that reject a heartbeat. */
-  bringsLaterTerms(): void {
+  deliverLaterTerms(): void {
     const leaders = this.#slots.filter(({ status, node }) => status === 'up' && node?.role === 'leader').map(({ id }) => id);
     const termOf = (id: NodeId): Term => this.#slots.find((slot) => slot.id === id)?.node?.currentTerm ?? 0;
     const isLater = ({ message: { to, term } }: Envelope): boolean => leaders.includes(to) && term > termOf(to);
-    this.#carries(isLater, () => false);
-    for (const node of leaders) this.does({ type: 'heartbeat', node });
-    this.#carries(
+    this.#deliverMatching(isLater, () => false);
+    for (const node of leaders) this.apply({ type: 'heartbeat', node });
+    this.#deliverMatching(
       (envelope) => isLater(envelope) || (leaders.includes(envelope.message.from) && termOf(envelope.message.to) > envelope.message.term),
       () => false,
     );
@@ -118,34 +118,38 @@ export class Trial {
   /** Checks whether `candidate` eventually wins if it is the only node that keeps starting elections. */
   couldWin(candidate: NodeId): boolean {
     const { later } = this;
-    return Array.from({ length: TRIES }).some(() => later.elects(candidate).wins);
+    return Array.from({ length: MAX_ELECTIONS }).some(() => later.runElection(candidate).wins);
   }
 
   /** Checks whether `leader` can commit one more entry if no message to or from it is lost. */
-  commitsMore(leader: NodeId): boolean {
+  canCommitMore(leader: NodeId): boolean {
     const commitIndex = (): number => this.#slots.find(({ id }) => id === leader)?.node?.commitIndex ?? 0;
-    this.does({ type: 'propose', to: leader, command: null });
+    this.apply({ type: 'propose', to: leader, command: null });
     const log = this.#slots.find(({ id }) => id === leader)?.node?.log;
     const last = (log?.snapshotIndex ?? 0) + (log?.entries.length ?? 0);
     const done = (): boolean => commitIndex() >= last;
-    for (let rounds = 0; rounds < ROUNDS && !done(); rounds += 1) {
-      this.#carries(
+    for (let rounds = 0; rounds < MAX_ROUNDS && !done(); rounds += 1) {
+      this.#deliverMatching(
         ({ message: { type, from, to } }) => (from === leader || to === leader) && !type.includes('Vote') && type !== 'TimeoutNow',
         done,
       );
-      this.does({ type: 'advance', node: null, byMs: this.simulation.setup.cluster.options.electionTimeoutMs[0], look: false });
-      if (this.simulation.checkCommand({ type: 'heartbeat', node: leader }) === null) this.does({ type: 'heartbeat', node: leader });
+      this.apply({ type: 'advance', node: null, byMs: this.simulation.setup.cluster.options.electionTimeoutMs[0], look: false });
+      if (this.simulation.checkCommand({ type: 'heartbeat', node: leader }) === null) this.apply({ type: 'heartbeat', node: leader });
     }
     return done();
   }
 
   /** Alternately flushes the disks and delivers the next message that `matters` accepts, until none is left or `enough` returns true. */
-  #carries(matters: (envelope: Envelope) => boolean, enough: () => boolean, heard: (message: Message) => unknown = () => null): void {
+  #deliverMatching(
+    matters: (envelope: Envelope) => boolean,
+    enough: () => boolean,
+    heard: (message: Message) => unknown = () => null,
+  ): void {
     for (;;) {
-      this.writes();
+      this.flushDisks();
       const next = this.simulation.inFlight().find(matters);
       if (next === undefined || enough()) return;
-      if (this.hears(next)?.kind === 'deliver') heard(next.message);
+      if (this.deliver(next)?.kind === 'deliver') heard(next.message);
     }
   }
 
@@ -154,12 +158,12 @@ export class Trial {
   }
 }
 
-function sides(answers: ReadonlyMap<NodeId, boolean>): Pick<Election, 'yes' | 'no'> {
+function splitVotes(answers: ReadonlyMap<NodeId, boolean>): Pick<ForkElectionResult, 'yes' | 'no'> {
   const those = (said: boolean) => new Set([...answers].flatMap(([id, answer]) => (answer === said ? [id] : [])));
   return { yes: those(true), no: those(false) };
 }
 
-function stoodStill(state: SimulationState): SimulationState {
+function toManualMode(state: SimulationState): SimulationState {
   const { setup, network, disk, slots, clients } = state;
   const messages = [
     ...state.held.values(),

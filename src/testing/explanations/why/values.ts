@@ -5,19 +5,19 @@ import type { Configuration, NodeId } from '../../../raft/types.ts';
 import type { DryRunResult, DryRunNodeState } from '../../../session/contract/foresight.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
-import type { Claims } from './claims.ts';
-import { happensSo, same, stoodOf } from './supposedSteps.ts';
-import { knownTo } from './members.ts';
-import type { Now } from './now.ts';
+import type { ClaimResults } from './claims.ts';
+import { happensAsPredicted, isSameJson, actualNodeState } from './supposedSteps.ts';
+import { knownMatchIndex } from './members.ts';
+import type { GroundTruth } from './now.ts';
 
-type Fact = (fact: FactCheck, now: Now, about: WhyQuestion) => boolean;
+type FactVerifier = (fact: FactCheck, now: GroundTruth, about: WhyQuestion) => boolean;
 
 /** Returns the left side of a comparison, or the value itself if it isn't one. */
-function first({ value }: FactCheck): CheckOperand {
+function leftOperand({ value }: FactCheck): CheckOperand {
   return typeof value === 'object' && value !== null && 'left' in value ? value.left : (value as CheckOperand);
 }
 
-function second({ value }: FactCheck): CheckOperand {
+function rightOperand({ value }: FactCheck): CheckOperand {
   return (value as CheckComparison).right;
 }
 
@@ -26,36 +26,38 @@ function nodeOf(about: WhyQuestion): NodeId {
 }
 
 /** Checks a tally: in each voter set, the stated number of voters must satisfy `is`, and the stated majority must be right. */
-function counts({ value }: FactCheck, is: (id: NodeId) => boolean): boolean {
+function isTallyCorrect({ value }: FactCheck, is: (id: NodeId) => boolean): boolean {
   return (value as VoteCount).halves.every(
     ({ voters, have, majority }) => have === voters.filter(is).length && majority === Math.floor(voters.length / 2) + 1,
   );
 }
 
 /** Builds the check for a before-and-after value of a what-if. `checkWhatIf` verifies that the predicted state really results. */
-const changes =
-  (of: (stood: DryRunNodeState) => CheckOperand): Fact =>
+const checkBeforeAndAfter =
+  (of: (state: DryRunNodeState) => CheckOperand): FactVerifier =>
   (fact, now, about) =>
-    'dryRun' in about && same(first(fact), of(stoodOf(now, nodeOf(about)))) && same(second(fact), of(about.dryRun.after));
+    'dryRun' in about &&
+    isSameJson(leftOperand(fact), of(actualNodeState(now, nodeOf(about)))) &&
+    isSameJson(rightOperand(fact), of(about.dryRun.after));
 
 const ofLeader = (about: WhyQuestion): NodeId => ('leader' in about && typeof about.leader === 'string' ? about.leader : nodeOf(about));
 
-const facts: { readonly [F in FactCheckName]: Fact } = {
-  role: changes(({ status, role }) => ({ role: status === 'down' ? 'down' : role })),
-  currentTerm: changes(({ term }) => term),
-  votedFor: changes(({ votedFor }) => (votedFor === null ? null : { nodes: [votedFor] })),
-  logEnd: changes(({ lastIndex }) => lastIndex),
-  commitIndex: changes(({ commitIndex }) => commitIndex),
-  reached: (fact, now) => counts(fact, (id) => now.talk(fact.of as NodeId, id)),
+const facts: { readonly [F in FactCheckName]: FactVerifier } = {
+  role: checkBeforeAndAfter(({ status, role }) => ({ role: status === 'down' ? 'down' : role })),
+  currentTerm: checkBeforeAndAfter(({ term }) => term),
+  votedFor: checkBeforeAndAfter(({ votedFor }) => (votedFor === null ? null : { nodes: [votedFor] })),
+  logEnd: checkBeforeAndAfter(({ lastIndex }) => lastIndex),
+  commitIndex: checkBeforeAndAfter(({ commitIndex }) => commitIndex),
+  reached: (fact, now) => isTallyCorrect(fact, (id) => now.canTalk(fact.of as NodeId, id)),
   notBeyond: (fact, now, about) =>
-    counts(fact, (id) => now.slots.some((slot) => slot.id === id) && now.term(id) <= now.term(nodeOf(about))),
+    isTallyCorrect(fact, (id) => now.slots.some((slot) => slot.id === id) && now.term(id) <= now.term(nodeOf(about))),
   wouldVote: (fact, now) => {
     const id = fact.of as NodeId;
     const end = (of: NodeId) => (now.termAt(of, now.last(of)) ?? 0) * 1e6 + now.last(of);
-    return counts(fact, (voter) => now.talk(id, voter) && end(voter) <= end(id));
+    return isTallyCorrect(fact, (voter) => now.canTalk(id, voter) && end(voter) <= end(id));
   },
   commitIndexes: (fact, now, about) =>
-    first(fact) === now.memory(nodeOf(about)).commitIndex && second(fact) === now.memory(ofLeader(about)).commitIndex,
+    leftOperand(fact) === now.memory(nodeOf(about)).commitIndex && rightOperand(fact) === now.memory(ofLeader(about)).commitIndex,
   nextIndex: (fact, now, about) => fact.value === now.memory(ofLeader(about)).progress?.[fact.of as NodeId]?.nextIndex,
   matchIndex: (fact, now, about) => fact.value === now.memory(ofLeader(about)).progress?.[fact.of as NodeId]?.matchIndex,
   copies: (fact, now, about) => {
@@ -63,13 +65,14 @@ const facts: { readonly [F in FactCheckName]: Fact } = {
     const term = now.termAt(nodeOf(about), index);
     // A compacted entry was committed and this one isn't, so a snapshot doesn't count as a copy.
     const held = (id: NodeId): boolean => index > now.log(id).snapshotIndex && now.termAt(id, index) === term;
-    if (about.kind === 'waits' || about.kind === 'joint') return counts(fact, (id) => knownTo(now, ofLeader(about), id) >= index);
-    if (about.kind === 'undecided') return counts(fact, held);
+    if (about.kind === 'waits' || about.kind === 'joint')
+      return isTallyCorrect(fact, (id) => knownMatchIndex(now, ofLeader(about), id) >= index);
+    if (about.kind === 'undecided') return isTallyCorrect(fact, held);
     const holders = now.slots.filter(({ id }) => (about.kind === 'unsure' ? now.hasOnDisk(id, index, term) : held(id)));
-    return first(fact) === holders.length;
+    return leftOperand(fact) === holders.length;
   },
   copiesThen: (fact, now, about) =>
-    Number(first(fact)) >= Number(second(fact)) &&
+    Number(leftOperand(fact)) >= Number(rightOperand(fact)) &&
     now.run.before(now.at, ({ notes }) =>
       notes.some(
         ({ what, values }) =>
@@ -78,11 +81,11 @@ const facts: { readonly [F in FactCheckName]: Fact } = {
           about.index !== null &&
           values.from < about.index &&
           about.index <= values.to &&
-          values.copies === first(fact),
+          values.copies === leftOperand(fact),
       ),
     ) !== null,
   entryTerm: (fact, now, about) =>
-    JSON.stringify([first(fact), second(fact)]) ===
+    JSON.stringify([leftOperand(fact), rightOperand(fact)]) ===
     JSON.stringify([now.termAt(ofLeader(about), fact.of as number), now.term(ofLeader(about))]),
   members: (fact, now) =>
     now.slots.some(({ node }) => node === null || sameMembers(node.config, fact) || (node.change !== null && fact.value !== null)),
@@ -104,7 +107,7 @@ const facts: { readonly [F in FactCheckName]: Fact } = {
 };
 
 /** Returns the pending client requests that were sent to this node. */
-function unanswered({ simulation }: Now, node: NodeId): readonly RequestRecord[] {
+function unanswered({ simulation }: GroundTruth, node: NodeId): readonly RequestRecord[] {
   return simulation.requests.filter(({ to, status }) => to === node && status === 'pending');
 }
 
@@ -113,21 +116,21 @@ function sameMembers(config: Configuration | undefined, { value }: FactCheck): b
 }
 
 /** Checks whether a displayed comparison is true for its operator. */
-function compares({ left, is, right }: CheckComparison): boolean {
-  const order = is === '→' || is === '=' || is === '≠' ? 0 : compared(left, right);
+function isComparisonTrue({ left, is, right }: CheckComparison): boolean {
+  const order = is === '→' || is === '=' || is === '≠' ? 0 : compareOperands(left, right);
   return {
     '<': order < 0,
-    '=': same(left, right),
+    '=': isSameJson(left, right),
     '>': order > 0,
     '≤': order <= 0,
     '≥': order >= 0,
-    '≠': !same(left, right),
-    '→': !same(left, right),
+    '≠': !isSameJson(left, right),
+    '→': !isSameJson(left, right),
   }[is];
 }
 
 /** Orders two operands. Log positions compare by term first and then by index (paper §5.4.1). */
-function compared(left: CheckOperand, right: CheckOperand): number {
+function compareOperands(left: CheckOperand, right: CheckOperand): number {
   const [[a, lower = 0], [b, upper = 0]] = [numbersOf(left), numbersOf(right)];
   return a === b ? lower - upper : a - b;
 }
@@ -138,14 +141,18 @@ function numbersOf(of: CheckOperand): readonly [number, number?] {
   return of !== null && 'ms' in of ? [of.ms] : [NaN];
 }
 
-function checkHolds(check: ExplanationCheck, now: Now, about: WhyQuestion): boolean {
+function checkHolds(check: ExplanationCheck, now: GroundTruth, about: WhyQuestion): boolean {
   const { value } = check;
-  if (typeof value === 'object' && value !== null && 'left' in value && !compares(value)) return false;
+  if (typeof value === 'object' && value !== null && 'left' in value && !isComparisonTrue(value)) return false;
   return !('fact' in check) || facts[check.fact](check, now, about);
 }
 
 const remarks: {
-  readonly [K in ExplanationRemark['kind']]: (remark: Extract<ExplanationRemark, { kind: K }>, now: Now, about: WhyQuestion) => boolean;
+  readonly [K in ExplanationRemark['kind']]: (
+    remark: Extract<ExplanationRemark, { kind: K }>,
+    now: GroundTruth,
+    about: WhyQuestion,
+  ) => boolean;
 } = {
   inForce: ({ nodes }, now, about) => nodes.every((id) => 'index' in about && now.memory(id).configIndex === about.index),
   read: (_, __, about) => 'command' in about && about.command !== null && 'read' in about.command,
@@ -179,16 +186,16 @@ const remarks: {
   foreseen: ({ dryRun, spared }, now, about) =>
     // The dry run for a past refusal goes straight to the node, so it doesn't wait even if the node is frozen.
     (about.kind === 'event' || dryRun.waits === (now.slot(dryRun.before.node).status === 'paused' && dryRun.event.kind === 'deliver')) &&
-    same(stoodOf(now, dryRun.before.node), dryRun.before) &&
-    spared === sparedBy(dryRun, now) &&
-    means(dryRun),
+    isSameJson(actualNodeState(now, dryRun.before.node), dryRun.before) &&
+    spared === committedEntriesSaved(dryRun, now) &&
+    isMessageTypeClaimTrue(dryRun),
 };
 
 /**
  * Returns how many committed entries the node would lose if it accepted the AppendEntries that it refuses. Zero if the
  * consistency check fails, because it then refuses for that reason.
  */
-function sparedBy({ before: { node }, event }: DryRunResult, now: Now): number {
+function committedEntriesSaved({ before: { node }, event }: DryRunResult, now: GroundTruth): number {
   const message = event.message?.message;
   if (message?.type !== 'AppendEntries' || !event.notes.some(({ what }) => what === 'appendRefused')) return 0;
   const { prevLogIndex, prevLogTerm, entries } = message;
@@ -203,26 +210,26 @@ function sparedBy({ before: { node }, event }: DryRunResult, now: Now): number {
  * Checks the general statements about a message type: a transfer's RequestVote is never ignored, and a PreVote changes neither
  * term nor vote.
  */
-function means({ event, before, after }: DryRunResult): boolean {
+function isMessageTypeClaimTrue({ event, before, after }: DryRunResult): boolean {
   const message = event.kind === 'deliver' ? event.message?.message : undefined;
   if (message?.type === 'RequestVote') return !message.transfer || event.notes.every(({ what }) => what !== 'voteIgnored');
   return message?.type !== 'PreVote' || (after.term === before.term && after.votedFor === before.votedFor);
 }
 
 const links: {
-  readonly [K in CauseChainLink['kind']]: (link: Extract<CauseChainLink, { kind: K }>, now: Now, about: WhyQuestion) => boolean;
+  readonly [K in CauseChainLink['kind']]: (link: Extract<CauseChainLink, { kind: K }>, now: GroundTruth, about: WhyQuestion) => boolean;
 } = {
   event: ({ event, state }, now) => now.run.events[event.id - 1]?.notes === event.notes && event.id > now.at === (state === 'expected'),
   sent: ({ envelope }, now) => envelope.sentBy <= now.at || envelope.deliverAt !== null,
   arrives: ({ envelope: { id, message } }, now) =>
-    now.simulation.inFlight(id).length === 1 && now.isOpen(message.from, message.to) && now.slot(message.to).status !== 'down',
-  foreseen: ({ event }, now) => happensSo('hear', event, now),
+    now.simulation.inFlight(id).length === 1 && now.isLinkOpen(message.from, message.to) && now.slot(message.to).status !== 'down',
+  foreseen: ({ event }, now) => happensAsPredicted('hear', event, now),
   lostOnItsWay: (_, __, about) => about.kind === 'lost' && about.event === null && about.envelope.lost !== null,
   campaigns: ({ node, time }, now) => now.simulation.timersOf(node).electionAt === time && now.isUp(node),
 };
 
 /** Checks all values, remarks and cause links of an explanation, and that the causes are in time order. */
-export function beside({ about, checks, remarks: told, chain }: Explanation, now: Now): Claims {
+export function checkExplanationDetails({ about, checks, remarks: told, chain }: Explanation, now: GroundTruth): ClaimResults {
   const named = checks.map(
     (check) => ['fact' in check ? `value of ${check.fact}` : `numbers of ${check.rule}`, checkHolds(check, now, about)] as const,
   );
@@ -230,14 +237,14 @@ export function beside({ about, checks, remarks: told, chain }: Explanation, now
     (remark) =>
       [
         `remark ${remark.kind}`,
-        (remarks[remark.kind] as (remark: ExplanationRemark, now: Now, about: WhyQuestion) => boolean)(remark, now, about),
+        (remarks[remark.kind] as (remark: ExplanationRemark, now: GroundTruth, about: WhyQuestion) => boolean)(remark, now, about),
       ] as const,
   );
   const came = chain.map(
     (link) =>
       [
         `link ${link.kind}`,
-        (links[link.kind] as (link: CauseChainLink, now: Now, about: WhyQuestion) => boolean)(link, now, about),
+        (links[link.kind] as (link: CauseChainLink, now: GroundTruth, about: WhyQuestion) => boolean)(link, now, about),
       ] as const,
   );
   const times = chain.map(({ time }) => time).filter((time) => time !== null);
