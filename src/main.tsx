@@ -9,7 +9,7 @@ import { createPageWithRun } from './session/page/browserPage.ts';
 import type { Page } from './session/contract/page.ts';
 import { frameLoop } from './session/page/frameLoop.ts';
 import { App } from './ui/app/App.tsx';
-import { Failure } from './ui/app/ErrorBoundary.tsx';
+import { ErrorPanel } from './ui/app/ErrorBoundary.tsx';
 import { preloadFirstLayout } from './ui/app/layouts.ts';
 import { address, newAddress } from './ui/state/address/historyEntry.ts';
 import { loadTranslation, loadWords, nameMissingParts, pageLanguage } from './ui/state/language.tsx';
@@ -31,7 +31,7 @@ void start(rootElement);
  */
 function exposeDriver(page: Page): void {
   let driver: Promise<PlaygroundDriver> | null = null;
-  const playground = { get: () => (driver ??= import('./ui/app/driving/driver.ts').then(({ driverOf }) => driverOf(page))) };
+  const playground = { get: () => (driver ??= import('./ui/app/driving/driver.ts').then(({ createDriver: driverOf }) => driverOf(page))) };
   Object.defineProperties(window, { playground });
 }
 
@@ -54,6 +54,6 @@ async function start(container: HTMLElement): Promise<void> {
   } catch (error) {
     // Reached, for example, in a browser that lacks or forbids module workers.
     const sentence = error instanceof Error ? error.message : String(error);
-    root.render(<Failure what={failureWords.noStart} sentence={sentence} details={null} words={failureWords} />);
+    root.render(<ErrorPanel what={failureWords.noStart} sentence={sentence} details={null} words={failureWords} />);
   }
 }

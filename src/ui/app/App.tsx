@@ -18,7 +18,7 @@ import { useWords, WordsProvider } from '../state/language.tsx';
 import { PageProvider, useClusterState, usePage, usePageState, useStateOf } from '../state/PageProvider.tsx';
 import { useMediaQuery, useRoom, watchWindow } from '../state/roomStore.ts';
 import { useUi } from '../state/uiStore.ts';
-import { ErrorBoundary, Failure } from './ErrorBoundary.tsx';
+import { ErrorBoundary, ErrorPanel } from './ErrorBoundary.tsx';
 import { Shell } from './Shell.tsx';
 import styles from './App.module.css';
 
@@ -56,14 +56,14 @@ function useTheme(): void {
     // Before the first paint, restore the saved theme. After that, save every change.
     if (!recalled.current) {
       recalled.current = true;
-      const remembered = rememberedTheme();
+      const remembered = loadTheme();
       if (choice === 'system' && remembered !== choice) {
         page.setTheme(remembered);
         applyTheme(remembered, systemIsDark);
         return;
       }
     }
-    rememberTheme(choice);
+    saveTheme(choice);
     applyTheme(choice, systemIsDark);
   }, [page, choice, systemIsDark]);
 }
@@ -72,14 +72,14 @@ function useTheme(): void {
  * Keeps the document's theme, text scale, title, term colours and idle attribute in step with the page. The parts that change
  * with every step are separate components, so that nothing else re-renders with them.
  */
-function DocumentMarks() {
+function DocumentEffects() {
   useTheme();
   useLayoutEffect(watchWindow, []);
   return (
     <>
       <Title />
-      <ColoursOfTerms />
-      <IdleMark />
+      <TermColors />
+      <IdleAttribute />
     </>
   );
 }
@@ -95,7 +95,7 @@ function Title(): null {
   return null;
 }
 
-function ColoursOfTerms(): null {
+function TermColors(): null {
   const { first } = usePage();
   const second = usePageState((state) => state.second);
   const ofFirst = useStateOf(first, ({ frame }) => frame.termsByColor ?? []);
@@ -106,7 +106,7 @@ function ColoursOfTerms(): null {
   return null;
 }
 
-function IdleMark(): null {
+function IdleAttribute(): null {
   const idle = usePageState(isIdle);
   useEffect(() => {
     const mark = () => {
@@ -124,12 +124,12 @@ function IdleMark(): null {
 const storage = deviceStorage('theme');
 
 /** Returns the saved theme, or `system` if none is saved or storage is unavailable. */
-function rememberedTheme(): ThemeChoice {
+function loadTheme(): ThemeChoice {
   const stored = storage.read();
   return stored === 'light' || stored === 'dark' ? stored : 'system';
 }
 
-function rememberTheme(choice: ThemeChoice): void {
+function saveTheme(choice: ThemeChoice): void {
   storage.write(choice);
 }
 
@@ -144,27 +144,27 @@ function applyTheme(choice: ThemeChoice, systemIsDark: boolean): void {
 }
 
 /** Maximum characters of the engine's error in the summary. The details show all of it. */
-const SENTENCE_MAX = 300;
+const MAX_ERROR_LENGTH = 300;
 
-function Whole({ children }: { children: ReactNode }) {
+function AppContent({ children }: { children: ReactNode }) {
   const phase = usePageState((state) => state.phase);
   const failure = usePageState((state) => state.failure);
   const { failure: words, ui } = useWords();
   const types = useClusterState(({ story }) => story?.task?.forbidden);
   const forbidden = useMemo(() => (types === undefined ? null : { types, reason: ui.forbiddenByTask }), [types, ui]);
   if (phase === 'failed') {
-    const sentence = escapeAndTruncate(failure?.split('\n')[0] ?? words.noReason, SENTENCE_MAX);
-    return <Failure what={words.engine} sentence={sentence} details={failure} words={words} />;
+    const sentence = escapeAndTruncate(failure?.split('\n')[0] ?? words.noReason, MAX_ERROR_LENGTH);
+    return <ErrorPanel what={words.engine} sentence={sentence} details={failure} words={words} />;
   }
   return <ForbiddenCommands value={forbidden}>{children ?? (phase === 'boot' ? <BootSkeleton /> : <Shell />)}</ForbiddenCommands>;
 }
 
-const HeldText = lazyPart(async () => (await import('../features/editor/HeldText.tsx')).CodeConsentDialog);
+const CodeConsentDialog = lazyPart(async () => (await import('../features/editor/HeldText.tsx')).CodeConsentDialog);
 
 /** Asks for consent before untrusted code runs. It is mounted in every layout, even before the first run has opened. */
-function Held() {
+function CodeConsentPrompt() {
   const held = usePageState((state) => state.codeAwaitingConsent);
-  return <Late>{held !== null && <HeldText held={held} />}</Late>;
+  return <Late>{held !== null && <CodeConsentDialog held={held} />}</Late>;
 }
 
 /**
@@ -176,9 +176,9 @@ export function App({ page, words, children }: { page: Page; words: FirstWords; 
     <WordsProvider words={words}>
       <ErrorBoundary>
         <PageProvider page={page}>
-          <DocumentMarks />
-          <Whole>{children}</Whole>
-          <Held />
+          <DocumentEffects />
+          <AppContent>{children}</AppContent>
+          <CodeConsentPrompt />
         </PageProvider>
       </ErrorBoundary>
     </WordsProvider>

@@ -9,7 +9,7 @@ import { useFresh } from '../components/useFresh.ts';
 import { useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { useRoom } from '../state/roomStore.ts';
-import { toggleEverything } from './partKeys.ts';
+import { toggleFullLayout } from './partKeys.ts';
 import styles from './BarParts.module.css';
 
 /** Draws the logo: a pentagon for five nodes, with a dot for the leader. */
@@ -23,7 +23,7 @@ export function Logo() {
 }
 
 /** Renders the top bar of the calm page, a lesson or a story: the product name, then `title`, then `children` at the far end. */
-export function PlainBar({ title, phone, children }: { title?: ReactNode; phone?: true; children: ReactNode }) {
+export function MinimalTopBar({ title, phone, children }: { title?: ReactNode; phone?: true; children: ReactNode }) {
   const { name } = useWords().app;
   return (
     <header className={styles.bar} data-phone={phone}>
@@ -55,7 +55,7 @@ export function BugChip() {
  * Switches between the calm page and the full layout (*Show everything*). It has the same position in both, so a second click
  * switches back.
  */
-export function EverythingSwitch() {
+export function FullLayoutSwitch() {
   const { everything: words } = useWords().calm;
   const on = useRoom((state) => state.everything);
   const { fresh, guarded } = useFresh(String(on));
@@ -68,7 +68,7 @@ export function EverythingSwitch() {
       aria-label={words.label}
       title={on ? words.on : words.off}
       data-fresh={fresh || undefined}
-      onClick={guarded(toggleEverything)}
+      onClick={guarded(toggleFullLayout)}
     >
       {!on && <span className={styles.word}>{words.label}</span>}
       <PanelsTopLeft size={16} aria-hidden />

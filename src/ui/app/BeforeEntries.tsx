@@ -8,10 +8,10 @@ import { useClusterState, usePage } from '../state/PageProvider.tsx';
 import { openDialog, showOverRun } from '../state/uiStore.ts';
 import styles from './BeforeEntries.module.css';
 
-const RUNS_SHOWN = 4;
+const MAX_RECENT_RUNS = 4;
 
 /** Shows the current run's settings and the most recent saved runs. */
-export function BeforeEntries() {
+export function EmptyLogsPlaceholder() {
   const { emptyLogs: words, fields } = useAskedWords().run;
   const { logs } = useAllWords();
   const { seed, cluster } = useClusterState((state) => state.setup);
@@ -49,12 +49,12 @@ export function BeforeEntries() {
           ))}
         </dl>
       </section>
-      <LastRuns />
+      <RecentRuns />
     </div>
   );
 }
 
-function LastRuns() {
+function RecentRuns() {
   const page = usePage();
   const { recent, library } = useLibraryWords();
   const notices = useNoticeWords();
@@ -75,7 +75,7 @@ function LastRuns() {
         )}
       </header>
       {others.length === 0 && <p className={styles.none}>{library.noRecent}</p>}
-      {others.slice(0, RUNS_SHOWN).map((row) => (
+      {others.slice(0, MAX_RECENT_RUNS).map((row) => (
         <button key={row.id} type="button" className={styles.run} onClick={() => void open(row.id)}>
           <TimelineThumbnail small paths={row.picture?.paths ?? []} />
           <span>

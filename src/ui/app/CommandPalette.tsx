@@ -11,32 +11,40 @@ import { Meaning } from '../components/Meaning.tsx';
 import explainedStyles from '../components/Explained.module.css';
 import { loadWords, useAskedWords } from '../state/language.tsx';
 import { uiStore } from '../state/uiStore.ts';
-import { type GlossaryWord, listedOffers, type Offer, type OfferGroup, searchable, typedOffer, unlistedOffers } from './offers.ts';
-import { usePageTools } from './usePageTools.ts';
+import {
+  type GlossaryTermId,
+  defaultPaletteItems,
+  type PaletteItem,
+  type PaletteItemGroup,
+  toSearchable,
+  typedCommandItem,
+  searchOnlyPaletteItems,
+} from './offers.ts';
+import { useActionContext } from './usePageTools.ts';
 import styles from './CommandPalette.module.css';
 
 /** Returns the palette's items for `query`. They refer to the cluster's state at the time the palette was opened. */
-function useOffers(query: string, explain: (word: GlossaryWord) => void): readonly OfferGroup[] {
+function usePaletteItems(query: string, explain: (word: GlossaryTermId) => void): readonly PaletteItemGroup[] {
   const asked = useAskedWords();
-  const pageTools = usePageTools();
+  const pageTools = useActionContext();
   const [tools] = useState(() => ({ ...pageTools, asked }));
   const [frame] = useState(() => tools.cluster.store.getState().frame);
-  const [listed] = useState(() => listedOffers(tools));
-  const [library, setLibrary] = useState<readonly Offer[] | null>(null);
+  const [listed] = useState(() => defaultPaletteItems(tools));
+  const [library, setLibrary] = useState<readonly PaletteItem[] | null>(null);
   useEffect(() => {
     Promise.all([import('./openables.ts'), loadWords('library')]).then(
-      ([{ openables }, words]) => setLibrary(openables(tools, { ...tools.words, ...words })),
+      ([{ libraryPaletteItems: openables }, words]) => setLibrary(openables(tools, { ...tools.words, ...words })),
       // If the library can't be loaded, the other items remain searchable.
       () => setLibrary([]),
     );
   }, [tools]);
   const search = useMemo(() => {
-    const all = [...listed.flatMap(({ offers }) => offers), ...unlistedOffers(tools, frame, explain), ...(library ?? [])];
-    return createSearch(all.map(searchable), tools.asked.find.vocabulary);
+    const all = [...listed.flatMap(({ offers }) => offers), ...searchOnlyPaletteItems(tools, frame, explain), ...(library ?? [])];
+    return createSearch(all.map(toSearchable), tools.asked.find.vocabulary);
   }, [tools, frame, listed, library, explain]);
   const { items, guessed } = useMemo(() => search(query), [search, query]);
   if (query.trim() === '') return listed;
-  const typed = typedOffer(tools, frame, query);
+  const typed = typedCommandItem(tools, frame, query);
   if (typed !== null) return [{ title: null, offers: [typed, ...(guessed ? [] : items.filter(({ label }) => label !== typed.label))] }];
   if (!guessed) return [{ title: null, offers: items }];
   // While the library is loading, list no approximate matches: Enter would run one, although an exact match may still arrive.
@@ -49,14 +57,14 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
   const listId = useId();
   const [query, setQuery] = useState('');
   const [at, setAt] = useState(0);
-  const [explained, setExplained] = useState<GlossaryWord | null>(null);
+  const [explained, setExplained] = useState<GlossaryTermId | null>(null);
   useLayoutEffect(() => setQuery(uiStore.getState().typedAhead), []);
-  const groups = useOffers(query, setExplained);
+  const groups = usePaletteItems(query, setExplained);
   const found = groups.flatMap(({ offers }) => offers);
-  const run = (offer: Offer | undefined) => {
-    if (offer === undefined) return;
-    if (offer.stays !== true) onClose();
-    offer.run();
+  const run = (item: PaletteItem | undefined) => {
+    if (item === undefined) return;
+    if (item.keepsPaletteOpen !== true) onClose();
+    item.run();
   };
   const moveTo = (i: number) => {
     setAt(i);
@@ -70,22 +78,22 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
     else return;
     event.preventDefault();
   };
-  const line = (offer: Offer) => {
-    const i = found.indexOf(offer);
+  const line = (item: PaletteItem) => {
+    const i = found.indexOf(item);
     return (
       <div
-        key={offer.id}
+        key={item.id}
         id={`${listId}-${i}`}
         role="option"
         aria-selected={i === at}
         className={styles.option}
         onPointerMove={() => setAt(i)}
-        onClick={() => run(offer)}
+        onClick={() => run(item)}
       >
         <span>
-          <span className={styles.label}>{offer.label}</span> {offer.detail}
+          <span className={styles.label}>{item.label}</span> {item.detail}
         </span>
-        {offer.printedKeys !== undefined && <Kbd>{offer.printedKeys}</Kbd>}
+        {item.printedKeys !== undefined && <Kbd>{item.printedKeys}</Kbd>}
       </div>
     );
   };

@@ -18,8 +18,8 @@ import { ClusterProvider, usePage, usePageState, useStateOf } from '../state/Pag
 import type { LayoutName } from '../state/roomStore.ts';
 import { openDialog, showCompareSide, useUi } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { OverPanel } from './OverPanel.tsx';
-import { docked, isPresent, type Panel, phoneTabs, phoneWords } from './panel.ts';
+import { OverlayPanel } from './OverPanel.tsx';
+import { panelsInDock, isPanelAvailable, type Panel, phoneTabPanels, phonePanelLabels } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import styles from './CompareWide.module.css';
 
@@ -45,22 +45,22 @@ interface CompareProps {
 }
 
 /** Renders everything below the top bar during a comparison: both clusters, their metrics and a shared timeline. */
-export function CompareWide({ second, layout, panels }: CompareProps) {
+export function ComparisonLayout({ second, layout, panels }: CompareProps) {
   const sides = useComparisonLabels(second);
   const { first } = usePage();
   const { app: words } = useWords();
   // Only one cluster has a selection at a time, and the inspector shows that cluster.
-  const inB = useStateOf(second, (state) => docked(panels, 'over').some((panel) => isPresent(panel, state)));
+  const inB = useStateOf(second, (state) => panelsInDock(panels, 'over').some((panel) => isPanelAvailable(panel, state)));
   return (
     <>
       <main className={styles.main} data-layout={layout}>
-        <Half panels={panels} side="A" title={sides.a} />
+        <ClusterSide panels={panels} side="A" title={sides.a} />
         <ClusterProvider cluster={second}>
-          <Half panels={panels} side="B" title={sides.b} />
+          <ClusterSide panels={panels} side="B" title={sides.b} />
         </ClusterProvider>
         <aside className={styles.column} aria-label={words.regions.comparison}>
           <div className={styles.scroll}>
-            {docked(panels, 'right', 'comparison').map((panel) => (
+            {panelsInDock(panels, 'right', 'comparison').map((panel) => (
               <PanelView key={panel.id} panel={panel} />
             ))}
           </div>
@@ -69,7 +69,7 @@ export function CompareWide({ second, layout, panels }: CompareProps) {
           <ClientBar />
         </div>
         <ClusterProvider cluster={inB ? second : first}>
-          <OverPanel
+          <OverlayPanel
             place={layout === 'tablet' ? 'sheet' : 'over'}
             panels={panels}
             head={inB ? <ComparisonSideHeader side="B" title={sides.b} /> : <ComparisonSideHeader side="A" title={sides.a} />}
@@ -83,7 +83,7 @@ export function CompareWide({ second, layout, panels }: CompareProps) {
           </ErrorBoundary>
         </div>
         <div className={styles.timeline}>
-          {docked(panels, 'time', 'comparison').map((panel) => (
+          {panelsInDock(panels, 'time', 'comparison').map((panel) => (
             <PanelView key={panel.id} panel={panel} />
           ))}
         </div>
@@ -93,14 +93,14 @@ export function CompareWide({ second, layout, panels }: CompareProps) {
 }
 
 /** Renders one of the two clusters, with its heading and status line. */
-function Half({ side, title, panels }: { side: 'A' | 'B'; title: string; panels: readonly Panel[] }) {
+function ClusterSide({ side, title, panels }: { side: 'A' | 'B'; title: string; panels: readonly Panel[] }) {
   const { regions } = useWords().app;
   return (
     <section className={styles.side} aria-label={regions.cluster(side, title)}>
       <ComparisonSideHeader side={side} title={title}>
         <InvariantsPill short />
       </ComparisonSideHeader>
-      {docked(panels, 'stage').map((panel) => (
+      {panelsInDock(panels, 'stage').map((panel) => (
         <div key={panel.id} className={styles.stage}>
           <PanelView panel={panel} half />
         </div>
@@ -111,7 +111,7 @@ function Half({ side, title, panels }: { side: 'A' | 'B'; title: string; panels:
 }
 
 /** Lets a phone user switch between the two clusters and the panels that compare them. */
-export function CompareSwitch({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
+export function ComparisonSideSwitch({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
   const words = useWords();
   const side = useUi((state) => state.compareSide);
   const { a, b } = useComparisonLabels(second);
@@ -123,7 +123,7 @@ export function CompareSwitch({ second, panels }: { second: Cluster; panels: rea
         options={[
           { value: 'a', label: `A ${a}`, title: a },
           { value: 'b', label: `B ${b}`, title: b },
-          ...phoneTabs(panels, 'comparison').map((panel) => ({ value: panel.id, label: phoneWords(panel, words).label })),
+          ...phoneTabPanels(panels, 'comparison').map((panel) => ({ value: panel.id, label: phonePanelLabels(panel, words).label })),
         ]}
         onChange={showCompareSide}
       />
@@ -137,7 +137,7 @@ export function CompareSwitch({ second, panels }: { second: Cluster; panels: rea
 const GUTTER = 168;
 
 /** Shows which settings differ between the two clusters, and compares their metrics. */
-export function FiguresView() {
+export function ComparisonMetricsView() {
   const { downloadB } = useWords().app;
   const second = usePageState((state) => state.second);
   if (second === null) return null;
@@ -155,7 +155,7 @@ export function FiguresView() {
 }
 
 /** Shows both runs on one time axis. */
-export function BothTimesView() {
+export function ComparisonTimelineView() {
   const second = usePageState((state) => state.second);
   return second === null ? null : <CompareTimeline second={second} gutter={GUTTER} />;
 }

@@ -8,7 +8,7 @@ import { toClipboard } from '../state/files.ts';
 import { isMissingPart, useWords } from '../state/language.tsx';
 import styles from './ErrorBoundary.module.css';
 
-export interface FailureProps {
+export interface ErrorPanelProps {
   /** The name of the part that failed. */
   what: string;
   sentence: string;
@@ -19,7 +19,7 @@ export interface FailureProps {
 }
 
 /** Says what failed, with buttons to retry, to reload and to copy the details for a bug report. */
-export function Failure({ what, sentence, details, words, onRetry }: FailureProps) {
+export function ErrorPanel({ what, sentence, details, words, onRetry }: ErrorPanelProps) {
   const [copied, setCopied] = useState<'copied' | 'refused' | null>(null);
   const copy = () => {
     const report = `${words.report(what)}\n${details ?? sentence}\n${navigator.userAgent}`;
@@ -82,16 +82,16 @@ export class ErrorBoundary extends Component<Props, BoundaryState> {
   override render(): ReactNode {
     if (this.state.error === null) return this.props.children;
     const retry = () => this.setState({ error: null, stack: '' });
-    return <Broken {...this.state} error={this.state.error} part={this.props.part ?? null} onRetry={retry} />;
+    return <CaughtError {...this.state} error={this.state.error} part={this.props.part ?? null} onRetry={retry} />;
   }
 }
 
-function Broken({ error, stack, part, onRetry }: { error: {}; stack: string; part: string | null; onRetry: () => void }) {
+function CaughtError({ error, stack, part, onRetry }: { error: {}; stack: string; part: string | null; onRetry: () => void }) {
   const { failure: words } = useWords();
   const message = error instanceof Error ? error.message : String(error);
   const isMissing = isMissingPart(error);
   const shared = { sentence: isMissing ? words.missing : message, details: `${formatErrorWithStack(error)}\n${stack}`, words };
   const what = part === null ? words.page : words.part(part);
   // The browser doesn't fetch a failed chunk again until the page is reloaded, so a retry wouldn't help.
-  return part === null || isMissing ? <Failure {...shared} what={what} /> : <Failure {...shared} what={what} onRetry={onRetry} />;
+  return part === null || isMissing ? <ErrorPanel {...shared} what={what} /> : <ErrorPanel {...shared} what={what} onRetry={onRetry} />;
 }

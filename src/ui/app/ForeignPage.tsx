@@ -11,13 +11,13 @@ import { useForeignWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { OverPanel } from './OverPanel.tsx';
-import { docked, type Panel } from './panel.ts';
+import { OverlayPanel } from './OverPanel.tsx';
+import { panelsInDock, type Panel } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import styles from './ForeignPage.module.css';
 
 /** The components that an overlay page needs in order to show the current run beside its own content. */
-export interface RunBesideProps {
+export interface RunPreviewProps {
   readonly panels: readonly Panel[];
   /** The badge that says whether all properties hold in the run. */
   readonly pill: ReactNode;
@@ -25,7 +25,7 @@ export interface RunBesideProps {
 }
 
 /** Renders the playground's run, with its stage and playback controls, beside the imported logs. */
-function RunBeside({ panels, pill, transport }: RunBesideProps) {
+function RunBesideLogs({ panels, pill, transport }: RunPreviewProps) {
   const { parts } = useWords().app;
   const words = useForeignWords().played;
   useEffect(() => {
@@ -36,13 +36,13 @@ function RunBeside({ panels, pill, transport }: RunBesideProps) {
     <section className={styles.run} aria-label={words.run} tabIndex={-1} data-run>
       <SimulatedRunHeader>{pill}</SimulatedRunHeader>
       <div className={styles.upper}>
-        {docked(panels, 'stage').map((panel) => (
+        {panelsInDock(panels, 'stage').map((panel) => (
           <div key={panel.id} className={styles.stage}>
             <PanelView panel={panel} half />
           </div>
         ))}
         <ReplayedElections />
-        <OverPanel place="sheet" panels={panels} />
+        <OverlayPanel place="sheet" panels={panels} />
       </div>
       <div className={styles.transport}>
         <ErrorBoundary part={parts.transport}>{transport}</ErrorBoundary>
@@ -54,11 +54,11 @@ function RunBeside({ panels, pill, transport }: RunBesideProps) {
 export { ImportedLogsBar as ForeignBar } from '../features/importedLogs/ForeignView.tsx';
 
 /** Renders the imported logs and, on request, the playground's run beside them. */
-export function ForeignPage(run: RunBesideProps) {
+export function ImportedLogsPage(run: RunPreviewProps) {
   return (
     <>
-      <ColoursOfLogs />
-      <ImportedLogsView run={<RunBeside {...run} />} />
+      <ImportedTermColors />
+      <ImportedLogsView run={<RunBesideLogs {...run} />} />
     </>
   );
 }
@@ -67,7 +67,7 @@ export function ForeignPage(run: RunBesideProps) {
  * Assigns colours to the terms of the imported logs. Logs are read as a whole, so terms after the selected line also get a colour
  * while some are unused. The run beside the logs gets the remaining colours.
  */
-function ColoursOfLogs(): null {
+function ImportedTermColors(): null {
   const logs = useLogs();
   const led = useMemo(() => termsWithLeader(logs.read.trace, logs.read.terms), [logs]);
   const next = useForeign(({ place }) => logs.adjacentEvent(place, 1)) ?? Infinity;

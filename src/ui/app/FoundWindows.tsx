@@ -7,7 +7,7 @@ import { NetworkDials } from '../features/faults/NetworkDials.tsx';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { useWords } from '../state/language.tsx';
 
-export function NetworkWindow({ onClose }: { onClose: () => void }) {
+export function NetworkSettingsWindow({ onClose }: { onClose: () => void }) {
   return (
     <BarWindow anchor="palette" title={useWords().faults.network.label} width={322} onClose={onClose}>
       <NetworkDials />

@@ -7,7 +7,7 @@ import { useAskedWords, useNoticeWords, useWords } from '../state/language.tsx';
 import { openNewer } from '../state/newerVersion.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { invite } from '../state/uiStore.ts';
-import { type ActionGroup, actions, printedKeys } from './actions.ts';
+import { type ActionGroup, actions, shortcutLabel } from './actions.ts';
 import styles from './HelpDialog.module.css';
 
 const groups: readonly ActionGroup[] = ['time', 'nodes', 'network', 'page'];
@@ -44,7 +44,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
                 .map((action) => (
                   <div key={action.id}>
                     <dt>
-                      <Kbd>{printedKeys(action)}</Kbd>
+                      <Kbd>{shortcutLabel(action)}</Kbd>
                     </dt>
                     <dd>{words.sentence(words.names[action.id])}</dd>
                   </div>
@@ -70,14 +70,14 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
           ))}
           <p>{help.version(String(import.meta.env.PLAYGROUND_VERSION))}</p>
         </section>
-        <KeptSiteLines className={styles.group} />
+        <OfflineSection className={styles.group} />
       </div>
     </Dialog>
   );
 }
 
 /** Says that the site works offline, and offers a newer version if there is one. Renders nothing until the whole site is cached. */
-function KeptSiteLines({ className }: { className: string | undefined }) {
+function OfflineSection({ className }: { className: string | undefined }) {
   const page = usePage();
   const notices = useNoticeWords();
   const { help } = useAskedWords();

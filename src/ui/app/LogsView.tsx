@@ -18,13 +18,13 @@ export { matrixModel } from '../features/logs/matrixModel.ts';
 export { MatrixOverlay } from '../features/logs/MatrixOverlay.tsx';
 export { MatrixRow } from '../features/logs/MatrixRow.tsx';
 
-const BeforeEntries = lazyPart(async () => (await import('./BeforeEntries.tsx')).BeforeEntries);
+const BeforeEntries = lazyPart(async () => (await import('./BeforeEntries.tsx')).EmptyLogsPlaceholder);
 
 /**
  * Returns true if a placeholder should replace the logs. In the full layout without a story, empty logs would leave half the page
  * blank.
  */
-function useBlank(): boolean {
+function useShowsPlaceholder(): boolean {
   const whole = useRoom(({ everything, layout, presenting }) => everything && layout !== 'mobile' && !presenting);
   const alone = usePageState(({ second }) => second === null);
   const empty = useClusterState(({ story, frame }) => story === null && frame.nodes.every((node) => lastLogIndex(node) === 0));
@@ -35,7 +35,7 @@ function useBlank(): boolean {
 
 /** Renders the logs and the data, or a placeholder while all logs are empty. */
 export function LogsView() {
-  if (useBlank())
+  if (useShowsPlaceholder())
     return (
       <Late>
         <BeforeEntries />

@@ -8,8 +8,8 @@ import { useWords } from '../state/language.tsx';
 import { ClusterProvider, useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { showTab, useUi } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { CompareSwitch, ToldLayout } from './lazyParts.ts';
-import { chosen, type Panel, type PhonePanel, phoneTabs, phoneWords } from './panel.ts';
+import { ComparisonSideSwitch, GuidedLayout } from './lazyParts.ts';
+import { findPanelOrFirst, type Panel, type PhonePanel, phoneTabPanels, phonePanelLabels } from './panel.ts';
 import { panels as all } from './panels.ts';
 import { PanelView } from './PanelView.tsx';
 import { MobileHeader } from './TopBar.tsx';
@@ -31,7 +31,7 @@ function MobileTabs({ tabs, current }: { tabs: readonly PhonePanel[]; current: P
             onClick={() => showTab('phone', panel.id)}
           >
             {panel.phone.Icon !== null && <panel.phone.Icon size={18} aria-hidden />}
-            {phoneWords(panel, words).label}
+            {phonePanelLabels(panel, words).label}
           </button>
         ))}
     </nav>
@@ -39,24 +39,24 @@ function MobileTabs({ tabs, current }: { tabs: readonly PhonePanel[]; current: P
 }
 
 /** Renders the current tab's panel and the components below it. */
-function View({ panel, panels }: { panel: PhonePanel; panels: readonly Panel[] }) {
+function TabContent({ panel, panels }: { panel: PhonePanel; panels: readonly Panel[] }) {
   const { Below } = panel.phone;
-  const { name } = phoneWords(panel, useWords());
+  const { name } = phonePanelLabels(panel, useWords());
   // Actions such as *Why?* move the focus to this region, as in the wide layouts.
-  const goal = panel.dock === 'over' ? { 'data-region': panel.id, tabIndex: -1 } : {};
+  const focusTarget = panel.dock === 'over' ? { 'data-region': panel.id, tabIndex: -1 } : {};
   return (
     <>
-      <section className={panel.scrolls ? styles.scroll : styles.stage} aria-label={name} {...goal}>
+      <section className={panel.scrolls ? styles.scroll : styles.stage} aria-label={name} {...focusTarget}>
         <PanelView panel={panel} />
       </section>
       {Below !== undefined && <Below />}
-      <Under tab={panel.id} panels={panels} />
+      <PanelsBelow tab={panel.id} panels={panels} />
     </>
   );
 }
 
 /** Renders the panels that belong below this tab's panel, once they have content. */
-function Under({ tab, panels }: { tab: string; panels: readonly Panel[] }) {
+function PanelsBelow({ tab, panels }: { tab: string; panels: readonly Panel[] }) {
   const under = useClusterState(
     (state) => panels.filter(({ phone }) => phone !== null && 'under' in phone && phone.under === tab && phone.when(state)),
     'shallow',
@@ -75,15 +75,15 @@ export function MobileLayout({ panels = all, chip, foot }: { panels?: readonly P
   const { first } = usePage();
   const second = usePageState((state) => state.second);
   const side = useUi((state) => state.compareSide);
-  const tabs = phoneTabs(panels);
-  const tab = chosen(
+  const tabs = phoneTabPanels(panels);
+  const tab = findPanelOrFirst(
     tabs,
     useUi((state) => state.tabs.phone),
   );
-  const ofBoth = second === null ? undefined : phoneTabs(panels, 'comparison').find(({ id }) => id === side);
+  const ofBoth = second === null ? undefined : phoneTabPanels(panels, 'comparison').find(({ id }) => id === side);
   const shown = side === 'b' ? (second ?? first) : first;
-  const told = useClusterState((state) => showsStory(state) || showsLesson(state) || showsHomework(state)) && second === null;
-  if (told) return <ToldLayout layout="mobile" panels={panels} />;
+  const isGuided = useClusterState((state) => showsStory(state) || showsLesson(state) || showsHomework(state)) && second === null;
+  if (isGuided) return <GuidedLayout layout="mobile" panels={panels} />;
   const view = ofBoth ?? tab;
   return (
     <div className={styles.page}>
@@ -91,11 +91,11 @@ export function MobileLayout({ panels = all, chip, foot }: { panels?: readonly P
         <MobileHeader tabs={tabs} chip={chip} />
       </ClusterProvider>
       <main className={styles.main}>
-        <Late>{second !== null && <CompareSwitch second={second} panels={panels} />}</Late>
+        <Late>{second !== null && <ComparisonSideSwitch second={second} panels={panels} />}</Late>
         {view !== null && (
           <ErrorBoundary key={view.id + side} part={words.parts.view}>
             <ClusterProvider cluster={ofBoth === undefined ? shown : first}>
-              <View panel={view} panels={panels} />
+              <TabContent panel={view} panels={panels} />
             </ClusterProvider>
           </ErrorBoundary>
         )}

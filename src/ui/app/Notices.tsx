@@ -19,7 +19,7 @@ import styles from './Notices.module.css';
  * Returns how long a notice stays visible, in ms: long enough to read `text`, and at least 10 s if it has a button. Null for
  * errors and for the offer of a newer version, which stay until closed.
  */
-export function noticeLifeMs({ tone, action }: Pick<Notice, 'tone' | 'action'>, text: string): number | null {
+export function noticeDurationMs({ tone, action }: Pick<Notice, 'tone' | 'action'>, text: string): number | null {
   if (tone === 'bad' || (typeof action === 'object' && action?.kind === 'takeNewer')) return null;
   const reading = 2500 + 50 * text.length;
   return action === null ? reading : Math.max(10_000, reading);
@@ -33,7 +33,7 @@ function NoticeLine({ notice }: { notice: Notice }) {
   const words = useNoticeWords();
   const page = usePage();
   const text = noticeText(notice, words);
-  const life = noticeLifeMs(notice, text);
+  const life = noticeDurationMs(notice, text);
   useEffect(() => {
     if (life === null) return;
     const timer = setTimeout(() => page.dismissNotice(notice.id), life);
@@ -67,7 +67,7 @@ function PlacedNotice({ notice }: { notice: Notice }) {
 }
 
 /** Selectors of the elements that notices must not cover, by the name that Notices.module.css uses for each. */
-const PLACES = {
+const AVOIDED_REGIONS = {
   left: '[data-region=left]',
   folded: '[data-region=left] [data-folded]',
   calm: '[data-region=now]',
@@ -80,13 +80,15 @@ const PLACES = {
  * could do the same in CSS, but the browser would then recalculate styles for the whole page whenever an element is added or
  * removed, which happens with every message on the stage.
  */
-function usePlace(shown: boolean): RefObject<HTMLUListElement | null> {
+function useAvoidedRegions(shown: boolean): RefObject<HTMLUListElement | null> {
   const list = useRef<HTMLUListElement>(null);
   useLayoutEffect(() => {
     const element = list.current;
     if (!shown || element === null) return undefined;
     const look = (): void => {
-      const place = Object.entries(PLACES).flatMap(([name, selector]) => (document.querySelector(selector) === null ? [] : [name]));
+      const place = Object.entries(AVOIDED_REGIONS).flatMap(([name, selector]) =>
+        document.querySelector(selector) === null ? [] : [name],
+      );
       if (element.dataset['place'] !== place.join(' ')) element.dataset['place'] = place.join(' ');
     };
     look();
@@ -102,7 +104,7 @@ export function Notices() {
   const words = useNoticeWords();
   const notices = usePageState((state) => state.notices);
   const working = usePageState((state) => (state.work ?? null) !== null);
-  const list = usePlace(notices.length > 0);
+  const list = useAvoidedRegions(notices.length > 0);
   return (
     <div role="status" aria-label={words.label}>
       <ul ref={list} className={styles.list} data-raised={working || undefined}>
@@ -117,15 +119,15 @@ export function Notices() {
 }
 
 /** Minimum interval between progress announcements for screen readers. */
-const SAID_EVERY_MS = 5000;
+const ANNOUNCE_INTERVAL_MS = 5000;
 
 /** Shows the progress of a long operation. The user can cancel it with the button or with Escape. */
-export function WorkStrip() {
+export function WorkProgressBar() {
   const work = usePageState((state) => state.work ?? null);
-  return work === null ? null : <Strip {...work} />;
+  return work === null ? null : <ProgressStrip {...work} />;
 }
 
-function Strip({ op, progress, cancelling }: LongWorkStatus) {
+function ProgressStrip({ op, progress, cancelling }: LongWorkStatus) {
   const page = usePage();
   useEffect(() => {
     // Listen in the capture phase, so that Escape cancels the work and doesn't close a dialog beneath it.
@@ -158,7 +160,7 @@ function Strip({ op, progress, cancelling }: LongWorkStatus) {
           <div className={styles.done} style={{ width: `${share * 100}%` }} />
         </div>
       )}
-      <Spoken text={words.spoken(title, share)} quietMs={SAID_EVERY_MS} />
+      <Spoken text={words.spoken(title, share)} quietMs={ANNOUNCE_INTERVAL_MS} />
     </section>
   );
 }

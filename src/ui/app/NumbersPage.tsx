@@ -15,19 +15,19 @@ import { useClusterState, usePage, usePageState } from '../state/PageProvider.ts
 import { useLayout } from '../state/roomStore.ts';
 import { useTimelineState } from '../state/timelineStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import type { RunBesideProps } from './ForeignPage.tsx';
-import { OverPanel } from './OverPanel.tsx';
-import { docked } from './panel.ts';
+import type { RunPreviewProps } from './ForeignPage.tsx';
+import { OverlayPanel } from './OverPanel.tsx';
+import { panelsInDock } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
-import { usePageTools } from './usePageTools.ts';
+import { useActionContext } from './usePageTools.ts';
 import styles from './NumbersPage.module.css';
 
-export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFile: () => void }) {
+export function ExperimentsPage({ onFile, ...run }: RunPreviewProps & { readonly onFile: () => void }) {
   const page = usePage();
   const words = useNumbersWords();
   const isPhone = useLayout() === 'mobile';
   const hasRun = useExperiment(({ played }) => played !== null);
-  const lanes = useExperiment(({ plan }) => Math.min(TIME.lanes, Math.max(...plan.columns.map(({ settings }) => settings.nodes))));
+  const lanes = useExperiment(({ plan }) => Math.min(TIMELINE_SIZE.lanes, Math.max(...plan.columns.map(({ settings }) => settings.nodes))));
   useEffect(() => attachExperimentPage(page), [page]);
   // Escape closes the inspector first, and leaves the page only when nothing is selected.
   const onKey = (event: KeyboardEvent): void => {
@@ -35,7 +35,7 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
     page.first.select(null);
     event.preventDefault();
   };
-  const inspector = hasRun && <OverPanel place={isPhone ? 'sheet' : 'over'} panels={run.panels} />;
+  const inspector = hasRun && <OverlayPanel place={isPhone ? 'sheet' : 'over'} panels={run.panels} />;
   if (isPhone)
     return (
       <main className={styles.phone} onKeyDown={onKey}>
@@ -48,7 +48,7 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
           <div className={styles.padded}>
             <TrialProgress />
           </div>
-          <DotRun {...run} lanes={lanes} isPhone />
+          <TrialRunView {...run} lanes={lanes} isPhone />
           <div className={styles.rail}>
             <ModelLimitations />
           </div>
@@ -68,7 +68,7 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
         <ExperimentResultPanel />
         {inspector}
       </div>
-      <DotRun {...run} lanes={lanes} isPhone={false} />
+      <TrialRunView {...run} lanes={lanes} isPhone={false} />
     </main>
   );
 }
@@ -77,27 +77,27 @@ export function NumbersPage({ onFile, ...run }: RunBesideProps & { readonly onFi
  * Heights in px: `frame` for the playback controls, flags and axis together, and `lane` for each node. `lanes` is the maximum
  * number of lanes that get space.
  */
-const TIME = { frame: 118, lane: 22, lanes: 7 };
+const TIMELINE_SIZE = { frame: 118, lane: 22, lanes: 7 };
 
-function DotRun({ panels, transport, lanes, isPhone }: RunBesideProps & { readonly lanes: number; readonly isPhone: boolean }) {
+function TrialRunView({ panels, transport, lanes, isPhone }: RunPreviewProps & { readonly lanes: number; readonly isPhone: boolean }) {
   const words = useNumbersWords();
   const { parts } = useWords().app;
   const plan = useExperiment((state) => state.plan);
   const played = useExperiment((state) => state.played);
   // Reserve the height before a trial is selected, so that the plot's dots don't move under the pointer.
-  const height = { '--time': `${TIME.frame + TIME.lane * lanes}px` } as CSSProperties;
+  const height = { '--time': `${TIMELINE_SIZE.frame + TIMELINE_SIZE.lane * lanes}px` } as CSSProperties;
   return (
     <section className={styles.run} style={height} aria-label={words.run.label}>
       {played === null ? (
         <p className={styles.none}>{words.run.none(plan)}</p>
       ) : (
         <>
-          <DotReason played={played} isPhone={isPhone} />
+          <TrialExplanation played={played} isPhone={isPhone} />
           <div className={styles.transport}>
             <ErrorBoundary part={parts.transport}>{isPhone ? transport : <Transport />}</ErrorBoundary>
           </div>
           <div className={styles.timeline}>
-            {docked(panels, 'time').map((panel) => (
+            {panelsInDock(panels, 'time').map((panel) => (
               <PanelView key={panel.id} panel={panel} />
             ))}
             <MeasuredSpans played={played} />
@@ -109,8 +109,8 @@ function DotRun({ panels, transport, lanes, isPhone }: RunBesideProps & { readon
 }
 
 /** Explains the selected trial's result. While the user steps through its run, describes the current event instead. */
-function DotReason({ played, isPhone }: { played: ReplayableTrial; isPhone: boolean }) {
-  const tools = usePageTools();
+function TrialExplanation({ played, isPhone }: { played: ReplayableTrial; isPhone: boolean }) {
+  const tools = useActionContext();
   const words = useNumbersWords();
   const { why } = useWords().app;
   const plan = useExperiment((state) => state.plan);

@@ -4,7 +4,7 @@ import type { HTMLAttributes, ReactNode } from 'react';
 import { type StyleChange, useComeAndGo } from '../components/Animated.tsx';
 import { useWords } from '../state/language.tsx';
 import styles from './OverPanel.module.css';
-import { docked, INSPECTOR, type Panel, usePresent } from './panel.ts';
+import { panelsInDock, DEFAULT_INSPECTOR_WIDTH, type Panel, useAvailablePanels } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import { SplitHandle } from './SplitHandle.tsx';
 
@@ -14,7 +14,7 @@ const slides = {
   below: { come: slide('translateY(100%)', 'none'), go: slide('none', 'translateY(100%)') },
 };
 
-interface OverPanelProps {
+interface OverlayPanelProps {
   /** Where the panel appears: `beside` the other panels of a column, `over` the main area, or as a bottom `sheet`. */
   readonly place: 'beside' | 'over' | 'sheet';
   readonly panels: readonly Panel[];
@@ -23,8 +23,8 @@ interface OverPanelProps {
 }
 
 /** Slides in the first available panel with the dock `over`. Renders nothing if none is available. */
-export function OverPanel({ place, panels, head }: OverPanelProps) {
-  const [panel] = usePresent(docked(panels, 'over'));
+export function OverlayPanel({ place, panels, head }: OverlayPanelProps) {
+  const [panel] = useAvailablePanels(panelsInDock(panels, 'over'));
   const words = useWords();
   return (
     <AnimatePresence>
@@ -38,7 +38,7 @@ export function OverPanel({ place, panels, head }: OverPanelProps) {
           aria-label={panel.words(words).label}
           tabIndex={-1}
         >
-          {place === 'beside' && <SplitHandle of="inspector" usual={INSPECTOR} />}
+          {place === 'beside' && <SplitHandle of="inspector" usual={DEFAULT_INSPECTOR_WIDTH} />}
           <div className={styles.inner}>
             {head}
             <PanelView panel={panel} />

@@ -14,7 +14,7 @@ import { usePage } from '../state/PageProvider.tsx';
 import { useLayout } from '../state/roomStore.ts';
 import { showOverRun, uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import type { RunBesideProps } from './ForeignPage.tsx';
+import type { RunPreviewProps } from './ForeignPage.tsx';
 import type { Panel } from './panel.ts';
 import { TopBar } from './TopBar.tsx';
 import styles from './OverRunPage.module.css';
@@ -23,7 +23,7 @@ import styles from './OverRunPage.module.css';
  * Renders one of `overlayPages` and pauses the run behind it. Opening another run or starting a comparison closes the overlay
  * page, unless it shows the run beside its own content.
  */
-export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonly Panel[] }) {
+export function OverlayPage({ shows, panels }: { shows: OverRun; panels: readonly Panel[] }) {
   const page = usePage();
   const layout = useLayout();
   const words = useWords();
@@ -41,7 +41,7 @@ export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonl
     ];
     return () => stops.forEach((stop) => stop());
   }, [page]);
-  const { View, Bar } = overRunPages[shows];
+  const { View, Bar } = overlayPages[shows];
   const bar =
     Bar === undefined ? null : (
       <Late>
@@ -82,26 +82,26 @@ export function OverRunPage({ shows, panels }: { shows: OverRun; panels: readonl
 // asks for its texts.
 
 /** Props of every overlay page: the components for showing the run, and a callback that opens the file picker. */
-interface OverRunProps extends RunBesideProps {
+interface OverlayPageProps extends RunPreviewProps {
   readonly onFile: () => void;
 }
 
-interface OverRunEntry {
-  readonly View: ComponentType<OverRunProps>;
+interface OverlayPageEntry {
+  readonly View: ComponentType<OverlayPageProps>;
   /** Replaces the page's title in the top bar. */
   readonly Bar?: ComponentType<{ short: boolean }>;
 }
 
 // Each page is loaded on demand, together with its runs and texts.
-const foreign = () => import('./ForeignPage.tsx');
+const loadImportedLogsPage = () => import('./ForeignPage.tsx');
 
-const overRunPages: Readonly<Record<OverRun, OverRunEntry>> = {
+const overlayPages: Readonly<Record<OverRun, OverlayPageEntry>> = {
   library: { View: lazyPart(async () => (await import('../features/library/Library.tsx')).LibraryPage) },
   course: { View: lazyPart(async () => (await import('../features/course/Course.tsx')).CoursePage) },
-  homework: { View: lazyPart(async () => (await import('./homeworkParts.ts')).homeworkParts.page()) },
-  numbers: { View: lazyPart(async () => (await import('./NumbersPage.tsx')).NumbersPage) },
+  homework: { View: lazyPart(async () => (await import('./homeworkParts.ts')).homeworkLoaders.page()) },
+  numbers: { View: lazyPart(async () => (await import('./NumbersPage.tsx')).ExperimentsPage) },
   foreign: {
-    View: lazyPart(async () => (await foreign()).ForeignPage),
-    Bar: lazyPart(async () => (await foreign()).ForeignBar),
+    View: lazyPart(async () => (await loadImportedLogsPage()).ImportedLogsPage),
+    Bar: lazyPart(async () => (await loadImportedLogsPage()).ForeignBar),
   },
 };

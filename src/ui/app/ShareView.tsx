@@ -23,7 +23,7 @@ const Logs = lazy(async () => {
 });
 
 /** Returns the Share dialog's component. The caller passes in the stage's components, which are part of the initial bundle. */
-export function shareWith(stage: Pick<ExportableViews, 'Headline' | 'Stage'>) {
+export function createShareDialog(stage: Pick<ExportableViews, 'Headline' | 'Stage'>) {
   const parts: ExportableViews = { ...stage, Logs, Timeline: TimelinePicture };
   return function Share({ onClose }: { onClose: () => void }) {
     return <ShareDialog onClose={onClose} pictured={parts} />;

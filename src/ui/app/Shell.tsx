@@ -17,18 +17,28 @@ import { type DialogName, openDialog, useUi } from '../state/uiStore.ts';
 import { CalmLayout } from './calm/CalmLayout.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { MobileLayout, WideLayout } from './layouts.ts';
-import { followRuns, followVersions, Handout, Notices, OverRunPage, preloadParts, Presenter, WorkStrip, WriteFrame } from './lazyParts.ts';
+import {
+  startRunTracking,
+  startUpdateChecks,
+  Handout,
+  Notices,
+  OverlayPage,
+  preloadParts,
+  Presenter,
+  WorkProgressBar,
+  EditorLayout,
+} from './lazyParts.ts';
 import { panels } from './panels.ts';
-import { useKeyboard } from './useKeyboard.ts';
+import { useKeyboardShortcuts } from './useKeyboard.ts';
 import styles from './Shell.module.css';
 
 /** Shows a card when the engine has died or stopped responding, with ways to recover. The page beneath it is left unchanged. */
-function EngineTrouble() {
+function EngineFaultAlert() {
   const trouble = usePageState((state) => state.trouble ?? null);
-  return trouble === null ? null : <Card trouble={trouble} />;
+  return trouble === null ? null : <EngineFaultCard trouble={trouble} />;
 }
 
-function Card({ trouble }: { trouble: Trouble }) {
+function EngineFaultCard({ trouble }: { trouble: Trouble }) {
   const words = useWords().engine;
   const page = usePage();
   const events = useClusterState((state) => state.frame.eventCount);
@@ -70,24 +80,24 @@ const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
   compare: lazyPart(async () => (await import('../features/compare/CompareDialog.tsx')).CompareDialog),
   members: lazyPart(async () => (await import('../features/members/MembersDialog.tsx')).MembersDialog),
   client: lazyPart(async () => (await import('../features/clients/AddClientDialog.tsx')).AddClientDialog),
-  share: lazyPart(async () => (await import('./ShareView.tsx')).shareWith({ Headline: Caption, Stage })),
+  share: lazyPart(async () => (await import('./ShareView.tsx')).createShareDialog({ Headline: Caption, Stage })),
   reading: lazyPart(async () => (await import('../features/importedLogs/ReadingDialog.tsx')).ImportDialog),
   marks: lazyPart(async () => (await import('../features/stage/MarkNames.tsx')).MarkNames),
   help: lazyPart(async () => (await import('./HelpDialog.tsx')).HelpDialog),
-  network: lazyPart(async () => (await import('./FoundWindows.tsx')).NetworkWindow),
+  network: lazyPart(async () => (await import('./FoundWindows.tsx')).NetworkSettingsWindow),
   properties: lazyPart(async () => (await import('./FoundWindows.tsx')).PropertiesWindow),
   palette: lazyPart(async () => (await import('./CommandPalette.tsx')).CommandPalette),
 };
 
 /** These dialogs refer to the cluster's current state, so playback pauses while one is open. */
-const aboutNow: readonly (DialogName | null)[] = ['partition', 'members', 'share', 'marks'];
+const pausingDialogs: readonly (DialogName | null)[] = ['partition', 'members', 'share', 'marks'];
 
 /** Renders the open dialog, if any. */
 function Dialogs() {
   const name = useUi((state) => state.dialog);
   const page = usePage();
   useEffect(() => {
-    if (!aboutNow.includes(name) || !page.store.getState().playing) return;
+    if (!pausingDialogs.includes(name) || !page.store.getState().playing) return;
     page.pause();
     return () => page.play();
   }, [page, name]);
@@ -103,7 +113,7 @@ function Dialogs() {
 const carriesFiles = (event: DragEvent) => event.dataTransfer.types.includes('Files');
 
 /** Elements that handle pasting themselves. */
-const TAKES_TEXT = 'input, textarea, [contenteditable=true]';
+const TEXT_FIELD_SELECTOR = 'input, textarea, [contenteditable=true]';
 
 /** Opens dropped or pasted data, and closes any dialog that would hide it. Returns false if there was nothing to open. */
 function open(files: RunFileActions, carried: DataTransfer): boolean {
@@ -115,7 +125,7 @@ function open(files: RunFileActions, carried: DataTransfer): boolean {
 function usePaste(files: RunFileActions): void {
   useEffect(() => {
     const onPaste = (event: ClipboardEvent) => {
-      const inField = event.target instanceof Element && event.target.closest(TAKES_TEXT) !== null;
+      const inField = event.target instanceof Element && event.target.closest(TEXT_FIELD_SELECTOR) !== null;
       if (event.defaultPrevented || inField || event.clipboardData === null) return;
       if (open(files, event.clipboardData)) event.preventDefault();
     };
@@ -125,7 +135,7 @@ function usePaste(files: RunFileActions): void {
 }
 
 /** Opens the files named by `raft-playground FILE…`. The query parameter `handed` signals that there are some. */
-function useHandedFiles(files: RunFileActions): void {
+function useCliFiles(files: RunFileActions): void {
   const page = usePage();
   const { notHanded } = useWords().files;
   useEffect(() => {
@@ -140,7 +150,7 @@ function DropZone({ children }: { children: ReactNode }) {
   const files = useRunFiles();
   const [over, setOver] = useState(false);
   usePaste(files);
-  useHandedFiles(files);
+  useCliFiles(files);
   // `dragenter` on a child fires before `dragleave` on its parent, so count the nesting depth.
   const depth = useRef(0);
   const settle = (change: number) => {
@@ -169,13 +179,13 @@ function DropZone({ children }: { children: ReactNode }) {
 }
 
 /** Loads and starts everything that the first paint doesn't need. */
-function LaterParts() {
+function DeferredParts() {
   const page = usePage();
   const words = useWords();
   useEffect(() => preloadParts(words), [words]);
   useEffect(() => {
-    followRuns(page);
-    followVersions(page);
+    startRunTracking(page);
+    startUpdateChecks(page);
   }, [page]);
   return (
     <>
@@ -184,7 +194,7 @@ function LaterParts() {
       </Suspense>
       <Late>
         <Handout />
-        <WorkStrip />
+        <WorkProgressBar />
       </Late>
     </>
   );
@@ -201,12 +211,12 @@ export function Shell() {
   const calm = useRoom((state) => !state.everything) && !compared;
   const hasCode = useClusterState(({ setup }) => setup.cluster.code !== undefined);
   const words = useWords();
-  useKeyboard();
+  useKeyboardShortcuts();
   useUncaughtErrors();
   useEffect(() => keepBookmarks(page), [page]);
   return (
     <DropZone>
-      <Suspense fallback={<Fetching />}>{over !== null && <OverRunPage shows={over} panels={panels} />}</Suspense>
+      <Suspense fallback={<Fetching />}>{over !== null && <OverlayPage shows={over} panels={panels} />}</Suspense>
       {presenting && (
         <ErrorBoundary part={words.app.parts.presentation}>
           <Late>
@@ -218,7 +228,7 @@ export function Shell() {
       <Activity mode={over !== null || presenting ? 'hidden' : 'visible'}>
         <Suspense fallback={<Fetching />}>
           {hasCode && !compared ? (
-            <WriteFrame layout={layout} />
+            <EditorLayout layout={layout} />
           ) : layout === 'mobile' ? (
             <MobileLayout />
           ) : calm ? (
@@ -229,9 +239,9 @@ export function Shell() {
         </Suspense>
       </Activity>
       <WhenIdle>
-        <LaterParts />
+        <DeferredParts />
       </WhenIdle>
-      <EngineTrouble />
+      <EngineFaultAlert />
       <ErrorBoundary part={words.app.parts.window}>
         <Dialogs />
       </ErrorBoundary>
@@ -244,20 +254,20 @@ function useUncaughtErrors(): void {
   const page = usePage();
   const { failure: words } = useWords();
   useEffect(() => {
-    const told = new Set<string>();
-    const tell = (thrown: unknown) => {
+    const reported = new Set<string>();
+    const report = (thrown: unknown) => {
       if (isMissingPart(thrown)) {
         page.notify('bad', words.missing, { label: words.reload, run: () => location.reload() });
         return;
       }
       const sentence = thrown instanceof Error ? thrown.message : String(thrown);
       // The browser's warning about a ResizeObserver loop is not an error of the page.
-      if (told.has(sentence) || sentence.startsWith('ResizeObserver loop')) return;
-      told.add(sentence);
+      if (reported.has(sentence) || sentence.startsWith('ResizeObserver loop')) return;
+      reported.add(sentence);
       page.notify('bad', words.inPage(sentence));
     };
-    const onError = (event: ErrorEvent) => tell(event.error ?? event.message);
-    const onRejection = (event: PromiseRejectionEvent) => tell(event.reason);
+    const onError = (event: ErrorEvent) => report(event.error ?? event.message);
+    const onRejection = (event: PromiseRejectionEvent) => report(event.reason);
     window.addEventListener('error', onError);
     window.addEventListener('unhandledrejection', onRejection);
     return () => {

@@ -12,13 +12,13 @@ interface HandleKind {
   /** The change in size for one press of an arrow key. */
   readonly step: number;
   /** The factor that turns a size into the whole number that screen readers announce. */
-  readonly said: number;
+  readonly ariaScale: number;
 }
 
 const kinds: Record<PanelSize, HandleKind> = {
-  stageShare: { across: 'x', before: true, step: 0.02, said: 100 },
-  inspector: { across: 'x', before: false, step: 16, said: 1 },
-  timeline: { across: 'y', before: false, step: 16, said: 1 },
+  stageShare: { across: 'x', before: true, step: 0.02, ariaScale: 100 },
+  inspector: { across: 'x', before: false, step: 16, ariaScale: 1 },
+  timeline: { across: 'y', before: false, step: 16, ariaScale: 1 },
 };
 
 /**
@@ -28,7 +28,7 @@ const kinds: Record<PanelSize, HandleKind> = {
 export function SplitHandle({ of, usual }: { of: PanelSize; usual: number }) {
   const words = useWords().app.split[of];
   const size = useRoom((state) => state[of]) ?? usual;
-  const { across, before, step, said } = kinds[of];
+  const { across, before, step, ariaScale } = kinds[of];
   const held = useRef(false);
   const grip = (event: PointerEvent<HTMLDivElement>) => {
     if (event.button !== 0) return;
@@ -49,7 +49,7 @@ export function SplitHandle({ of, usual }: { of: PanelSize; usual: number }) {
     event.preventDefault();
     setSize(of, size + ((event.key === more) === before ? step : -step));
   };
-  const [least, most] = bounds[of];
+  const [min, max] = bounds[of];
   return (
     <div
       className={styles.handle}
@@ -58,9 +58,9 @@ export function SplitHandle({ of, usual }: { of: PanelSize; usual: number }) {
       tabIndex={0}
       aria-orientation={across === 'x' ? 'vertical' : 'horizontal'}
       aria-label={words.label}
-      aria-valuenow={Math.round(said * size)}
-      aria-valuemin={Math.round(said * least)}
-      aria-valuemax={Math.round(said * most)}
+      aria-valuenow={Math.round(ariaScale * size)}
+      aria-valuemin={Math.round(ariaScale * min)}
+      aria-valuemax={Math.round(ariaScale * max)}
       title={words.title}
       onPointerDown={grip}
       onPointerMove={drag}

@@ -17,8 +17,8 @@ import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { setRoom, textSizes, useRoom } from '../state/roomStore.ts';
 import { openDialog, showOverRun, showTab } from '../state/uiStore.ts';
-import { BugChip, EverythingSwitch, Logo } from './BarParts.tsx';
-import { type PhonePanel, phoneWords } from './panel.ts';
+import { BugChip, FullLayoutSwitch, Logo } from './BarParts.tsx';
+import { type PhonePanel, phonePanelLabels } from './panel.ts';
 import { useActionMenu } from './useActionMenu.ts';
 import styles from './TopBar.module.css';
 
@@ -43,7 +43,7 @@ function ThemeMenu() {
 }
 
 /** Shows the current leader, term and commit index. */
-export function Facts({ short = false }: { short?: boolean }) {
+export function ClusterStatusSummary({ short = false }: { short?: boolean }) {
   const { facts: words } = useWords().app;
   const term = useClusterState(({ frame }) => displayedTerm(frame));
   const leaders = useClusterState(({ frame }) => currentLeaders(frame).map(({ id }) => id), 'shallow');
@@ -167,7 +167,7 @@ export function TopBar({
       {over === null && <BugChip />}
       {chip}
       <div className={styles.space} />
-      {alone && <Facts />}
+      {alone && <ClusterStatusSummary />}
       {alone && <InvariantsPill />}
       {over !== null && (
         <Button onClick={() => showOverRun(null)}>
@@ -184,7 +184,7 @@ export function TopBar({
         <IconButton label={bar.help} shortcut="?" onClick={() => openDialog('help')}>
           <CircleHelp size={16} />
         </IconButton>
-        {alone && chip === undefined && <EverythingSwitch />}
+        {alone && chip === undefined && <FullLayoutSwitch />}
       </nav>
     </header>
   );
@@ -208,7 +208,7 @@ function TextSizeMenu() {
 }
 
 /** Renders the phone's overflow menu. `own` holds the entries of a lesson or story, which come first. */
-export function MoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhonePanel[]; own?: readonly MenuEntry[] }) {
+export function MobileMoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhonePanel[]; own?: readonly MenuEntry[] }) {
   const page = usePage();
   const theme = usePageState((state) => state.theme);
   const comparing = usePageState((state) => state.second !== null);
@@ -228,7 +228,7 @@ export function MoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhonePanel[]
         ...(tabs.length > 0 ? ['separator' as const] : []),
         ...tabs
           .filter(({ phone }) => phone.inMenu)
-          .map((panel) => ({ label: phoneWords(panel, all).label, run: () => showTab('phone', panel.id) })),
+          .map((panel) => ({ label: phonePanelLabels(panel, all).label, run: () => showTab('phone', panel.id) })),
         'separator',
         ...menu('cluster'),
         'separator',
@@ -259,10 +259,10 @@ export function MobileHeader({ tabs, chip }: { tabs: readonly PhonePanel[]; chip
       <div className={styles.headerBar}>
         <h1 className={styles.headerName}>{name}</h1>
         <InvariantsPill short />
-        <MoreMenu tabs={tabs} />
+        <MobileMoreMenu tabs={tabs} />
       </div>
       <div className={styles.headerFacts}>
-        <Facts short />
+        <ClusterStatusSummary short />
         <BugChip />
         {chip}
         {title !== null && !buggy && chip === undefined && (

@@ -15,10 +15,10 @@ import { useWords } from '../state/language.tsx';
 import { usePageState } from '../state/PageProvider.tsx';
 import { type LayoutName, setRoom, useRoom } from '../state/roomStore.ts';
 import { showTab, type StatusKind, useUi } from '../state/uiStore.ts';
-import { useTimeHeight } from './calm/CalmFrame.tsx';
+import { usePublishTimelineHeight } from './calm/CalmFrame.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { CompareWide, OverPanel } from './lazyParts.ts';
-import { chosen, docked, INSPECTOR, type Panel, usePresent } from './panel.ts';
+import { ComparisonLayout, OverlayPanel } from './lazyParts.ts';
+import { findPanelOrFirst, panelsInDock, DEFAULT_INSPECTOR_WIDTH, type Panel, useAvailablePanels } from './panel.ts';
 import { panels as all } from './panels.ts';
 import { PanelView } from './PanelView.tsx';
 import { SplitHandle } from './SplitHandle.tsx';
@@ -40,16 +40,16 @@ interface ColumnProps {
  * Renders the panels docked on one side as tabs. Renders nothing if there are none, and a narrow strip if the right column is
  * collapsed.
  */
-export function Column({ side, panels, beside, status, children }: ColumnProps) {
+export function PanelColumn({ side, panels, beside, status, children }: ColumnProps) {
   const words = useWords();
-  const present = usePresent(docked(panels, side));
-  const shown = chosen(
+  const present = useAvailablePanels(panelsInDock(panels, side));
+  const shown = findPanelOrFirst(
     present,
     useUi((state) => state.tabs[side]),
   );
   const folded = useRoom((state) => side === 'right' && state.rightFolded);
   if (shown === null) return null;
-  if (folded) return <Rail panels={present} />;
+  if (folded) return <CollapsedColumn panels={present} />;
   if (side === 'left' && present.length === 1) {
     // A single panel needs no tab.
     return (
@@ -99,7 +99,7 @@ export function Column({ side, panels, beside, status, children }: ColumnProps) 
 }
 
 /** Renders a collapsed column as a strip of panel names, each of which expands it again. */
-function Rail({ panels }: { panels: readonly Panel[] }) {
+function CollapsedColumn({ panels }: { panels: readonly Panel[] }) {
   const words = useWords();
   return (
     <section className={styles.rail} data-region="right" data-folded aria-label={words.app.regions.right}>
@@ -119,21 +119,21 @@ function Rail({ panels }: { panels: readonly Panel[] }) {
 const HEIGHTS = { tablet: 180, wide: 224, folded: 78 } as const;
 
 /** Height of the status line in px, by its content. In a short window it is capped at the height for a violation. */
-const STATUS_LINE: Record<StatusKind, number> = { invitation: 80, violation: 44, happened: 36 };
+const STATUS_LINE_HEIGHTS: Record<StatusKind, number> = { invitation: 80, violation: 44, happened: 36 };
 
 /**
  * Renders the status line, the playback controls and the timeline. The timeline shrinks to a strip in a short window, or when the
  * user collapses it.
  */
-export function TimeRegion({ panels, tight = false }: { panels: readonly Panel[]; tight?: boolean }) {
+export function TimelineRegion({ panels, tight = false }: { panels: readonly Panel[]; tight?: boolean }) {
   const { app: words } = useWords();
   const usual = useRoom((state) => (tight || state.layout === 'tablet' ? HEIGHTS.tablet : HEIGHTS.wide));
   const folded = useRoom((state) => state.timelineFolded ?? state.short);
   const height = useRoom((state) => state.timeline) ?? usual;
-  const line = STATUS_LINE[useStatusKind()];
+  const line = STATUS_LINE_HEIGHTS[useStatusKind()];
   const low = useRoom((state) => state.short);
-  const top = low ? Math.min(line, STATUS_LINE.violation) : line;
-  useTimeHeight(top + (folded ? HEIGHTS.folded : height));
+  const top = low ? Math.min(line, STATUS_LINE_HEIGHTS.violation) : line;
+  usePublishTimelineHeight(top + (folded ? HEIGHTS.folded : height));
   return (
     <section className={styles.region} style={{ '--status-line': `${top}px` } as CSSProperties} aria-label={words.regions.time}>
       <StatusLine />
@@ -153,7 +153,7 @@ export function TimeRegion({ panels, tight = false }: { panels: readonly Panel[]
           </IconButton>
         </div>
         <div className={styles.timeline}>
-          {folded ? <Strip /> : docked(panels, 'time').map((panel) => <PanelView key={panel.id} panel={panel} />)}
+          {folded ? <Strip /> : panelsInDock(panels, 'time').map((panel) => <PanelView key={panel.id} panel={panel} />)}
         </div>
       </div>
     </section>
@@ -161,7 +161,7 @@ export function TimeRegion({ panels, tight = false }: { panels: readonly Panel[]
 }
 
 /** The stage's default share of the width. */
-const STAGE_SHARE = 0.55;
+const DEFAULT_STAGE_SHARE = 0.55;
 
 interface WideProps {
   readonly layout: Exclude<LayoutName, 'mobile'>;
@@ -175,7 +175,7 @@ export function WideLayout({ layout, panels = all }: { layout: WideProps['layout
   return (
     <div className={styles.page} data-layout={layout}>
       <TopBar compact={layout !== 'desktop'} />
-      <Column side="left" panels={panels} />
+      <PanelColumn side="left" panels={panels} />
       {second === null ? (
         <OneCluster layout={layout} panels={panels} />
       ) : (
@@ -187,7 +187,7 @@ export function WideLayout({ layout, panels = all }: { layout: WideProps['layout
               </Fetching>
             }
           >
-            <CompareWide second={second} layout={layout} panels={panels} />
+            <ComparisonLayout second={second} layout={layout} panels={panels} />
           </Suspense>
         </ErrorBoundary>
       )}
@@ -198,9 +198,9 @@ export function WideLayout({ layout, panels = all }: { layout: WideProps['layout
 /** Renders the stage, the right column with the inspector, and the timeline region. */
 function OneCluster({ layout, panels }: WideProps) {
   const words = useWords();
-  const share = useRoom((state) => state.stageShare) ?? STAGE_SHARE;
-  const inspector = useRoom((state) => state.inspector) ?? INSPECTOR;
-  const noColumn = usePresent(docked(panels, 'right')).length === 0;
+  const share = useRoom((state) => state.stageShare) ?? DEFAULT_STAGE_SHARE;
+  const inspector = useRoom((state) => state.inspector) ?? DEFAULT_INSPECTOR_WIDTH;
+  const noColumn = useAvailablePanels(panelsInDock(panels, 'right')).length === 0;
   const folded = useRoom((state) => state.rightFolded) || noColumn;
   const stacked = layout === 'tablet';
   return (
@@ -209,19 +209,19 @@ function OneCluster({ layout, panels }: WideProps) {
         className={styles.main}
         style={{ '--stage-share': stacked ? undefined : share, '--inspector': `${inspector}px` } as CSSProperties}
       >
-        {docked(panels, 'stage').map((panel) => (
+        {panelsInDock(panels, 'stage').map((panel) => (
           <section key={panel.id} className={styles.stage} aria-label={panel.words(words).label}>
             <PanelView panel={panel} />
           </section>
         ))}
-        {!stacked && !folded && <SplitHandle of="stageShare" usual={STAGE_SHARE} />}
-        <Column
+        {!stacked && !folded && <SplitHandle of="stageShare" usual={DEFAULT_STAGE_SHARE} />}
+        <PanelColumn
           side="right"
           panels={panels}
           beside={
             !stacked && (
               <Late>
-                <OverPanel place="beside" panels={panels} />
+                <OverlayPanel place="beside" panels={panels} />
               </Late>
             )
           }
@@ -229,10 +229,10 @@ function OneCluster({ layout, panels }: WideProps) {
           <div className={styles.client} data-region="client">
             <ClientBar />
           </div>
-        </Column>
-        <Late>{(stacked || folded) && <OverPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}</Late>
+        </PanelColumn>
+        <Late>{(stacked || folded) && <OverlayPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}</Late>
       </main>
-      <TimeRegion panels={panels} />
+      <TimelineRegion panels={panels} />
     </>
   );
 }

@@ -17,7 +17,7 @@ import { present } from '../state/roomStore.ts';
 import { changeGrain, nextSpeed, stepBack, stepOn } from '../state/stepping.ts';
 import { hurry, nextInStory, previousInStory, toggleOrAgain } from '../state/storyWalk.ts';
 import { type DialogName, foldStatusLine, invite, showOverRun, showTab, uiStore } from '../state/uiStore.ts';
-import { toggleEverything, toggleLogs, toggleTimeline } from './partKeys.ts';
+import { toggleFullLayout, toggleLogsPanel, toggleTimeline } from './partKeys.ts';
 
 /** Returns the selected node, or the node of the selected entry or event. Null if a message, a link or nothing is selected. */
 function selectedNode({ selection, events }: Pick<ClusterState, 'selection' | 'events'>): NodeId | null {
@@ -33,7 +33,7 @@ function selectedNode({ selection, events }: Pick<ClusterState, 'selection' | 'e
 }
 
 /** The objects and callbacks that an action can use. */
-export interface PageTools {
+export interface ActionContext {
   readonly page: Page;
   /** The cluster that actions apply to. */
   readonly cluster: Cluster;
@@ -41,7 +41,7 @@ export interface PageTools {
   openDialog(name: DialogName): void;
   readonly files: RunFileActions;
   /** Downloads the run up to the cursor as a manual schedule, with one step for each delivery. */
-  schedule(event: null): void;
+  downloadSchedule(event: null): void;
   /** Moves the focus to the client bar. */
   focusClient(): void;
   /** Moves the focus to the lesson, which has its own keyboard shortcuts. */
@@ -55,7 +55,7 @@ export type ActionId = keyof FirstWords['actions']['names'];
 export type ActionGroup = keyof FirstWords['actions']['groups'];
 
 /** The sections of the menus: opening runs and lessons, exporting the current run, changing its cluster, and the page itself. */
-export type MenuPart = 'runs' | 'export' | 'cluster' | 'page';
+export type MenuSection = 'runs' | 'export' | 'cluster' | 'page';
 
 interface ActionEntry {
   readonly id: ActionId;
@@ -66,28 +66,28 @@ interface ActionEntry {
    */
   readonly keys: readonly string[];
   /** The shortcut's label, if it differs from `keys`. */
-  readonly printed?: string;
+  readonly keysLabel?: string;
   /** Whether the action is available; always, if omitted. While it isn't, its keys are left to the browser. */
   readonly when?: (state: ClusterState) => boolean;
   /** The menu section that lists the action. If omitted, no menu does. */
-  readonly menu?: MenuPart;
+  readonly menu?: MenuSection;
   /** Limits the menu entry to one layout, because the other offers the action elsewhere or has no use for it. */
   readonly only?: 'wide' | 'phone';
-  readonly run: (tools: PageTools, key: string) => void;
+  readonly run: (tools: ActionContext, key: string) => void;
 }
 
 /** An action that gets its own button when the top bar is wide enough. */
-export interface BarAction extends ActionEntry {
+export interface TopBarAction extends ActionEntry {
   readonly id: keyof FirstWords['app']['bar']['buttons'];
   /** The button's icon and its size in `px`. With `alone`, the label may be hidden to save space. */
   readonly icon: { readonly Icon: LucideIcon; readonly px: number; readonly alone?: true };
 }
 
-export type Action = BarAction | (ActionEntry & { readonly icon?: undefined });
+export type PageAction = TopBarAction | (ActionEntry & { readonly icon?: undefined });
 
 /** Calls `then` with the selected node, or asks the user to select one first. */
 function withNode(
-  { page, cluster, words: { actions: words } }: PageTools,
+  { page, cluster, words: { actions: words } }: ActionContext,
   purpose: keyof FirstWords['actions']['purposes'],
   then: (node: NodeId) => void,
 ): void {
@@ -100,19 +100,19 @@ function statusOf(cluster: Cluster, node: NodeId): 'up' | 'paused' | 'down' {
   return cluster.store.getState().frame.nodes.find((each) => each.id === node)?.status ?? 'down';
 }
 
-function crashOrRestart({ page, cluster }: PageTools): void {
+function crashOrRestart({ page, cluster }: ActionContext): void {
   const node = selectedNode(cluster.store.getState());
   if (node === null) crashLeader(page, cluster);
   else void cluster.command({ type: statusOf(cluster, node) === 'down' ? 'restart' : 'crash', node });
 }
 
-function selectByNumber({ page, cluster, words }: PageTools, key: string): void {
+function selectByNumber({ page, cluster, words }: ActionContext, key: string): void {
   const node = cluster.store.getState().frame.nodes[Number(key) - 1];
   if (node === undefined) page.notify('info', words.actions.noSuchNode(key));
   else cluster.select({ kind: 'node', node: node.id });
 }
 
-function clear(page: Page, cluster: Cluster): void {
+function handleEscape(page: Page, cluster: Cluster): void {
   if (uiStore.getState().over !== null) showOverRun(null);
   else if (page.store.getState().tool !== 'select') page.setTool('select');
   else if (cluster.store.getState().selection !== null) cluster.select(null);
@@ -123,22 +123,22 @@ function stepSpeed(page: Page, direction: -1 | 1): void {
   page.setSpeed(nextSpeed(page.store.getState().speed, direction));
 }
 
-const time: readonly Action[] = [
+const timeActions: readonly PageAction[] = [
   { id: 'toggle', group: 'time', keys: ['Space'], run: ({ page }) => void (hurry(page) || toggleOrAgain(page)) },
-  { id: 'stepForward', group: 'time', keys: ['ArrowRight'], printed: '→', run: ({ page }) => stepOn(page) },
-  { id: 'stepBack', group: 'time', keys: ['ArrowLeft'], printed: '←', run: ({ page }) => stepBack(page) },
+  { id: 'stepForward', group: 'time', keys: ['ArrowRight'], keysLabel: '→', run: ({ page }) => stepOn(page) },
+  { id: 'stepBack', group: 'time', keys: ['ArrowLeft'], keysLabel: '←', run: ({ page }) => stepBack(page) },
   {
     id: 'nodeForward',
     group: 'time',
     keys: ['Shift+ArrowRight'],
-    printed: 'Shift →',
+    keysLabel: 'Shift →',
     run: (tools) => withNode(tools, 'follow', (node) => tools.page.stepForward(node)),
   },
   {
     id: 'nodeBack',
     group: 'time',
     keys: ['Shift+ArrowLeft'],
-    printed: 'Shift ←',
+    keysLabel: 'Shift ←',
     run: (tools) => withNode(tools, 'follow', (node) => tools.page.stepBack(node)),
   },
   { id: 'finer', group: 'time', keys: [','], run: () => changeGrain(-1) },
@@ -146,25 +146,25 @@ const time: readonly Action[] = [
   { id: 'skipWait', group: 'time', keys: ['j'], run: ({ page }) => page.skipWait() },
   { id: 'end', group: 'time', keys: ['End'], run: ({ page }) => page.seekEnd() },
   { id: 'start', group: 'time', keys: ['Home'], run: ({ page }) => page.seekStart() },
-  { id: 'nextChapter', group: 'time', keys: ['PageDown'], printed: 'PgDn', when: showsStory, run: ({ page }) => nextInStory(page) },
-  { id: 'previousChapter', group: 'time', keys: ['PageUp'], printed: 'PgUp', when: showsStory, run: ({ page }) => previousInStory(page) },
-  { id: 'undo', group: 'time', keys: ['Mod+z'], printed: 'Ctrl Z', run: ({ page }) => page.undo() },
-  { id: 'redo', group: 'time', keys: ['Mod+Shift+z', 'Mod+y'], printed: 'Ctrl Shift Z', run: ({ page }) => page.redo() },
+  { id: 'nextChapter', group: 'time', keys: ['PageDown'], keysLabel: 'PgDn', when: showsStory, run: ({ page }) => nextInStory(page) },
+  { id: 'previousChapter', group: 'time', keys: ['PageUp'], keysLabel: 'PgUp', when: showsStory, run: ({ page }) => previousInStory(page) },
+  { id: 'undo', group: 'time', keys: ['Mod+z'], keysLabel: 'Ctrl Z', run: ({ page }) => page.undo() },
+  { id: 'redo', group: 'time', keys: ['Mod+Shift+z', 'Mod+y'], keysLabel: 'Ctrl Shift Z', run: ({ page }) => page.redo() },
   { id: 'slower', group: 'time', keys: ['['], run: ({ page }) => stepSpeed(page, -1) },
   { id: 'faster', group: 'time', keys: [']'], run: ({ page }) => stepSpeed(page, 1) },
 ];
 
 /** Actions on the selected node: membership changes, leadership transfer and taking a snapshot. */
-const memberKeys: readonly Action[] = [
-  memberKey('learner', []),
-  memberKey('voter', []),
-  memberKey('remove', []),
-  memberKey('transfer', ['l']),
-  memberKey('snapshot', []),
+const membershipActions: readonly PageAction[] = [
+  membershipAction('learner', []),
+  membershipAction('voter', []),
+  membershipAction('remove', []),
+  membershipAction('transfer', ['l']),
+  membershipAction('snapshot', []),
 ];
 
-function memberKey(id: MemberAction['id'], keys: readonly string[]): Action {
-  const run = (tools: PageTools): void =>
+function membershipAction(id: MemberAction['id'], keys: readonly string[]): PageAction {
+  const run = (tools: ActionContext): void =>
     withNode(tools, 'member', (node) => {
       const made = commandFor(tools, node, id);
       if (typeof made === 'string') tools.page.notify('info', { kind: 'notNow', node, reason: made });
@@ -177,7 +177,7 @@ function memberKey(id: MemberAction['id'], keys: readonly string[]): Action {
  * Returns the command for a membership action, or the reason why it isn't possible. A leader transfers leadership to the node
  * with the most of its log.
  */
-function commandFor({ cluster }: PageTools, id: NodeId, what: MemberAction['id']): RunCommand | MemberActionBlocker {
+function commandFor({ cluster }: ActionContext, id: NodeId, what: MemberAction['id']): RunCommand | MemberActionBlocker {
   const { frame } = cluster.store.getState();
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) return 'notThere';
@@ -186,12 +186,12 @@ function commandFor({ cluster }: PageTools, id: NodeId, what: MemberAction['id']
   return leaderTransferTargets(frame, node)[0]?.command ?? 'noOtherVoter';
 }
 
-const nodes: readonly Action[] = [
+const nodeActions: readonly PageAction[] = [
   {
     id: 'selectNode',
     group: 'nodes',
     keys: ['1', '2', '3', '4', '5', '6', '7', '8', '9'],
-    printed: '1–9',
+    keysLabel: '1–9',
     run: selectByNumber,
   },
   { id: 'crash', group: 'nodes', keys: ['c'], run: crashOrRestart },
@@ -215,19 +215,19 @@ const nodes: readonly Action[] = [
   },
   { id: 'addNode', group: 'nodes', keys: ['a'], menu: 'cluster', run: ({ page, cluster }) => void addNode(page, cluster) },
   { id: 'members', group: 'nodes', keys: ['m'], menu: 'cluster', run: (tools) => tools.openDialog('members') },
-  ...memberKeys,
+  ...membershipActions,
   { id: 'hunt', group: 'page', keys: [], menu: 'cluster', only: 'wide', run: () => showTab('right', 'hunt') },
   { id: 'why', group: 'nodes', keys: ['w'], run: (tools) => tools.showWhy() },
 ];
 
-const network: readonly Action[] = [
+const networkActions: readonly PageAction[] = [
   { id: 'slice', group: 'network', keys: ['x'], run: ({ page }) => page.setTool('slice') },
   { id: 'partition', group: 'network', keys: ['g'], menu: 'cluster', only: 'phone', run: (tools) => tools.openDialog('partition') },
   {
     id: 'heal',
     group: 'network',
     keys: ['h', 'Delete'],
-    printed: 'H',
+    keysLabel: 'H',
     menu: 'cluster',
     only: 'phone',
     run: ({ cluster }) => void cluster.command({ type: 'heal', links: null }),
@@ -241,7 +241,7 @@ const network: readonly Action[] = [
   { id: 'stopClients', group: 'network', keys: [], run: ({ page, cluster }) => stopClients(page, cluster) },
 ];
 
-const page: readonly Action[] = [
+const pageActions: readonly PageAction[] = [
   {
     id: 'newRun',
     group: 'page',
@@ -270,12 +270,12 @@ const page: readonly Action[] = [
     id: 'write',
     group: 'page',
     keys: ['Shift+w'],
-    printed: 'Shift W',
+    keysLabel: 'Shift W',
     menu: 'runs',
     icon: { Icon: Code, px: 15, alone: true },
     run: ({ page }) => void import('../state/editor/openWrite.ts').then(({ openWrite }) => openWrite(page)),
   },
-  { id: 'numbers', group: 'page', keys: ['Shift+n'], printed: 'Shift N', menu: 'runs', run: () => showOverRun('numbers') },
+  { id: 'numbers', group: 'page', keys: ['Shift+n'], keysLabel: 'Shift N', menu: 'runs', run: () => showOverRun('numbers') },
   { id: 'lesson', group: 'page', keys: ['q'], when: showsLesson, run: (tools) => tools.focusLesson() },
   {
     id: 'compare',
@@ -286,15 +286,15 @@ const page: readonly Action[] = [
     run: (tools) => tools.openDialog('compare'),
   },
   { id: 'endComparison', group: 'page', keys: [], menu: 'runs', only: 'phone', run: ({ page }) => page.endComparison() },
-  { id: 'everything', group: 'page', keys: ['Shift+e'], printed: 'Shift E', run: () => toggleEverything() },
-  { id: 'logs', group: 'page', keys: ['Shift+l'], printed: 'Shift L', run: () => toggleLogs() },
-  { id: 'timeline', group: 'page', keys: ['Shift+t'], printed: 'Shift T', run: () => toggleTimeline() },
-  { id: 'present', group: 'page', keys: ['Shift+p'], printed: 'Shift P', run: () => present(true) },
+  { id: 'everything', group: 'page', keys: ['Shift+e'], keysLabel: 'Shift E', run: () => toggleFullLayout() },
+  { id: 'logs', group: 'page', keys: ['Shift+l'], keysLabel: 'Shift L', run: () => toggleLogsPanel() },
+  { id: 'timeline', group: 'page', keys: ['Shift+t'], keysLabel: 'Shift T', run: () => toggleTimeline() },
+  { id: 'present', group: 'page', keys: ['Shift+p'], keysLabel: 'Shift P', run: () => present(true) },
   {
     id: 'share',
     group: 'page',
     keys: ['Shift+s'],
-    printed: 'Shift S',
+    keysLabel: 'Shift S',
     menu: 'export',
     icon: { Icon: Share, px: 15 },
     run: (tools) => tools.openDialog('share'),
@@ -302,14 +302,14 @@ const page: readonly Action[] = [
   { id: 'export', group: 'page', keys: [], menu: 'export', run: ({ files }) => files.download() },
   { id: 'copy', group: 'page', keys: [], menu: 'export', only: 'wide', run: ({ files }) => files.copy() },
   { id: 'copyTest', group: 'page', keys: [], menu: 'export', only: 'wide', run: ({ files }) => files.copyTest() },
-  { id: 'schedule', group: 'page', keys: [], menu: 'export', run: ({ schedule }) => schedule(null) },
+  { id: 'schedule', group: 'page', keys: [], menu: 'export', run: ({ downloadSchedule }) => downloadSchedule(null) },
   { id: 'homework', group: 'page', keys: [], menu: 'export', run: () => showOverRun('homework') },
-  { id: 'clear', group: 'page', keys: ['Escape'], printed: 'Esc', run: ({ page, cluster }) => clear(page, cluster) },
+  { id: 'clear', group: 'page', keys: ['Escape'], keysLabel: 'Esc', run: ({ page, cluster }) => handleEscape(page, cluster) },
   {
     id: 'palette',
     group: 'page',
     keys: ['Mod+k'],
-    printed: 'Ctrl K',
+    keysLabel: 'Ctrl K',
     menu: 'page',
     only: 'phone',
     run: (tools) => tools.openDialog('palette'),
@@ -322,9 +322,9 @@ const page: readonly Action[] = [
   { id: 'themeDark', group: 'page', keys: [], run: ({ page }) => page.setTheme('dark') },
 ];
 
-export const actions: readonly Action[] = [...time, ...nodes, ...network, ...page];
+export const actions: readonly PageAction[] = [...timeActions, ...nodeActions, ...networkActions, ...pageActions];
 
 /** Returns the action's shortcut as it is displayed, or an empty string if it has none. */
-export function printedKeys(action: Action): string {
-  return action.printed ?? action.keys.map((key) => (key.length === 1 ? key.toUpperCase() : key)).join(' ');
+export function shortcutLabel(action: PageAction): string {
+  return action.keysLabel ?? action.keys.map((key) => (key.length === 1 ? key.toUpperCase() : key)).join(' ');
 }

@@ -5,11 +5,11 @@ import { roomStore } from '../state/roomStore.ts';
 export const WideLayout = lazyPart(async () => (await import('./WideLayout.tsx')).WideLayout);
 export const MobileLayout = lazyPart(async () => (await import('./MobileLayout.tsx')).MobileLayout);
 export const StageView = lazyPart(async () => (await import('./panelParts.tsx')).StageView);
-export const ReasonBelow = lazyPart(async () => (await import('./panelParts.tsx')).ReasonBelow);
-export const ClientBelow = lazyPart(async () => (await import('./panelParts.tsx')).ClientBelow);
+export const MobileStageFooter = lazyPart(async () => (await import('./panelParts.tsx')).MobileStageFooter);
+export const MobileClientBar = lazyPart(async () => (await import('./panelParts.tsx')).MobileClientBar);
 
 export async function preloadLayouts(): Promise<void> {
-  await Promise.all([WideLayout, MobileLayout, StageView, ReasonBelow, ClientBelow].map(({ preload }) => preload()));
+  await Promise.all([WideLayout, MobileLayout, StageView, MobileStageFooter, MobileClientBar].map(({ preload }) => preload()));
 }
 
 /** Loads the layout that this browser shows first, according to its saved preference and window size. */

@@ -10,15 +10,15 @@ import { preloadWords } from '../state/language.tsx';
 import { preloadLayouts } from './layouts.ts';
 import { panels } from './panels.ts';
 
-export const CompareWide = lazyPart(async () => (await import('./CompareWide.tsx')).CompareWide);
-export const OverPanel = lazyPart(async () => (await import('./OverPanel.tsx')).OverPanel);
-export const OverRunPage = lazyPart(async () => (await import('./OverRunPage.tsx')).OverRunPage);
+export const ComparisonLayout = lazyPart(async () => (await import('./CompareWide.tsx')).ComparisonLayout);
+export const OverlayPanel = lazyPart(async () => (await import('./OverPanel.tsx')).OverlayPanel);
+export const OverlayPage = lazyPart(async () => (await import('./OverRunPage.tsx')).OverlayPage);
 export const Handout = lazyPart(async () => (await import('../features/handout/Handout.tsx')).Handout);
 export const Notices = lazyPart(async () => (await import('./Notices.tsx')).Notices);
-export const WorkStrip = lazyPart(async () => (await import('./Notices.tsx')).WorkStrip);
-export const CompareSwitch = lazyPart(async () => (await import('./CompareWide.tsx')).CompareSwitch);
-export const ToldLayout = lazyPart(async () => (await import('./guided/ToldLayout.tsx')).ToldLayout);
-export const WriteFrame = lazyPart(async () => (await import('./editor/WriteFrame.tsx')).WriteFrame);
+export const WorkProgressBar = lazyPart(async () => (await import('./Notices.tsx')).WorkProgressBar);
+export const ComparisonSideSwitch = lazyPart(async () => (await import('./CompareWide.tsx')).ComparisonSideSwitch);
+export const GuidedLayout = lazyPart(async () => (await import('./guided/ToldLayout.tsx')).GuidedLayout);
+export const EditorLayout = lazyPart(async () => (await import('./editor/WriteFrame.tsx')).EditorLayout);
 export const Presenter = lazyPart(async () => (await import('./presenter/Presenter.tsx')).Presenter);
 
 /**
@@ -28,13 +28,13 @@ export const Presenter = lazyPart(async () => (await import('./presenter/Present
 export function preloadParts(words: FirstWords): void {
   preloadWords(words);
   void loadOverlays();
-  void Promise.allSettled([preloadLayouts(), OverRunPage.preload()]);
+  void Promise.allSettled([preloadLayouts(), OverlayPage.preload()]);
   for (const { of, content } of panels)
     if (of === 'cluster' && 'load' in content && content.rare !== true) content.load().catch(() => undefined);
 }
 
 /** In production builds, caches the site for offline use and offers newer versions when they appear. */
-export function followVersions(page: Page): void {
+export function startUpdateChecks(page: Page): void {
   if (import.meta.env.PROD) import('../state/newerVersion.ts').then((versions) => versions.followVersions(page)).catch(() => undefined);
 }
 
@@ -42,7 +42,7 @@ export function followVersions(page: Page): void {
  * Starts the services that follow the open run: syncing the URL and browser history, warning if it can't be saved, and recording
  * which rules the user has seen.
  */
-export function followRuns(page: Page): void {
+export function startRunTracking(page: Page): void {
   import('../state/address/runHistory.ts').then(({ RunHistory }) => new RunHistory(page)).catch(() => undefined);
   import('../state/unkept.ts').then(({ warnUnkept }) => warnUnkept(page)).catch(() => undefined);
   // No rule can have fired before the first event, so delay the download until then.

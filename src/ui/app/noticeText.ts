@@ -4,9 +4,9 @@ import type { Notice } from '../../session/contract/pageState.ts';
 import type { NoticeWords } from '../../i18n/catalogue.ts';
 
 /** Maximum characters of a notice, which may quote untrusted names, files and errors. */
-const TEXT_MAX = 500;
+const MAX_NOTICE_LENGTH = 500;
 
 /** Returns the notice's text, truncated and with invisible characters escaped. */
 export function noticeText({ message }: Pick<Notice, 'message'>, words: NoticeWords): string {
-  return escapeAndTruncate(typeof message === 'string' ? message : words.text(message), TEXT_MAX);
+  return escapeAndTruncate(typeof message === 'string' ? message : words.text(message), MAX_NOTICE_LENGTH);
 }

@@ -15,12 +15,12 @@ import { commandAndTell } from '../state/clusterActs.ts';
 import { roomStore, setRoom, textSizes } from '../state/roomStore.ts';
 import { speeds } from '../state/stepping.ts';
 import { showOverRun, showTab } from '../state/uiStore.ts';
-import { type Action, type ActionId, actions, type PageTools, printedKeys } from './actions.ts';
+import { type PageAction, type ActionId, actions, type ActionContext, shortcutLabel } from './actions.ts';
 import type { Panel } from './panel.ts';
 import { panels } from './panels.ts';
 
 /** A command that the user typed in full into the palette: a time or event to jump to, a playback speed, or a client request. */
-export type TypedWish =
+export type TypedCommand =
   | { readonly is: 'time'; readonly time: VirtualMs }
   | { readonly is: 'event'; readonly event: EventId }
   /** Virtual seconds per real second. */
@@ -32,7 +32,7 @@ export type TypedWish =
  * Parses input such as `12.4 s`, `350 ms`, `event 154`, `1/100`, `2x`, `set x=1`, `append x=1`, `delete x` or `get x`. Returns
  * null for anything else.
  */
-export function typedWish(typed: string): TypedWish | null {
+export function parseTypedCommand(typed: string): TypedCommand | null {
   const text = typed.trim();
   const [, amount, unit] = /^(\d+(?:\.\d+)?) ?(s|ms)$/i.exec(text) ?? [];
   if (amount !== undefined) return { is: 'time', time: Number(amount) * (unit?.toLowerCase() === 's' ? 1000 : 1) };
@@ -52,7 +52,7 @@ export function typedWish(typed: string): TypedWish | null {
   return ask.toLowerCase() === 'delete' ? { is: 'propose', command: { delete: of } } : { is: 'read', key: of };
 }
 
-export interface Offer {
+export interface PaletteItem {
   readonly id: string;
   readonly label: string;
   readonly detail?: string;
@@ -61,40 +61,40 @@ export interface Offer {
   /** The keyboard shortcut, as it is displayed. */
   readonly printedKeys?: string;
   /** The item shows its result inside the palette, which stays open. */
-  readonly stays?: true;
+  readonly keepsPaletteOpen?: true;
   readonly run: () => void;
 }
 
-export interface FindTools extends PageTools {
+export interface PaletteContext extends ActionContext {
   readonly asked: OnDemandWords;
 }
 
-export interface OfferGroup {
+export interface PaletteItemGroup {
   readonly title: string | null;
-  readonly offers: readonly Offer[];
+  readonly offers: readonly PaletteItem[];
 }
 
-export type GlossaryWord = keyof OnDemandWords['glossary']['terms'];
+export type GlossaryTermId = keyof OnDemandWords['glossary']['terms'];
 
 /**
  * Actions that the palette omits: selecting a node needs a digit key, the palette is already open, and panels have items that
  * only show them and never hide them.
  */
-const unlisted: readonly ActionId[] = ['selectNode', 'palette', 'logs', 'timeline', 'hunt'];
+const omittedActions: readonly ActionId[] = ['selectNode', 'palette', 'logs', 'timeline', 'hunt'];
 
 /**
  * Returns the items listed before the user types: the most common ones, grouped under Show, Do, Open and Page, and then all other
  * actions.
  */
-export function listedOffers(tools: FindTools): OfferGroup[] {
+export function defaultPaletteItems(tools: PaletteContext): PaletteItemGroup[] {
   const { groups, network, ownLogs, file } = tools.asked.find;
   const state = tools.cluster.store.getState();
   const all = actions
-    .filter(({ id, when }) => !unlisted.includes(id) && when?.(state) !== false)
-    .map((action) => actionOffer(tools, action));
-  const named = (...ids: ActionId[]): Offer[] => ids.flatMap((id) => all.filter((offer) => offer.id === id));
+    .filter(({ id, when }) => !omittedActions.includes(id) && when?.(state) !== false)
+    .map((action) => actionItem(tools, action));
+  const named = (...ids: ActionId[]): PaletteItem[] => ids.flatMap((id) => all.filter((item) => item.id === id));
   const first = [
-    { title: groups.show, offers: [...partOffers(tools), ...(state.frame.hidesConclusions === true ? [] : tellingOffers(tools))] },
+    { title: groups.show, offers: [...panelItems(tools), ...(state.frame.hidesConclusions === true ? [] : spoilerItems(tools))] },
     {
       title: groups.do,
       offers: [
@@ -114,45 +114,45 @@ export function listedOffers(tools: FindTools): OfferGroup[] {
     label: tools.words.app.textSize.named[textSize],
     run: () => setRoom({ textSize }),
   }));
-  const rest = all.filter((offer) => !first.some(({ offers }) => offers.includes(offer)));
+  const rest = all.filter((item) => !first.some(({ offers }) => offers.includes(item)));
   return [...first, { title: groups.more, offers: [...rest, ...sizes, { id: 'file', ...file, run: () => tools.files.open() }] }];
 }
 
 /** Returns the items that appear only as search results: node commands, partitions, speeds and glossary terms. */
-export function unlistedOffers(tools: FindTools, frame: Frame, explain: (word: GlossaryWord) => void): Offer[] {
+export function searchOnlyPaletteItems(tools: PaletteContext, frame: Frame, explain: (word: GlossaryTermId) => void): PaletteItem[] {
   const { find, glossary } = tools.asked;
   return [
-    ...frame.nodes.flatMap((node) => nodeOffers(tools, frame, node)),
-    ...cutOffers(tools, frame),
-    ...speeds.map((speed) => speedOffer(tools, speed)),
-    ...Object.entries(glossary.terms).map(([word, { name, forms = [], sentence }]): Offer => ({
+    ...frame.nodes.flatMap((node) => nodeItems(tools, frame, node)),
+    ...partitionItems(tools, frame),
+    ...speeds.map((speed) => speedItem(tools, speed)),
+    ...Object.entries(glossary.terms).map(([word, { name, forms = [], sentence }]): PaletteItem => ({
       id: `word ${word}`,
       label: find.meaning(name),
       also: [forms.join(' '), '', sentence],
-      stays: true,
-      run: () => explain(word as GlossaryWord),
+      keepsPaletteOpen: true,
+      run: () => explain(word as GlossaryTermId),
     })),
   ];
 }
 
 /** Adds the texts that the search indexes to an item. */
-export function searchable(offer: Offer): Offer & Searchable {
-  const [keywords = '', ...rest] = offer.also ?? [];
-  return { ...offer, texts: [offer.label, `${offer.detail ?? ''} ${keywords} ${offer.printedKeys ?? ''}`, ...rest] };
+export function toSearchable(item: PaletteItem): PaletteItem & Searchable {
+  const [keywords = '', ...rest] = item.also ?? [];
+  return { ...item, texts: [item.label, `${item.detail ?? ''} ${keywords} ${item.printedKeys ?? ''}`, ...rest] };
 }
 
-function actionOffer(tools: FindTools, action: Action): Offer {
+function actionItem(tools: PaletteContext, action: PageAction): PaletteItem {
   const { names, groups } = tools.words.actions;
   return {
     id: action.id,
     ...tools.asked.find.split(names[action.id]),
     also: [`${action.id} ${groups[action.group]}`],
     run: () => action.run(tools, ''),
-    ...(action.keys.length === 0 ? {} : { printedKeys: printedKeys(action) }),
+    ...(action.keys.length === 0 ? {} : { printedKeys: shortcutLabel(action) }),
   };
 }
 
-function partOffers({ cluster, asked: { find } }: FindTools): Offer[] {
+function panelItems({ cluster, asked: { find } }: PaletteContext): PaletteItem[] {
   return Object.entries(find.parts).flatMap(([id, said]) => {
     const panel = panels.find((each) => each.id === id);
     if (panel === undefined || panel.when?.(cluster.store.getState()) === false) return [];
@@ -163,14 +163,14 @@ function partOffers({ cluster, asked: { find } }: FindTools): Offer[] {
         ...said,
         also: [find.groups.show],
         run: () => reveal(panel),
-        ...(action === undefined ? {} : { printedKeys: printedKeys(action) }),
+        ...(action === undefined ? {} : { printedKeys: shortcutLabel(action) }),
       },
     ];
   });
 }
 
 /** Returns the items that could give away the answer to a lesson's question. */
-function tellingOffers(tools: FindTools): Offer[] {
+function spoilerItems(tools: PaletteContext): PaletteItem[] {
   const { knows, properties } = tools.asked.find;
   const showKnows = (): void => {
     choosePart('knows', true);
@@ -196,27 +196,27 @@ function reveal({ id, dock, phone }: Panel): void {
  * Returns the item for a command typed in full, which is listed before the search results. Null if `typed` is no such command, or
  * no node is up to take the request.
  */
-export function typedOffer(tools: FindTools, frame: Frame, typed: string): Offer | null {
+export function typedCommandItem(tools: PaletteContext, frame: Frame, typed: string): PaletteItem | null {
   const { find } = tools.asked;
-  const wish = typedWish(typed);
+  const parsed = parseTypedCommand(typed);
   const to = (currentLeader(frame) ?? frame.nodes.find(({ status }) => status === 'up'))?.id;
-  switch (wish?.is) {
+  switch (parsed?.is) {
     case undefined:
       return null;
     case 'time':
-      return { id: 'typed', label: find.toTime(wish.time), run: () => tools.page.seekTime(wish.time) };
+      return { id: 'typed', label: find.toTime(parsed.time), run: () => tools.page.seekTime(parsed.time) };
     case 'event':
-      return { id: 'typed', label: find.toEvent(wish.event), run: () => tools.cluster.seekEvent(wish.event) };
+      return { id: 'typed', label: find.toEvent(parsed.event), run: () => tools.cluster.seekEvent(parsed.event) };
     case 'speed':
-      return { ...speedOffer(tools, wish.speed), id: 'typed' };
+      return { ...speedItem(tools, parsed.speed), id: 'typed' };
     case 'propose':
-      return to === undefined ? null : { ...commandOffer(tools, { type: 'propose', to, command: wish.command }), id: 'typed' };
+      return to === undefined ? null : { ...commandItem(tools, { type: 'propose', to, command: parsed.command }), id: 'typed' };
     case 'read':
-      return to === undefined ? null : { ...commandOffer(tools, { type: 'read', to, key: wish.key, mode: 'readIndex' }), id: 'typed' };
+      return to === undefined ? null : { ...commandItem(tools, { type: 'read', to, key: parsed.key, mode: 'readIndex' }), id: 'typed' };
   }
 }
 
-function nodeOffers(tools: FindTools, frame: Frame, node: NodeFrame): Offer[] {
+function nodeItems(tools: PaletteContext, frame: Frame, node: NodeFrame): PaletteItem[] {
   const { id, status } = node;
   const types = { up: ['crash', 'pause', 'campaign'], paused: ['resume', 'crash'], down: ['restart'] } as const;
   const done = memberActionsOf(frame, node).flatMap(({ id, command }) =>
@@ -224,12 +224,12 @@ function nodeOffers(tools: FindTools, frame: Frame, node: NodeFrame): Offer[] {
   );
   return [
     { id: `select ${id}`, label: tools.asked.find.select(id), run: () => tools.cluster.select({ kind: 'node', node: id }) },
-    ...types[status].map((type) => commandOffer(tools, { type, node: id })),
-    ...done.map((command) => commandOffer(tools, command)),
+    ...types[status].map((type) => commandItem(tools, { type, node: id })),
+    ...done.map((command) => commandItem(tools, command)),
   ];
 }
 
-function commandOffer({ page, cluster, asked }: FindTools, command: RunCommand): Offer {
+function commandItem({ page, cluster, asked }: PaletteContext, command: RunCommand): PaletteItem {
   return {
     id: JSON.stringify(command),
     label: asked.find.command(command),
@@ -240,7 +240,7 @@ function commandOffer({ page, cluster, asked }: FindTools, command: RunCommand):
   };
 }
 
-function cutOffers({ cluster, words, asked }: FindTools, frame: Frame): Offer[] {
+function partitionItems({ cluster, words, asked }: PaletteContext, frame: Frame): PaletteItem[] {
   const { partition } = words.faults;
   return partitionShapes.flatMap((shape) => {
     const made = planPartition(frame, shape);
@@ -257,6 +257,6 @@ function cutOffers({ cluster, words, asked }: FindTools, frame: Frame): Offer[] 
   });
 }
 
-function speedOffer({ page, words }: FindTools, speed: number): Offer {
+function speedItem({ page, words }: PaletteContext, speed: number): PaletteItem {
   return { id: `speed ${speed}`, label: words.transport.speedLabel(speed), run: () => page.setSpeed(speed) };
 }

@@ -6,9 +6,9 @@ import type { LibraryWords } from '../../i18n/catalogue.ts';
 import { buildLibrarySections } from '../features/library/librarySteps.ts';
 import { lessonsOfKind, openLesson } from '../state/lessons/walk.ts';
 import { openOffered } from '../state/offered.ts';
-import type { FindTools, Offer } from './offers.ts';
+import type { PaletteContext, PaletteItem } from './offers.ts';
 
-export function openables({ page, asked: { find } }: Pick<FindTools, 'page' | 'asked'>, words: LibraryWords): Offer[] {
+export function libraryPaletteItems({ page, asked: { find } }: Pick<PaletteContext, 'page' | 'asked'>, words: LibraryWords): PaletteItem[] {
   return [
     ...buildLibrarySections(words)
       .flatMap(({ items }) => items)

@@ -12,7 +12,7 @@ import type { PanelProps } from './panelParts.tsx';
  * A panel's position in layouts from 768 px: the `stage` in the middle, a tab in the `left` or `right` column, an overlay
  * (`over`), or below the playback controls (`time`).
  */
-export type Dock = 'stage' | 'left' | 'right' | 'over' | 'time';
+export type PanelDock = 'stage' | 'left' | 'right' | 'over' | 'time';
 
 /** Describes a panel's tab in the phone layout, which shows one panel at a time. */
 export interface PhoneTab {
@@ -38,7 +38,7 @@ export interface Panel {
   readonly words: (words: FirstWords) => PanelWords;
   /** Whether the panel shows one cluster, or compares two. A comparison has no space for all the panels of each cluster. */
   readonly of: 'cluster' | 'comparison';
-  readonly dock: Dock;
+  readonly dock: PanelDock;
   /** The panel's place on a phone: its own tab, or below another tab's panel while `when` is true. Null if phones don't show it. */
   readonly phone: PhoneTab | { readonly under: string; readonly when: (state: ClusterState) => boolean } | null;
   /** Whether the panel is currently available; always, if omitted. */
@@ -50,10 +50,10 @@ export interface Panel {
 }
 
 /** Default width of the overlay panel that holds the inspector, in px. */
-export const INSPECTOR = 368;
+export const DEFAULT_INSPECTOR_WIDTH = 368;
 
 /** Returns the panels with the given dock, in list order. */
-export function docked(all: readonly Panel[], dock: Dock, of: Panel['of'] = 'cluster'): readonly Panel[] {
+export function panelsInDock(all: readonly Panel[], dock: PanelDock, of: Panel['of'] = 'cluster'): readonly Panel[] {
   return all.filter((panel) => panel.dock === dock && panel.of === of);
 }
 
@@ -62,26 +62,26 @@ export interface PhonePanel extends Panel {
 }
 
 /** Returns the panels that have their own tab on a phone, in list order. */
-export function phoneTabs(all: readonly Panel[], of: Panel['of'] = 'cluster'): readonly PhonePanel[] {
+export function phoneTabPanels(all: readonly Panel[], of: Panel['of'] = 'cluster'): readonly PhonePanel[] {
   return all.filter((panel): panel is PhonePanel => panel.of === of && panel.phone !== null && !('under' in panel.phone));
 }
 
 /** Returns the panel's tab text and accessible name on a phone. */
-export function phoneWords(panel: Panel, words: FirstWords): { readonly label: string; readonly name: string } {
+export function phonePanelLabels(panel: Panel, words: FirstWords): { readonly label: string; readonly name: string } {
   const { label, phone = { label, name: label } } = panel.words(words);
   return phone;
 }
 
 /** Returns the panel with the given id, or else the first one. Null if the list is empty. */
-export function chosen<T extends Panel>(among: readonly T[], id: string | null): T | null {
+export function findPanelOrFirst<T extends Panel>(among: readonly T[], id: string | null): T | null {
   return among.find((panel) => panel.id === id) ?? among[0] ?? null;
 }
 
-export function isPresent(panel: Panel, state: ClusterState): boolean {
+export function isPanelAvailable(panel: Panel, state: ClusterState): boolean {
   return panel.when === undefined || panel.when(state);
 }
 
 /** Returns those of `panels` that are available in the cluster's current state. */
-export function usePresent(panels: readonly Panel[]): readonly Panel[] {
-  return useClusterState((state) => panels.filter((panel) => isPresent(panel, state)), 'shallow');
+export function useAvailablePanels(panels: readonly Panel[]): readonly Panel[] {
+  return useClusterState((state) => panels.filter((panel) => isPanelAvailable(panel, state)), 'shallow');
 }

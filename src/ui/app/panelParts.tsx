@@ -20,7 +20,7 @@ import styles from './MobileLayout.module.css';
 const paces = [null, 'calm', 'lively', 'wild'] as const;
 
 /** Renders the stage toolbar's overflow menu, with the less common actions: adding a node, changing membership and the fault autopilot. */
-export function MoreTools() {
+export function MoreToolsMenu() {
   const page = usePage();
   const menu = useActionMenu('wide');
   const { app, stage, faults } = useWords();
@@ -52,7 +52,7 @@ function StageExtras() {
     <>
       <CrashLeaderButton />
       <PartitionButton />
-      <MoreTools />
+      <MoreToolsMenu />
       <NetworkPopover />
     </>
   );
@@ -68,23 +68,23 @@ export interface PanelProps {
 export function StageView() {
   const phone = useLayout() === 'mobile';
   const invited = useStatusKind() === 'invitation';
-  const told = useClusterState(showsStory);
+  const hasStory = useClusterState(showsStory);
   // A phone has no space for the toolbar beside the invitation or a story. Its menu and a long press offer the same tools.
-  return <StagePanel underCaption={<AutopilotBar />} toolbarExtras={<StageExtras />} away={phone && (invited || told)} />;
+  return <StagePanel underCaption={<AutopilotBar />} toolbarExtras={<StageExtras />} away={phone && (invited || hasStory)} />;
 }
 
 /** Renders the story strip and the status line below the stage on a phone. */
-export function ReasonBelow() {
-  const told = useClusterState(showsStory);
+export function MobileStageFooter() {
+  const hasStory = useClusterState(showsStory);
   return (
     <>
-      <Late>{told && <StoryStrip />}</Late>
+      <Late>{hasStory && <StoryStrip />}</Late>
       <StatusLine place="phone" />
     </>
   );
 }
 
-export function ClientBelow() {
+export function MobileClientBar() {
   return (
     <div className={styles.client} data-region="client">
       <ClientBar />

@@ -10,7 +10,7 @@ import { WordsProvider } from '../state/language.tsx';
 import { showTab } from '../state/uiStore.ts';
 import { MobileLayout } from './MobileLayout.tsx';
 import { WideLayout } from './WideLayout.tsx';
-import { type Panel, phoneTabs } from './panel.ts';
+import { type Panel, phoneTabPanels } from './panel.ts';
 import { panels } from './panels.ts';
 
 // Test files share loaded modules, and one that an earlier file has loaded would not get the mock below.
@@ -135,7 +135,7 @@ describe('a panel is one entry', () => {
 describe('the page’s panels', () => {
   it('have ids of their own, and stand under tabs that are there', () => {
     expect(new Set(panels.map(({ id }) => id)).size).toBe(panels.length);
-    const tabs = phoneTabs(panels)
+    const tabs = phoneTabPanels(panels)
       .filter(({ phone }) => phone.inMenu !== true)
       .map(({ id }) => id);
     expect(tabs).toEqual(['stage', 'logs', 'timeline', 'inspector']);

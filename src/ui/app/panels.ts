@@ -5,7 +5,7 @@
 import { CircleDot, CircleHelp, Columns3, Grid2x2 } from 'lucide-react';
 import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
 import type { Panel } from './panel.ts';
-import { ClientBelow, ReasonBelow, StageView } from './layouts.ts';
+import { MobileClientBar, MobileStageFooter, StageView } from './layouts.ts';
 
 export const panels: readonly Panel[] = [
   {
@@ -15,7 +15,7 @@ export const panels: readonly Panel[] = [
     dock: 'stage',
     scrolls: false,
     content: { View: StageView },
-    phone: { Icon: CircleDot, Below: ReasonBelow },
+    phone: { Icon: CircleDot, Below: MobileStageFooter },
   },
   {
     id: 'story',
@@ -45,7 +45,7 @@ export const panels: readonly Panel[] = [
     phone: null,
     scrolls: false,
     when: showsHomework,
-    content: { load: async () => (await import('./homeworkParts.ts')).homeworkParts.panel(), rare: true },
+    content: { load: async () => (await import('./homeworkParts.ts')).homeworkLoaders.panel(), rare: true },
   },
   {
     id: 'logs',
@@ -54,7 +54,7 @@ export const panels: readonly Panel[] = [
     dock: 'right',
     scrolls: true,
     content: { load: async () => (await import('./LogsView.tsx')).LogsView },
-    phone: { Icon: Grid2x2, Below: ClientBelow },
+    phone: { Icon: Grid2x2, Below: MobileClientBar },
   },
   {
     id: 'events',
@@ -131,7 +131,7 @@ export const panels: readonly Panel[] = [
     dock: 'right',
     scrolls: true,
     phone: { Icon: null },
-    content: { load: async () => (await import('./CompareWide.tsx')).FiguresView },
+    content: { load: async () => (await import('./CompareWide.tsx')).ComparisonMetricsView },
   },
   {
     id: 'bothTimes',
@@ -140,6 +140,6 @@ export const panels: readonly Panel[] = [
     dock: 'time',
     phone: null,
     scrolls: false,
-    content: { load: async () => (await import('./CompareWide.tsx')).BothTimesView },
+    content: { load: async () => (await import('./CompareWide.tsx')).ComparisonTimelineView },
   },
 ];

@@ -6,11 +6,11 @@ import { choosePart, isPartShown } from '../state/calmParts.ts';
 import { roomStore, setRoom } from '../state/roomStore.ts';
 import { showTab, uiStore } from '../state/uiStore.ts';
 
-export function toggleEverything(): void {
+export function toggleFullLayout(): void {
   setRoom({ everything: !roomStore.getState().everything });
 }
 
-export function toggleLogs(): void {
+export function toggleLogsPanel(): void {
   const { layout, everything, rightFolded } = roomStore.getState();
   if (layout === 'mobile') showTab('phone', 'logs');
   else if (!everything) choosePart('logs', !isPartShown('logs'));

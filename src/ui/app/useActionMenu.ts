@@ -1,15 +1,15 @@
 /** Builds menu entries from the list in actions.ts. */
 import type { MenuAction } from '../components/menuEntry.ts';
 import { useCluster } from '../state/PageProvider.tsx';
-import { type Action, type ActionId, actions, type MenuPart, printedKeys } from './actions.ts';
-import { usePageTools } from './usePageTools.ts';
+import { type PageAction, type ActionId, actions, type MenuSection, shortcutLabel } from './actions.ts';
+import { useActionContext } from './usePageTools.ts';
 
 /**
  * Returns a function that lists the entries of one menu section, bound to the enclosing cluster. On a phone the entries have no
  * shortcut labels.
  */
-export function useActionMenu(on: 'wide' | 'phone'): (part: MenuPart) => readonly (MenuAction & { readonly action: Action })[] {
-  const tools = { ...usePageTools(), cluster: useCluster() };
+export function useActionMenu(on: 'wide' | 'phone'): (part: MenuSection) => readonly (MenuAction & { readonly action: PageAction })[] {
+  const tools = { ...useActionContext(), cluster: useCluster() };
   const {
     app,
     actions: { names },
@@ -22,6 +22,6 @@ export function useActionMenu(on: 'wide' | 'phone'): (part: MenuPart) => readonl
         action,
         label: short[action.id] ?? names[action.id],
         run: () => action.run(tools, ''),
-        ...(on === 'phone' || action.keys.length === 0 ? {} : { shortcut: printedKeys(action) }),
+        ...(on === 'phone' || action.keys.length === 0 ? {} : { shortcut: shortcutLabel(action) }),
       }));
 }

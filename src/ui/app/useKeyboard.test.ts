@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { englishWords } from '../../i18n/en/en.ts';
-import { actions, printedKeys, type Action } from './actions.ts';
-import { matchAction, mayAct, type KeyPress } from './useKeyboard.ts';
+import { actions, shortcutLabel, type PageAction } from './actions.ts';
+import { matchAction, isShortcutAllowed, type KeyPress } from './useKeyboard.ts';
 
 const press = (key: string, held: Partial<KeyPress> = {}) => ({
   key,
@@ -11,7 +11,7 @@ const press = (key: string, held: Partial<KeyPress> = {}) => ({
   altKey: false,
   ...held,
 });
-const toggle = actions[0] as Action;
+const toggle = actions[0] as PageAction;
 const id = (...args: Parameters<typeof press>) => matchAction(press(...args))?.id ?? null;
 
 test('keys find their actions', () => {
@@ -41,7 +41,7 @@ test('no key has two meanings, and no name is left without its action', () => {
 });
 
 test('keys are printed as a reader knows them', () => {
-  const printed = (name: string) => printedKeys(actions.find((action) => action.id === name) ?? toggle);
+  const printed = (name: string) => shortcutLabel(actions.find((action) => action.id === name) ?? toggle);
   expect(printed('crash')).toBe('C');
   expect(printed('selectNode')).toBe('1–9');
   expect(printed('export')).toBe('');
@@ -49,14 +49,14 @@ test('keys are printed as a reader knows them', () => {
 
 test('a field keeps every key, a focused button only Space', () => {
   const focus = { inWindow: false, takesKeys: false, pressable: false };
-  expect(mayAct('c', focus)).toBe(true);
-  expect(mayAct('c', { ...focus, takesKeys: true })).toBe(false);
-  expect(mayAct('Space', { ...focus, pressable: true })).toBe(false);
-  expect(mayAct('c', { ...focus, pressable: true })).toBe(true);
+  expect(isShortcutAllowed('c', focus)).toBe(true);
+  expect(isShortcutAllowed('c', { ...focus, takesKeys: true })).toBe(false);
+  expect(isShortcutAllowed('Space', { ...focus, pressable: true })).toBe(false);
+  expect(isShortcutAllowed('c', { ...focus, pressable: true })).toBe(true);
 });
 
 test('the palette opens from a field, but nothing opens over a window', () => {
-  expect(mayAct('Mod+k', { inWindow: false, takesKeys: true, pressable: false })).toBe(true);
-  expect(mayAct('Mod+z', { inWindow: false, takesKeys: true, pressable: false })).toBe(false);
-  expect(mayAct('Mod+k', { inWindow: true, takesKeys: true, pressable: false })).toBe(false);
+  expect(isShortcutAllowed('Mod+k', { inWindow: false, takesKeys: true, pressable: false })).toBe(true);
+  expect(isShortcutAllowed('Mod+z', { inWindow: false, takesKeys: true, pressable: false })).toBe(false);
+  expect(isShortcutAllowed('Mod+k', { inWindow: true, takesKeys: true, pressable: false })).toBe(false);
 });

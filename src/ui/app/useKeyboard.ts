@@ -3,10 +3,10 @@
 import { useEffect } from 'react';
 import { reachedByKeyboard, watchFocus } from '../state/focus.ts';
 import { typeAhead, uiStore } from '../state/uiStore.ts';
-import { type Action, actions } from './actions.ts';
-import { usePageTools } from './usePageTools.ts';
+import { type PageAction, actions } from './actions.ts';
+import { useActionContext } from './usePageTools.ts';
 
-const TAKES_KEYS = [
+const KEY_CONSUMER_SELECTOR = [
   'input:not([type=checkbox],[type=radio],[type=button])',
   'textarea',
   'select',
@@ -15,26 +15,26 @@ const TAKES_KEYS = [
   '[role=separator]',
 ].join(',');
 
-const WINDOWS = '[role=dialog],[role=menu],[role=listbox]';
+const POPUP_SELECTOR = '[role=dialog],[role=menu],[role=listbox]';
 
-function focusFacts(target: EventTarget | null): FocusFacts {
+function describeFocus(target: EventTarget | null): KeyboardFocus {
   if (!(target instanceof Element)) return { inWindow: false, takesKeys: false, pressable: false };
   return {
-    inWindow: target.closest(WINDOWS) !== null,
-    takesKeys: target.closest(TAKES_KEYS) !== null,
+    inWindow: target.closest(POPUP_SELECTOR) !== null,
+    takesKeys: target.closest(KEY_CONSUMER_SELECTOR) !== null,
     // A clicked button keeps the focus without a focus ring. Space should then toggle playback, not click the button again.
     pressable: target.closest('button,a,summary,[role=button],[role=tab]') !== null && reachedByKeyboard(target),
   };
 }
 
 /** Runs the matching action on each key press, unless the user is typing or a component has already handled the key. */
-export function useKeyboard(): void {
-  const tools = usePageTools();
+export function useKeyboardShortcuts(): void {
+  const tools = useActionContext();
   useEffect(watchFocus, []);
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.defaultPrevented || event.isComposing) return;
-      const focus = focusFacts(event.target);
+      const focus = describeFocus(event.target);
       if (uiStore.getState().dialog !== null && !focus.inWindow) {
         event.preventDefault();
         typeAhead(event);
@@ -42,7 +42,7 @@ export function useKeyboard(): void {
       }
       const action = matchAction(event);
       if (action?.when?.(tools.page.first.store.getState()) === false) return;
-      if (action === null || !mayAct(keyName(event), focus)) return;
+      if (action === null || !isShortcutAllowed(keyName(event), focus)) return;
       // An overlay page hides the run, so ignore actions on the run.
       const { over, inSight } = uiStore.getState();
       if (over !== null && !inSight && action.group !== 'page') return;
@@ -90,14 +90,14 @@ function keyName(press: KeyPress): string {
  * Returns the action for a key press, or null if there is none. Combinations with Alt are left to pointer gestures and the
  * operating system.
  */
-export function matchAction(press: KeyPress): Action | null {
+export function matchAction(press: KeyPress): PageAction | null {
   if (press.altKey) return null;
   const name = keyName(press);
   return actions.find((action) => action.keys.includes(name)) ?? null;
 }
 
 /** Describes which keys the focused element handles itself. */
-export interface FocusFacts {
+export interface KeyboardFocus {
   /** The focus is in a dialog, menu or list box, which handles all keys itself. */
   readonly inWindow: boolean;
   /** The focus is in a text field, slider or separator. */
@@ -110,7 +110,7 @@ export interface FocusFacts {
  * Returns true if the shortcut `name` may run, given the focus. In a text field only Ctrl or ⌘ shortcuts run, except for undo and
  * redo, which the field handles.
  */
-export function mayAct(name: string, focus: FocusFacts): boolean {
+export function isShortcutAllowed(name: string, focus: KeyboardFocus): boolean {
   if (focus.inWindow) return false;
   if (focus.takesKeys) return name.startsWith('Mod+') && !/[zy]$/.test(name);
   return !(focus.pressable && name === 'Space');

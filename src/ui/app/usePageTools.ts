@@ -11,7 +11,7 @@ import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 import { roomStore, setRoom } from '../state/roomStore.ts';
 import { openDialog, showTab } from '../state/uiStore.ts';
-import type { PageTools } from './actions.ts';
+import type { ActionContext } from './actions.ts';
 
 function focusIn(region: string, selector: string): void {
   afterFrame(() => document.querySelector<HTMLElement>(`[data-region=${region}] ${selector}`)?.focus());
@@ -24,7 +24,7 @@ function selectedCluster({ first, store }: Page): Cluster {
 }
 
 /** Returns the context for actions: the page, the selected cluster, and callbacks for dialogs, files and focus. */
-export function usePageTools(): PageTools {
+export function useActionContext(): ActionContext {
   const page = usePage();
   const words = useWords();
   const files = useRunFiles();

@@ -43,7 +43,7 @@ import { WordsProvider } from '../state/language.tsx';
 import { PageProvider } from '../state/PageProvider.tsx';
 import { openPlace, showAnswer, showSolution } from '../state/editor/openPlace.ts';
 import { coursePlaceOf, keepPlace, progressAt, type RulePlace, rulePlaces } from '../state/editor/writePlaces.ts';
-import { PresentedCourse } from './editor/CourseParts.tsx';
+import { CoursePresentation } from './editor/CourseParts.tsx';
 
 // The editor's stores keep their subscribers for good, so this file shares its modules with no other.
 vi.hoisted(() => vi.resetModules());
@@ -197,7 +197,7 @@ describe('Write Raft', () => {
 
   it('a step is passed, in the bar of stages and in the presenter, only while the editor has the text that passed', async () => {
     const place = coursePlaceOf('terms') ?? expect.unreachable();
-    const presented = async (): Promise<string> => /<div[^>]*test_.*/.exec(await html(<PresentedCourse />))?.[0] ?? expect.unreachable();
+    const presented = async (): Promise<string> => /<div[^>]*test_.*/.exec(await html(<CoursePresentation />))?.[0] ?? expect.unreachable();
     const expectFailure = () => until(async () => expect(await presented()).toContain('data-is="notYet"'));
     const GOOD = /data-is="passed"|All \d+ tests pass/;
     keepPlace('vote', { done: true });
@@ -238,10 +238,10 @@ describe('Write Raft', () => {
 
     const GOOD = new RegExp(`${CHECK_MARK}|${writeRaftWords.rule.headlines.right}|${writeRaftWords.rule.clean}`);
     showAnswer(place, place.exercise.temptingMistake);
-    const [presented, stages] = await Promise.all([html(<PresentedCourse />), doneStages(<RuleRail />)]);
+    const [presented, stages] = await Promise.all([html(<CoursePresentation />), doneStages(<RuleRail />)]);
     expect([presented, stages]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
     await until(async () => expect(await ruling()).toContain('data-verdict="wrong"'));
-    expect([await html(<PresentedCourse />), await doneStages(<RuleRail />)]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
+    expect([await html(<CoursePresentation />), await doneStages(<RuleRail />)]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
   });
 });
 

@@ -10,7 +10,7 @@ import styles from './CalmFrame.module.css';
  * Publishes the timeline region's height as the CSS variable `--timeline` on the document. Notices are rendered outside the
  * layout and need it to sit above that region.
  */
-export function useTimeHeight(px: number): void {
+export function usePublishTimelineHeight(px: number): void {
   useLayoutEffect(() => {
     const { style } = document.documentElement;
     style.setProperty('--timeline', `${px}px`);
@@ -47,7 +47,7 @@ export interface CalmFrameProps {
  */
 export function CalmFrame({ layout, bar, column, foot, stage, logs, time, lanes = false, wide = false, bare = false }: CalmFrameProps) {
   const { panels, regions } = useWords().app;
-  useTimeHeight(lanes ? HEIGHTS.lanes : HEIGHTS.strip);
+  usePublishTimelineHeight(lanes ? HEIGHTS.lanes : HEIGHTS.strip);
   return (
     <div
       className={styles.page}

@@ -19,17 +19,17 @@ import { useClusterState, usePage, usePageState } from '../../state/PageProvider
 import type { LayoutName } from '../../state/roomStore.ts';
 import { toggleOrAgain } from '../../state/storyWalk.ts';
 import { openDialog } from '../../state/uiStore.ts';
-import type { BarAction } from '../actions.ts';
-import { EverythingSwitch, PlainBar } from '../BarParts.tsx';
-import { ToldLayout } from '../lazyParts.ts';
-import { docked, type Panel, usePresent } from '../panel.ts';
+import type { TopBarAction } from '../actions.ts';
+import { FullLayoutSwitch, MinimalTopBar } from '../BarParts.tsx';
+import { GuidedLayout } from '../lazyParts.ts';
+import { panelsInDock, type Panel, useAvailablePanels } from '../panel.ts';
 import { useActionMenu } from '../useActionMenu.ts';
 import { CalmFrame } from './CalmFrame.tsx';
 import styles from './CalmLayout.module.css';
 import nowColumnStyles from './NowColumn.module.css';
 
 /** The top bar's buttons, from left to right. Share appears later, so it is leftmost, where it doesn't shift the others. */
-const shown: readonly BarAction['id'][] = ['share', 'write', 'course', 'open', 'newRun'];
+const barButtonIds: readonly TopBarAction['id'][] = ['share', 'write', 'course', 'open', 'newRun'];
 
 /** Renders the calm page's top bar: buttons that open other runs, the command palette, and the switch to the full layout. */
 function CalmBar() {
@@ -40,7 +40,7 @@ function CalmBar() {
   const menu = useActionMenu('wide');
   const all = [...menu('runs'), ...menu('export')];
   return (
-    <PlainBar
+    <MinimalTopBar
       title={
         title !== null && (
           <p className={`${styles.title} clip`} title={title}>
@@ -50,7 +50,7 @@ function CalmBar() {
       }
     >
       <nav className={styles.actions} aria-label={bar.label}>
-        {shown.map((id) => {
+        {barButtonIds.map((id) => {
           const entry = all.find(({ action }) => action.id === id);
           if (entry?.action.icon === undefined || (id === 'share' && !begun)) return null;
           const { Icon, px } = entry.action.icon;
@@ -66,35 +66,39 @@ function CalmBar() {
           <span>{words.calm.find}</span>
           <Kbd>Ctrl K</Kbd>
         </button>
-        <EverythingSwitch />
+        <FullLayoutSwitch />
       </nav>
-    </PlainBar>
+    </MinimalTopBar>
   );
 }
 
 // The first screen doesn't need these. They are prefetched after it is painted, so that they are ready by the first click.
 
-const Questions = lazyPart(async () => (await import('./Questions.tsx')).Questions);
-const Answer = lazyPart(async () => (await import('./Questions.tsx')).Answer);
-const YourTurn = lazyPart(async () => (await import('./Questions.tsx')).YourTurn);
-const LogsSide = lazyPart(async () => (await import('./CalmSides.tsx')).LogsSide);
-const TimeStrip = lazyPart(async () => (await import('./CalmSides.tsx')).TimeStrip);
-const TimeLanes = lazyPart(async () => (await import('./CalmSides.tsx')).TimeLanes);
-const StepsAndSpeed = lazyPart(async () => (await import('./CalmSides.tsx')).StepsAndSpeed);
+const SuggestedQuestions = lazyPart(async () => (await import('./Questions.tsx')).SuggestedQuestions);
+const SelectionExplanation = lazyPart(async () => (await import('./Questions.tsx')).SelectionExplanation);
+const SuggestedActions = lazyPart(async () => (await import('./Questions.tsx')).SuggestedActions);
+const CalmSidePanel = lazyPart(async () => (await import('./CalmSides.tsx')).CalmSidePanel);
+const CalmTimeStrip = lazyPart(async () => (await import('./CalmSides.tsx')).CalmTimeStrip);
+const CalmTimeline = lazyPart(async () => (await import('./CalmSides.tsx')).CalmTimeline);
+const StepAndSpeedControls = lazyPart(async () => (await import('./CalmSides.tsx')).StepAndSpeedControls);
 
 function PreloadCalmParts(): null {
   useEffect(() => {
-    void Promise.allSettled([Questions, Answer, LogsSide, TimeStrip, TimeLanes, StepsAndSpeed].map(({ preload }) => preload()));
+    void Promise.allSettled(
+      [SuggestedQuestions, SelectionExplanation, CalmSidePanel, CalmTimeStrip, CalmTimeline, StepAndSpeedControls].map(({ preload }) =>
+        preload(),
+      ),
+    );
   }, []);
   return null;
 }
 
 /** Renders the playback controls. Before the run has started (`first`), there is only the Start button. */
-function Foot({ first }: { first: boolean }) {
+function PlaybackFooter({ first }: { first: boolean }) {
   return (
     <div className={styles.foot}>
-      <PlayWord first={first} />
-      <Late>{!first && <StepsAndSpeed />}</Late>
+      <PrimaryPlayButton first={first} />
+      <Late>{!first && <StepAndSpeedControls />}</Late>
     </div>
   );
 }
@@ -107,7 +111,7 @@ const icons = {
 };
 
 /** Renders the primary button, which reads *Start* before the run has started (`first`), and then *Pause* or *Play*. */
-function PlayWord({ first }: { first: boolean }) {
+function PrimaryPlayButton({ first }: { first: boolean }) {
   const page = usePage();
   const { transport, calm } = useWords();
   const does = usePlaying();
@@ -141,7 +145,7 @@ const QUIET_MS = 1000;
  * Renders the text column, which describes the cluster's current state, or introduces Raft before the run has started (`first`).
  * The panel `answer`, which explains the selection, replaces that text.
  */
-function NowColumn({ first, answer }: { first: boolean; answer: Panel | null }) {
+function NarrationColumn({ first, answer }: { first: boolean; answer: Panel | null }) {
   const { title, detail } = useHeadline();
   const { now, first: words } = useWords().calm;
   const computers = useClusterState((state) => state.frame.nodes.length);
@@ -151,7 +155,7 @@ function NowColumn({ first, answer }: { first: boolean; answer: Panel | null }) 
     <section className={nowColumnStyles.column} aria-label={now} data-region="now">
       {answer !== null ? (
         <Late>
-          <Answer panel={answer} back={sentences[0] ?? now} />
+          <SelectionExplanation panel={answer} back={sentences[0] ?? now} />
         </Late>
       ) : first ? (
         <div key="first" className={nowColumnStyles.first}>
@@ -167,13 +171,13 @@ function NowColumn({ first, answer }: { first: boolean; answer: Panel | null }) 
             {detail.map((part, i) => (typeof part === 'string' ? <Glossed key={i} text={part} /> : <Said key={i} text={[part]} />))}
           </p>
           <Late>
-            <Questions />
+            <SuggestedQuestions />
           </Late>
         </div>
       )}
       <WhenIdle>
         <Late>
-          <YourTurn away={answer !== null} />
+          <SuggestedActions away={answer !== null} />
         </Late>
       </WhenIdle>
       <Spoken text={spoken} quietMs={QUIET_MS} first={spoken} />
@@ -189,12 +193,12 @@ interface CalmProps {
 /** Renders the calm page: the guided layout for a lesson, story or task, and free play otherwise. */
 export function CalmLayout(props: CalmProps) {
   const page = usePage();
-  const told = usePresent(docked(props.panels, 'left')).length > 0;
+  const isGuided = useAvailablePanels(panelsInDock(props.panels, 'left')).length > 0;
   // Lessons and stories open the parts that they need themselves.
-  useEffect(() => (told ? undefined : followParts(page)), [page, told]);
+  useEffect(() => (isGuided ? undefined : followParts(page)), [page, isGuided]);
   return (
     <CalmPage value>
-      {told ? <ToldLayout {...props} /> : <FreePlay {...props} />}
+      {isGuided ? <GuidedLayout {...props} /> : <FreePlay {...props} />}
       <WhenIdle>
         <PreloadCalmParts />
       </WhenIdle>
@@ -207,7 +211,7 @@ function FreePlay({ layout, panels }: CalmProps) {
   const first = useFirstScreen();
   // While the request form is open, clicking a node picks the request's target and doesn't open the inspector.
   const typing = usePageState((state) => state.tool === 'client');
-  const [over = null] = usePresent(docked(panels, 'over'));
+  const [over = null] = useAvailablePanels(panelsInDock(panels, 'over'));
   const answer = typing ? null : over;
   const logs = useCalmPart('logs');
   const lanes = useCalmPart('timeline');
@@ -217,8 +221,8 @@ function FreePlay({ layout, panels }: CalmProps) {
       bare={first && !logs && !lanes && answer === null}
       lanes={lanes}
       bar={<CalmBar />}
-      column={<NowColumn first={first} answer={answer} />}
-      foot={<Foot first={first} />}
+      column={<NarrationColumn first={first} answer={answer} />}
+      foot={<PlaybackFooter first={first} />}
       stage={
         <>
           <StageField />
@@ -228,11 +232,11 @@ function FreePlay({ layout, panels }: CalmProps) {
       logs={
         logs ? (
           <Late>
-            <LogsSide panels={panels} />
+            <CalmSidePanel panels={panels} />
           </Late>
         ) : null
       }
-      time={<Late>{lanes ? <TimeLanes panels={panels} /> : !first && <TimeStrip />}</Late>}
+      time={<Late>{lanes ? <CalmTimeline panels={panels} /> : !first && <CalmTimeStrip />}</Late>}
     />
   );
 }

@@ -16,16 +16,16 @@ import { setGrain, useGrain } from '../../state/stepping.ts';
 import { messageFilters, setMessageFilter, useTimelineState } from '../../state/timelineStore.ts';
 import { showTab, useUi } from '../../state/uiStore.ts';
 import type { Point } from '../../viz/plane.ts';
-import { chosen, docked, type Panel, usePresent } from '../panel.ts';
+import { findPanelOrFirst, panelsInDock, type Panel, useAvailablePanels } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './CalmSides.module.css';
 
 /** Renders one of the right-hand panels under its name, with a menu for switching to the others. */
-export function LogsSide({ panels }: { panels: readonly Panel[] }) {
+export function CalmSidePanel({ panels }: { panels: readonly Panel[] }) {
   const all = useWords();
   const { calm: words } = all;
-  const present = usePresent(docked(panels, 'right'));
-  const shown = chosen(
+  const present = useAvailablePanels(panelsInDock(panels, 'right'));
+  const shown = findPanelOrFirst(
     present,
     useUi((state) => state.tabs.right),
   );
@@ -74,7 +74,7 @@ export function LogsSide({ panels }: { panels: readonly Panel[] }) {
 }
 
 /** Renders the run as a one-line strip, with a button that expands it to the full timeline. */
-export function TimeStrip() {
+export function CalmTimeStrip() {
   const { timeline: words } = useWords().calm;
   return (
     <div className={styles.strip}>
@@ -92,10 +92,10 @@ export function TimeStrip() {
 }
 
 /** Renders the full timeline, with a lane for each node and the messages between them. */
-export function TimeLanes({ panels }: { panels: readonly Panel[] }) {
+export function CalmTimeline({ panels }: { panels: readonly Panel[] }) {
   const { timeline: words } = useWords().calm;
   const [menuAt, setMenuAt] = useState<Point | null>(null);
-  const kinds = useKinds();
+  const kinds = useTimelineMenu();
   return (
     <div
       className={styles.lanes}
@@ -105,7 +105,7 @@ export function TimeLanes({ panels }: { panels: readonly Panel[] }) {
       }}
     >
       <ContextMenu at={menuAt} label={words.kinds} entries={kinds} onClose={() => setMenuAt(null)} />
-      {docked(panels, 'time').map((panel) => (
+      {panelsInDock(panels, 'time').map((panel) => (
         <PanelView key={panel.id} panel={panel} />
       ))}
       <div className={styles.corner}>
@@ -119,7 +119,7 @@ export function TimeLanes({ panels }: { panels: readonly Panel[] }) {
 }
 
 /** Returns the context menu's entries, which set the message filter and the step unit. */
-function useKinds(): MenuEntry[] {
+function useTimelineMenu(): MenuEntry[] {
   const { ui, transport } = useWords();
   const filter = useTimelineState((state) => state.filter);
   const grain = useGrain();
@@ -135,7 +135,7 @@ function useKinds(): MenuEntry[] {
 }
 
 /** Renders the step buttons and the speed control beside the play button. */
-export function StepsAndSpeed() {
+export function StepAndSpeedControls() {
   return (
     <div className={styles.steps}>
       <StepBackButton />

@@ -25,7 +25,7 @@ import type { Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './Questions.module.css';
 
-const NetworkDials = lazyPart(async () => (await import('../../features/faults/NetworkDials.tsx')).NetworkDials);
+const NetworkSettings = lazyPart(async () => (await import('../../features/faults/NetworkDials.tsx')).NetworkDials);
 
 const QUIET_MS = 1000;
 
@@ -33,7 +33,7 @@ const QUIET_MS = 1000;
  * Suggests one question about the current state and, while paused, describes the last event. If that event violated a property,
  * shows the violation instead.
  */
-export const Questions = memo(function Questions() {
+export const SuggestedQuestions = memo(function Questions() {
   const playing = usePageState((state) => state.playing);
   if (useClusterState(violationHere) !== null) {
     return (
@@ -44,8 +44,8 @@ export const Questions = memo(function Questions() {
   }
   return (
     <div className={styles.questions}>
-      <Offered />
-      {playing ? <SkipWait /> : <JustNow />}
+      <QuestionButton />
+      {playing ? <SkipWait /> : <LastEventSummary />}
     </div>
   );
 });
@@ -55,7 +55,7 @@ function closeRequestForm(page: Page): void {
   if (page.store.getState().tool === 'client') page.setTool('select');
 }
 
-function Offered() {
+function QuestionButton() {
   const page = usePage();
   const cluster = useCluster();
   const words = useAllWords().yourTurn;
@@ -80,7 +80,7 @@ function Offered() {
 }
 
 /** Describes the last event. */
-function JustNow() {
+function LastEventSummary() {
   const cluster = useCluster();
   const { why, yourTurn: words } = useAllWords();
   const event = useClusterState(({ events, frame }) => eventAt(events, frame.eventCount));
@@ -101,7 +101,7 @@ function JustNow() {
 }
 
 /** Shows the inspector `panel` for the selection in place of the column's text. `back` labels the button that returns to that text. */
-export function Answer({ panel, back }: { panel: Panel; back: string }) {
+export function SelectionExplanation({ panel, back }: { panel: Panel; back: string }) {
   const cluster = useCluster();
   const words = useAllWords();
   const ofLink = useClusterState(({ selection }) => selection?.kind === 'link');
@@ -134,7 +134,7 @@ export function Answer({ panel, back }: { panel: Panel; back: string }) {
         {ofLink && (
           <div className={styles.dials}>
             <Late>
-              <NetworkDials />
+              <NetworkSettings />
             </Late>
           </div>
         )}
@@ -148,16 +148,16 @@ export function Answer({ panel, back }: { panel: Panel; back: string }) {
 const icons = { write: Pencil, crash: Zap, restart: Power, cut: Split, heal: Link };
 
 /** Renders three suggested actions and the controls of the active tool. `away` hides the three buttons to make space for an explanation. */
-export const YourTurn = memo(function YourTurn({ away }: { away: boolean }) {
+export const SuggestedActions = memo(function YourTurn({ away }: { away: boolean }) {
   const words = useAllWords().yourTurn;
   const led = useHadLeader();
   return (
     <>
       <div className={styles.turn}>
-        <Ways />
+        <GettingStarted />
         <AutopilotBar />
-        <Tool />
-        {led && !away && <Offers />}
+        <ActiveToolPanel />
+        {led && !away && <ActionButtons />}
       </div>
       <Spoken text={led ? words.announced : ''} quietMs={0} />
     </>
@@ -173,7 +173,7 @@ function useHadLeader(): boolean {
   return led || ledIn === setup;
 }
 
-function Offers() {
+function ActionButtons() {
   const words = useAllWords().yourTurn;
   // Select a JSON string, so that frames with the same suggestions don't cause a re-render.
   const offers = JSON.parse(useClusterState(({ frame }) => JSON.stringify(suggestActions(frame)))) as SuggestedAction[];
@@ -181,13 +181,13 @@ function Offers() {
     <div className={styles.offers} role="group" aria-label={words.label}>
       <h3>{words.label}</h3>
       {offers.map((offer, place) => (
-        <Offer key={place} offer={offer} />
+        <ActionButton key={place} offer={offer} />
       ))}
     </div>
   );
 }
 
-function Offer({ offer }: { offer: SuggestedAction }) {
+function ActionButton({ offer }: { offer: SuggestedAction }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useAllWords().yourTurn;
@@ -227,7 +227,7 @@ function Offer({ offer }: { offer: SuggestedAction }) {
 }
 
 /** Shows the active tool's form or hint, with a button to close it. The calm page has no toolbar that could show this. */
-function Tool() {
+function ActiveToolPanel() {
   const page = usePage();
   const { request, slice } = useAllWords().yourTurn;
   const tool = usePageState((state) => state.tool);
@@ -263,7 +263,7 @@ function Tool() {
 }
 
 /** Shows the invitation with ways to get started, after the user has asked for it and until playback starts. */
-function Ways() {
+function GettingStarted() {
   const asked = useCalmPart('ways');
   const invites = useStatusLine((state) => state.invites);
   const playing = usePageState((state) => state.playing);

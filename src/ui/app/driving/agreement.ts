@@ -6,42 +6,43 @@ import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { entryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
 import { workingLeader } from './clusterNow.ts';
-import { noLeaderLine } from './obstacles.ts';
+import { explainNoLeader } from './obstacles.ts';
 
 /**
  * Returns true if the `named` nodes agree. If `named` is empty, checks all members that are up, according to the configuration of
  * a leader that can commit; without such a leader the result is false.
  */
-export function agree(frame: Frame, named: readonly NodeId[]): boolean {
-  const nodes = nodesMeant(frame, named);
+export function nodesAgree(frame: Frame, named: readonly NodeId[]): boolean {
+  const nodes = nodesToCompare(frame, named);
   const [first] = nodes;
-  if (first === undefined || !nodes.every((node) => isSettled(node) && endOf(node) === endOf(first))) return false;
+  if (first === undefined || !nodes.every((node) => isSettled(node) && describeLogEnd(node) === describeLogEnd(first))) return false;
   const fullest = nodes.reduce((best, node) => (node.snapshotIndex < best.snapshotIndex ? node : best));
   return nodes.every((node) => firstDifference(node, fullest) === null);
 }
 
 /** Returns one line for each node that differs from the leader or, without one, from the node that has applied the most. */
-export function disagreementLines(frame: Frame, named: readonly NodeId[]): string[] {
-  const nodes = nodesMeant(frame, named);
+export function describeDisagreement(frame: Frame, named: readonly NodeId[]): string[] {
+  const nodes = nodesToCompare(frame, named);
   const leader = workingLeader(frame);
-  const noLeader = leader === null ? [noLeaderLine(frame)] : [];
+  const noLeader = leader === null ? [explainNoLeader(frame)] : [];
   if (nodes.length === 0) return noLeader;
   const reference =
     nodes.find((node) => node === leader) ?? nodes.reduce((best, node) => (node.lastApplied > best.lastApplied ? node : best));
-  return [...nodes.flatMap((node) => howItDiffers(node, reference) ?? []), ...noLeader];
+  return [...nodes.flatMap((node) => describeDifference(node, reference) ?? []), ...noLeader];
 }
 
-function howItDiffers(node: NodeFrame, reference: NodeFrame): string | null {
+function describeDifference(node: NodeFrame, reference: NodeFrame): string | null {
   const { id, commitIndex, lastApplied, durableIndex } = node;
-  if (endOf(node) !== endOf(reference)) return `${id}’s log ${endOf(node)}, but ${reference.id}’s ${endOf(reference)}.`;
+  if (describeLogEnd(node) !== describeLogEnd(reference))
+    return `${id}’s log ${describeLogEnd(node)}, but ${reference.id}’s ${describeLogEnd(reference)}.`;
   const index = firstDifference(node, reference);
   if (index !== null) return `${id} has another entry at index ${index} than ${reference.id}.`;
   return isSettled(node)
     ? null
-    : `${id}’s log ${endOf(node)}, but it has committed ${commitIndex}, applied ${lastApplied}, on disk ${durableIndex}.`;
+    : `${id}’s log ${describeLogEnd(node)}, but it has committed ${commitIndex}, applied ${lastApplied}, on disk ${durableIndex}.`;
 }
 
-function nodesMeant(frame: Frame, named: readonly NodeId[]): NodeFrame[] {
+function nodesToCompare(frame: Frame, named: readonly NodeId[]): NodeFrame[] {
   if (named.length > 0) return frame.nodes.filter(({ id }) => named.includes(id));
   const config = workingLeader(frame)?.config;
   const members = config === undefined ? [] : [...config.voters, ...config.votersOutgoing, ...config.learners];
@@ -52,7 +53,7 @@ function isSettled(node: NodeFrame): boolean {
   return node.lastApplied === lastLogIndex(node) && node.durableIndex === lastLogIndex(node);
 }
 
-function endOf(node: NodeFrame): string {
+function describeLogEnd(node: NodeFrame): string {
   const last = lastLogIndex(node);
   return last === 0 ? 'is empty' : `ends at index ${last} in term ${termAt(node, last)}`;
 }

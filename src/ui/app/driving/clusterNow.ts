@@ -6,7 +6,7 @@ import { leadershipInFrame, displayedTerm } from '../../../session/facts/cluster
 import type { RequestRecord } from '../../../trace/event.ts';
 import { englishReasonFormatter } from '../../../i18n/en/steps.ts';
 
-export function frameOf(page: Page): Frame {
+export function currentFrame(page: Page): Frame {
   return page.first.store.getState().frame;
 }
 
@@ -16,20 +16,20 @@ export function workingLeader(frame: Frame): NodeFrame | null {
   return blockedBy === null ? leader : null;
 }
 
-export function answerOf({ op, to, status, result, reason }: RequestRecord): Answer {
+export function toDriverAnswer({ op, to, status, result, reason }: RequestRecord): Answer {
   return { op, to, status, result, reason: reason === null ? null : englishReasonFormatter.reply(reason) };
 }
 
-export function nowOf(frame: Frame): ClusterNow {
+export function toClusterNow(frame: Frame): ClusterNow {
   return {
     time: frame.time,
     event: frame.eventCount,
-    nodes: Object.fromEntries(frame.nodes.map((node) => [node.id, nodeNow(node)])),
+    nodes: Object.fromEntries(frame.nodes.map((node) => [node.id, toDriverNode(node)])),
     leader: workingLeader(frame)?.id ?? null,
     leaders: frame.nodes.filter(({ role, status }) => role === 'leader' && status !== 'down').map(({ id }) => id),
     term: displayedTerm(frame),
     inFlight: frame.inFlight.map(({ id, message: { type, from, to, term } }) => ({ id, type, from, to, term })),
-    requests: frame.requests.map(answerOf),
+    requests: frame.requests.map(toDriverAnswer),
     // While a lesson asks a question, `invariants` is empty, so prefer `judged`.
     violations: (frame.unmaskedInvariants ?? frame.invariants).flatMap(({ violation }) =>
       violation === null
@@ -46,7 +46,7 @@ export function nowOf(frame: Frame): ClusterNow {
   };
 }
 
-function nodeNow(node: NodeFrame): DriverNodeState {
+function toDriverNode(node: NodeFrame): DriverNodeState {
   const { voters, votersOutgoing, learners } = node.config;
   const progress = Object.entries(node.progress);
   return {

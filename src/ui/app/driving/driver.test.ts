@@ -3,7 +3,7 @@ import type { PlaygroundDriver } from '../../../session/driving/drivingContract.
 import type { Page } from '../../../session/contract/page.ts';
 import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
 import { FakeBrowser } from '../../../session/page/bench.testkit.ts';
-import { driverOf } from './driver.ts';
+import { createDriver } from './driver.ts';
 
 let page: Page;
 let driver: PlaygroundDriver;
@@ -11,7 +11,7 @@ let driver: PlaygroundDriver;
 beforeEach(async () => {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   page = createPlaygroundPage(new FakeBrowser());
-  driver = driverOf(page);
+  driver = createDriver(page);
   const opened = driver.open({ nodes: 3, seed: 4 });
   await page.openScenario('{"version":1,"cluster":{"nodes":["S1"]}}', 'the first run');
   await opened;

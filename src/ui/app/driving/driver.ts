@@ -10,17 +10,17 @@ import { describeRefusal } from '../../../i18n/en/refusals.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { openAddress } from '../../state/address/openAddress.ts';
 import { addressOfRun } from '../../state/address/shareable.ts';
-import { frameOf, nowOf } from './clusterNow.ts';
-import { answering, said, settled } from './pageCalls.ts';
+import { currentFrame, toClusterNow } from './clusterNow.ts';
+import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
 import { StepPlayer } from './stepPlayer.ts';
 import { checkProperties, playToEnd } from './verdicts.ts';
-import { request, waitForAgreement, waitForAnswers, waitForCondition, waitForLeader } from './waits.ts';
+import { sendRequestAndWait, waitForAgreement, waitForAnswers, waitForCondition, waitForLeader } from './waits.ts';
 
-export function driverOf(page: Page): PlaygroundDriver {
+export function createDriver(page: Page): PlaygroundDriver {
   let steps = new StepPlayer(page);
   /** Runs `work` once the page is idle, and turns a refusal by the engine into an Error with a readable message. */
   const call = async <T>(work: () => T | Promise<T>): Promise<T> => {
-    await settled(page);
+    await waitUntilIdle(page);
     try {
       return await work();
     } catch (error) {
@@ -30,7 +30,7 @@ export function driverOf(page: Page): PlaygroundDriver {
   const act = (work: () => unknown): Promise<ClusterNow> =>
     call(async () => {
       await work();
-      return nowOf(frameOf(page));
+      return toClusterNow(currentFrame(page));
     });
   return {
     version: 1,
@@ -38,7 +38,7 @@ export function driverOf(page: Page): PlaygroundDriver {
       act(async () => {
         const runsCode = !('link' in source) || source.runCode === true;
         const otherwise = 'link' in source ? `${quote(source.link)} is no link to a run.` : undefined;
-        await said(page, () => answering(page, runsCode, () => opened(page, source)), otherwise);
+        await runOrThrowNotice(page, () => withCodeConsent(page, runsCode, () => openSource(page, source)), otherwise);
         steps = new StepPlayer(page);
       }),
     now: () => act(() => undefined),
@@ -50,26 +50,28 @@ export function driverOf(page: Page): PlaygroundDriver {
     agreement: (nodes = [], { within } = {}) => act(() => waitForAgreement(page, nodes, within)),
     answer: ({ within } = {}) => call(() => waitForAnswers(page, within)),
     write: (key, value, { to, within } = {}) =>
-      call(() => request(page, to, within, (node) => steps.play({ propose: { to: node, set: [key, value] } }))),
+      call(() => sendRequestAndWait(page, to, within, (node) => steps.play({ propose: { to: node, set: [key, value] } }))),
     read: (key, { from, mode, within } = {}) =>
-      call(() => request(page, from, within, (node) => steps.play({ read: { to: node, key, ...(mode !== undefined && { mode }) } }))),
-    changeCode: (text) => act(() => said(page, () => answering(page, true, () => remade(page, text)))),
+      call(() =>
+        sendRequestAndWait(page, from, within, (node) => steps.play({ read: { to: node, key, ...(mode !== undefined && { mode }) } })),
+      ),
+    changeCode: (text) => act(() => runOrThrowNotice(page, () => withCodeConsent(page, true, () => replaceCode(page, text)))),
     handlerRun: (event) => call(() => page.first.handlerRun({ event })),
     link: () => call(() => addressOfRun(page, { branches: false, moment: true, view: false })),
     scenario: () => call(() => page.first.exportScenario()),
   };
 }
 
-async function remade(page: Page, text: string | null): Promise<boolean> {
+async function replaceCode(page: Page, text: string | null): Promise<boolean> {
   const { code } = page.first.store.getState().setup.cluster;
   const end = await (await page.code()).remake(text === null ? null : { ...code, text });
   if (end === 'stopped') page.notify('bad', { kind: 'refused', reason: { kind: 'codeStuck' } });
   return end === 'done';
 }
 
-const NODES = 5;
+const DEFAULT_NODE_COUNT = 5;
 
-function opened(page: Page, source: RunSource): Promise<boolean> {
+function openSource(page: Page, source: RunSource): Promise<boolean> {
   if ('link' in source) return openAddress(page, source.link.slice(Math.max(0, source.link.indexOf('#'))));
   const document = 'scenario' in source ? source.scenario : newCluster(source);
   const text = typeof document === 'string' ? document : JSON.stringify(document);
@@ -78,7 +80,7 @@ function opened(page: Page, source: RunSource): Promise<boolean> {
   return page.openScenario(text, 'the run');
 }
 
-function newCluster({ nodes = NODES, seed, network, disk, ...cluster }: NewCluster): ScenarioDocument {
+function newCluster({ nodes = DEFAULT_NODE_COUNT, seed, network, disk, ...cluster }: NewCluster): ScenarioDocument {
   const ids = typeof nodes === 'number' ? Array.from({ length: nodes }, (_, i) => `S${i + 1}`) : nodes;
   return {
     version: SCENARIO_VERSION,

@@ -9,25 +9,25 @@ import type { RequestRecord } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 import { formatNodeError } from '../../../i18n/en/scenarioReport.ts';
 
-const REQUESTS_SHOWN = 5;
-const COMMAND_MAX = 80;
+const MAX_LISTED_REQUESTS = 5;
+const MAX_COMMAND_LENGTH = 80;
 
-const hindrances: Readonly<Record<LeaderBlockReason, string>> = {
+const leaderBlockTexts: Readonly<Record<LeaderBlockReason, string>> = {
   paused: 'it is paused',
   reach: 'it can’t reach a majority',
   terms: 'a majority is in a later term',
 };
 
-export function noLeaderLine(frame: Frame): string {
+export function explainNoLeader(frame: Frame): string {
   const { leader, blockedBy } = leadershipInFrame(frame);
   if (leader !== null && blockedBy !== null)
-    return `${leader.id} thinks it leads term ${leader.currentTerm}, but ${hindrances[blockedBy]}.`;
+    return `${leader.id} thinks it leads term ${leader.currentTerm}, but ${leaderBlockTexts[blockedBy]}.`;
   const canElect = frame.nodes.some((node) => node.status === 'up' && reachabilityOf(frame, node).majority);
   return canElect ? 'No node leads, though a majority is up and connected.' : 'No node leads, and none can reach a majority.';
 }
 
-export function requestName(request: RequestRecord): string {
-  return `${escapeAndTruncate(subjectOf(request), COMMAND_MAX)} at ${request.to}`;
+export function describeRequest(request: RequestRecord): string {
+  return `${escapeAndTruncate(subjectOf(request), MAX_COMMAND_LENGTH)} at ${request.to}`;
 }
 
 function subjectOf(request: RequestRecord): string {
@@ -43,17 +43,17 @@ function subjectOf(request: RequestRecord): string {
   }
 }
 
-export function pendingLines(frame: Frame, pending: readonly RequestRecord[]): string[] {
-  const lines = pending.slice(0, REQUESTS_SHOWN).map((request) => {
+export function describePendingRequests(frame: Frame, pending: readonly RequestRecord[]): string[] {
+  const lines = pending.slice(0, MAX_LISTED_REQUESTS).map((request) => {
     const node = findNode(frame, request.to);
     const why = node === null || reachabilityOf(frame, node).majority ? '' : `, and ${node.id} can’t reach a majority`;
-    return `Request ${request.id}, ${requestName(request)}, is pending since ${request.submittedAt} ms${why}.`;
+    return `Request ${request.id}, ${describeRequest(request)}, is pending since ${request.submittedAt} ms${why}.`;
   });
-  return pending.length > REQUESTS_SHOWN ? [...lines, `${pending.length - REQUESTS_SHOWN} more requests are pending.`] : lines;
+  return pending.length > MAX_LISTED_REQUESTS ? [...lines, `${pending.length - MAX_LISTED_REQUESTS} more requests are pending.`] : lines;
 }
 
 /** Returns one line for each fault or unusual setting of the nodes, the network and the disks. */
-export function faultLines(frame: Frame, { cluster }: RunSetup, { stops, isDiskManual }: FaultsOutsideFrame): string[] {
+export function describeFaults(frame: Frame, { cluster }: RunSetup, { stops, isDiskManual }: FaultsOutsideFrame): string[] {
   const { nodes, network, inFlight, inFlightCount } = frame;
   const are = (what: string, ids: readonly NodeId[]): string | false => ids.length > 0 && `${subject(ids)} ${what}.`;
   const idsOf = (is: (node: (typeof nodes)[number]) => boolean): NodeId[] => nodes.filter(is).map(({ id }) => id);
@@ -74,7 +74,7 @@ export function faultLines(frame: Frame, { cluster }: RunSetup, { stops, isDiskM
       'slow',
       idsOf(({ slow }) => slow !== undefined && Object.keys(slow.settings).length > 0),
     ),
-    ...cutLines(frame),
+    ...describeCuts(frame),
     isManual &&
       `The network is manual, with ${inFlightCount} in flight: step({ settle: true }) delivers messages, timeout(node) fires a timer.`,
     !isManual && held > 0 && `Messages that are held: ${held}. step({ deliver: {} }) delivers them.`,
@@ -93,7 +93,7 @@ export function faultLines(frame: Frame, { cluster }: RunSetup, { stops, isDiskM
  * Describes the cut links. Nodes that are cut off from the same peers share a line, the smaller side comes first, and no link is
  * mentioned twice.
  */
-function cutLines(frame: Frame): string[] {
+function describeCuts(frame: Frame): string[] {
   const ids = frame.nodes.map(({ id }) => id);
   const sides = new Map<string, { readonly inside: NodeId[]; readonly outside: NodeId[] }>();
   for (const id of ids) {
@@ -120,7 +120,7 @@ function subject(ids: readonly NodeId[]): string {
 }
 
 /** Returns one line with the time, the term, and each node's role and commit index. */
-export function summary(frame: Frame): string {
+export function summarizeCluster(frame: Frame): string {
   const each = frame.nodes.map(
     ({ id, status, role, commitIndex }) => `${id}: ${status === 'up' ? role : status}, committed ${commitIndex}`,
   );

@@ -1,12 +1,12 @@
 import { createStore } from 'zustand/vanilla';
 import { expect, it } from 'vitest';
-import { heardOnce } from './pageCalls.ts';
+import { batchStoreUpdates } from './pageCalls.ts';
 
 it('tells of many changes as one, and of each again afterwards', async () => {
   const store = createStore(() => ({ count: 0, name: 'a' }));
   const heard: [now: number, before: number][] = [];
   store.subscribe((now, before) => heard.push([now.count, before.count]));
-  const reached = await heardOnce(store, async () => {
+  const reached = await batchStoreUpdates(store, async () => {
     store.setState({ count: 1 });
     store.setState(({ count }) => ({ count: count + 1 }));
     expect(heard).toEqual([]);
@@ -14,7 +14,7 @@ it('tells of many changes as one, and of each again afterwards', async () => {
   });
   expect(reached).toEqual({ count: 2, name: 'a' });
   expect(heard).toEqual([[2, 0]]);
-  await heardOnce(store, async () => undefined);
+  await batchStoreUpdates(store, async () => undefined);
   store.setState({ count: 3 });
   expect(heard).toEqual([
     [2, 0],
@@ -27,7 +27,7 @@ it('tells of what was done by work that failed', async () => {
   const store = createStore(() => ({ count: 0 }));
   const heard: number[] = [];
   store.subscribe(({ count }) => heard.push(count));
-  const failing = heardOnce(store, async () => {
+  const failing = batchStoreUpdates(store, async () => {
     store.setState({ count: 1 });
     throw new Error('no');
   });

@@ -11,12 +11,12 @@ import { isIdle } from '../App.tsx';
 import { noticeText } from '../noticeText.ts';
 
 /** Resolves when the page has finished starting and has no pending work. It doesn't wait for playback to stop. */
-export function settled({ store }: Page): Promise<void> {
-  const owesNothing = (): boolean => isIdle({ ...store.getState(), playing: false });
+export function waitUntilIdle({ store }: Page): Promise<void> {
+  const hasNoPendingWork = (): boolean => isIdle({ ...store.getState(), playing: false });
   return new Promise((resolve) => {
-    if (owesNothing()) return resolve();
+    if (hasNoPendingWork()) return resolve();
     const stop = store.subscribe(() => {
-      if (!owesNothing()) return;
+      if (!hasNoPendingWork()) return;
       stop();
       resolve();
     });
@@ -27,10 +27,14 @@ export function settled({ store }: Page): Promise<void> {
  * Runs `act` and waits until the page is idle. If `act` returns false or null, throws the first notice that the page showed
  * meanwhile, or `otherwise` if there was none.
  */
-export async function said(page: Page, act: () => Promise<unknown>, otherwise = 'The page refused, and gave no reason.'): Promise<void> {
+export async function runOrThrowNotice(
+  page: Page,
+  act: () => Promise<unknown>,
+  otherwise = 'The page refused, and gave no reason.',
+): Promise<void> {
   const before = new Set(page.store.getState().notices.map(({ id }) => id));
   const outcome = await act();
-  await settled(page);
+  await waitUntilIdle(page);
   if (outcome !== false && outcome !== null) return;
   const notices = await loadWords('notices');
   const [why] = page.store.getState().notices.filter(({ id }) => !before.has(id));
@@ -38,7 +42,7 @@ export async function said(page: Page, act: () => Promise<unknown>, otherwise = 
 }
 
 /** Runs `act` and answers any prompt for consent to run user code: accepts it if `runs` is true, and declines it otherwise. */
-export async function answering<T>({ store }: Page, runs: boolean, act: () => Promise<T>): Promise<T> {
+export async function withCodeConsent<T>({ store }: Page, runs: boolean, act: () => Promise<T>): Promise<T> {
   const stop = store.subscribe(({ codeAwaitingConsent }) => (runs ? codeAwaitingConsent?.run() : codeAwaitingConsent?.drop()));
   try {
     return await act();
@@ -48,11 +52,11 @@ export async function answering<T>({ store }: Page, runs: boolean, act: () => Pr
 }
 
 /** Runs `work` and renders only its final state. Rendering one step costs more than simulating a hundred. */
-export function unseen<T>(page: Page, work: () => Promise<T>): Promise<T> {
+export function withoutRendering<T>(page: Page, work: () => Promise<T>): Promise<T> {
   return whileBusy(page.store, async () => {
     frameLoop.hold(1);
     try {
-      return await heardOnce(page.first.store, work);
+      return await batchStoreUpdates(page.first.store, work);
     } finally {
       frameLoop.hold(-1);
     }
@@ -63,7 +67,7 @@ export function unseen<T>(page: Page, work: () => Promise<T>): Promise<T> {
  * Runs `work` and notifies the subscribers of `store` only once, at the end. In the meantime, `getState()` still returns the
  * latest state.
  */
-export async function heardOnce<State, Result>(store: StoreApi<State>, work: () => Promise<Result>): Promise<Result> {
+export async function batchStoreUpdates<State, Result>(store: StoreApi<State>, work: () => Promise<Result>): Promise<Result> {
   const { getState, setState } = store;
   let state = getState();
   store.getState = () => state;

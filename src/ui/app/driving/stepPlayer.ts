@@ -18,8 +18,8 @@ import type { Json, ScenarioState, StepDocument } from '../../../trace/scenario.
 import { describeStepFailure } from '../../../i18n/en/refusals.ts';
 import { englishReasonFormatter } from '../../../i18n/en/steps.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { frameOf } from './clusterNow.ts';
-import { answering, said, unseen } from './pageCalls.ts';
+import { currentFrame } from './clusterNow.ts';
+import { withCodeConsent, runOrThrowNotice, withoutRendering } from './pageCalls.ts';
 
 /** The number of steps played so far and those that were refused, which an `expect` step on `refusals` needs. */
 export interface PlayedSteps extends Pick<ScenarioState, 'refusals'> {
@@ -46,7 +46,7 @@ export class StepPlayer {
    * would fail, or would report that the step had nothing to do.
    */
   async play(document: StepDocument): Promise<CommandResult | null> {
-    const { nodes, network, time } = frameOf(this.#page);
+    const { nodes, network, time } = currentFrame(this.#page);
     const { at, ...step } = readStep(
       { path: 'step', value: document as Json },
       { ids: nodes.map(({ id }) => id), mode: network.mode, time },
@@ -64,7 +64,7 @@ export class StepPlayer {
       case 'command':
         return this.#command(step.command);
       case 'run':
-        await said(page, () => page.playTo(frameOf(page).time + step.byMs));
+        await runOrThrowNotice(page, () => page.playTo(currentFrame(page).time + step.byMs));
         return null;
       case 'runEvents':
         await this.#runEvents(step);
@@ -84,7 +84,7 @@ export class StepPlayer {
     const page = this.#page;
     let result: CommandResult | null = null;
     const give = async (): Promise<CommandResult | null> => (result = await page.first.command(command));
-    await said(page, () => answering(page, true, give)).catch((error: Error) => this.#refuse(error.message));
+    await runOrThrowNotice(page, () => withCodeConsent(page, true, give)).catch((error: Error) => this.#refuse(error.message));
     return result;
   }
 
@@ -105,12 +105,12 @@ export class StepPlayer {
    */
   async #runEvents({ count, until }: Extract<ScenarioAction, { kind: 'runEvents' }>): Promise<void> {
     const page = this.#page;
-    const from = frameOf(page).eventCount;
+    const from = currentFrame(page).eventCount;
     await this.#playToEvent(from + count);
-    const done = frameOf(page).eventCount - from;
+    const done = currentFrame(page).eventCount - from;
     if (done + from - (this.#commandEvent ?? from) < count)
       throw new Error(`The step ${plainText(describeStepFailure({ kind: 'fewerEvents', done, count }))}`);
-    if (until !== null) await said(page, () => page.playTo(until));
+    if (until !== null) await runOrThrowNotice(page, () => page.playTo(until));
   }
 
   async #planAndPlay(step: InspectionTable['plan']['given']): Promise<void> {
@@ -118,12 +118,15 @@ export class StepPlayer {
     const { commands, endEvent, report } = await inspectEngine(page, 'plan', step);
     if (report?.kind === 'idle') this.#refuse(englishReasonFormatter.idle(report.reason));
     if (report?.kind === 'failed') throw new Error(`The step ${plainText(describeStepFailure(report.reason))}`);
-    const { eventCount, endEvents } = frameOf(page);
+    const { eventCount, endEvents } = currentFrame(page);
     // If the step begins with events instead of a command, leave the recorded future first, so that those events are simulated afresh.
     if (eventCount < Math.min(endEvents, commands[0]?.afterEvents ?? endEvent)) await branchAtCursor(page);
-    for (const batch of byInstant(commands)) {
+    for (const batch of groupByTime(commands)) {
       await this.#playToEvent(assertDefined(batch[0], 'a command').afterEvents);
-      await said(page, async () => !(await Promise.all(batch.map(({ command }) => page.first.command(command)))).includes(null));
+      await runOrThrowNotice(
+        page,
+        async () => !(await Promise.all(batch.map(({ command }) => page.first.command(command)))).includes(null),
+      );
     }
     await this.#playToEvent(endEvent);
   }
@@ -132,19 +135,19 @@ export class StepPlayer {
   async #playToEvent(event: EventId): Promise<void> {
     const page = this.#page;
     const hasNext = (): boolean => {
-      const { eventCount, endEvents, nextEventAt } = frameOf(page);
+      const { eventCount, endEvents, nextEventAt } = currentFrame(page);
       return eventCount < event && (nextEventAt !== null || eventCount < endEvents);
     };
     const play = async (): Promise<boolean> => {
       while (hasNext()) if (!(await page.stepTo('event'))) return false;
       return true;
     };
-    if (hasNext()) await said(page, () => unseen(page, play));
+    if (hasNext()) await runOrThrowNotice(page, () => withoutRendering(page, play));
   }
 }
 
 /** Groups commands by virtual time, so that each group goes to the engine together. Between two groups the step waits for a disk write. */
-function byInstant(commands: readonly RecordedCommand[]): RecordedCommand[][] {
+function groupByTime(commands: readonly RecordedCommand[]): RecordedCommand[][] {
   const batches: RecordedCommand[][] = [];
   for (const command of commands) {
     const batch = batches.at(-1);

@@ -18,8 +18,8 @@ import {
   formatViolationLine,
 } from '../../../i18n/en/scenarioReport.ts';
 import { englishReasonFormatter } from '../../../i18n/en/steps.ts';
-import { frameOf } from './clusterNow.ts';
-import { answering, said, settled } from './pageCalls.ts';
+import { currentFrame } from './clusterNow.ts';
+import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
 import type { PlayedSteps } from './stepPlayer.ts';
 
 /**
@@ -28,21 +28,21 @@ import type { PlayedSteps } from './stepPlayer.ts';
  */
 export async function playToEnd(page: Page): Promise<PlayedSteps | null> {
   const { story, setup, frame } = page.first.store.getState();
-  const document = documentOnShow(page);
+  const document = currentScenarioSource(page);
   let { scenario } = await inspectEngine(page, 'audit', document);
   if (document !== null && scenario === null) {
     if (story?.changed === true) {
       // The page replays the old commands with the changed code, but `settle` and `deliver` may expand to different commands now.
       // Reopen the scenario.
       const text = JSON.stringify({ ...(parseJson(document) as object), ...setupToDocument(setup) });
-      await said(page, () => answering(page, true, () => page.openScenario(text, 'the run')));
+      await runOrThrowNotice(page, () => withCodeConsent(page, true, () => page.openScenario(text, 'the run')));
       ({ scenario } = await inspectEngine(page, 'audit', text));
     } else if (frame.branch !== 0 && frame.eventCount === frame.endEvents) {
       throw new Error('A command was given before the scenario’s end, which dropped its later steps. Call playToEnd() before the command.');
     }
   }
   page.first.seekEvent(Infinity, Infinity);
-  await settled(page);
+  await waitUntilIdle(page);
   if (scenario === null) return null;
   const failures = failureLines(scenario);
   if (failures.length > 0) throw new Error(failures.join('\n'));
@@ -53,15 +53,15 @@ export async function playToEnd(page: Page): Promise<PlayedSteps | null> {
 }
 
 export async function checkProperties(page: Page): Promise<PropertyCheck> {
-  const audit = await inspectEngine(page, 'audit', documentOnShow(page));
+  const audit = await inspectEngine(page, 'audit', currentScenarioSource(page));
   const { violations, linearizable, stops, scenario } = audit;
   if (violations.length > 0) {
     const firstOfEach = violations.filter(({ property }, i) => violations.findIndex((each) => each.property === property) === i);
     return { verdict: 'violated', reasons: firstOfEach.map(formatViolationLine) };
   }
-  const unplayed = whatIsUnplayed(audit);
+  const unplayed = describeUnplayed(audit);
   if (unplayed !== null) {
-    const reason = `The run stands at event ${frameOf(page).eventCount}, and ${unplayed}. Play the rest with: await cluster.playToEnd()`;
+    const reason = `The run stands at event ${currentFrame(page).eventCount}, and ${unplayed}. Play the rest with: await cluster.playToEnd()`;
     return { verdict: 'unknown', reasons: [reason] };
   }
   const failures = [...(scenario === null ? [] : failureLines(scenario)), ...stops.map(formatNodeError)];
@@ -73,7 +73,7 @@ export async function checkProperties(page: Page): Promise<PropertyCheck> {
  * Describes the part of the run that hasn't been played, or returns null if nothing relevant is left. Recorded events may lie
  * ahead if they contain no commands and were checked without a failure.
  */
-function whatIsUnplayed({ scenario, commandsAhead, failsAt }: RunAudit): string | null {
+function describeUnplayed({ scenario, commandsAhead, failsAt }: RunAudit): string | null {
   if (scenario !== null && scenario.nextStep !== null)
     return `${formatStepPosition(scenario.nextStep, scenario.steps)} of its scenario is unplayed`;
   if (commandsAhead > 0) return `${commandsAhead} of its recorded commands ${commandsAhead === 1 ? 'is' : 'are'} unplayed`;
@@ -94,7 +94,7 @@ function failureLines({ steps, reports }: NonNullable<RunAudit['scenario']>): st
 }
 
 /** Returns the open scenario's source, or null if there is none. Lessons and homework have a story but no document. */
-function documentOnShow(page: Page): string | null {
+function currentScenarioSource(page: Page): string | null {
   const document = page.first.store.getState().story?.document ?? '';
   return document === '' ? null : document;
 }

@@ -13,17 +13,17 @@ import type { Answer, ClusterNow } from '../../../session/driving/drivingContrac
 import { inspectEngine } from '../../../session/driving/engineAccess.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
-import { agree, disagreementLines } from './agreement.ts';
-import { answerOf, frameOf, nowOf, workingLeader } from './clusterNow.ts';
-import { faultLines, noLeaderLine, pendingLines, requestName, summary } from './obstacles.ts';
-import { said, settled, unseen } from './pageCalls.ts';
+import { nodesAgree, describeDisagreement } from './agreement.ts';
+import { toDriverAnswer, currentFrame, toClusterNow, workingLeader } from './clusterNow.ts';
+import { describeFaults, explainNoLeader, describePendingRequests, describeRequest, summarizeCluster } from './obstacles.ts';
+import { runOrThrowNotice, waitUntilIdle, withoutRendering } from './pageCalls.ts';
 
 /** Default timeout of a wait in virtual ms, enough for about thirty elections. */
-const WITHIN_MS = 10_000;
+const DEFAULT_TIMEOUT_MS = 10_000;
 /** Maximum characters of a condition's source in an error message. */
-const NAME_MAX = 200;
+const MAX_CONDITION_LENGTH = 200;
 
-interface Goal {
+interface WaitGoal {
   /** Completes the sentence "Waited for …". */
   readonly name: string;
   isReached(frame: Frame): boolean | Promise<boolean>;
@@ -37,23 +37,27 @@ export function waitForCondition(
   name: string,
   within?: VirtualMs,
 ): Promise<void> {
-  const source = escapeAndTruncate(name.replace(/\s+/g, ' '), NAME_MAX);
-  return waitFor(page, { name: `the condition ${source}`, isReached: (frame) => condition(nowOf(frame)), missing: () => [] }, within);
+  const source = escapeAndTruncate(name.replace(/\s+/g, ' '), MAX_CONDITION_LENGTH);
+  return waitFor(
+    page,
+    { name: `the condition ${source}`, isReached: (frame) => condition(toClusterNow(frame)), missing: () => [] },
+    within,
+  );
 }
 
 export async function waitForLeader(page: Page, within?: VirtualMs): Promise<NodeId> {
   const isReached = (frame: Frame): boolean => workingLeader(frame) !== null;
-  await waitFor(page, { name: 'a leader that can commit', isReached, missing: (frame) => [noLeaderLine(frame)] }, within);
-  return assertDefined(workingLeader(frameOf(page)), 'a leader').id;
+  await waitFor(page, { name: 'a leader that can commit', isReached, missing: (frame) => [explainNoLeader(frame)] }, within);
+  return assertDefined(workingLeader(currentFrame(page)), 'a leader').id;
 }
 
 export function waitForAgreement(page: Page, nodes: readonly NodeId[], within?: VirtualMs): Promise<void> {
-  const ids = frameOf(page).nodes.map(({ id }) => id);
+  const ids = currentFrame(page).nodes.map(({ id }) => id);
   for (const node of nodes) readKnownNodeId({ path: 'agreement', value: node }, ids);
-  const goal: Goal = {
+  const goal: WaitGoal = {
     name: `agreement of ${nodes.length === 0 ? 'all members that run' : nodes.join(', ')}`,
-    isReached: (frame) => agree(frame, nodes),
-    missing: (frame) => disagreementLines(frame, nodes),
+    isReached: (frame) => nodesAgree(frame, nodes),
+    missing: (frame) => describeDisagreement(frame, nodes),
   };
   return waitFor(page, goal, within);
 }
@@ -65,64 +69,68 @@ export async function waitForAnswers(page: Page, within?: VirtualMs): Promise<An
     const older = shown.length > 0 || (requests[0]?.id ?? 1) === 1 ? null : await inspectEngine(page, 'request', null);
     return older === null ? shown : [older];
   };
-  const goal: Goal = {
+  const goal: WaitGoal = {
     name: 'the answers to all requests',
     isReached: async (frame) => (await pending(frame)).length === 0,
-    missing: async (frame) => pendingLines(frame, await pending(frame)),
+    missing: async (frame) => describePendingRequests(frame, await pending(frame)),
   };
   await waitFor(page, goal, within);
-  const newest = frameOf(page).requests.at(-1);
+  const newest = currentFrame(page).requests.at(-1);
   if (newest === undefined) throw new Error('No client has asked for anything.');
-  return answerOf(newest);
+  return toDriverAnswer(newest);
 }
 
 /**
  * Calls `send` with `node`, or with the leader if `node` is undefined, and waits for the reply. The timeout `within` includes the
  * wait for a leader. If it is given, the result may have the status "pending"; otherwise a missing reply throws.
  */
-export async function request(
+export async function sendRequestAndWait(
   page: Page,
   node: NodeId | undefined,
   within: VirtualMs | undefined,
   send: (to: NodeId) => Promise<CommandResult | null>,
 ): Promise<Answer> {
-  const deadline = within === undefined ? null : frameOf(page).time + checked(within);
+  const deadline = within === undefined ? null : currentFrame(page).time + validateTimeout(within);
   const id: RequestId = assertDefined((await send(node ?? (await waitForLeader(page, within))))?.request, 'a request');
   const record = async ({ requests }: Frame): Promise<RequestRecord> =>
     requests.findLast((each) => each.id === id) ?? assertDefined(await inspectEngine(page, 'request', id), 'the request');
-  const goal: Goal = {
-    name: `the answer to ${requestName(await record(frameOf(page)))}`,
+  const goal: WaitGoal = {
+    name: `the answer to ${describeRequest(await record(currentFrame(page)))}`,
     isReached: async (frame) => (await record(frame)).status !== 'pending',
     missing: async (frame) => [
-      ...pendingLines(frame, [await record(frame)]),
+      ...describePendingRequests(frame, [await record(frame)]),
       'With { within: ms } the call gives status "pending" instead.',
     ],
   };
   if (deadline === null) await waitFor(page, goal);
-  else if ((await playUntil(page, goal, deadline)) !== 'reached' && deadline !== Infinity && frameOf(page).network.mode === 'timed') {
-    await said(page, () => page.playTo(deadline));
+  else if ((await playUntil(page, goal, deadline)) !== 'reached' && deadline !== Infinity && currentFrame(page).network.mode === 'timed') {
+    await runOrThrowNotice(page, () => page.playTo(deadline));
   }
-  return answerOf(await record(frameOf(page)));
+  return toDriverAnswer(await record(currentFrame(page)));
 }
 
-async function waitFor(page: Page, goal: Goal, within = WITHIN_MS): Promise<void> {
+async function waitFor(page: Page, goal: WaitGoal, within = DEFAULT_TIMEOUT_MS): Promise<void> {
   page.pause();
-  await settled(page);
-  const end = await playUntil(page, goal, frameOf(page).time + checked(within));
+  await waitUntilIdle(page);
+  const end = await playUntil(page, goal, currentFrame(page).time + validateTimeout(within));
   if (end === 'reached') return;
-  const frame = frameOf(page);
+  const frame = currentFrame(page);
   const { setup } = page.first.store.getState();
-  const obstacles = [...(await goal.missing(frame)), ...faultLines(frame, setup, await inspectEngine(page, 'faults', null))];
+  const obstacles = [...(await goal.missing(frame)), ...describeFaults(frame, setup, await inspectEngine(page, 'faults', null))];
   const why = end === 'atRest' ? 'nothing more happens by itself' : `it didn’t come within ${within} ms of virtual time`;
-  throw new Error([`Waited for ${goal.name}, but ${why}.`, ...obstacles.map((line) => `- ${line}`), summary(frame)].join('\n'));
+  throw new Error([`Waited for ${goal.name}, but ${why}.`, ...obstacles.map((line) => `- ${line}`), summarizeCluster(frame)].join('\n'));
 }
 
 /** Plays one event at a time until the goal is reached. Otherwise stops at the last event that isn't later than `deadline`. */
-async function playUntil(page: Page, { isReached }: Pick<Goal, 'isReached'>, deadline: VirtualMs): Promise<'reached' | 'atRest' | 'late'> {
+async function playUntil(
+  page: Page,
+  { isReached }: Pick<WaitGoal, 'isReached'>,
+  deadline: VirtualMs,
+): Promise<'reached' | 'atRest' | 'late'> {
   let end: 'reached' | 'atRest' | 'late' = 'reached';
   const play = async (): Promise<boolean> => {
-    while (!(await isReached(frameOf(page)))) {
-      const { nextEventAt, eventCount, endEvents } = frameOf(page);
+    while (!(await isReached(currentFrame(page)))) {
+      const { nextEventAt, eventCount, endEvents } = currentFrame(page);
       if (nextEventAt === null && eventCount === endEvents) end = 'atRest';
       else if ((nextEventAt ?? 0) > deadline) end = 'late';
       if (end !== 'reached') break;
@@ -130,12 +138,12 @@ async function playUntil(page: Page, { isReached }: Pick<Goal, 'isReached'>, dea
     }
     return true;
   };
-  await said(page, () => unseen(page, play));
+  await runOrThrowNotice(page, () => withoutRendering(page, play));
   return end;
 }
 
 /** Validates a timeout. Tests in JavaScript can pass any value, and a wait of NaN ms would never end. */
-function checked(within: unknown): VirtualMs {
+function validateTimeout(within: unknown): VirtualMs {
   if (typeof within === 'number' && within >= 0) return within;
   throw new Error(`within: expected a number of milliseconds of at least 0, found ${describeValue(within)}`);
 }

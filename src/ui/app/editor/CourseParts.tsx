@@ -23,15 +23,15 @@ import { LogsView } from '../LogsView.tsx';
 import styles from './CourseParts.module.css';
 
 /** The first and last line of a rule, its signature and closing brace, are read-only. */
-const SIGNATURE = [1, 1] as const;
+const READ_ONLY_LINES = [1, 1] as const;
 
-export function RuleColumn() {
+export function RuleExerciseColumn() {
   const place = useCoursePlace();
   const isPhone = useLayout() === 'mobile';
   if (place?.is !== 'rule') return null;
   return (
     <div className={styles.rule}>
-      <UserCodeEditor look="rule" readOnlyLines={SIGNATURE} />
+      <UserCodeEditor look="rule" readOnlyLines={READ_ONLY_LINES} />
       <RuleVerdictView place={place} />
       {!isPhone && (
         <div className={styles.logs}>
@@ -46,13 +46,13 @@ export function RuleColumn() {
 }
 
 /** Shows the open rule or step in presentation mode, beside and below the stage. Each press of the clicker reveals one more thing. */
-export function PresentedCourse() {
+export function CoursePresentation() {
   const place = useCoursePlace();
   return place === null ? null : <PresentedPlace key={place.id} place={place} />;
 }
 
 /** One press of the clicker. If `act` changes the source, it returns a function that undoes the change. */
-interface Beat {
+interface ClickerStep {
   readonly hint?: string;
   readonly act?: () => (() => void) | void;
 }
@@ -61,7 +61,7 @@ interface Beat {
  * Returns the sequence of presses. For a rule: a tempting mistake, its run, then the solution. For a step: the failing test's
  * run, the hints, then the solution.
  */
-function useBeats(place: CoursePlace): readonly Beat[] {
+function useClickerSteps(place: CoursePlace): readonly ClickerStep[] {
   const page = usePage();
   const words = useWriteWords();
   const solution = { act: () => showSolution(place) };
@@ -74,7 +74,7 @@ function useBeats(place: CoursePlace): readonly Beat[] {
 function PresentedPlace({ place }: { place: CoursePlace }) {
   const page = usePage();
   const words = useWriteWords();
-  const beats = useBeats(place);
+  const beats = useClickerSteps(place);
   const [undos, setUndos] = useState<readonly ((() => void) | void)[]>([]);
   useEffect(() => {
     const go = async (by: 1 | -1): Promise<void> => {
@@ -110,7 +110,7 @@ function PresentedPlace({ place }: { place: CoursePlace }) {
       <section className={styles.code}>
         {place.is === 'rule' ? (
           <>
-            <UserCodeEditor look="rule" readOnlyLines={SIGNATURE} />
+            <UserCodeEditor look="rule" readOnlyLines={READ_ONLY_LINES} />
             <RuleVerdictView place={place} />
             <SystemsWithSameMistake place={place} />
           </>

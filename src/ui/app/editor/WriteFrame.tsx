@@ -17,23 +17,23 @@ import { useEditorWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { type LayoutName, useMediaQuery, useRoom } from '../../state/roomStore.ts';
 import { endInvitation, showTab, useUi } from '../../state/uiStore.ts';
-import { Column, TimeRegion } from '../WideLayout.tsx';
-import { OverPanel } from '../lazyParts.ts';
+import { PanelColumn, TimelineRegion } from '../WideLayout.tsx';
+import { OverlayPanel } from '../lazyParts.ts';
 import { MobileLayout } from '../MobileLayout.tsx';
-import { docked, INSPECTOR, type Panel } from '../panel.ts';
+import { panelsInDock, DEFAULT_INSPECTOR_WIDTH, type Panel } from '../panel.ts';
 import { panels as usual } from '../panels.ts';
 import { PanelView } from '../PanelView.tsx';
 import { SplitHandle } from '../SplitHandle.tsx';
 import { TopBar } from '../TopBar.tsx';
 import wide from '../WideLayout.module.css';
-import { rails, statuses } from './slots.tsx';
+import { editorRails, editorStatusLines } from './slots.tsx';
 import styles from './WriteFrame.module.css';
 
 /** The stage's default share of the width beside the rail. */
-const STAGE_SHARE = 0.42;
+const DEFAULT_STAGE_SHARE = 0.42;
 
 function useRail() {
-  return useDesk(({ rail }) => (rail === null ? undefined : rails[rail]));
+  return useDesk(({ rail }) => (rail === null ? undefined : editorRails[rail]));
 }
 
 function WideCode() {
@@ -74,7 +74,7 @@ function usePanels(phone: boolean): readonly Panel[] {
     const first: Panel[] =
       rail === undefined
         ? []
-        : [{ ...panel('rail', rail.Rail), words: () => words.rails[rail.called], dock: 'left', phone: { Icon: ListChecks } }];
+        : [{ ...panel('rail', rail.Rail), words: () => words.rails[rail.labelKey], dock: 'left', phone: { Icon: ListChecks } }];
     return [...first, ...others.slice(0, 1), code, ...others.slice(1)];
   }, [words, rail, phone]);
 }
@@ -82,7 +82,7 @@ function usePanels(phone: boolean): readonly Panel[] {
 function Statuses() {
   return (
     <div className={styles.statuses}>
-      {statuses.map((Status, i) => (
+      {editorStatusLines.map((Status, i) => (
         <Late key={i}>
           <Status />
         </Late>
@@ -92,21 +92,21 @@ function Statuses() {
   );
 }
 
-export function WriteFrame({ layout }: { layout: LayoutName }) {
+export function EditorLayout({ layout }: { layout: LayoutName }) {
   const page = usePage();
   const panels = usePanels(layout === 'mobile');
   useLayoutEffect(() => void writingOf(page), [page]);
   // A user who has opened the editor no longer needs the invitation to get started.
   useEffect(endInvitation, []);
   if (layout === 'mobile') return <MobileLayout panels={panels} chip={<CodeFileMenu />} foot={<Statuses />} />;
-  return <WideFrame layout={layout} panels={panels} />;
+  return <WideEditorLayout layout={layout} panels={panels} />;
 }
 
 /**
  * Returns true if the inspector should open for a selection. Beside the editor, a selection only highlights its lines until the
  * user asks *Why?*. That action selects the phone's inspector tab in every layout, so the tab serves as the flag.
  */
-function useInspects(): boolean {
+function useShowsInspector(): boolean {
   const selected = useClusterState(({ selection }) => selection !== null);
   const { right, phone } = useUi((state) => state.tabs);
   useEffect(() => {
@@ -115,40 +115,40 @@ function useInspects(): boolean {
   return phone === 'inspector' || (right !== null && right !== 'code');
 }
 
-function WideFrame({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; panels: readonly Panel[] }) {
+function WideEditorLayout({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; panels: readonly Panel[] }) {
   const words = useWords();
-  const share = useRoom((state) => state.stageShare) ?? STAGE_SHARE;
-  const inspector = useRoom((state) => state.inspector) ?? INSPECTOR;
+  const share = useRoom((state) => state.stageShare) ?? DEFAULT_STAGE_SHARE;
+  const inspector = useRoom((state) => state.inspector) ?? DEFAULT_INSPECTOR_WIDTH;
   const folded = useRoom((state) => state.rightFolded);
-  const inspects = useInspects();
+  const inspects = useShowsInspector();
   // On a laptop screen, use a lower timeline to leave the height to the editor.
   const isLow = useMediaQuery('(max-height: 800px)');
   const stacked = layout === 'tablet';
   return (
     <div className={`${wide.page} ${styles.page}`} data-layout={layout}>
       <TopBar compact={layout !== 'desktop'} chip={<CodeFileMenu />} />
-      <Column side="left" panels={panels} />
+      <PanelColumn side="left" panels={panels} />
       <main className={wide.main} style={{ '--stage-share': share, '--inspector': `${inspector}px` } as CSSProperties}>
-        {docked(panels, 'stage').map((panel) => (
+        {panelsInDock(panels, 'stage').map((panel) => (
           <section key={panel.id} className={wide.stage} aria-label={panel.words(words).label}>
             <PanelView panel={panel} />
           </section>
         ))}
-        {!stacked && !folded && <SplitHandle of="stageShare" usual={STAGE_SHARE} />}
-        <Column
+        {!stacked && !folded && <SplitHandle of="stageShare" usual={DEFAULT_STAGE_SHARE} />}
+        <PanelColumn
           side="right"
           panels={panels}
           status={<RunningCodeStatus />}
-          beside={<Late>{!stacked && inspects && <OverPanel place="beside" panels={panels} />}</Late>}
+          beside={<Late>{!stacked && inspects && <OverlayPanel place="beside" panels={panels} />}</Late>}
         >
           <Statuses />
           <div className={wide.client} data-region="client">
             <ClientBar />
           </div>
-        </Column>
-        <Late>{(folded || (stacked && inspects)) && <OverPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}</Late>
+        </PanelColumn>
+        <Late>{(folded || (stacked && inspects)) && <OverlayPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}</Late>
       </main>
-      <TimeRegion panels={panels} tight={isLow} />
+      <TimelineRegion panels={panels} tight={isLow} />
     </div>
   );
 }

@@ -21,10 +21,10 @@ import { useNodesFrame } from '../../state/timelineStore.ts';
 import { useBox } from '../../state/useBox.ts';
 import { App } from '../App.tsx';
 import { Logo } from '../BarParts.tsx';
-import { ErrorBoundary, Failure } from '../ErrorBoundary.tsx';
-import { Notices, WorkStrip } from '../lazyParts.ts';
+import { ErrorBoundary, ErrorPanel } from '../ErrorBoundary.tsx';
+import { Notices, WorkProgressBar } from '../lazyParts.ts';
 import { noticeText } from '../noticeText.ts';
-import { follow, hear, tell } from './embedTalk.ts';
+import { reportStateToHost, listenToHost, postToHost } from './embedTalk.ts';
 import styles from './Embed.module.css';
 
 /** Links to the full page, at the moment that is shown when the link is used. */
@@ -33,12 +33,12 @@ function OpenLink() {
   const words = useWords().app.embedded;
   // Update the URL only on use. It encodes the whole run, which is too expensive to do for every frame.
   const renew = ({ currentTarget }: SyntheticEvent<HTMLAnchorElement>) => {
-    currentTarget.href = addressOf(page);
+    currentTarget.href = fullPageUrl(page);
   };
   return (
     <a
       className={styles.open}
-      href={addressOf(page)}
+      href={fullPageUrl(page)}
       target="_blank"
       rel="noopener"
       title={words.openTitle}
@@ -51,7 +51,7 @@ function OpenLink() {
   );
 }
 
-function addressOf(page: Page): string {
+function fullPageUrl(page: Page): string {
   const whole = location.origin + location.pathname;
   return page.toSavedRun() === null
     ? whole
@@ -100,7 +100,7 @@ function Chapters() {
 const CELL = { few: 44, many: 38 } as const;
 const FEW = 4;
 /** Minimum and maximum height of a log row, in px. */
-const PITCH = { least: 42, most: 51 } as const;
+const PITCH = { min: 42, max: 51 } as const;
 
 /** Shows every node's log as stored on its disk, with rows as tall as the space allows. */
 const Logs = lazy(async () => {
@@ -116,7 +116,7 @@ const Logs = lazy(async () => {
       const sizes = useMemo(() => {
         const usual = sizesFor(count, cell, 'usual');
         const room = Math.floor((height - usual.heads - usual.foot) / count);
-        return { ...usual, pitch: Math.min(PITCH.most, Math.max(PITCH.least, room)) };
+        return { ...usual, pitch: Math.min(PITCH.max, Math.max(PITCH.min, room)) };
       }, [count, cell, height]);
       return (
         <div ref={place} className={styles.logsLogs}>
@@ -140,10 +140,10 @@ function Embed({ opening, panels }: EmbedProps) {
   return (
     <div className={styles.page} data-embed onClick={giveFocusBack}>
       <Suspense fallback={<main aria-busy="true" />}>
-        <Opened opening={opening} panels={panels} />
+        <EmbedContent opening={opening} panels={panels} />
       </Suspense>
       <Late>
-        <WorkStrip />
+        <WorkProgressBar />
       </Late>
     </div>
   );
@@ -158,16 +158,16 @@ function giveFocusBack({ detail }: MouseEvent): void {
   if (detail > 0 && getSelection()?.isCollapsed !== false) parent.focus();
 }
 
-function Opened({ opening, panels }: EmbedProps) {
-  const trouble = use(opening);
+function EmbedContent({ opening, panels }: EmbedProps) {
+  const openError = use(opening);
   const page = usePage();
   const { failure } = useWords();
   const engine = usePageState((state) => state.trouble);
-  if (trouble !== null) return <Unopened why={trouble} />;
+  if (openError !== null) return <OpenError why={openError} />;
   if (engine?.is === 'died') {
     const [sentence = failure.noReason] = engine.reason.split('\n');
     return (
-      <Failure
+      <ErrorPanel
         what={failure.engine}
         sentence={sentence}
         details={engine.reason}
@@ -218,7 +218,7 @@ function Panels({ panels }: Pick<EmbedProps, 'panels'>) {
   );
 }
 
-function Unopened({ why }: { why: string }) {
+function OpenError({ why }: { why: string }) {
   return (
     <main className={styles.unopened} role="alert">
       <p>{why}</p>
@@ -236,27 +236,27 @@ export async function startEmbed(root: Root): Promise<void> {
   const words = await loadWords('first');
   const { wishes, defect } = wishesIn(location.search);
   page.setTheme(wishes.theme);
-  const opening = inView().then(() => openRun(page));
+  const opening = whenVisible().then(() => openRun(page));
   root.render(
     <App page={page} words={words}>
       <Embed opening={opening} panels={wishes.panels} />
     </App>,
   );
   // When opened outside an iframe, there is no host page to talk to.
-  const around = parent === window ? null : parent;
-  if (around !== null) hear(around, page, opening);
-  const trouble = await opening;
-  if (trouble !== null) {
-    if (around !== null) tell(around, { type: 'error', error: trouble });
+  const host = parent === window ? null : parent;
+  if (host !== null) listenToHost(host, page, opening);
+  const openError = await opening;
+  if (openError !== null) {
+    if (host !== null) postToHost(host, { type: 'error', error: openError });
     return;
   }
   if (defect !== null) page.notify('bad', defect);
-  if (around !== null) follow(around, page, words);
+  if (host !== null) reportStateToHost(host, page, words);
   if (wishes.autoplay && !matchMedia('(prefers-reduced-motion: reduce)').matches) page.play();
 }
 
 /** Resolves when any part of this iframe becomes visible. */
-function inView(): Promise<void> {
+function whenVisible(): Promise<void> {
   return new Promise((resolve) => {
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
@@ -279,6 +279,8 @@ async function openRun(page: Page): Promise<string | null> {
     page.endComparison();
     return null;
   }
-  const said = page.store.getState().notices.at(-1);
-  return said === undefined ? (await loadWords('asked')).share.trouble({ kind: 'noRun' }) : noticeText(said, await loadWords('notices'));
+  const notice = page.store.getState().notices.at(-1);
+  return notice === undefined
+    ? (await loadWords('asked')).share.trouble({ kind: 'noRun' })
+    : noticeText(notice, await loadWords('notices'));
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { isForEmbed, readOrder, written } from './embedTalk.ts';
+import { isForEmbed, parseEmbedCommand, encodeEmbedMessage } from './embedTalk.ts';
 
 const letters = ['a', 'b', 'c'];
-const order = (said: object, of = letters) => readOrder(structuredClone({ raftPlayground: 1, ...said }), of);
+const order = (said: object, of = letters) => parseEmbedCommand(structuredClone({ raftPlayground: 1, ...said }), of);
 
 describe('what the page around asks for', () => {
   it.each([
@@ -57,5 +57,5 @@ it.each([null, undefined, 'play', 7, {}, { type: 'play' }, [{ raftPlayground: 1 
 });
 
 it('what it tells bears the mark that it looks for', () => {
-  expect(isForEmbed(written({ type: 'end' }))).toBe(true);
+  expect(isForEmbed(encodeEmbedMessage({ type: 'end' }))).toBe(true);
 });

@@ -28,64 +28,66 @@ import { plainText } from '../../../i18n/text.ts';
 import { goToMoment, toggleOrAgain } from '../../state/storyWalk.ts';
 
 /** Minimum interval between two `moment` messages, in real ms. */
-const TOLD_EVERY_MS = 100;
+const REPORT_INTERVAL_MS = 100;
 
 /** The window of the page that contains the iframe. */
-export type Around = Pick<Window, 'postMessage'>;
+export type HostWindow = Pick<Window, 'postMessage'>;
 
 /**
  * Posts a message to the host page, whatever its origin. That is safe because messages hold only what the embed displays, and
  * nothing about the user.
  */
-export function tell(around: Around, told: EmbedMessage): void {
-  around.postMessage(written(told), '*');
+export function postToHost(host: HostWindow, message: EmbedMessage): void {
+  host.postMessage(encodeEmbedMessage(message), '*');
 }
 
 /**
  * Carries out commands from `host` and ignores all other senders. Commands wait until `opening` resolves. If it resolves to an
  * error, or a command is invalid, the host gets an `error` message.
  */
-export function hear(around: Around, page: Page, opening: Promise<string | null>): void {
+export function listenToHost(host: HostWindow, page: Page, opening: Promise<string | null>): void {
   const answer = async (message: unknown): Promise<void> => {
-    const trouble = await opening;
-    if (trouble !== null) throw new Error(trouble);
-    carryOut(
+    const openError = await opening;
+    if (openError !== null) throw new Error(openError);
+    executeCommand(
       page,
-      readOrder(
+      parseEmbedCommand(
         message,
         chaptersOf(page).map(({ letter }) => letter),
       ),
     );
   };
   addEventListener('message', ({ source, data }: MessageEvent<unknown>) => {
-    if (source !== around || !isForEmbed(data)) return;
-    answer(data).catch((error: unknown) => tell(around, { type: 'error', error: error instanceof Error ? error.message : String(error) }));
+    if (source !== host || !isForEmbed(data)) return;
+    answer(data).catch((error: unknown) =>
+      postToHost(host, { type: 'error', error: error instanceof Error ? error.message : String(error) }),
+    );
   });
 }
 
 /** Sends the host a `ready` message, then a `moment` message whenever the state changes, and `end` when the run finishes. */
-export function follow(around: Around, page: Page, words: FirstWords): void {
+export function reportStateToHost(host: HostWindow, page: Page, words: FirstWords): void {
   const chapters = chaptersOf(page).map(({ letter, chapter }) => ({ letter, name: chapter.name }));
-  tell(around, { type: 'ready', title: page.first.store.getState().title, chapters });
+  postToHost(host, { type: 'ready', title: page.first.store.getState().title, chapters });
   let last = '';
   let ended = false;
-  const tellMoment = sparingly(() => {
+  const reportMoment = throttle(() => {
     const moment = momentOf(page, words);
     const text = JSON.stringify(moment);
-    if (text !== last) tell(around, moment);
+    if (text !== last) postToHost(host, moment);
     last = text;
     const ends = !moment.playing && isAtEnd(page.first.store.getState());
-    if (ends && !ended) tell(around, { type: 'end' });
+    if (ends && !ended) postToHost(host, { type: 'end' });
     ended = ends;
   });
-  page.clock.subscribe(tellMoment);
-  page.store.subscribe(tellMoment);
-  page.first.store.subscribe(tellMoment);
-  tellMoment();
+  page.clock.subscribe(reportMoment);
+  page.store.subscribe(reportMoment);
+  page.first.store.subscribe(reportMoment);
+  reportMoment();
 }
 
-function carryOut(page: Page, order: Order): void {
-  switch (order.type) {
+function executeCommand(page: Page, command: EmbedCommand): void {
+  switch (command.type) {
     case 'play':
       if (!page.store.getState().playing) toggleOrAgain(page);
       return;
@@ -93,16 +95,16 @@ function carryOut(page: Page, order: Order): void {
       page.pause();
       return;
     case 'seek':
-      if ('ms' in order) page.seekTime(order.ms);
-      else page.first.seekEvent(order.event);
+      if ('ms' in command) page.seekTime(command.ms);
+      else page.first.seekEvent(command.event);
       return;
     case 'chapter': {
-      const row = chaptersOf(page).find(({ letter }) => letter === order.chapter);
+      const row = chaptersOf(page).find(({ letter }) => letter === command.chapter);
       if (row !== undefined) goToMoment(page, row.at);
       return;
     }
     case 'speed':
-      page.setSpeed(order.speed);
+      page.setSpeed(command.speed);
   }
 }
 
@@ -136,7 +138,7 @@ function isAtEnd(state: ClusterState): boolean {
  * Returns a function that schedules `run`, at most once every `REPORT_INTERVAL_MS`. Calls made while one is scheduled are merged
  * into it.
  */
-function sparingly(run: () => void): () => void {
+function throttle(run: () => void): () => void {
   let last = -Infinity;
   let waits = false;
   return () => {
@@ -148,7 +150,7 @@ function sparingly(run: () => void): () => void {
         last = performance.now();
         run();
       },
-      Math.max(0, last + TOLD_EVERY_MS - performance.now()),
+      Math.max(0, last + REPORT_INTERVAL_MS - performance.now()),
     );
   };
 }
@@ -156,11 +158,11 @@ function sparingly(run: () => void): () => void {
 // The message format, version 1, as described in docs/embedding.md. A message is a plain object with the key `raftPlayground`.
 // Incoming messages are untrusted and are validated field by field.
 
-const MARK = 'raftPlayground';
+const PROTOCOL_KEY = 'raftPlayground';
 const VERSION = 1;
 
 /** A command that the host page can send to the embed. */
-export type Order =
+export type EmbedCommand =
   | { readonly type: 'play' }
   | { readonly type: 'pause' }
   | { readonly type: 'seek'; readonly ms: VirtualMs }
@@ -191,13 +193,13 @@ export type EmbedMessage =
   | { readonly type: 'error'; readonly error: string };
 
 /** Adds the protocol's marker and version to an outgoing message. */
-export function written(told: EmbedMessage): object {
-  return { [MARK]: VERSION, ...told };
+export function encodeEmbedMessage(message: EmbedMessage): object {
+  return { [PROTOCOL_KEY]: VERSION, ...message };
 }
 
 /** Returns true if the message carries this protocol's marker. Other messages are ignored. */
 export function isForEmbed(message: unknown): boolean {
-  return typeof message === 'object' && message !== null && Object.hasOwn(message, MARK);
+  return typeof message === 'object' && message !== null && Object.hasOwn(message, PROTOCOL_KEY);
 }
 
 /** The keys that each command may have besides `type`. */
@@ -207,19 +209,19 @@ const keys = {
   seek: ['ms', 'event'],
   chapter: ['chapter'],
   speed: ['speed'],
-} as const satisfies Record<Order['type'], readonly string[]>;
-const types = Object.keys(keys) as Order['type'][];
+} as const satisfies Record<EmbedCommand['type'], readonly string[]>;
+const types = Object.keys(keys) as EmbedCommand['type'][];
 
 /**
  * Validates a message from the host and returns its command. `letters` are the letters of the run's chapters.
  * @throws `ScenarioDefect` with a description of what was expected
  */
-export function readOrder(message: unknown, letters: readonly string[]): Order {
+export function parseEmbedCommand(message: unknown, letters: readonly string[]): EmbedCommand {
   const place: DocumentValue = { path: 'message', value: message as Json };
   const all = readFields(place, null);
-  readInteger(all.at(MARK), 'a version of these messages', { low: VERSION, high: VERSION });
+  readInteger(all.at(PROTOCOL_KEY), 'a version of these messages', { low: VERSION, high: VERSION });
   const type = readEnum(all.at('type'), types);
-  const fields = readFields(place, [MARK, 'type', ...keys[type]]);
+  const fields = readFields(place, [PROTOCOL_KEY, 'type', ...keys[type]]);
   switch (type) {
     case 'play':
     case 'pause':
@@ -236,7 +238,7 @@ export function readOrder(message: unknown, letters: readonly string[]): Order {
   }
 }
 
-function readSeek(fields: DocumentFields): Order {
+function readSeek(fields: DocumentFields): EmbedCommand {
   if (requireOneKey(fields, keys.seek) === 'ms')
     return { type: 'seek', ms: readNumber(fields.at('ms'), 'a virtual time in ms', { low: 0, high: MAX_DOCUMENT_NUMBER }) };
   return { type: 'seek', event: readInteger(fields.at('event'), 'the number of an event', { low: 0, high: EVENTS_MAX }) };

@@ -16,20 +16,20 @@ import { useAllWords } from '../../state/language.tsx';
 import { usePage, usePageState } from '../../state/PageProvider.tsx';
 import { type LayoutName, present, useMediaQuery } from '../../state/roomStore.ts';
 import { openDialog, showTab, uiStore, useUi } from '../../state/uiStore.ts';
-import { PlainBar } from '../BarParts.tsx';
+import { MinimalTopBar } from '../BarParts.tsx';
 import { CalmFrame } from '../calm/CalmFrame.tsx';
-import { Answer } from '../calm/Questions.tsx';
+import { SelectionExplanation } from '../calm/Questions.tsx';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
-import { chosen, docked, type Panel, usePresent } from '../panel.ts';
+import { findPanelOrFirst, panelsInDock, type Panel, useAvailablePanels } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
-import { toggleEverything } from '../partKeys.ts';
-import { MoreMenu } from '../TopBar.tsx';
+import { toggleFullLayout } from '../partKeys.ts';
+import { MobileMoreMenu } from '../TopBar.tsx';
 import { useActionMenu } from '../useActionMenu.ts';
-import { RunTime, ToldStage } from './ToldStage.tsx';
+import { RunPlaybackBar, GuidedStage } from './ToldStage.tsx';
 import styles from './ToldFrame.module.css';
 
 /** The title, progress and menu entries of a lesson, story or task. */
-export interface ToldHead {
+export interface GuidedHeader {
   /** The label before the name, such as `Lesson 3` or `Story`. */
   readonly kind: string;
   readonly name: string;
@@ -43,19 +43,19 @@ export interface ToldHead {
 }
 
 /** Renders the top bar: title, progress, overflow menu and the Leave button. */
-function ToldBar({ head, more }: { head: ToldHead; more: readonly MenuEntry[] }) {
+function GuidedTopBar({ head, more }: { head: GuidedHeader; more: readonly MenuEntry[] }) {
   const page = usePage();
   const { app, calm, told } = useAllWords();
   const menu = useActionMenu('wide');
   return (
-    <PlainBar
+    <MinimalTopBar
       title={
         <p className={`${styles.name} clip`} title={head.name}>
           <span>{head.kind}</span> <strong>{head.name}</strong>
         </p>
       }
     >
-      <Steps head={head} />
+      <StepProgress head={head} />
       <IconMenu
         label={app.bar.more}
         icon={<Ellipsis size={16} />}
@@ -67,14 +67,14 @@ function ToldBar({ head, more }: { head: ToldHead; more: readonly MenuEntry[] })
           { label: app.bar.present, shortcut: 'Shift P', run: () => present(true) },
           'separator',
           { label: calm.find, shortcut: 'Ctrl K', run: () => openDialog('palette') },
-          { label: calm.everything.label, shortcut: 'Shift E', run: toggleEverything },
+          { label: calm.everything.label, shortcut: 'Shift E', run: toggleFullLayout },
         ]}
       />
       <Button look="quiet" title={told.leaveTitle} onClick={() => void page.newRun(firstVisitSetup)}>
         {told.leave}
         <X size={15} aria-hidden />
       </Button>
-    </PlainBar>
+    </MinimalTopBar>
   );
 }
 
@@ -84,30 +84,30 @@ function PhoneBar({ more, side }: { more: readonly MenuEntry[]; side: string | n
   const { told } = useAllWords();
   const other = side ?? told.nodes;
   return (
-    <PlainBar phone>
+    <MinimalTopBar phone>
       <Button look="quiet" aria-label={told.show(other)} onClick={() => showTab('phone', side === null ? 'stage' : 'logs')}>
         {other}
         {side === null ? <CircleDot size={17} aria-hidden /> : <PanelBottom size={17} aria-hidden />}
       </Button>
-      <MoreMenu own={more} />
+      <MobileMoreMenu own={more} />
       <IconButton label={told.leave} onClick={() => void page.newRun(firstVisitSetup)}>
         <X size={18} />
       </IconButton>
-    </PlainBar>
+    </MinimalTopBar>
   );
 }
 
 /** Renders the title and progress above the text, as phones show them. */
-function PhoneHead({ head }: { head: ToldHead }) {
+function PhoneHead({ head }: { head: GuidedHeader }) {
   return (
     <div className={styles.head}>
       <p className="clip">{head.name}</p>
-      <Steps head={head} />
+      <StepProgress head={head} />
     </div>
   );
 }
 
-function Steps({ head: { at, of, chapters } }: { head: ToldHead }) {
+function StepProgress({ head: { at, of, chapters } }: { head: GuidedHeader }) {
   const { told, story } = useAllWords();
   if (of < 2) return null;
   const steps = (
@@ -134,17 +134,17 @@ function Steps({ head: { at, of, chapters } }: { head: ToldHead }) {
   );
 }
 
-export interface ToldPlace {
+export interface GuidedLayoutProps {
   readonly layout: LayoutName;
   readonly panels: readonly Panel[];
 }
 
-interface ToldFrameProps extends ToldPlace {
+interface GuidedFrameProps extends GuidedLayoutProps {
   /** The accessible name of the text's region. */
   readonly label: string;
   /** Identifies the current step. Panels that the user opens or closes, and typed input, are reset when it changes. */
   readonly scene: string;
-  readonly head: ToldHead;
+  readonly head: GuidedHeader;
   /** The panels and tools that the step needs. Defaults to all of them. */
   readonly needs?: StepUiNeeds | undefined;
   /** Whether the logs start with the leader's view of them (nextIndex and matchIndex) shown. */
@@ -154,24 +154,24 @@ interface ToldFrameProps extends ToldPlace {
   readonly children: ReactNode;
 }
 
-const everything: StepUiNeeds = { side: 'logs', data: true, acts: true, client: true, tools: true };
+const allNeeds: StepUiNeeds = { side: 'logs', data: true, acts: true, client: true, tools: true };
 
 /**
  * Renders the text, the stage and the panels that the step needs. From 1024 px the text is on the left; below that, it is under
  * the stage.
  */
-export function ToldFrame({ layout, panels, label, scene, head, needs = everything, knows = false, time, children }: ToldFrameProps) {
+export function GuidedFrame({ layout, panels, label, scene, head, needs = allNeeds, knows = false, time, children }: GuidedFrameProps) {
   const words = useAllWords();
   // Treat a phone in landscape as a phone, whatever its width.
-  const turned = useMediaQuery('(max-height: 560px) and (max-width: 1023px) and (orientation: landscape)');
-  const phone = layout === 'mobile' || turned;
+  const isLandscapePhone = useMediaQuery('(max-height: 560px) and (max-width: 1023px) and (orientation: landscape)');
+  const phone = layout === 'mobile' || isLandscapePhone;
   const { free, setFree, open } = useScene(scene, needs.side, phone);
-  const { acts, tools, client, data } = free ? everything : needs;
-  const known = usePartFrom('knows', knows, head.name);
-  const lanes = usePartFrom('timeline', false, head.name) && !phone;
-  const views = [...usePresent(docked(panels, 'right')), ...(phone ? docked(panels, 'time') : [])];
+  const { acts, tools, client, data } = free ? allNeeds : needs;
+  const known = useTemporaryPart('knows', knows, head.name);
+  const lanes = useTemporaryPart('timeline', false, head.name) && !phone;
+  const views = [...useAvailablePanels(panelsInDock(panels, 'right')), ...(phone ? panelsInDock(panels, 'time') : [])];
   const tab = useUi(({ tabs }) => (phone && open && tabs.phone !== 'logs' ? tabs.phone : tabs.right));
-  const view = chosen(views, tab);
+  const view = findPanelOrFirst(views, tab);
   const viewName = view?.words(words).label ?? '';
   const more: MenuEntry[] = [
     ...(head.more ?? []),
@@ -187,19 +187,19 @@ export function ToldFrame({ layout, panels, label, scene, head, needs = everythi
     </Button>
   );
   const stage = (
-    <ToldStage
+    <GuidedStage
       acts={acts}
       tools={tools}
       onWrite={client && !open ? () => showSide(view?.id ?? 'logs', phone) : null}
       corner={!phone && !open && opener}
     />
   );
-  const side = open && view !== null ? <Side key={scene} view={view} data={data} client={client} closes={!phone} /> : null;
+  const side = open && view !== null ? <SidePanelView key={scene} view={view} data={data} client={client} closes={!phone} /> : null;
   const clock = (
     <div className={styles.times} data-lanes={lanes || undefined}>
-      {free ? <RunTime /> : time}
+      {free ? <RunPlaybackBar /> : time}
       {lanes &&
-        docked(panels, 'time').map((panel) => (
+        panelsInDock(panels, 'time').map((panel) => (
           <div key={panel.id}>
             <PanelView panel={panel} />
           </div>
@@ -207,17 +207,17 @@ export function ToldFrame({ layout, panels, label, scene, head, needs = everythi
     </div>
   );
   const text = (
-    <TextOrWhy label={label} panels={panels} acts={acts} size={phone ? 'phone' : open || layout !== 'desktop' ? 'narrow' : 'wide'}>
+    <TextOrInspector label={label} panels={panels} acts={acts} size={phone ? 'phone' : open || layout !== 'desktop' ? 'narrow' : 'wide'}>
       {phone && head.of > 1 && <PhoneHead head={head} />}
       {children}
-    </TextOrWhy>
+    </TextOrInspector>
   );
-  const bar = phone ? <PhoneBar more={more} side={open ? null : viewName} /> : <ToldBar head={head} more={more} />;
+  const bar = phone ? <PhoneBar more={more} side={open ? null : viewName} /> : <GuidedTopBar head={head} more={more} />;
   if (layout !== 'desktop')
     return (
       <div
         className={styles.stack}
-        data-beside={turned || layout === 'laptop' || undefined}
+        data-beside={isLandscapePhone || layout === 'laptop' || undefined}
         data-lanes={lanes || undefined}
         data-share={acts ? 'less' : head.chapters === undefined ? 'more' : undefined}
       >
@@ -245,7 +245,7 @@ function showSide(panel: string, phone: boolean): void {
  * Returns whether a part of the calm page is visible. Each lesson or story (`name`) starts with it set to `shown`, and the
  * previous state is restored afterwards.
  */
-function usePartFrom(part: CalmPart, shown: boolean, name: string): boolean {
+function useTemporaryPart(part: CalmPart, shown: boolean, name: string): boolean {
   useLayoutEffect(() => {
     const before = isPartShown(part);
     showPart(part, shown);
@@ -287,7 +287,7 @@ function useScene(scene: string, side: StepUiNeeds['side'], phone: boolean) {
 }
 
 /** Renders the logs or another panel, with the form for writes and reads below it. */
-function Side({ view, data, client, closes }: { view: Panel; data: boolean; client: boolean; closes: boolean }) {
+function SidePanelView({ view, data, client, closes }: { view: Panel; data: boolean; client: boolean; closes: boolean }) {
   const words = useAllWords();
   const writes = usePageState((state) => state.tool === 'client');
   const { label, part } = view.words(words);
@@ -315,7 +315,7 @@ function Side({ view, data, client, closes }: { view: Panel; data: boolean; clie
   );
 }
 
-interface TextProps extends Pick<ToldFrameProps, 'label' | 'panels' | 'children'> {
+interface TextProps extends Pick<GuidedFrameProps, 'label' | 'panels' | 'children'> {
   readonly acts: boolean;
   readonly size: 'wide' | 'narrow' | 'phone';
 }
@@ -324,9 +324,9 @@ interface TextProps extends Pick<ToldFrameProps, 'label' | 'panels' | 'children'
  * Renders the text, or the inspector over it while something is selected. In steps where the user acts on the cluster (`acts`), a
  * click only selects, and the inspector waits for *Why?*.
  */
-function TextOrWhy({ label, panels, acts, size, children }: TextProps) {
+function TextOrInspector({ label, panels, acts, size, children }: TextProps) {
   const words = useAllWords();
-  const [inspector] = usePresent(docked(panels, 'over'));
+  const [inspector] = useAvailablePanels(panelsInDock(panels, 'over'));
   const wanted = useUi((state) => state.tabs.phone === 'inspector');
   useEffect(() => {
     if (wanted && inspector === undefined) showTab('phone', 'stage');
@@ -345,7 +345,7 @@ function TextOrWhy({ label, panels, acts, size, children }: TextProps) {
       </section>
       {why !== undefined && (
         <aside className={styles.why}>
-          <Answer panel={why} back={label} />
+          <SelectionExplanation panel={why} back={label} />
         </aside>
       )}
     </div>

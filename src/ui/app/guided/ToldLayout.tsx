@@ -12,22 +12,22 @@ import { CalmPage } from '../../state/calmParts.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { goToMoment } from '../../state/storyWalk.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { docked } from '../panel.ts';
+import { panelsInDock } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
-import { ToldFrame, type ToldPlace } from './ToldFrame.tsx';
-import { RunTime } from './ToldStage.tsx';
+import { GuidedFrame, type GuidedLayoutProps } from './ToldFrame.tsx';
+import { RunPlaybackBar } from './ToldStage.tsx';
 
 /** Loaded lazily, because it imports the whole course. */
-const ToldLesson = lazyPart(async () => (await import('./ToldLesson.tsx')).ToldLesson);
+const GuidedLesson = lazyPart(async () => (await import('./ToldLesson.tsx')).GuidedLesson);
 
 /** Renders the open lesson, task or story, at any screen width. */
-export function ToldLayout(place: ToldPlace) {
+export function GuidedLayout(place: GuidedLayoutProps) {
   const lesson = useClusterState(showsLesson);
   const task = useClusterState(showsHomework);
-  return <CalmPage value>{lesson ? <ToldLesson {...place} /> : task ? <ToldTask {...place} /> : <ToldStory {...place} />}</CalmPage>;
+  return <CalmPage value>{lesson ? <GuidedLesson {...place} /> : task ? <GuidedTask {...place} /> : <GuidedStory {...place} />}</CalmPage>;
 }
 
-function ToldStory(place: ToldPlace) {
+function GuidedStory(place: GuidedLayoutProps) {
   const page = usePage();
   const view = useStory();
   const { story: words, app } = useAllWords();
@@ -36,7 +36,7 @@ function ToldStory(place: ToldPlace) {
   const chapters = rows.filter((row) => row.kind === 'chapter');
   const name = story.name ?? words.untitled;
   return (
-    <ToldFrame
+    <GuidedFrame
       {...place}
       label={app.panels.story.label}
       scene={name}
@@ -51,30 +51,30 @@ function ToldStory(place: ToldPlace) {
           run: () => goToMoment(page, row.at),
         })),
       }}
-      needs={{ side: sideOf(story), data: true, acts: false, client: false, tools: false }}
+      needs={{ side: sidePanelFor(story), data: true, acts: false, client: false, tools: false }}
       knows={story.chapters.some(({ text }) => /nextIndex|matchIndex/.test(text.join()))}
-      time={<RunTime />}
+      time={<RunPlaybackBar />}
     >
       <StoryPage view={view} />
-    </ToldFrame>
+    </GuidedFrame>
   );
 }
 
 /** Returns the side panel that a story's text refers to, judging by keywords. Null if the stage is enough. */
-function sideOf({ name, description, chapters }: RunStory): LessonSidePanel | null {
+function sidePanelFor({ name, description, chapters }: RunStory): LessonSidePanel | null {
   const text = [description, ...chapters.flatMap((chapter) => chapter.text)].join(' ');
   if (/\braftos lab\b/i.test(name ?? '')) return 'console';
   return chapters.length === 0 || /\b(logs?|entry|entries|snapshots?|dictionar\w+)\b/i.test(text) ? 'logs' : null;
 }
 
 /** Renders a homework task. All tools are available, because a teacher may ask for anything. */
-function ToldTask(place: ToldPlace) {
+function GuidedTask(place: GuidedLayoutProps) {
   const { label } = useAllWords().app.panels.task;
   const name = useClusterState((state) => state.title) ?? '';
-  const panel = docked(place.panels, 'left').find(({ id }) => id === 'task');
+  const panel = panelsInDock(place.panels, 'left').find(({ id }) => id === 'task');
   return (
-    <ToldFrame {...place} label={label} scene={name} head={{ kind: label, name, at: 0, of: 0 }} time={<RunTime />}>
+    <GuidedFrame {...place} label={label} scene={name} head={{ kind: label, name, at: 0, of: 0 }} time={<RunPlaybackBar />}>
       {panel !== undefined && <PanelView panel={panel} />}
-    </ToldFrame>
+    </GuidedFrame>
   );
 }

@@ -10,16 +10,16 @@ import { useLessonWords, useWords } from '../../state/language.tsx';
 import { useLessonMarks } from '../../state/pointing.ts';
 import { findOut, kindOf, playAgain, resetStep, useCard, usePhase } from '../../state/lessons/walk.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { ToldFrame, type ToldPlace } from './ToldFrame.tsx';
-import { RunTime, StretchTime } from './ToldStage.tsx';
+import { GuidedFrame, type GuidedLayoutProps } from './ToldFrame.tsx';
+import { RunPlaybackBar, SegmentPlaybackBar } from './ToldStage.tsx';
 
 /** Renders the current step of a lesson, challenge or find-the-bug exercise, with only the panels and tools that it needs. */
-export function ToldLesson(place: ToldPlace) {
+export function GuidedLesson(place: GuidedLayoutProps) {
   const view = useLesson();
   return view === null ? null : <Step place={place} view={view} />;
 }
 
-function Step({ place, view }: { place: ToldPlace; view: LessonView }) {
+function Step({ place, view }: { place: GuidedLayoutProps; view: LessonView }) {
   const page = usePage();
   const words = useLessonWords();
   const { label } = useWords().app.panels.lesson;
@@ -30,7 +30,7 @@ function Step({ place, view }: { place: ToldPlace; view: LessonView }) {
   // In a challenge or a find-the-bug exercise, showing only some panels would hint at where to look.
   const free = kind === 'challenge' && needs.acts;
   return (
-    <ToldFrame
+    <GuidedFrame
       {...place}
       label={label}
       scene={`${lesson.id} ${step.kind === 'reveal' ? at - 1 : at}`}
@@ -43,15 +43,15 @@ function Step({ place, view }: { place: ToldPlace; view: LessonView }) {
       }}
       needs={free ? { ...needs, data: true, client: true, tools: true } : kind === 'bug' ? { ...needs, side: 'logs', data: true } : needs}
       knows={kind === 'bug'}
-      time={needs.acts || kind === 'bug' ? <RunTime /> : <StepTime view={view} />}
+      time={needs.acts || kind === 'bug' ? <RunPlaybackBar /> : <StepPlaybackBar view={view} />}
     >
       <LessonContent view={view} />
-    </ToldFrame>
+    </GuidedFrame>
   );
 }
 
 /** Renders the playback bar for the step's segment of the run, with markers for the moments that its text mentions. */
-function StepTime({ view: { lesson, at, step } }: { view: LessonView }) {
+function StepPlaybackBar({ view: { lesson, at, step } }: { view: LessonView }) {
   const page = usePage();
   const words = useLessonWords();
   const asks = usePhase(lesson.id, at) === 'asks' && step.kind === 'predict';
@@ -63,7 +63,7 @@ function StepTime({ view: { lesson, at, step } }: { view: LessonView }) {
     ? { children: words.justWatch, icon: <Play size={13} fill="currentColor" />, onClick: () => void findOut(page, lesson, at) }
     : { children: words.again, icon: <RotateCcw size={14} />, onClick: () => playAgain(page) };
   return (
-    <StretchTime
+    <SegmentPlaybackBar
       instead={!playing && (asks || over) ? instead : null}
       moments={moments.map((moment) => ({ ...moment, label: words.moment(moment.number) }))}
     />

@@ -31,15 +31,15 @@ import { hurry, toggleOrAgain } from '../../state/storyWalk.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { useBox } from '../../state/useBox.ts';
-import { MoreTools } from '../panelParts.tsx';
-import { shownActions } from './shownActions.ts';
+import { MoreToolsMenu } from '../panelParts.tsx';
+import { pickQuickActions } from './shownActions.ts';
 import frameStyles from './ToldFrame.module.css';
 import styles from './ToldStage.module.css';
 
 /** Minimum interval between screen reader announcements of the headline. */
 const QUIET_MS = 1000;
 
-interface ToldStageProps {
+interface GuidedStageProps {
   readonly acts: boolean;
   readonly tools: boolean;
   /** Opens the request form. Null if the form is already visible or isn't needed. */
@@ -49,7 +49,7 @@ interface ToldStageProps {
 }
 
 /** Renders the stage, with a one-line headline above it and the actions that the step allows below it. */
-export function ToldStage({ acts, tools, onWrite, corner }: ToldStageProps) {
+export function GuidedStage({ acts, tools, onWrite, corner }: GuidedStageProps) {
   const page = usePage();
   // A click that skips to a question's outcome must not select anything, or the inspector would cover the text.
   const skip = (): void => {
@@ -58,20 +58,20 @@ export function ToldStage({ acts, tools, onWrite, corner }: ToldStageProps) {
   return (
     <div className={frameStyles.stage}>
       <div className={frameStyles.over}>
-        <Line />
+        <StageHeadline />
         {corner}
       </div>
       <AutopilotBar />
       <div className={frameStyles.field} onClick={skip}>
         <StageField />
       </div>
-      {acts && <Acts />}
+      {acts && <SelectionActions />}
       {(tools || onWrite !== null) && <Tools network={tools} onWrite={onWrite} />}
     </div>
   );
 }
 
-function Tools({ network, onWrite }: { network: boolean } & Pick<ToldStageProps, 'onWrite'>) {
+function Tools({ network, onWrite }: { network: boolean } & Pick<GuidedStageProps, 'onWrite'>) {
   const page = usePage();
   const { stage, told } = useAllWords();
   const write = onWrite !== null;
@@ -97,17 +97,17 @@ function Tools({ network, onWrite }: { network: boolean } & Pick<ToldStageProps,
           </Button>
           <PartitionButton />
           <NetworkPopover />
-          <MoreTools />
+          <MoreToolsMenu />
         </>
       )}
     </div>
   );
 }
 
-function Line() {
+function StageHeadline() {
   const words = useAllWords();
   const { title } = useHeadline();
-  const alarm = useClusterState((state) => alarmOf(state, words));
+  const alarm = useClusterState((state) => describeViolation(state, words));
   const text = alarm ?? title.map((sentence) => plainText(sentence.text)).join(' ');
   return (
     <>
@@ -120,7 +120,7 @@ function Line() {
 }
 
 /** Describes the latest violation in one sentence. Null if there is none, and in stories, whose text describes it. */
-function alarmOf(state: ClusterState, { told, breach }: Words): string | null {
+function describeViolation(state: ClusterState, { told, breach }: Words): string | null {
   const violation = showsStory(state) ? null : latestViolation(state.frame);
   if (violation === null) return null;
   const { conflicts, columns } = buildDictTable(state.frame.nodes);
@@ -131,7 +131,7 @@ function alarmOf(state: ClusterState, { told, breach }: Words): string | null {
 }
 
 /** Renders the menu of the selected node or message as a row of buttons, so that a task's goals stay visible while the user acts. */
-function Acts() {
+function SelectionActions() {
   const page = usePage();
   const cluster = useCluster();
   const words = useAllWords();
@@ -150,7 +150,7 @@ function Acts() {
   };
   const entries = (): MenuEntry[] =>
     node !== null ? nodeMenu(page, cluster, node, tools) : message === undefined ? [] : messageMenu(cluster, words.stage, message);
-  const shown = shownActions(entries(), words.stage.menu, useContext(ForbiddenCommands)?.types ?? []);
+  const shown = pickQuickActions(entries(), words.stage.menu, useContext(ForbiddenCommands)?.types ?? []);
   const isChosen = node !== null || message !== undefined;
   return (
     <div ref={row} className={frameStyles.acts} role="group" aria-label={acts.label}>
@@ -174,7 +174,7 @@ function Acts() {
 // The playback bars below the stage. The primary button belongs to the text, so these use plain buttons.
 
 /** Minimum distance between two numbered markers, in px. */
-const APART = 24;
+const MIN_MARKER_GAP = 24;
 
 /**
  * Renders the play button. `instead` replaces its label and action when there is nothing to play; it remains the same element, so
@@ -195,7 +195,7 @@ function PlayButton({ instead = null }: { instead?: ButtonProps | null }) {
 }
 
 /** Renders playback controls for the whole run: play, step, scrub and speed. */
-export function RunTime() {
+export function RunPlaybackBar() {
   return (
     <div className={styles.time}>
       <PlayButton />
@@ -212,13 +212,13 @@ export function RunTime() {
   );
 }
 
-interface StretchProps {
+interface SegmentPlaybackProps {
   readonly instead: ButtonProps | null;
   readonly moments: readonly (StoryMoment & { readonly number: number; readonly label: string })[];
 }
 
 /** Renders playback controls for one segment of a run. The strip marks the segment's end and its numbered moments. */
-export function StretchTime({ instead, moments }: StretchProps) {
+export function SegmentPlaybackBar({ instead, moments }: SegmentPlaybackProps) {
   const cluster = useCluster();
   const marks = useRef<HTMLDivElement>(null);
   const width = useBox(marks)?.width ?? 0;
@@ -244,7 +244,7 @@ export function StretchTime({ instead, moments }: StretchProps) {
               // Keyboard users reach these moments through the text.
               tabIndex={-1}
               className={styles.moment}
-              style={{ left: Math.min(...inOrder.slice(i).map((later, after) => px(later) - after * APART)) }}
+              style={{ left: Math.min(...inOrder.slice(i).map((later, after) => px(later) - after * MIN_MARKER_GAP)) }}
               aria-label={label}
               onClick={() => cluster.seekEvent(event)}
             >

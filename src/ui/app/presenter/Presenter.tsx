@@ -26,17 +26,17 @@ import { beginTalk, endTalk, lessonAhead, perform, pressKey, useTalk } from '../
 import { useNodesFrame } from '../../state/timelineStore.ts';
 import { uiStore } from '../../state/uiStore.ts';
 import { useBox } from '../../state/useBox.ts';
-import { docked, type Panel } from '../panel.ts';
+import { panelsInDock, type Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
-import { Facts } from '../TopBar.tsx';
-import { lessonNotes, lessonSlide, type Slide, type StepNotes, storyNotes, storySlide } from './slide.ts';
+import { ClusterStatusSummary } from '../TopBar.tsx';
+import { buildLessonNotes, buildLessonSlide, type Slide, type StepSpeakerNotes, buildStoryNotes, buildStorySlide } from './slide.ts';
 import { SlideView } from './SlideView.tsx';
 import styles from './Presenter.module.css';
 
 /** Renders the stage with its headline. The style sheet hides its toolbar. */
 function PresentedStage({ panels }: { panels: readonly Panel[] }) {
   const words = useWords();
-  return docked(panels, 'stage').map((panel) => (
+  return panelsInDock(panels, 'stage').map((panel) => (
     <section key={panel.id} className={styles.stage} aria-label={panel.words(words).label}>
       <PanelView panel={panel} />
     </section>
@@ -61,7 +61,7 @@ function Side({ side, title, panels }: { side: 'A' | 'B'; title: string; panels:
   return (
     <section className={styles.side} aria-label={regions.cluster(side, title)}>
       <ComparisonSideHeader side={side} title={title} />
-      {docked(panels, 'stage').map((panel) => (
+      {panelsInDock(panels, 'stage').map((panel) => (
         <div key={panel.id} className={styles.stage}>
           <PanelView panel={panel} half />
         </div>
@@ -92,7 +92,7 @@ const PresentedLogs = lazy(async () => {
 
 const PADDING = 14;
 /** Maximum number of nodes for which log cells have space for two lines. */
-const TWO_LINES = 6;
+const MAX_TWO_LINE_ROWS = 6;
 /** Widths in px of a cell that shows only a term, of the row headers, and of the gap between cells. */
 const [TERM, HEAD, GAP] = [20, 92, 3];
 
@@ -105,7 +105,7 @@ function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: Lo
   const count = frame.nodes.length;
   const width = (useBox(place)?.width ?? 0) - 2 * PADDING;
   const columns = last - base + (hasSnapshot ? 1 : 0);
-  const dense = count > TWO_LINES;
+  const dense = count > MAX_TWO_LINE_ROWS;
   const wide = cellWidth(width, columns, false);
   // Cells that show only a term can be narrow, which the twelve columns of Figure 7 need.
   const cell = dense ? Math.max(TERM, Math.min(wide, Math.floor((width - HEAD) / columns) - GAP)) : wide;
@@ -120,7 +120,7 @@ function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: Lo
   );
 }
 
-const PresentedCourse = lazyPart(async () => (await import('../editor/CourseParts.tsx')).PresentedCourse);
+const PresentedCourse = lazyPart(async () => (await import('../editor/CourseParts.tsx')).CoursePresentation);
 
 interface PresenterProps {
   readonly panels: readonly Panel[];
@@ -131,13 +131,13 @@ export function Presenter({ panels }: PresenterProps) {
   const page = usePage();
   const words = usePresenterWords();
   const root = useRef<HTMLDivElement>(null);
-  const { slide, told } = useTold();
+  const { slide, told } = usePresentedContent();
   const second = usePageState((state) => state.second);
   const blank = useTalk((state) => state.blank);
   const lit = useSpotlight(slide, words);
-  const openNotes = usePresenterLine(slide, told);
+  const openNotes = usePresenterControls(slide, told);
   const hasCode = useClusterState(({ setup }) => setup.cluster.code !== undefined);
-  const isWritten = useDesk(({ rail }) => rail === 'rule' || rail === 'course' || rail === 'holdOut') && hasCode;
+  const showsCourse = useDesk(({ rail }) => rail === 'rule' || rail === 'course' || rail === 'holdOut') && hasCode;
   const isEmpty = slide.title === null && slide.text.length === 0;
   useEffect(() => {
     beginTalk(page);
@@ -151,7 +151,7 @@ export function Presenter({ panels }: PresenterProps) {
       className={styles.presenter}
       data-presenter
       data-untold={isEmpty || undefined}
-      data-written={isWritten || undefined}
+      data-written={showsCourse || undefined}
       data-compares={second !== null || undefined}
       tabIndex={-1}
     >
@@ -160,7 +160,7 @@ export function Presenter({ panels }: PresenterProps) {
         <h1 className="clip">{told.name}</h1>
         {told.moments.length > 0 && <span>{words.place(Math.max(0, told.at) + 1, told.moments.length)}</span>}
         <div className={styles.facts}>
-          <Facts short />
+          <ClusterStatusSummary short />
           <Clock />
         </div>
         <IconButton label={words.previous} shortcut="PgUp" onClick={() => perform(page, 'previous')}>
@@ -180,7 +180,7 @@ export function Presenter({ panels }: PresenterProps) {
         {second === null ? (
           <>
             <PresentedStage panels={panels} />
-            <Late fallback={<div aria-busy="true" />}>{isWritten ? <PresentedCourse /> : <PresentedPanel panels={panels} />}</Late>
+            <Late fallback={<div aria-busy="true" />}>{showsCourse ? <PresentedCourse /> : <PresentedPanel panels={panels} />}</Late>
           </>
         ) : (
           <Late fallback={<div aria-busy="true" />}>
@@ -198,20 +198,20 @@ export function Presenter({ panels }: PresenterProps) {
   );
 }
 
-interface ToldTo {
+interface PresentedContent {
   readonly slide: Slide;
-  readonly told: StepNotes;
+  readonly told: StepSpeakerNotes;
 }
 
 /** Returns the slide for the class and the notes for the teacher. Both are empty for a run without a lesson or story. */
-function useTold(): ToldTo {
+function usePresentedContent(): PresentedContent {
   const all = useAllWords();
-  const lesson = useLessonTold();
+  const lesson = useLessonContent();
   const story = useStory();
-  const isTold = useClusterState((state) => showsStory(state) || showsLesson(state));
+  const isGuided = useClusterState((state) => showsStory(state) || showsLesson(state));
   const title = useClusterState((state) => state.title);
   if (lesson !== null) return lesson;
-  if (story !== null && isTold) return { slide: storySlide(story, all), told: storyNotes(story, all) };
+  if (story !== null && isGuided) return { slide: buildStorySlide(story, all), told: buildStoryNotes(story, all) };
   return {
     slide: { title: null, text: [], beside: null },
     told: { name: title ?? all.app.name, say: [], answers: [], advice: null, votes: [], moments: [], at: -1, next: null, plan: null },
@@ -222,7 +222,7 @@ function useTold(): ToldTo {
  * Returns the slide and notes of the current lesson step, or null outside a lesson. The result is memoised, because finding the
  * answers means simulating ahead.
  */
-function useLessonTold(): ToldTo | null {
+function useLessonContent(): PresentedContent | null {
   const words = useLessonWords();
   const around = usePresenterWords();
   const view = useLesson();
@@ -238,7 +238,7 @@ function useLessonTold(): ToldTo | null {
     if (lesson === null || step === null) return null;
     const room = { phase, card, asked, votes, began, plan, ahead: lessonAhead(lesson.id, plan)?.name ?? null };
     const both = { lesson: words, presenter: around };
-    return { slide: lessonSlide({ lesson, at, step }, room, both), told: lessonNotes({ lesson, at, step }, room, both) };
+    return { slide: buildLessonSlide({ lesson, at, step }, room, both), told: buildLessonNotes({ lesson, at, step }, room, both) };
   }, [lesson, at, step, phase, card, asked, votes, began, plan, words, around]);
 }
 
@@ -249,19 +249,19 @@ function useLessonTold(): ToldTo | null {
 function useSpotlight({ title, text }: Slide, { entries }: PresenterWords): string | null {
   const on = useTalk((state) => state.spotlight);
   const nodes = useClusterState(({ frame }) => frame.nodes.map(({ id }) => id).join('\n'));
-  const said = [title ?? '', ...text].join(' ');
+  const caption = [title ?? '', ...text].join(' ');
   return useMemo(() => {
     const ids = nodes.split('\n');
-    return on ? spotlight(spokenOf(said, ids, entries), ids.length) : null;
-  }, [on, nodes, said, entries]);
+    return on ? spotlightCss(findSpotlightTargets(caption, ids, entries), ids.length) : null;
+  }, [on, nodes, caption, entries]);
 }
 
 /** A fixed window name, so that opening the notes again reuses their window. */
-const WINDOW = 'raft-playground-notes';
+const NOTES_WINDOW_NAME = 'raft-playground-notes';
 
 /** Stores this tab's unique channel id, so that an open notes window keeps working after this tab is reloaded. */
 const storage = tabOnlyStorage('notes');
-function lineName(): string {
+function notesChannelId(): string {
   const name = storage.read() ?? Math.random().toString(36).slice(2);
   storage.write(name);
   return name;
@@ -271,7 +271,7 @@ function lineName(): string {
  * Handles the presenter's keys and keeps the notes window up to date. Returns a function that opens that window; browsers allow
  * this only during a click or key press.
  */
-function usePresenterLine({ title }: Slide, told: StepNotes): () => void {
+function usePresenterControls({ title }: Slide, told: StepSpeakerNotes): () => void {
   const page = usePage();
   const words = usePresenterWords();
   const line = useRef<RoomEnd | null>(null);
@@ -281,12 +281,12 @@ function usePresenterLine({ title }: Slide, told: StepNotes): () => void {
     const address = new URL(location.href);
     address.hash = '';
     address.search = `?notes=${id.current}`;
-    if (window.open(address, WINDOW, 'popup,width=900,height=640') === null) page.notify('info', words.noWindow);
+    if (window.open(address, NOTES_WINDOW_NAME, 'popup,width=900,height=640') === null) page.notify('info', words.noWindow);
   }, [page, words]);
 
   // Use a layout effect, so that the listeners are in place before the first paint and no key press is missed.
   useLayoutEffect(() => {
-    id.current = lineName();
+    id.current = notesChannelId();
     const open = (): void => {
       line.current = roomEnd(id.current, (key) => pressKey(page, key, openNotes));
       if (shown.current !== null) line.current.show(shown.current);
@@ -346,13 +346,13 @@ function onKey(event: KeyboardEvent, press: (key: string) => boolean): void {
 }
 
 /** The nodes and log entries that a caption mentions, which the spotlight leaves undimmed. */
-export interface SpotlitNames {
+export interface SpotlightTargets {
   readonly nodes: readonly NodeId[];
   readonly entries: readonly LogIndex[];
 }
 
 /** Finds the node ids and entry indexes in `text`. The pattern `entries` matches how the language refers to entries. */
-export function spokenOf(text: string, nodes: readonly NodeId[], entries: RegExp): SpotlitNames {
+export function findSpotlightTargets(text: string, nodes: readonly NodeId[], entries: RegExp): SpotlightTargets {
   const words = new Set(text.split(/[^\p{L}\p{N}_-]+/u));
   const numbers = [...text.matchAll(entries)].flatMap(([named]) => (named.match(/\d+/g) ?? []).map(Number));
   return { nodes: nodes.filter((id) => words.has(id)), entries: [...new Set(numbers)] };
@@ -362,7 +362,7 @@ export function spokenOf(text: string, nodes: readonly NodeId[], entries: RegExp
  * Returns the CSS that dims everything except the mentioned nodes and entries, or null if there is nothing to dim. If all nodes
  * are mentioned, no node is dimmed.
  */
-function spotlight({ nodes, entries }: SpotlitNames, all: number): string | null {
+function spotlightCss({ nodes, entries }: SpotlightTargets, all: number): string | null {
   const named = nodes.length > 0 && nodes.length < all ? nodes.map((id) => `[data-node="${CSS.escape(id)}"]`) : [];
   const columns = entries.map((index) => `[data-index="${index}"]`);
   const dimmed = [

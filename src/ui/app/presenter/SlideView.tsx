@@ -14,7 +14,7 @@ import { useGhosts, useRevealed } from '../../state/lessons/walk.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { countHands, questionOf, useVotes, voteNow } from '../../state/presenting/hands.ts';
 import { perform, useTalk } from '../../state/presenting/talk.ts';
-import type { Beside, Slide } from './slide.ts';
+import type { SlideAside, Slide } from './slide.ts';
 import styles from './SlideView.module.css';
 
 interface AnswersToCountProps {
@@ -41,7 +41,7 @@ function AnswersToCount({ answers, right }: AnswersToCountProps) {
   const { question, hands } = useHands();
   const began = useTalk((state) => state.began);
   const counting = useTalk((state) => state.counting);
-  const most = Math.max(1, ...hands);
+  const maxHands = Math.max(1, ...hands);
   const count = (answer: number, by: number): void =>
     countHands(question, { answer, of: answers.length, began }, (hands[answer] ?? 0) + by);
   return (
@@ -59,7 +59,7 @@ function AnswersToCount({ answers, right }: AnswersToCountProps) {
             >
               <kbd>{i + 1}</kbd>
               <span className={styles.countText}>{text}</span>
-              <i className={styles.bar} style={{ '--share': raised / most } as CSSProperties} />
+              <i className={styles.bar} style={{ '--share': raised / maxHands } as CSSProperties} />
               <span className={styles.count}>{counting?.answer === i || raised > 0 ? raised : ''}</span>
             </button>
             {right === null && raised > 0 && (
@@ -78,7 +78,7 @@ function AnswersToCount({ answers, right }: AnswersToCountProps) {
  * Shows the total count and the Reveal button below a question. After the reveal, or in the following step (`back`), shows how
  * many answered correctly.
  */
-function Hands({ right, back = 0 }: { right: AnswersToCountProps['right']; back?: 0 | 1 }) {
+function PollSummary({ right, back = 0 }: { right: AnswersToCountProps['right']; back?: 0 | 1 }) {
   const page = usePage();
   const words = usePresenterWords();
   const { hands, all } = useHands(back);
@@ -115,15 +115,15 @@ export function SlideView({ slide: { title, text, beside } }: { slide: Slide }) 
               </p>
             ))}
         </div>
-        {beside?.is === 'answers' && <Hands right={beside.right} />}
-        {beside?.is === 'rules' && <Hands right={beside.right} back={1} />}
+        {beside?.is === 'answers' && <PollSummary right={beside.right} />}
+        {beside?.is === 'rules' && <PollSummary right={beside.right} back={1} />}
       </div>
-      {beside !== null && <BesideView beside={beside} />}
+      {beside !== null && <SlideAsideView beside={beside} />}
     </section>
   );
 }
 
-function BesideView({ beside }: { beside: Beside }) {
+function SlideAsideView({ beside }: { beside: SlideAside }) {
   switch (beside.is) {
     case 'answers':
       return <AnswersToCount {...beside} />;

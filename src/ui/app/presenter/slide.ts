@@ -18,11 +18,11 @@ export interface Slide {
   /** The heading, in the largest type. Null if the slide has only text. */
   readonly title: string | null;
   readonly text: readonly string[];
-  readonly beside: Beside | null;
+  readonly beside: SlideAside | null;
 }
 
 /** The content beside a slide's caption. */
-export type Beside =
+export type SlideAside =
   /** Answers for a show of hands. `right` is the index of the correct one, or null until it is revealed. */
   | { readonly is: 'answers'; readonly answers: readonly string[]; readonly right: number | null }
   /** The rules that decided the outcome. `right` is the index of the correct answer to the previous step's question. */
@@ -44,19 +44,19 @@ export interface SlideProgress {
   readonly ahead: string | null;
 }
 
-export function lessonSlide({ lesson, at, step }: LessonView, { phase, card, asked, ahead }: SlideProgress, words: SlideWords): Slide {
+export function buildLessonSlide({ lesson, at, step }: LessonView, { phase, card, asked, ahead }: SlideProgress, words: SlideWords): Slide {
   if (card) return { title: lesson.card.title, text: [lesson.card.rule, words.presenter.ahead(ahead)], beside: null };
   switch (step.kind) {
     case 'predict':
-      if (phase === 'told') return foundSlide(step, words);
+      if (phase === 'told') return outcomeSlide(step, words);
       return phase === 'plays' || isAsking(lesson.id, at, step, asked)
-        ? askedSlide(step, words)
+        ? questionSlide(step, words)
         : { title: null, text: [step.words], beside: null };
     case 'reveal': {
       const question = lesson.steps[at - 1];
       if (question?.kind !== 'predict') return { title: step.title, text: [], beside: null };
-      if (phase === 'plays') return askedSlide(question, words);
-      return { title: step.title, text: [heard(question)], beside: { is: 'rules', step, right: rightChoice(question) } };
+      if (phase === 'plays') return questionSlide(question, words);
+      return { title: step.title, text: [correctAnswerFeedback(question)], beside: { is: 'rules', step, right: rightChoice(question) } };
     }
     case 'do':
       return { title: step.title, text: [step.words], beside: { is: 'goals', step } };
@@ -66,17 +66,17 @@ export function lessonSlide({ lesson, at, step }: LessonView, { phase, card, ask
   }
 }
 
-function askedSlide(step: PredictStep, words: SlideWords): Slide {
+function questionSlide(step: PredictStep, words: SlideWords): Slide {
   return {
     title: step.question,
     text: orderOf(step, words),
-    beside: { is: 'answers', answers: choicesOf(step).map((choice) => sayChoice(choice, step, words)), right: null },
+    beside: { is: 'answers', answers: choicesOf(step).map((choice) => formatChoice(choice, step, words)), right: null },
   };
 }
 
-function foundSlide(step: PredictStep, words: SlideWords): Slide {
-  const { title, beside } = askedSlide(step, words);
-  const text = [heard(step), ...(step.after === null ? [] : [step.after])];
+function outcomeSlide(step: PredictStep, words: SlideWords): Slide {
+  const { title, beside } = questionSlide(step, words);
+  const text = [correctAnswerFeedback(step), ...(step.after === null ? [] : [step.after])];
   return { title, text, beside: beside?.is === 'answers' ? { ...beside, right: rightChoice(step) } : beside };
 }
 
@@ -85,7 +85,7 @@ function orderOf({ asks }: PredictStep, { presenter }: SlideWords): readonly str
   return asks.by === 'numbers' && asks.numbers.length > 1 ? [presenter.order(asks.numbers.map(({ label }) => label))] : [];
 }
 
-function sayChoice(choice: HandsChoice, { asks }: PredictStep, { lesson, presenter }: SlideWords): string {
+function formatChoice(choice: HandsChoice, { asks }: PredictStep, { lesson, presenter }: SlideWords): string {
   if (choice === null) return presenter.somethingElse;
   if (choice.by === 'choice') return (asks.by === 'choice' ? asks.options[choice.option]?.text : null) ?? '';
   if (choice.by === 'node') return choice.node ?? lesson.nobody;
@@ -93,12 +93,12 @@ function sayChoice(choice: HandsChoice, { asks }: PredictStep, { lesson, present
 }
 
 /** Returns the feedback for the correct answer. */
-function heard(step: PredictStep): string {
+function correctAnswerFeedback(step: PredictStep): string {
   const right = correctAnswerOf(step);
   return feedbackForAnswer(step, right, right);
 }
 
-export function storySlide({ story, place, open, ended }: StoryView, { story: words, breach }: Words): Slide {
+export function buildStorySlide({ story, place, open, ended }: StoryView, { story: words, breach }: Words): Slide {
   const slide = (title: string | null, ...text: readonly string[]): Slide => ({ title, text, beside: null });
   if (place.is === 'off' || place.is === 'changed') return slide(words[place.is].title, words[place.is].text);
   if (ended && story.ending !== null) return slide(words.saw, story.ending.saw ?? '');
@@ -110,59 +110,59 @@ export function storySlide({ story, place, open, ended }: StoryView, { story: wo
 // The functions below build the speaker notes: what to say, which answers to expect, the vote counts and the schedule.
 
 /** The fields of the speaker notes that depend on the current lesson step or story chapter. */
-export type StepNotes = Pick<Notes, 'name' | 'say' | 'answers' | 'advice' | 'votes' | 'moments' | 'at' | 'next' | 'plan'>;
+export type StepSpeakerNotes = Pick<Notes, 'name' | 'say' | 'answers' | 'advice' | 'votes' | 'moments' | 'at' | 'next' | 'plan'>;
 
-interface PresentedRoom extends SlideProgress {
+interface PresentationProgress extends SlideProgress {
   readonly votes: readonly ShowOfHands[];
   readonly began: number;
   readonly plan: LecturePlan | null;
 }
 
-export function lessonNotes({ lesson, at, step }: LessonView, room: PresentedRoom, words: SlideWords): StepNotes {
-  const { phase, card, ahead } = room;
+export function buildLessonNotes({ lesson, at, step }: LessonView, progress: PresentationProgress, words: SlideWords): StepSpeakerNotes {
+  const { phase, card, ahead } = progress;
   const { teacher } = words.presenter;
-  const moments = [...lesson.steps.map((each) => momentOf(each, words)), lesson.card.title];
-  const told = {
+  const moments = [...lesson.steps.map((each) => stepTitle(each, words)), lesson.card.title];
+  const common = {
     name: `${words.lesson.number.lesson(lesson.number)}, ${lesson.name}`,
     moments,
     at: card ? lesson.steps.length : at,
     next: card ? ahead : (moments[at + 1] ?? null),
-    plan: planned(lesson, room, words),
-    votes: room.votes.map(({ hands }) => teacher.vote(hands)).reverse(),
+    plan: describeSchedule(lesson, progress, words),
+    votes: progress.votes.map(({ hands }) => teacher.vote(hands)).reverse(),
     answers: [],
     advice: null,
   };
-  if (card) return { ...told, say: [lesson.card.start, lesson.card.end, lesson.card.rule] };
+  if (card) return { ...common, say: [lesson.card.start, lesson.card.end, lesson.card.rule] };
   if (step.kind === 'predict')
     return {
-      ...told,
+      ...common,
       say: [step.words, step.question],
-      answers: foreseen(step, words),
-      advice: phase === 'asks' ? advise(step, room, words) : null,
+      answers: expectedAnswers(step, words),
+      advice: phase === 'asks' ? advise(step, progress, words) : null,
     };
   if (step.kind === 'reveal') {
     const right = correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until));
     const answers = step.saw.map(({ text, because }, i) => ({ mark: String(i + 1), text, heard: because, right: right.includes(i) }));
-    return { ...told, say: [step.words, ...(answers.length === 0 ? [] : [words.lesson.whatSeen])], answers };
+    return { ...common, say: [step.words, ...(answers.length === 0 ? [] : [words.lesson.whatSeen])], answers };
   }
-  if (step.kind === 'do') return { ...told, say: [step.words, step.hint, step.show.text], advice: teacher.advice.solve };
-  return { ...told, say: [step.words] };
+  if (step.kind === 'do') return { ...common, say: [step.words, step.hint, step.show.text], advice: teacher.advice.solve };
+  return { ...common, say: [step.words] };
 }
 
-function momentOf(step: CourseLesson['steps'][number], { lesson }: SlideWords): string {
+function stepTitle(step: CourseLesson['steps'][number], { lesson }: SlideWords): string {
   if (step.kind === 'predict') return step.question;
   return 'title' in step ? step.title : lesson.kind[step.kind];
 }
 
 /** Returns the answers that students are likely to give, each with its feedback. */
-function foreseen(step: PredictStep, words: SlideWords): readonly NotedAnswer[] {
+function expectedAnswers(step: PredictStep, words: SlideWords): readonly NotedAnswer[] {
   const right = correctAnswerOf(step);
   const place = rightChoice(step);
   // No anticipated mistake is an empty list, so this answer gets the default feedback.
   const other = { by: 'numbers', numbers: [] } as const;
   return choicesOf(step).map((choice, i) => ({
     mark: String(i + 1),
-    text: sayChoice(choice, step, words),
+    text: formatChoice(choice, step, words),
     heard: feedbackForAnswer(step, choice ?? other, right),
     right: i === place,
   }));
@@ -174,7 +174,7 @@ function foreseen(step: PredictStep, words: SlideWords): readonly NotedAnswer[] 
  */
 const DISCUSS = { from: 0.3, to: 0.7 } as const;
 
-function advise(step: PredictStep, { votes, began }: PresentedRoom, { presenter }: SlideWords): string {
+function advise(step: PredictStep, { votes, began }: PresentationProgress, { presenter }: SlideWords): string {
   const { advice } = presenter.teacher;
   const hands = voteNow(votes, began)?.hands ?? [];
   const all = hands.reduce((sum, each) => sum + each, 0);
@@ -187,7 +187,7 @@ function advise(step: PredictStep, { votes, began }: PresentedRoom, { presenter 
 const MINUTE = 60_000;
 
 /** Says which lesson of the lecture this is and when it should end. Null if the lesson isn't part of a lecture plan. */
-function planned(lesson: CourseLesson, { plan, began }: PresentedRoom, { presenter }: SlideWords): string | null {
+function describeSchedule(lesson: CourseLesson, { plan, began }: PresentationProgress, { presenter }: SlideWords): string | null {
   const at = plan?.parts.findIndex((part) => part.lesson === lesson.id) ?? -1;
   if (plan === null || at === -1) return null;
   const minutes = plan.parts.slice(0, at + 1).reduce((sum, part) => sum + part.minutes, plan.introMinutes);
@@ -195,7 +195,7 @@ function planned(lesson: CourseLesson, { plan, began }: PresentedRoom, { present
   return presenter.teacher.plan(at + 1, plan.parts.length, until);
 }
 
-export function storyNotes({ story, rows, open, next, place }: StoryView, { story: words }: Words): StepNotes {
+export function buildStoryNotes({ story, rows, open, next, place }: StoryView, { story: words }: Words): StepSpeakerNotes {
   const moments = rows.map((row) => (row.kind === 'chapter' ? row.chapter.name : row.violation.property));
   const chapter = open?.kind === 'chapter' ? open.chapter : null;
   return {
