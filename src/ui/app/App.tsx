@@ -12,8 +12,8 @@ import { frameLoop } from '../../session/page/frameLoop.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
 import { ForbiddenCommands } from '../components/forbidden.ts';
-import { Late, lazyPart } from '../components/lazyPart.tsx';
-import { useTermColours } from '../components/termInk.ts';
+import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
+import { useTermColors } from '../components/termInk.ts';
 import { useWords, WordsProvider } from '../state/language.tsx';
 import { PageProvider, useClusterState, usePage, usePageState, useStateOf } from '../state/PageProvider.tsx';
 import { useMediaQuery, useRoom, watchWindow } from '../state/roomStore.ts';
@@ -102,7 +102,7 @@ function TermColors(): null {
   const ofSecond = useStateOf(second ?? first, ({ frame }) => frame.termsByColor ?? []);
   // Imported logs have their own terms and assign the colours themselves.
   const foreign = useUi((state) => state.over === 'foreign');
-  useTermColours(foreign ? null : mergeTermColorSlots(ofFirst, ofSecond));
+  useTermColors(foreign ? null : mergeTermColorSlots(ofFirst, ofSecond));
   return null;
 }
 
@@ -159,12 +159,12 @@ function AppContent({ children }: { children: ReactNode }) {
   return <ForbiddenCommands value={forbidden}>{children ?? (phase === 'boot' ? <BootSkeleton /> : <Shell />)}</ForbiddenCommands>;
 }
 
-const CodeConsentDialog = lazyPart(async () => (await import('../features/editor/HeldText.tsx')).CodeConsentDialog);
+const CodeConsentDialog = lazyComponent(async () => (await import('../features/editor/HeldText.tsx')).CodeConsentDialog);
 
 /** Asks for consent before untrusted code runs. It is mounted in every layout, even before the first run has opened. */
 function CodeConsentPrompt() {
   const held = usePageState((state) => state.codeAwaitingConsent);
-  return <Late>{held !== null && <CodeConsentDialog held={held} />}</Late>;
+  return <LazyBoundary>{held !== null && <CodeConsentDialog held={held} />}</LazyBoundary>;
 }
 
 /**

@@ -4,8 +4,8 @@
 import { PanelsTopLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { showsLesson } from '../../session/facts/story/storyMoments.ts';
-import { Late, lazyPart } from '../components/lazyPart.tsx';
-import { useFresh } from '../components/useFresh.ts';
+import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
+import { useAccidentalClickGuard } from '../components/useFresh.ts';
 import { useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { useRoom } from '../state/roomStore.ts';
@@ -37,7 +37,7 @@ export function MinimalTopBar({ title, phone, children }: { title?: ReactNode; p
   );
 }
 
-const Chip = lazyPart(async () => (await import('../features/zoo/BugList.tsx')).EnabledBugsChip);
+const Chip = lazyComponent(async () => (await import('../features/zoo/BugList.tsx')).EnabledBugsChip);
 
 /** Lists the bugs that are enabled in this run. The list's code is loaded only if there are any. */
 export function BugChip() {
@@ -45,9 +45,9 @@ export function BugChip() {
   const any = useClusterState((state) => state.setup.cluster.bugs.length > 0 && !showsLesson(state));
   if (!any) return null;
   return (
-    <Late>
+    <LazyBoundary>
       <Chip />
-    </Late>
+    </LazyBoundary>
   );
 }
 
@@ -58,7 +58,7 @@ export function BugChip() {
 export function FullLayoutSwitch() {
   const { everything: words } = useWords().calm;
   const on = useRoom((state) => state.everything);
-  const { fresh, guarded } = useFresh(String(on));
+  const { ignoresClicks, guardClick } = useAccidentalClickGuard(String(on));
   return (
     <button
       type="button"
@@ -67,8 +67,8 @@ export function FullLayoutSwitch() {
       aria-checked={on}
       aria-label={words.label}
       title={on ? words.on : words.off}
-      data-fresh={fresh || undefined}
-      onClick={guarded(toggleFullLayout)}
+      data-fresh={ignoresClicks || undefined}
+      onClick={guardClick(toggleFullLayout)}
     >
       {!on && <span className={styles.word}>{words.label}</span>}
       <PanelsTopLeft size={16} aria-hidden />

@@ -5,9 +5,9 @@
 import { Search } from 'lucide-react';
 import { useEffect, useId, useLayoutEffect, useMemo, useState, type KeyboardEvent } from 'react';
 import { createSearch } from '../../base/search.ts';
-import { BarWindow } from '../components/AtButton.tsx';
+import { TopBarPopover } from '../components/AtButton.tsx';
 import { Kbd } from '../components/Button.tsx';
-import { Meaning } from '../components/Meaning.tsx';
+import { GlossaryDefinition } from '../components/Meaning.tsx';
 import explainedStyles from '../components/Explained.module.css';
 import { loadWords, useAskedWords } from '../state/language.tsx';
 import { uiStore } from '../state/uiStore.ts';
@@ -98,7 +98,7 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
     );
   };
   return (
-    <BarWindow anchor="palette" covers title={words.title} onClose={onClose} width={440}>
+    <TopBarPopover anchor="palette" coversButton title={words.title} onClose={onClose} width={440}>
       <label className={styles.field}>
         <Search size={16} aria-hidden />
         <input
@@ -122,7 +122,7 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
       <div aria-live="polite">
         {explained !== null && (
           <div className={`${explainedStyles.meaning} ${styles.meaning}`}>
-            <Meaning what={explained} now={null} />
+            <GlossaryDefinition what={explained} now={null} />
           </div>
         )}
       </div>
@@ -139,6 +139,6 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
           </div>
         ))}
       </div>
-    </BarWindow>
+    </TopBarPopover>
   );
 }

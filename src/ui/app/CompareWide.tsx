@@ -4,7 +4,7 @@ import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Cluster } from '../../session/contract/cluster.ts';
 import { Button } from '../components/Button.tsx';
-import { Segmented } from '../components/Controls.tsx';
+import { SegmentedControl } from '../components/Controls.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
 import { ComparePanel, ComparisonSideHeader, useComparisonLabels } from '../features/compare/ComparePanel.tsx';
 import { CompareLegend, CompareTimeline } from '../features/compare/CompareTimeline.tsx';
@@ -117,7 +117,7 @@ export function ComparisonSideSwitch({ second, panels }: { second: Cluster; pane
   const { a, b } = useComparisonLabels(second);
   return (
     <div className={styles.switch}>
-      <Segmented
+      <SegmentedControl
         label={words.app.whichCluster}
         value={side}
         options={[

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { colorTermsInOrder, mergeTermColorSlots, TERM_COLOR_COUNT } from '../../session/facts/colouredTerms.ts';
 import { termsWithLeader } from '../../session/importedLogs/logs.ts';
-import { useTermColours } from '../components/termInk.ts';
+import { useTermColors } from '../components/termInk.ts';
 import { ImportedLogsView } from '../features/importedLogs/ForeignView.tsx';
 import { ReplayedElections, SimulatedRunHeader } from '../features/importedLogs/PlayedRun.tsx';
 import { useForeign, useLogs } from '../state/importedLogs/foreignStore.ts';
@@ -74,6 +74,6 @@ function ImportedTermColors(): null {
   const ofRun = useClusterState(({ frame }) => frame.termsByColor ?? [], 'shallow');
   const beside = useForeign((state) => state.beside);
   const known = led.filter(({ event }, i) => i < TERM_COLOR_COUNT || event < next).map(({ term }) => term);
-  useTermColours(mergeTermColorSlots(colorTermsInOrder(known).terms, beside ? ofRun : []));
+  useTermColors(mergeTermColorSlots(colorTermsInOrder(known).terms, beside ? ofRun : []));
   return null;
 }

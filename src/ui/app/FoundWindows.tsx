@@ -2,23 +2,23 @@
  * Windows for the network settings and the list of properties. Only the full layout has buttons for these, so the command palette
  * opens them at its own position, in any layout.
  */
-import { BarWindow } from '../components/AtButton.tsx';
+import { TopBarPopover } from '../components/AtButton.tsx';
 import { NetworkDials } from '../features/faults/NetworkDials.tsx';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { useWords } from '../state/language.tsx';
 
 export function NetworkSettingsWindow({ onClose }: { onClose: () => void }) {
   return (
-    <BarWindow anchor="palette" title={useWords().faults.network.label} width={322} onClose={onClose}>
+    <TopBarPopover anchor="palette" title={useWords().faults.network.label} width={322} onClose={onClose}>
       <NetworkDials />
-    </BarWindow>
+    </TopBarPopover>
   );
 }
 
 export function PropertiesWindow({ onClose }: { onClose: () => void }) {
   return (
-    <BarWindow anchor="palette" title={useWords().invariants.label} width={462} onClose={onClose}>
+    <TopBarPopover anchor="palette" title={useWords().invariants.label} width={462} onClose={onClose}>
       <InvariantList onGo={onClose} />
-    </BarWindow>
+    </TopBarPopover>
   );
 }

@@ -1,7 +1,7 @@
 /** Assembles the Logs panel: the nodes' Raft logs, and below them the key-value data that results from applying them. */
 import { Suspense } from 'react';
 import { lastLogIndex } from '../../session/facts/clusterFacts.ts';
-import { Late, lazyPart } from '../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
 import { DictPanel } from '../features/dict/DictPanel.tsx';
 import { LogsPanel } from '../features/logs/LogsPanel.tsx';
 import { useRoom } from '../state/roomStore.ts';
@@ -18,7 +18,7 @@ export { matrixModel } from '../features/logs/matrixModel.ts';
 export { MatrixOverlay } from '../features/logs/MatrixOverlay.tsx';
 export { MatrixRow } from '../features/logs/MatrixRow.tsx';
 
-const BeforeEntries = lazyPart(async () => (await import('./BeforeEntries.tsx')).EmptyLogsPlaceholder);
+const BeforeEntries = lazyComponent(async () => (await import('./BeforeEntries.tsx')).EmptyLogsPlaceholder);
 
 /**
  * Returns true if a placeholder should replace the logs. In the full layout without a story, empty logs would leave half the page
@@ -37,9 +37,9 @@ function useShowsPlaceholder(): boolean {
 export function LogsView() {
   if (useShowsPlaceholder())
     return (
-      <Late>
+      <LazyBoundary>
         <BeforeEntries />
-      </Late>
+      </LazyBoundary>
     );
   return (
     <>

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
-import { Late } from '../components/lazyPart.tsx';
+import { LazyBoundary } from '../components/lazyPart.tsx';
 import { MobileTransport } from '../features/transport/Transport.tsx';
 import { useWords } from '../state/language.tsx';
 import { ClusterProvider, useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
@@ -91,7 +91,7 @@ export function MobileLayout({ panels = all, chip, foot }: { panels?: readonly P
         <MobileHeader tabs={tabs} chip={chip} />
       </ClusterProvider>
       <main className={styles.main}>
-        <Late>{second !== null && <ComparisonSideSwitch second={second} panels={panels} />}</Late>
+        <LazyBoundary>{second !== null && <ComparisonSideSwitch second={second} panels={panels} />}</LazyBoundary>
         {view !== null && (
           <ErrorBoundary key={view.id + side} part={words.parts.view}>
             <ClusterProvider cluster={ofBoth === undefined ? shown : first}>

@@ -4,11 +4,11 @@ import { AnimatePresence } from 'framer-motion';
 import { Check, CircleAlert, Info, X } from 'lucide-react';
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import type { Notice, LongWorkStatus } from '../../session/contract/pageState.ts';
-import { type StyleChange, useComeAndGo } from '../components/Animated.tsx';
-import { anchorOf } from '../components/AtButton.tsx';
+import { type StyleAnimation, useEnterExitAnimation } from '../components/Animated.tsx';
+import { findAnchorButton } from '../components/AtButton.tsx';
 import { Button, Kbd } from '../components/Button.tsx';
 import { IconButton } from '../components/Controls.tsx';
-import { Spoken } from '../components/Said.tsx';
+import { LiveAnnouncement } from '../components/Said.tsx';
 import { NoneAhead } from '../features/transport/NoneAhead.tsx';
 import { useNoticeWords, useWords } from '../state/language.tsx';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
@@ -26,8 +26,8 @@ export function noticeDurationMs({ tone, action }: Pick<Notice, 'tone' | 'action
 }
 
 const icons = { info: Info, good: Check, bad: CircleAlert };
-const RISE: StyleChange = { styles: { opacity: ['0', '1'], transform: ['translateY(8px)', 'none'] }, seconds: 0.18 };
-const FADE: StyleChange = { styles: { opacity: ['1', '0'] }, seconds: 0.18 };
+const RISE: StyleAnimation = { styles: { opacity: ['0', '1'], transform: ['translateY(8px)', 'none'] }, seconds: 0.18 };
+const FADE: StyleAnimation = { styles: { opacity: ['1', '0'] }, seconds: 0.18 };
 
 function NoticeLine({ notice }: { notice: Notice }) {
   const words = useNoticeWords();
@@ -39,7 +39,7 @@ function NoticeLine({ notice }: { notice: Notice }) {
     const timer = setTimeout(() => page.dismissNotice(notice.id), life);
     return () => clearTimeout(timer);
   }, [page, notice.id, life]);
-  const line = useComeAndGo<HTMLLIElement>(RISE, FADE);
+  const line = useEnterExitAnimation<HTMLLIElement>(RISE, FADE);
   const Icon = icons[notice.tone];
   return (
     <li ref={line} className={styles.notice} data-tone={notice.tone}>
@@ -61,7 +61,7 @@ function NoticeLine({ notice }: { notice: Notice }) {
 function PlacedNotice({ notice }: { notice: Notice }) {
   const words = useNoticeWords();
   const { id, message } = notice;
-  if (typeof message !== 'string' && message.kind === 'refused' && message.reason.kind === 'noneAhead' && anchorOf('step') !== null)
+  if (typeof message !== 'string' && message.kind === 'refused' && message.reason.kind === 'noneAhead' && findAnchorButton('step') !== null)
     return <NoneAhead notice={id} grain={message.reason.grain} searched={noticeText(notice, words)} />;
   return <NoticeLine notice={notice} />;
 }
@@ -160,7 +160,7 @@ function ProgressStrip({ op, progress, cancelling }: LongWorkStatus) {
           <div className={styles.done} style={{ width: `${share * 100}%` }} />
         </div>
       )}
-      <Spoken text={words.spoken(title, share)} quietMs={ANNOUNCE_INTERVAL_MS} />
+      <LiveAnnouncement text={words.spoken(title, share)} minIntervalMs={ANNOUNCE_INTERVAL_MS} />
     </section>
   );
 }

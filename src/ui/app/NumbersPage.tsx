@@ -4,7 +4,7 @@ import { createPortal } from 'react-dom';
 import type { ReplayableTrial } from '../../experiments/askDots.ts';
 import { plainText } from '../../i18n/text.ts';
 import { Button, Kbd } from '../components/Button.tsx';
-import { Said, Spoken } from '../components/Said.tsx';
+import { RichTextView, LiveAnnouncement } from '../components/Said.tsx';
 import { ExperimentResultPanel } from '../features/experiments/AnswerPanel.tsx';
 import { TrialProgress, ModelLimitations, ExperimentFields, ExperimentHeader } from '../features/experiments/QuestionRail.tsx';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
@@ -127,7 +127,7 @@ function TrialExplanation({ played, isPhone }: { played: ReplayableTrial; isPhon
       {playing || isAtEnd ? (
         <>
           <p className={styles.sentence} title={plainText(reason)}>
-            <Said text={reason} />
+            <RichTextView text={reason} />
           </p>
           <span className={styles.which}>{words.whichDot(plan, played.dot)}</span>
           <Button look={isPhone ? 'plain' : 'quiet'} onClick={() => tools.showWhy()}>
@@ -140,7 +140,7 @@ function TrialExplanation({ played, isPhone }: { played: ReplayableTrial; isPhon
         </div>
       )}
       <Button onClick={() => void openTrialOnStage(tools.page)}>{words.run.whole}</Button>
-      <Spoken text={isChosen ? plainText(reason) : ''} quietMs={0} />
+      <LiveAnnouncement text={isChosen ? plainText(reason) : ''} minIntervalMs={0} />
     </div>
   );
 }

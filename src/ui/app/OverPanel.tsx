@@ -1,14 +1,14 @@
 /** The container that slides in for panels with the dock `over`, such as the inspector. */
 import { AnimatePresence } from 'framer-motion';
 import type { HTMLAttributes, ReactNode } from 'react';
-import { type StyleChange, useComeAndGo } from '../components/Animated.tsx';
+import { type StyleAnimation, useEnterExitAnimation } from '../components/Animated.tsx';
 import { useWords } from '../state/language.tsx';
 import styles from './OverPanel.module.css';
 import { panelsInDock, DEFAULT_INSPECTOR_WIDTH, type Panel, useAvailablePanels } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import { SplitHandle } from './SplitHandle.tsx';
 
-const slide = (from: string, to: string): StyleChange => ({ styles: { transform: [from, to] }, seconds: 0.24 });
+const slide = (from: string, to: string): StyleAnimation => ({ styles: { transform: [from, to] }, seconds: 0.24 });
 const slides = {
   right: { come: slide('translateX(100%)', 'none'), go: slide('none', 'translateX(100%)') },
   below: { come: slide('translateY(100%)', 'none'), go: slide('none', 'translateY(100%)') },
@@ -50,5 +50,5 @@ export function OverlayPanel({ place, panels, head }: OverlayPanelProps) {
 }
 
 function Sliding({ from, ...rest }: HTMLAttributes<HTMLElement> & { from: keyof typeof slides }) {
-  return <aside ref={useComeAndGo(slides[from].come, slides[from].go)} {...rest} />;
+  return <aside ref={useEnterExitAnimation(slides[from].come, slides[from].go)} {...rest} />;
 }

@@ -3,7 +3,7 @@
 
 import { type ComponentType, Suspense, useEffect, useRef } from 'react';
 import { Button } from '../components/Button.tsx';
-import { Late, lazyPart } from '../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { MobileTransport } from '../features/transport/Transport.tsx';
@@ -44,9 +44,9 @@ export function OverlayPage({ shows, panels }: { shows: OverRun; panels: readonl
   const { View, Bar } = overlayPages[shows];
   const bar =
     Bar === undefined ? null : (
-      <Late>
+      <LazyBoundary>
         <Bar short={layout === 'mobile'} />
-      </Late>
+      </LazyBoundary>
     );
   return (
     <div ref={root} className={styles.page} data-over tabIndex={-1}>
@@ -96,12 +96,12 @@ interface OverlayPageEntry {
 const loadImportedLogsPage = () => import('./ForeignPage.tsx');
 
 const overlayPages: Readonly<Record<OverRun, OverlayPageEntry>> = {
-  library: { View: lazyPart(async () => (await import('../features/library/Library.tsx')).LibraryPage) },
-  course: { View: lazyPart(async () => (await import('../features/course/Course.tsx')).CoursePage) },
-  homework: { View: lazyPart(async () => (await import('./homeworkParts.ts')).homeworkLoaders.page()) },
-  numbers: { View: lazyPart(async () => (await import('./NumbersPage.tsx')).ExperimentsPage) },
+  library: { View: lazyComponent(async () => (await import('../features/library/Library.tsx')).LibraryPage) },
+  course: { View: lazyComponent(async () => (await import('../features/course/Course.tsx')).CoursePage) },
+  homework: { View: lazyComponent(async () => (await import('./homeworkParts.ts')).homeworkLoaders.page()) },
+  numbers: { View: lazyComponent(async () => (await import('./NumbersPage.tsx')).ExperimentsPage) },
   foreign: {
-    View: lazyPart(async () => (await loadImportedLogsPage()).ImportedLogsPage),
-    Bar: lazyPart(async () => (await loadImportedLogsPage()).ForeignBar),
+    View: lazyComponent(async () => (await loadImportedLogsPage()).ImportedLogsPage),
+    Bar: lazyComponent(async () => (await loadImportedLogsPage()).ForeignBar),
   },
 };

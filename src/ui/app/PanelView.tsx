@@ -1,6 +1,6 @@
 /** Renders any entry of panels.ts, and loads its code on first use. */
 import { Suspense, type ComponentType } from 'react';
-import { Fetching, lazyPart } from '../components/lazyPart.tsx';
+import { LoadingFallback, lazyComponent } from '../components/lazyPart.tsx';
 import { useWords } from '../state/language.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { PanelProps } from './panelParts.tsx';
@@ -13,7 +13,7 @@ function viewOf(panel: Panel): ComponentType<PanelProps> {
   const known = views.get(panel);
   if (known !== undefined) return known;
   const { content } = panel;
-  const view = 'View' in content ? content.View : lazyPart(() => content.load());
+  const view = 'View' in content ? content.View : lazyComponent(() => content.load());
   views.set(panel, view);
   return view;
 }
@@ -24,7 +24,7 @@ export function PanelView({ panel, half = false }: { panel: Panel; half?: boolea
   const View = viewOf(panel);
   return (
     <ErrorBoundary part={panel.words(words).part}>
-      <Suspense fallback={<Fetching />}>
+      <Suspense fallback={<LoadingFallback />}>
         <View half={half} />
       </Suspense>
     </ErrorBoundary>

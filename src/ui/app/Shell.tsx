@@ -5,7 +5,7 @@ import { CircleAlert } from 'lucide-react';
 import { Activity, type ComponentType, type DragEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import type { EngineFault as Trouble } from '../../session/contract/pageState.ts';
 import { Button } from '../components/Button.tsx';
-import { Fetching, Late, lazyPart, WhenIdle } from '../components/lazyPart.tsx';
+import { LoadingFallback, LazyBoundary, lazyComponent, MountWhenIdle } from '../components/lazyPart.tsx';
 import { type RunFileActions, useRunFiles } from '../features/run/useRunFiles.ts';
 import { Caption } from '../features/stage/Caption.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
@@ -74,19 +74,19 @@ function EngineFaultCard({ trouble }: { trouble: Trouble }) {
 
 // Each dialog is loaded when it is first opened, to keep the initial bundle small.
 const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
-  newRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).NewRunDialog),
-  changeRun: lazyPart(async () => (await import('../features/run/NewRun.tsx')).ChangeRunDialog),
-  partition: lazyPart(async () => (await import('../features/faults/PartitionDialog.tsx')).PartitionDialog),
-  compare: lazyPart(async () => (await import('../features/compare/CompareDialog.tsx')).CompareDialog),
-  members: lazyPart(async () => (await import('../features/members/MembersDialog.tsx')).MembersDialog),
-  client: lazyPart(async () => (await import('../features/clients/AddClientDialog.tsx')).AddClientDialog),
-  share: lazyPart(async () => (await import('./ShareView.tsx')).createShareDialog({ Headline: Caption, Stage })),
-  reading: lazyPart(async () => (await import('../features/importedLogs/ReadingDialog.tsx')).ImportDialog),
-  marks: lazyPart(async () => (await import('../features/stage/MarkNames.tsx')).MarkNames),
-  help: lazyPart(async () => (await import('./HelpDialog.tsx')).HelpDialog),
-  network: lazyPart(async () => (await import('./FoundWindows.tsx')).NetworkSettingsWindow),
-  properties: lazyPart(async () => (await import('./FoundWindows.tsx')).PropertiesWindow),
-  palette: lazyPart(async () => (await import('./CommandPalette.tsx')).CommandPalette),
+  newRun: lazyComponent(async () => (await import('../features/run/NewRun.tsx')).NewRunDialog),
+  changeRun: lazyComponent(async () => (await import('../features/run/NewRun.tsx')).ChangeRunDialog),
+  partition: lazyComponent(async () => (await import('../features/faults/PartitionDialog.tsx')).PartitionDialog),
+  compare: lazyComponent(async () => (await import('../features/compare/CompareDialog.tsx')).CompareDialog),
+  members: lazyComponent(async () => (await import('../features/members/MembersDialog.tsx')).MembersDialog),
+  client: lazyComponent(async () => (await import('../features/clients/AddClientDialog.tsx')).AddClientDialog),
+  share: lazyComponent(async () => (await import('./ShareView.tsx')).createShareDialog({ Headline: Caption, Stage })),
+  reading: lazyComponent(async () => (await import('../features/importedLogs/ReadingDialog.tsx')).ImportDialog),
+  marks: lazyComponent(async () => (await import('../features/stage/MarkNames.tsx')).MarkNames),
+  help: lazyComponent(async () => (await import('./HelpDialog.tsx')).HelpDialog),
+  network: lazyComponent(async () => (await import('./FoundWindows.tsx')).NetworkSettingsWindow),
+  properties: lazyComponent(async () => (await import('./FoundWindows.tsx')).PropertiesWindow),
+  palette: lazyComponent(async () => (await import('./CommandPalette.tsx')).CommandPalette),
 };
 
 /** These dialogs refer to the cluster's current state, so playback pauses while one is open. */
@@ -192,10 +192,10 @@ function DeferredParts() {
       <Suspense>
         <Notices />
       </Suspense>
-      <Late>
+      <LazyBoundary>
         <Handout />
         <WorkProgressBar />
-      </Late>
+      </LazyBoundary>
     </>
   );
 }
@@ -216,17 +216,17 @@ export function Shell() {
   useEffect(() => keepBookmarks(page), [page]);
   return (
     <DropZone>
-      <Suspense fallback={<Fetching />}>{over !== null && <OverlayPage shows={over} panels={panels} />}</Suspense>
+      <Suspense fallback={<LoadingFallback />}>{over !== null && <OverlayPage shows={over} panels={panels} />}</Suspense>
       {presenting && (
         <ErrorBoundary part={words.app.parts.presentation}>
-          <Late>
+          <LazyBoundary>
             <Presenter panels={panels} />
-          </Late>
+          </LazyBoundary>
         </ErrorBoundary>
       )}
       {/* Hide the layout instead of unmounting it, to preserve typed text, open sections and scroll positions. */}
       <Activity mode={over !== null || presenting ? 'hidden' : 'visible'}>
-        <Suspense fallback={<Fetching />}>
+        <Suspense fallback={<LoadingFallback />}>
           {hasCode && !compared ? (
             <EditorLayout layout={layout} />
           ) : layout === 'mobile' ? (
@@ -238,9 +238,9 @@ export function Shell() {
           )}
         </Suspense>
       </Activity>
-      <WhenIdle>
+      <MountWhenIdle>
         <DeferredParts />
-      </WhenIdle>
+      </MountWhenIdle>
       <EngineFaultAlert />
       <ErrorBoundary part={words.app.parts.window}>
         <Dialogs />

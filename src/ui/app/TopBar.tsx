@@ -6,11 +6,11 @@ import type { ThemeChoice } from '../../session/contract/pageState.ts';
 import { nodesAssumingCommit, committedIndex, isLeaderBlocked, currentLeaders, displayedTerm } from '../../session/facts/clusterFacts.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { IconButton, IconMenu } from '../components/Controls.tsx';
-import { Explained } from '../components/Glossed.tsx';
+import { GlossaryWord } from '../components/Glossed.tsx';
 import { Menu } from '../components/Menu.tsx';
 import type { MenuEntry } from '../components/menuEntry.ts';
-import { TermNumeral } from '../components/NodeMarks.tsx';
-import { termColours } from '../components/termInk.ts';
+import { TermNumber } from '../components/NodeMarks.tsx';
+import { termColors } from '../components/termInk.ts';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import type { OverRun } from '../state/address/historyEntry.ts';
 import { useWords } from '../state/language.tsx';
@@ -56,14 +56,14 @@ export function ClusterStatusSummary({ short = false }: { short?: boolean }) {
     <dl className={styles.facts} aria-label={words.label}>
       <div>
         <dt>
-          <Explained what="leader" now={leader}>
+          <GlossaryWord entry="leader" currentValue={leader}>
             {words.leader}
-          </Explained>
+          </GlossaryWord>
         </dt>
         {leaders.length === 0 ? (
           <dd className={styles.none}>{leader}</dd>
         ) : (
-          <dd style={{ color: termColours(term).ink }}>
+          <dd style={{ color: termColors(term).ink }}>
             {leader}
             {hindered && <span className={styles.hindered}>, {words.hindered}</span>}
           </dd>
@@ -71,19 +71,19 @@ export function ClusterStatusSummary({ short = false }: { short?: boolean }) {
       </div>
       <div>
         <dt>
-          <Explained what="term" now={String(term)}>
+          <GlossaryWord entry="term" currentValue={String(term)}>
             {words.term}
-          </Explained>
+          </GlossaryWord>
         </dt>
         <dd>
-          <TermNumeral term={term} />
+          <TermNumber term={term} />
         </dd>
       </div>
       <div>
         <dt>
-          <Explained what="commitIndex" now={String(commitIndex)}>
+          <GlossaryWord entry="commitIndex" currentValue={String(commitIndex)}>
             {short ? words.commitIndexShort : words.commitIndex(believer)}
-          </Explained>
+          </GlossaryWord>
         </dt>
         <dd>{commitIndex}</dd>
       </div>

@@ -6,7 +6,7 @@ import { ChevronDown, ChevronUp, PanelRightClose, PanelRightOpen } from 'lucide-
 import { Tabs } from 'radix-ui';
 import { type CSSProperties, type ReactNode, Suspense } from 'react';
 import { IconButton } from '../components/Controls.tsx';
-import { Fetching, Late } from '../components/lazyPart.tsx';
+import { LoadingFallback, LazyBoundary } from '../components/lazyPart.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
 import { StatusLine, useStatusKind } from '../features/statusLine/StatusLine.tsx';
 import { Strip } from '../features/transport/Strip.tsx';
@@ -182,9 +182,9 @@ export function WideLayout({ layout, panels = all }: { layout: WideProps['layout
         <ErrorBoundary part={parts.comparison}>
           <Suspense
             fallback={
-              <Fetching>
+              <LoadingFallback>
                 <main aria-busy="true" />
-              </Fetching>
+              </LoadingFallback>
             }
           >
             <ComparisonLayout second={second} layout={layout} panels={panels} />
@@ -220,9 +220,9 @@ function OneCluster({ layout, panels }: WideProps) {
           panels={panels}
           beside={
             !stacked && (
-              <Late>
+              <LazyBoundary>
                 <OverlayPanel place="beside" panels={panels} />
-              </Late>
+              </LazyBoundary>
             )
           }
         >
@@ -230,7 +230,7 @@ function OneCluster({ layout, panels }: WideProps) {
             <ClientBar />
           </div>
         </PanelColumn>
-        <Late>{(stacked || folded) && <OverlayPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}</Late>
+        <LazyBoundary>{(stacked || folded) && <OverlayPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}</LazyBoundary>
       </main>
       <TimelineRegion panels={panels} />
     </>

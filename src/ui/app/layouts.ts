@@ -1,12 +1,12 @@
 /** Loads the full layout and the phone layout lazily, because the calm page that a new visitor sees needs neither. */
-import { lazyPart } from '../components/lazyPart.tsx';
+import { lazyComponent } from '../components/lazyPart.tsx';
 import { roomStore } from '../state/roomStore.ts';
 
-export const WideLayout = lazyPart(async () => (await import('./WideLayout.tsx')).WideLayout);
-export const MobileLayout = lazyPart(async () => (await import('./MobileLayout.tsx')).MobileLayout);
-export const StageView = lazyPart(async () => (await import('./panelParts.tsx')).StageView);
-export const MobileStageFooter = lazyPart(async () => (await import('./panelParts.tsx')).MobileStageFooter);
-export const MobileClientBar = lazyPart(async () => (await import('./panelParts.tsx')).MobileClientBar);
+export const WideLayout = lazyComponent(async () => (await import('./WideLayout.tsx')).WideLayout);
+export const MobileLayout = lazyComponent(async () => (await import('./MobileLayout.tsx')).MobileLayout);
+export const StageView = lazyComponent(async () => (await import('./panelParts.tsx')).StageView);
+export const MobileStageFooter = lazyComponent(async () => (await import('./panelParts.tsx')).MobileStageFooter);
+export const MobileClientBar = lazyComponent(async () => (await import('./panelParts.tsx')).MobileClientBar);
 
 export async function preloadLayouts(): Promise<void> {
   await Promise.all([WideLayout, MobileLayout, StageView, MobileStageFooter, MobileClientBar].map(({ preload }) => preload()));

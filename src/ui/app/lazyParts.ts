@@ -2,7 +2,7 @@
  * Declares the lazily loaded layouts and overlays, which are kept out of the initial bundle so that the stage appears sooner.
  * Also starts the downloads and background services that follow the first paint.
  */
-import { lazyPart } from '../components/lazyPart.tsx';
+import { lazyComponent } from '../components/lazyPart.tsx';
 import { loadOverlays } from '../components/Menu.tsx';
 import type { Page } from '../../session/contract/page.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
@@ -10,16 +10,16 @@ import { preloadWords } from '../state/language.tsx';
 import { preloadLayouts } from './layouts.ts';
 import { panels } from './panels.ts';
 
-export const ComparisonLayout = lazyPart(async () => (await import('./CompareWide.tsx')).ComparisonLayout);
-export const OverlayPanel = lazyPart(async () => (await import('./OverPanel.tsx')).OverlayPanel);
-export const OverlayPage = lazyPart(async () => (await import('./OverRunPage.tsx')).OverlayPage);
-export const Handout = lazyPart(async () => (await import('../features/handout/Handout.tsx')).Handout);
-export const Notices = lazyPart(async () => (await import('./Notices.tsx')).Notices);
-export const WorkProgressBar = lazyPart(async () => (await import('./Notices.tsx')).WorkProgressBar);
-export const ComparisonSideSwitch = lazyPart(async () => (await import('./CompareWide.tsx')).ComparisonSideSwitch);
-export const GuidedLayout = lazyPart(async () => (await import('./guided/ToldLayout.tsx')).GuidedLayout);
-export const EditorLayout = lazyPart(async () => (await import('./editor/WriteFrame.tsx')).EditorLayout);
-export const Presenter = lazyPart(async () => (await import('./presenter/Presenter.tsx')).Presenter);
+export const ComparisonLayout = lazyComponent(async () => (await import('./CompareWide.tsx')).ComparisonLayout);
+export const OverlayPanel = lazyComponent(async () => (await import('./OverPanel.tsx')).OverlayPanel);
+export const OverlayPage = lazyComponent(async () => (await import('./OverRunPage.tsx')).OverlayPage);
+export const Handout = lazyComponent(async () => (await import('../features/handout/Handout.tsx')).Handout);
+export const Notices = lazyComponent(async () => (await import('./Notices.tsx')).Notices);
+export const WorkProgressBar = lazyComponent(async () => (await import('./Notices.tsx')).WorkProgressBar);
+export const ComparisonSideSwitch = lazyComponent(async () => (await import('./CompareWide.tsx')).ComparisonSideSwitch);
+export const GuidedLayout = lazyComponent(async () => (await import('./guided/ToldLayout.tsx')).GuidedLayout);
+export const EditorLayout = lazyComponent(async () => (await import('./editor/WriteFrame.tsx')).EditorLayout);
+export const Presenter = lazyComponent(async () => (await import('./presenter/Presenter.tsx')).Presenter);
 
 /**
  * Prefetches the common single-cluster panels, the layouts and the remaining messages. Failures are ignored here; the part is

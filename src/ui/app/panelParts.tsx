@@ -5,7 +5,7 @@ import { Ellipsis } from 'lucide-react';
 import { showsStory } from '../../session/facts/story/storyMoments.ts';
 import { NODES_MAX } from '../../trace/inputLimits.ts';
 import { IconMenu } from '../components/Controls.tsx';
-import { Late, lazyPart } from '../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
 import { AutopilotBar, CrashLeaderButton, NetworkPopover, PartitionButton } from '../features/faults/FaultButtons.tsx';
 import { StagePanel } from '../features/stage/StagePanel.tsx';
@@ -58,7 +58,7 @@ function StageExtras() {
   );
 }
 
-const StoryStrip = lazyPart(async () => (await import('../features/story/StoryPage.tsx')).StoryStrip);
+const StoryStrip = lazyComponent(async () => (await import('../features/story/StoryPage.tsx')).StoryStrip);
 
 export interface PanelProps {
   /** True if the panel shares the page with another view, such as the second cluster of a comparison. */
@@ -78,7 +78,7 @@ export function MobileStageFooter() {
   const hasStory = useClusterState(showsStory);
   return (
     <>
-      <Late>{hasStory && <StoryStrip />}</Late>
+      <LazyBoundary>{hasStory && <StoryStrip />}</LazyBoundary>
       <StatusLine place="phone" />
     </>
   );

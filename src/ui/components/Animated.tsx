@@ -8,7 +8,7 @@ import { type HTMLAttributes, type RefObject, useEffectEvent, useLayoutEffect, u
 import { useReducedMotion } from '../state/roomStore.ts';
 
 /** An animation of CSS properties from one value to another. Eases out unless `linear` is set. */
-export interface StyleChange {
+export interface StyleAnimation {
   /** The start and end value of each animated property. */
   readonly styles: Partial<Record<'opacity' | 'transform' | 'clipPath', [string, string]>>;
   readonly seconds: number;
@@ -21,35 +21,35 @@ const EASE_OUT = [0.2, 0.7, 0.2, 1] as const;
  * Plays an animation on the element that gets the returned ref. It plays again whenever `change` is a different object, so pass a
  * constant.
  */
-function useStyleChange<E extends HTMLElement>(change: StyleChange, onDone: () => void): RefObject<E | null> {
+function useStyleAnimation<E extends HTMLElement>(change: StyleAnimation, onDone: () => void): RefObject<E | null> {
   const element = useRef<E>(null);
-  const still = useReducedMotion();
+  const reducedMotion = useReducedMotion();
   const done = useEffectEvent(onDone);
   useLayoutEffect(() => {
     if (element.current === null) return;
-    let wanted = true;
+    let isCurrent = true;
     const playing = animate(element.current, structuredClone(change.styles), {
-      duration: still ? 0 : change.seconds,
+      duration: reducedMotion ? 0 : change.seconds,
       ease: change.linear === true ? 'linear' : EASE_OUT,
     });
-    void playing.finished.then(() => wanted && done());
+    void playing.finished.then(() => isCurrent && done());
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
-  }, [change, still]);
+  }, [change, reducedMotion]);
   return element;
 }
 
 /** Renders a decorative element that plays one animation and then calls `onDone`, so that its parent can remove it. */
-export function Animated({ change, onDone, ...rest }: HTMLAttributes<HTMLElement> & { change: StyleChange; onDone: () => void }) {
-  return <div ref={useStyleChange<HTMLDivElement>(change, onDone)} aria-hidden {...rest} />;
+export function Animated({ change, onDone, ...rest }: HTMLAttributes<HTMLElement> & { change: StyleAnimation; onDone: () => void }) {
+  return <div ref={useStyleAnimation<HTMLDivElement>(change, onDone)} aria-hidden {...rest} />;
 }
 
 /**
  * Returns a ref whose element plays `enter` when it is mounted and `exit` when it is removed. Use it in a child of
  * `AnimatePresence`, which keeps the child mounted until the exit animation has finished.
  */
-export function useComeAndGo<E extends HTMLElement>(come: StyleChange, go: StyleChange): RefObject<E | null> {
+export function useEnterExitAnimation<E extends HTMLElement>(enter: StyleAnimation, exit: StyleAnimation): RefObject<E | null> {
   const [present, remove] = usePresence();
-  return useStyleChange<E>(present ? come : go, () => remove?.());
+  return useStyleAnimation<E>(present ? enter : exit, () => remove?.());
 }

@@ -12,16 +12,16 @@ import styles from './AtButton.module.css';
 type AnchorName = 'newRun' | 'palette' | 'step';
 
 /** Returns the visible button with this `data-anchor` name, or null if there is none. */
-export function anchorOf(name: AnchorName): Element | null {
+export function findAnchorButton(name: AnchorName): Element | null {
   return [...document.querySelectorAll(`[data-anchor=${name}]`)].find((each) => each.getClientRects().length > 0) ?? null;
 }
 
-interface AtButtonProps extends Radix.PopoverContentProps {
+interface AnchoredPopoverProps extends Radix.PopoverContentProps {
   readonly anchor: AnchorName;
   /** Traps the focus and keyboard input inside the popover. */
   readonly modal?: boolean;
   /** Places the popover on top of its button instead of next to it. */
-  readonly covers?: boolean;
+  readonly coversButton?: boolean;
   readonly onClose: () => void;
 }
 
@@ -29,21 +29,28 @@ interface AtButtonProps extends Radix.PopoverContentProps {
  * Renders a popover at the button named by `anchor`, open for as long as it is mounted. If that button isn't visible, the popover
  * appears at the top right of the window.
  */
-export function AtButton({ anchor, modal = false, covers = false, onClose, className = '', ...content }: AtButtonProps) {
+export function AnchoredPopover({
+  anchor,
+  modal = false,
+  coversButton = false,
+  onClose,
+  className = '',
+  ...content
+}: AnchoredPopoverProps) {
   const place = useMemo(() => {
     const getBoundingClientRect = (): DOMRect => {
-      const box = anchorOf(anchor)?.getBoundingClientRect() ?? new DOMRect(innerWidth - 8, 8, 0, 32);
-      return covers ? new DOMRect(box.x, box.y, box.width, 0) : box;
+      const box = findAnchorButton(anchor)?.getBoundingClientRect() ?? new DOMRect(innerWidth - 8, 8, 0, 32);
+      return coversButton ? new DOMRect(box.x, box.y, box.width, 0) : box;
     };
     return { current: { getBoundingClientRect } };
-  }, [anchor, covers]);
+  }, [anchor, coversButton]);
   return (
     <Radix.Root open modal={modal} onOpenChange={onClose}>
       <Radix.Anchor virtualRef={place} />
       <Radix.Portal>
         <Radix.Content
           className={`${styles.surface} ${className}`}
-          sideOffset={covers ? -1 : 8}
+          sideOffset={coversButton ? -1 : 8}
           collisionPadding={8}
           onOpenAutoFocus={(event) => {
             // Focus the popover itself, so that no control looks selected. A control with autoFocus already has the focus.
@@ -58,21 +65,21 @@ export function AtButton({ anchor, modal = false, covers = false, onClose, class
   );
 }
 
-interface BarWindowProps extends Pick<AtButtonProps, 'anchor' | 'covers' | 'onClose'> {
+interface TopBarPopoverProps extends Pick<AnchoredPopoverProps, 'anchor' | 'covers' | 'onClose'> {
   readonly title: string;
   readonly width: number;
   readonly children: ReactNode;
 }
 
 /** Renders a modal popover at a button of the top bar. On a phone it is a bottom sheet instead. */
-export function BarWindow({ title, width, children, ...at }: BarWindowProps) {
+export function TopBarPopover({ title, width, children, ...at }: TopBarPopoverProps) {
   return useLayout() === 'mobile' ? (
     <Dialog title={title} width={767} onClose={at.onClose}>
       {children}
     </Dialog>
   ) : (
-    <AtButton {...at} modal aria-label={title} align={at.covers === true ? 'end' : 'center'} style={{ width }}>
+    <AnchoredPopover {...at} modal aria-label={title} align={at.coversButton === true ? 'end' : 'center'} style={{ width }}>
       {children}
-    </AtButton>
+    </AnchoredPopover>
   );
 }

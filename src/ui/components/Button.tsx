@@ -31,15 +31,15 @@ export function Button({
   ...rest
 }: ButtonProps) {
   const reason = useForbiddenReason(gives) ?? disabledReason;
-  const off = disabled || reason !== null;
+  const isDisabled = disabled || reason !== null;
   return (
     <button
       type="button"
       {...rest}
       className={[styles.button, styles[look], className].filter(Boolean).join(' ')}
-      aria-disabled={off || undefined}
+      aria-disabled={isDisabled || undefined}
       title={reason ?? title}
-      onClick={off ? (event) => event.preventDefault() : onClick}
+      onClick={isDisabled ? (event) => event.preventDefault() : onClick}
     >
       {icon}
       {children}

@@ -18,16 +18,16 @@ export interface IconButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonEle
 
 /** Renders a button that shows only an icon. */
 export function IconButton({ label, shortcut, disabledReason = null, className, children, onClick, ...rest }: IconButtonProps) {
-  const off = disabledReason !== null;
+  const isDisabled = disabledReason !== null;
   return (
     <button
       type="button"
       {...rest}
       className={[styles.button, className].filter(Boolean).join(' ')}
       aria-label={label}
-      aria-disabled={off || undefined}
+      aria-disabled={isDisabled || undefined}
       title={disabledReason ?? (shortcut === undefined ? label : `${label} (${shortcut})`)}
-      onClick={off ? (event) => event.preventDefault() : onClick}
+      onClick={isDisabled ? (event) => event.preventDefault() : onClick}
     >
       {children}
     </button>
@@ -39,7 +39,7 @@ export function IconMenu({ icon, ...menu }: Omit<MenuProps, 'trigger'> & { icon:
   return <Menu {...menu} trigger={<IconButton label={menu.label}>{icon}</IconButton>} />;
 }
 
-export interface SegmentedProps<T extends string> {
+export interface SegmentedControlProps<T extends string> {
   label: string;
   /** The selected option, or an empty string if none is selected. */
   value: T | '';
@@ -50,7 +50,7 @@ export interface SegmentedProps<T extends string> {
 }
 
 /** Renders a row of buttons for choosing one of a few options. */
-export function Segmented<T extends string>({ label, value, options, onChange, onClear }: SegmentedProps<T>) {
+export function SegmentedControl<T extends string>({ label, value, options, onChange, onClear }: SegmentedControlProps<T>) {
   return (
     <ToggleGroup.Root
       type="single"

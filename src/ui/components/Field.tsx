@@ -5,8 +5,8 @@ import { type ReactNode, useId } from 'react';
 import type { OptionDescriptor } from '../../session/facts/optionBook.ts';
 import type { FormRemark, TextRange } from '../state/formDrafts.ts';
 import { useAskedWords, useWords } from '../state/language.tsx';
-import { Segmented } from './Controls.tsx';
-import { SectionTag } from './NodeMarks.tsx';
+import { SegmentedControl } from './Controls.tsx';
+import { PaperSectionTag } from './NodeMarks.tsx';
 import styles from './Field.module.css';
 
 /** Renders an on/off switch with a label and an optional explanation. */
@@ -51,12 +51,12 @@ export function Switch({
 }
 
 /** The validation errors and warnings to show under a form field. */
-export interface Remarks {
+export interface ValidationMessages {
   readonly errors: readonly FormRemark[];
   readonly warnings: readonly FormRemark[];
 }
 
-function RemarkLines({ id, remarks }: { id: string; remarks: Remarks }) {
+function ValidationMessageList({ id, remarks }: { id: string; remarks: ValidationMessages }) {
   return (
     <div id={id} aria-live="polite">
       {remarks.errors.map(({ text }) => (
@@ -76,11 +76,11 @@ function RemarkLines({ id, remarks }: { id: string; remarks: Remarks }) {
 interface FieldProps {
   label: string;
   sentence: ReactNode;
-  remarks: Remarks;
+  remarks: ValidationMessages;
   unit?: string;
 }
 
-function Frame({
+function FieldLayout({
   label,
   sentence,
   remarks,
@@ -99,7 +99,7 @@ function Frame({
         <div className={styles.inputs}>{children}</div>
       </div>
       <p className={styles.sentence}>{sentence}</p>
-      <RemarkLines id={remarksId} remarks={remarks} />
+      <ValidationMessageList id={remarksId} remarks={remarks} />
     </div>
   );
 }
@@ -153,11 +153,11 @@ export function NumberField({
   const id = useId();
   const invalid = frame.remarks.errors.length > 0;
   return (
-    <Frame {...frame} htmlFor={id} remarksId={`${id}-remarks`}>
+    <FieldLayout {...frame} htmlFor={id} remarksId={`${id}-remarks`}>
       <NumberInput id={id} value={value} placeholder={placeholder} invalid={invalid} describedBy={`${id}-remarks`} onChange={onChange} />
       {frame.unit !== undefined && <span className={styles.unit}>{frame.unit}</span>}
       {extra}
-    </Frame>
+    </FieldLayout>
   );
 }
 
@@ -175,12 +175,12 @@ export function RangeField({
   const invalid = frame.remarks.errors.length > 0;
   const shared = { invalid, describedBy: `${id}-remarks` };
   return (
-    <Frame {...frame} htmlFor={id} remarksId={`${id}-remarks`}>
+    <FieldLayout {...frame} htmlFor={id} remarksId={`${id}-remarks`}>
       <NumberInput {...shared} id={id} name={words.lowest(frame.label)} value={value.low} onChange={(low) => onChange({ ...value, low })} />
       <span className={styles.unit}>{words.to}</span>
       <NumberInput {...shared} name={words.highest(frame.label)} value={value.high} onChange={(high) => onChange({ ...value, high })} />
       {frame.unit !== undefined && <span className={styles.unit}>{frame.unit}</span>}
-    </Frame>
+    </FieldLayout>
   );
 }
 
@@ -206,7 +206,7 @@ export function ChoiceField({ label, sentence, children }: { label: ReactNode; s
  * Renders the field for one cluster option: a switch, a choice or a number, depending on the option's kind. The explanation cites
  * the section of the Raft paper or thesis that describes the option.
  */
-export function OptionField({
+export function ClusterOptionField({
   entry,
   value,
   errors,
@@ -222,7 +222,7 @@ export function OptionField({
   const { label } = words.table[key];
   const sentence = (
     <>
-      {words.table[key].sentence} <SectionTag sections={[section]} />
+      {words.table[key].sentence} <PaperSectionTag sections={[section]} />
     </>
   );
   switch (entry.kind) {
@@ -231,7 +231,7 @@ export function OptionField({
     case 'choice':
       return (
         <ChoiceField label={<span>{label}</span>} sentence={sentence}>
-          <Segmented
+          <SegmentedControl
             label={label}
             value={value === 'single' ? 'single' : 'joint'}
             options={entry.choices.map((choice) => ({ value: choice, label: words.choices[choice] }))}

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
 import { glossaryWords } from '../../i18n/en/glossary.ts';
-import { glossedParts } from './Glossed.tsx';
+import { splitByGlossaryWords } from './Glossed.tsx';
 
 const { terms } = glossaryWords;
-const found = (text: string) => glossedParts(text, terms).flatMap(({ text: word, what }) => (what === null ? [] : [`${word}: ${what}`]));
+const found = (text: string) =>
+  splitByGlossaryWords(text, terms).flatMap(({ text: word, entry }) => (entry === null ? [] : [`${word}: ${entry}`]));
 
 describe('the glossary’s words in a text', () => {
   it('are found once, whole, and the longest first', () => {
@@ -17,7 +18,7 @@ describe('the glossary’s words in a text', () => {
     for (const { steps } of courseLessons) {
       for (const { words } of steps)
         expect(
-          glossedParts(words, terms)
+          splitByGlossaryWords(words, terms)
             .map(({ text }) => text)
             .join(''),
         ).toBe(words);

@@ -4,12 +4,12 @@ import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from '
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { reachedByKeyboard } from '../state/focus.ts';
 import { useAskedWords } from '../state/language.tsx';
-import { Late, lazyPart } from './lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from './lazyPart.tsx';
 import { Popover } from './Menu.tsx';
 import styles from './Explained.module.css';
 
 // The popover's content is loaded the first time that a definition is opened.
-const Meaning = lazyPart(async () => (await import('./Meaning.tsx')).Meaning);
+const GlossaryDefinition = lazyComponent(async () => (await import('./Meaning.tsx')).GlossaryDefinition);
 
 /**
  * The delays before the popover opens and closes. They keep a passing pointer from opening it, and give the pointer time to move
@@ -18,37 +18,37 @@ const Meaning = lazyPart(async () => (await import('./Meaning.tsx')).Meaning);
 const HOVER_MS = 300;
 const LEAVE_MS = 200;
 
-interface ExplainedProps {
-  readonly what: keyof OnDemandWords['glossary']['terms'];
+interface GlossaryWordProps {
+  readonly entry: keyof OnDemandWords['glossary']['terms'];
   /** The current value of the thing that the word names, such as the current term number. */
-  readonly now?: string | null;
+  readonly currentValue?: string | null;
   /** Set this for a word inside running text. It is then marked more faintly, and the Tab key skips it. */
   readonly inText?: boolean;
   readonly children: ReactNode;
 }
 
 /** Renders a word that shows its glossary definition in a popover on hover, focus or tap. */
-export function Explained({ what, now = null, inText = false, children }: ExplainedProps) {
+export function GlossaryWord({ entry, currentValue = null, inText = false, children }: GlossaryWordProps) {
   const [open, setOpen] = useState(false);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => () => clearTimeout(timer.current), []);
-  const soon = (next: boolean, ms: number) => () => {
+  const setOpenAfter = (next: boolean, ms: number) => () => {
     clearTimeout(timer.current);
     timer.current = setTimeout(() => setOpen(next), ms);
   };
-  const at = (next: boolean) => {
+  const setOpenNow = (next: boolean) => {
     clearTimeout(timer.current);
     setOpen(next);
   };
   return (
     <Popover
-      label={typeof children === 'string' ? children : what}
+      label={typeof children === 'string' ? children : entry}
       align="center"
       // Open upwards, so that the popover covers only text that has been read already.
       side={inText ? 'top' : 'bottom'}
       open={open}
-      onOpenChange={at}
-      quiet
+      onOpenChange={setOpenNow}
+      leavesFocus
       className={styles.surface ?? ''}
       trigger={
         <button
@@ -57,81 +57,81 @@ export function Explained({ what, now = null, inText = false, children }: Explai
           data-in-text={inText || undefined}
           tabIndex={inText ? -1 : 0}
           onPointerEnter={({ pointerType }) => {
-            if (pointerType === 'mouse') soon(true, HOVER_MS)();
+            if (pointerType === 'mouse') setOpenAfter(true, HOVER_MS)();
           }}
           onPointerLeave={({ pointerType }) => {
-            if (pointerType === 'mouse') soon(false, LEAVE_MS)();
+            if (pointerType === 'mouse') setOpenAfter(false, LEAVE_MS)();
           }}
           onFocus={({ currentTarget }) => {
-            if (reachedByKeyboard(currentTarget)) at(true);
+            if (reachedByKeyboard(currentTarget)) setOpenNow(true);
           }}
-          onBlur={() => at(false)}
+          onBlur={() => setOpenNow(false)}
         >
           {children}
         </button>
       }
     >
-      <Late>
-        <div className={styles.meaning} onPointerEnter={() => clearTimeout(timer.current)} onPointerLeave={soon(false, LEAVE_MS)}>
-          <Meaning what={what} now={now} />
+      <LazyBoundary>
+        <div className={styles.meaning} onPointerEnter={() => clearTimeout(timer.current)} onPointerLeave={setOpenAfter(false, LEAVE_MS)}>
+          <GlossaryDefinition what={entry} now={currentValue} />
         </div>
-      </Late>
+      </LazyBoundary>
     </Popover>
   );
 }
 
 /** Renders a text in which glossary words open their definitions. Shows the plain text until the glossary has been loaded. */
-export function Glossed({ text }: { text: string }) {
+export function GlossaryText({ text }: { text: string }) {
   return (
     <Suspense fallback={text}>
-      <Parts text={text} />
+      <GlossarySegments text={text} />
     </Suspense>
   );
 }
 
-function Parts({ text }: { text: string }) {
+function GlossarySegments({ text }: { text: string }) {
   const { terms } = useAskedWords().glossary;
-  const parts = useMemo(() => glossedParts(text, terms), [text, terms]);
-  return parts.map(({ text: part, what }, i) =>
-    what === null ? (
+  const parts = useMemo(() => splitByGlossaryWords(text, terms), [text, terms]);
+  return parts.map(({ text: part, entry }, i) =>
+    entry === null ? (
       part
     ) : (
-      <Explained key={i} what={what} inText>
+      <GlossaryWord key={i} entry={entry} inText>
         {part}
-      </Explained>
+      </GlossaryWord>
     ),
   );
 }
 
 /** A piece of a text. `entry` is the key of its glossary entry, or null for ordinary text. */
-export interface GlossedPart<T extends string> {
+export interface GlossarySegment<T extends string> {
   readonly text: string;
-  readonly what: T | null;
+  readonly entry: T | null;
 }
 
 /**
  * Splits a text into glossary words and the ordinary text between them. Only the first occurrence of each glossary entry is
  * marked. Matches whole words and ignores case.
  */
-export function glossedParts<T extends string>(
+export function splitByGlossaryWords<T extends string>(
   text: string,
   terms: Readonly<Record<T, { readonly forms?: readonly string[] }>>,
-): GlossedPart<T>[] {
+): GlossarySegment<T>[] {
   const byForm = new Map(
-    (Object.keys(terms) as T[]).flatMap((what) => (terms[what].forms ?? []).map((form) => [form.toLowerCase(), what] as const)),
+    (Object.keys(terms) as T[]).flatMap((entry) => (terms[entry].forms ?? []).map((form) => [form.toLowerCase(), entry] as const)),
   );
   // Try the longest forms first, so that "old leader" isn't matched as "leader".
   const forms = [...byForm.keys()].sort((a, b) => b.length - a.length);
-  const parts: GlossedPart<T>[] = [];
+  const parts: GlossarySegment<T>[] = [];
   const found = new Set<T>();
   let from = 0;
   for (const match of text.matchAll(new RegExp(`(?<![\\p{L}\\d-])(?:${forms.join('|')})(?![\\p{L}\\d-])`, 'giu'))) {
-    const what = byForm.get(match[0].toLowerCase());
-    if (what === undefined || found.has(what)) continue;
-    found.add(what);
-    if (match.index > from) parts.push({ text: text.slice(from, match.index), what: null });
-    parts.push({ text: match[0], what });
+    const entry = byForm.get(match[0].toLowerCase());
+    if (entry === undefined || found.has(entry)) continue;
+    found.add(entry);
+    if (match.index > from) parts.push({ text: text.slice(from, match.index), entry: null });
+    parts.push({ text: match[0], entry });
     from = match.index + match[0].length;
   }
-  return from < text.length ? [...parts, { text: text.slice(from), what: null }] : parts;
+  return from < text.length ? [...parts, { text: text.slice(from), entry: null }] : parts;
 }

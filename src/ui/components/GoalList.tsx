@@ -10,7 +10,7 @@ import styles from './GoalList.module.css';
  * count ("2 of 3"). `was` is the note shown at a goal that was reached earlier but no longer is.
  */
 export function GoalList({ label, of, was, goals }: { label: string; of: string; was: string; goals: readonly GoalStatus[] }) {
-  const lost = useLost(goals);
+  const lost = useLostGoals(goals);
   return (
     <ul className={styles.goals} aria-label={label}>
       {goals.map(({ text, reached, figures }) => (
@@ -37,7 +37,7 @@ export function GoalList({ label, of, was, goals }: { label: string; of: string;
  * Returns the texts of the goals that were reached earlier in the run but no longer are. The list is cleared when the user goes
  * back in time.
  */
-function useLost(goals: readonly GoalStatus[]): readonly string[] {
+function useLostGoals(goals: readonly GoalStatus[]): readonly string[] {
   const { store } = useCluster();
   const [lost, setLost] = useState<readonly string[]>([]);
   const last = useRef<{ reached: readonly string[]; events: number }>({ reached: [], events: 0 });

@@ -14,7 +14,7 @@ import styles from './LinkField.module.css';
  * clipboard is unavailable, the function selects the contents of `field` instead, so that the user can copy them with the
  * keyboard.
  */
-export function useCopying(text: string, field: RefObject<HTMLInputElement | HTMLTextAreaElement | null>) {
+export function useCopyToClipboard(text: string, field: RefObject<HTMLInputElement | HTMLTextAreaElement | null>) {
   const { share: words } = useAskedWords();
   const [last, setLast] = useState<{ readonly text: string; readonly copied: boolean } | null>(null);
   const copy = async (): Promise<void> => {
@@ -28,7 +28,7 @@ export function useCopying(text: string, field: RefObject<HTMLInputElement | HTM
   };
   // The last result doesn't count if the text has changed since.
   const done = last?.text === text ? last : null;
-  return { copy, copied: done?.copied === true, said: done === null ? words.copy : done.copied ? words.copied : words.select };
+  return { copy, copied: done?.copied === true, buttonLabel: done === null ? words.copy : done.copied ? words.copied : words.select };
 }
 
 /**
@@ -41,7 +41,7 @@ export function LinkField({ link }: { link: string }) {
   const title = useClusterState((state) => state.title);
   const onPhone = useLayout() === 'mobile';
   const field = useRef<HTMLInputElement>(null);
-  const { copied, copy, said } = useCopying(link, field);
+  const { copied, copy, buttonLabel } = useCopyToClipboard(link, field);
   useEffect(() => {
     void copy();
     // oxlint-disable-next-line react/exhaustive-deps -- `copy` is of this very link
@@ -66,7 +66,7 @@ export function LinkField({ link }: { link: string }) {
         icon={copied ? <Check size={14} /> : <Copy size={14} />}
         onClick={() => void copy()}
       >
-        <span aria-live="polite">{said}</span>
+        <span aria-live="polite">{buttonLabel}</span>
       </Button>
     </div>
   );

@@ -4,18 +4,18 @@ import type { ReactNode } from 'react';
 import { useWords } from '../state/language.tsx';
 import { type MarkKind, messageFilters, setMessageFilter, useTimelineState } from '../state/timelineStore.ts';
 import { boltPath } from '../viz/glyphPaths.ts';
-import { Segmented } from './Controls.tsx';
-import { Explained } from './Glossed.tsx';
+import { SegmentedControl } from './Controls.tsx';
+import { GlossaryWord } from './Glossed.tsx';
 import styles from './MarkKey.module.css';
 
-interface MarkKeyLine {
+interface LegendEntry {
   readonly kinds: readonly MarkKind[];
   readonly glyph: ReactNode;
 }
 
 const grey = 'var(--n-6)';
 
-function Sample({ width = 22, children }: { width?: number; children: ReactNode }) {
+function LegendIcon({ width = 22, children }: { width?: number; children: ReactNode }) {
   return (
     <svg width={width} height="14" viewBox={`0 0 ${width} 14`} aria-hidden>
       {children}
@@ -24,144 +24,144 @@ function Sample({ width = 22, children }: { width?: number; children: ReactNode 
 }
 
 const hatched = (
-  <Sample>
+  <LegendIcon>
     <g stroke={grey} fill="none">
       <path d="M0 4.5h22M0 9.5h22" />
       <path d="M0 9.5 5 4.5M5.5 9.5l5-5M11 9.5l5-5M16.5 9.5l5-5" strokeWidth="1.4" />
     </g>
-  </Sample>
+  </LegendIcon>
 );
 
-const lines: readonly MarkKeyLine[] = [
+const legendEntries: readonly LegendEntry[] = [
   {
     kinds: ['follower'],
     glyph: (
-      <Sample>
+      <LegendIcon>
         <path d="M0 7h22" stroke={grey} strokeWidth="1.75" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   {
     kinds: ['candidate'],
     glyph: (
-      <Sample>
+      <LegendIcon>
         <path d="M0 7h22" stroke={grey} strokeWidth="4" strokeDasharray="5 3.5" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   {
     kinds: ['preCandidate'],
     glyph: (
-      <Sample>
+      <LegendIcon>
         <path d="M0 7h22" stroke={grey} strokeWidth="1.75" strokeDasharray="5 3.5" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   {
     kinds: ['leader'],
     glyph: (
-      <Sample>
+      <LegendIcon>
         <path d="M0 7h22" stroke={grey} strokeWidth="7" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   {
     kinds: ['election'],
     glyph: (
-      <Sample width={12}>
+      <LegendIcon width={12}>
         <path d="M1.5 3.5h9L6 11Z" fill="none" stroke="var(--n-8)" strokeWidth="1.25" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   {
     kinds: ['preVote'],
     glyph: (
-      <Sample width={12}>
+      <LegendIcon width={12}>
         <path d="M1.5 3.5h9L6 11Z" fill="none" stroke="var(--n-5)" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   {
     kinds: ['snapshot'],
     glyph: (
-      <Sample width={11}>
+      <LegendIcon width={11}>
         <path d="M1 2h9v10H1zM3.5 3.5v7" fill="none" stroke={grey} strokeWidth="1.25" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   {
     kinds: ['members'],
     glyph: (
-      <Sample width={10}>
+      <LegendIcon width={10}>
         <path d="M1 3h8v8H1z" fill="none" stroke="var(--n-8)" strokeWidth="1.25" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   {
     kinds: ['handover'],
     glyph: (
-      <Sample width={9}>
+      <LegendIcon width={9}>
         <path d={boltPath} transform="translate(4.5 7) scale(.6)" fill={grey} />
-      </Sample>
+      </LegendIcon>
     ),
   },
   { kinds: ['commit'], glyph: <span className={styles.commit}>n</span> },
   {
     kinds: ['crash', 'lost'],
     glyph: (
-      <Sample width={10}>
+      <LegendIcon width={10}>
         <path d="m1.5 3.5 7 7m0-7-7 7" stroke="var(--bad)" strokeWidth="1.75" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   {
     kinds: ['violation'],
     glyph: (
-      <Sample width={10}>
+      <LegendIcon width={10}>
         <path d="M4 0h2v14H4zM0 0h10L5 7Z" fill="var(--bad)" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   { kinds: ['oldLeader'], glyph: hatched },
   {
     kinds: ['paused'],
     glyph: (
-      <Sample>
+      <LegendIcon>
         <path d="M0 7h22" stroke={grey} strokeWidth="1.75" opacity=".4" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   {
     kinds: ['restart'],
     glyph: (
-      <Sample width={10}>
+      <LegendIcon width={10}>
         <circle cx="5" cy="7" r="3.75" fill="none" stroke="var(--n-8)" strokeWidth="1.5" />
-      </Sample>
+      </LegendIcon>
     ),
   },
   {
     kinds: ['learner'],
     glyph: (
-      <Sample>
+      <LegendIcon>
         <path d="M0 7h22" stroke={grey} strokeWidth="1.75" strokeDasharray="1.75 3.5" />
-      </Sample>
+      </LegendIcon>
     ),
   },
 ];
 
 /** Returns the legend's icon for a kind of timeline mark, or null if the legend has none for it. */
-export function markGlyph(kind: string): ReactNode {
-  return lines.find(({ kinds }) => kinds.some((each) => each === kind))?.glyph ?? null;
+export function timelineLegendIcon(kind: string): ReactNode {
+  return legendEntries.find(({ kinds }) => kinds.some((each) => each === kind))?.glyph ?? null;
 }
 
 /** Renders the timeline's legend. Lists only the kinds of mark that are currently visible, the most common first, and as many as fit. */
-export function MarkKey() {
+export function TimelineLegend() {
   const { ui: words } = useWords();
   const marks = useTimelineState((state) => state.marks);
   const seen = new Set(marks);
   return (
     <ul className={styles.key} aria-label={words.markKey}>
-      {lines
+      {legendEntries
         .filter(({ kinds }) => kinds.some((kind) => seen.has(kind)))
         .map(({ kinds, glyph }) => (
           <li key={kinds[0]} className={styles.line}>
@@ -169,9 +169,9 @@ export function MarkKey() {
             {kinds
               .filter((kind) => seen.has(kind))
               .map((kind) => (
-                <Explained key={kind} what={kind}>
+                <GlossaryWord key={kind} entry={kind}>
                   {words.marks[kind]}
-                </Explained>
+                </GlossaryWord>
               ))}
           </li>
         ))}
@@ -184,5 +184,5 @@ export function MessageFilterControl() {
   const { messages: words } = useWords().ui;
   const filter = useTimelineState((state) => state.filter);
   const options = messageFilters.map((value) => ({ value, ...words.filters[value] }));
-  return <Segmented label={words.label} value={filter} options={options} onChange={setMessageFilter} />;
+  return <SegmentedControl label={words.label} value={filter} options={options} onChange={setMessageFilter} />;
 }

@@ -7,16 +7,16 @@ import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { useAskedWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { diamondPath } from '../viz/glyphPaths.ts';
-import { markGlyph } from './MarkKey.tsx';
-import { RoleMark, SectionTag } from './NodeMarks.tsx';
-import { Said } from './Said.tsx';
+import { timelineLegendIcon } from './MarkKey.tsx';
+import { RoleIcon, PaperSectionTag } from './NodeMarks.tsx';
+import { RichTextView } from './Said.tsx';
 import styles from './Explained.module.css';
 
 // The key of a glossary entry.
 
-type ExplainedTerm = keyof OnDemandWords['glossary']['terms'];
+type GlossaryKey = keyof OnDemandWords['glossary']['terms'];
 
-const roles: Partial<Record<ExplainedTerm, Role>> = {
+const roles: Partial<Record<GlossaryKey, Role>> = {
   follower: 'follower',
   candidate: 'candidate',
   preCandidate: 'preCandidate',
@@ -44,7 +44,7 @@ const cells = (count: number, hollow = count): ReactNode => (
   </svg>
 );
 
-const pictures: Partial<Record<ExplainedTerm, ReactNode>> = {
+const icons: Partial<Record<GlossaryKey, ReactNode>> = {
   entry: cells(1),
   log: cells(3),
   committed: cells(3, 2),
@@ -60,32 +60,35 @@ const pictures: Partial<Record<ExplainedTerm, ReactNode>> = {
   ),
 };
 
-function TermPicture({ what }: { what: ExplainedTerm }) {
+function GlossaryIcon({ what }: { what: GlossaryKey }) {
   const role = roles[what];
-  if (role !== undefined) return <RoleMark node={{ status: 'up', role, currentTerm: 1 }} coloured={[1]} oldLeader={what === 'oldLeader'} />;
-  return pictures[what] ?? markGlyph(what);
+  if (role !== undefined)
+    return <RoleIcon node={{ status: 'up', role, currentTerm: 1 }} coloredTerms={[1]} oldLeader={what === 'oldLeader'} />;
+  return icons[what] ?? timelineLegendIcon(what);
 }
 
 /**
  * Renders a glossary entry: its icon, definition and paper sections, and either the nodes to which it currently applies or its
  * current value.
  */
-export function Meaning({ what, now }: { what: keyof OnDemandWords['glossary']['terms']; now: string | null }) {
-  const { terms, now: nowIs, nodes: said } = useAskedWords().glossary;
+export function GlossaryDefinition({ what, now }: { what: keyof OnDemandWords['glossary']['terms']; now: string | null }) {
+  const { terms, now: nowIs, nodes: formatNodes } = useAskedWords().glossary;
   const { name, sentence, sections, where } = terms[what];
   const nodes = useClusterState(({ frame }) => nodesForGlossaryTerm(what, frame), 'shallow');
   return (
     <>
       <strong className={styles.name}>
-        <TermPicture what={what} />
+        <GlossaryIcon what={what} />
         {name}
       </strong>
       <p>{sentence}</p>
-      <GlossaryPicture of={what} />
+      <GlossaryDiagram of={what} />
       {where !== undefined && <p className={styles.where}>{where}</p>}
       <p className={styles.now}>
-        <span>{nodes !== null && (now === null || nodes.length > 0) ? <Said text={said(nodes)} /> : now !== null && nowIs(now)}</span>
-        <SectionTag sections={sections} />
+        <span>
+          {nodes !== null && (now === null || nodes.length > 0) ? <RichTextView text={formatNodes(nodes)} /> : now !== null && nowIs(now)}
+        </span>
+        <PaperSectionTag sections={sections} />
       </p>
     </>
   );
@@ -110,12 +113,12 @@ function Cell({ x, term, filled }: { x: number; term: number; filled: boolean })
 const voters = [20, 60, 100, 140, 180];
 
 /** Draws a line along three of the five voters, to mark a majority. */
-function Three({ from, y, term }: { from: number; y: number; term: number }) {
+function MajorityLine({ from, y, term }: { from: number; y: number; term: number }) {
   const [first = 0, last = 0] = [voters[from], voters[from + 2]];
   return <path d={`M${first - 12} ${y}H${last + 12}`} stroke={`var(--t${term}-line)`} strokeWidth="3" strokeLinecap="round" />;
 }
 
-const keyPictures: Readonly<Record<string, ReactNode>> = {
+const diagrams: Readonly<Record<string, ReactNode>> = {
   term: (
     <>
       {[1, 2, 3].map((term, i) => (
@@ -150,8 +153,8 @@ const keyPictures: Readonly<Record<string, ReactNode>> = {
   ),
   majority: (
     <>
-      <Three from={0} y={6} term={1} />
-      <Three from={2} y={38} term={2} />
+      <MajorityLine from={0} y={6} term={1} />
+      <MajorityLine from={2} y={38} term={2} />
       {voters.map((x) => (
         <circle key={x} cx={x} cy="22" r="8" fill={x === 100 ? 'var(--n-8)' : 'var(--n-0)'} stroke="var(--n-6)" strokeWidth="1.5" />
       ))}
@@ -160,8 +163,8 @@ const keyPictures: Readonly<Record<string, ReactNode>> = {
 };
 
 /** Draws the diagram for a glossary entry. Only a few entries have one. */
-function GlossaryPicture({ of }: { of: string }) {
-  const picture = keyPictures[of];
+function GlossaryDiagram({ of }: { of: string }) {
+  const picture = diagrams[of];
   return picture === undefined ? null : (
     <svg viewBox="0 0 210 42" width="210" height="42" fill="none" aria-hidden>
       {picture}

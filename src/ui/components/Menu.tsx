@@ -8,9 +8,9 @@ import type { PopoverProps } from './OverlayParts.tsx';
 /** Renders a button that opens a dropdown menu. */
 export function Menu(props: MenuProps) {
   const parts = useOverlays();
-  const [wanted, want] = useWanted();
-  if (parts === null) return <EarlyTrigger trigger={props.trigger} opens="menu" onWant={want} />;
-  return <parts.MenuParts {...props} defaultOpen={wanted} />;
+  const [wasClicked, recordClick] = useEarlyClick();
+  if (parts === null) return <EarlyTrigger trigger={props.trigger} opens="menu" onWant={recordClick} />;
+  return <parts.MenuImpl {...props} defaultOpen={wasClicked} />;
 }
 
 /**
@@ -20,16 +20,16 @@ export function Menu(props: MenuProps) {
 export function ContextMenu(props: ContextMenuProps) {
   const parts = useOverlays();
   const { at } = props;
-  return parts === null || at === null ? null : <parts.ContextMenuParts {...props} at={at} />;
+  return parts === null || at === null ? null : <parts.ContextMenuImpl {...props} at={at} />;
 }
 
 /** Renders a button that opens a popover. The popover closes on Esc and on a click outside it. */
 export function Popover(props: PopoverProps) {
   const parts = useOverlays();
-  const [wanted, want] = useWanted();
-  if (parts !== null) return <parts.PopoverParts {...props} defaultOpen={wanted} />;
+  const [wasClicked, recordClick] = useEarlyClick();
+  if (parts !== null) return <parts.PopoverImpl {...props} defaultOpen={wasClicked} />;
   const onWant = (): void => {
-    want();
+    recordClick();
     props.onOpenChange?.(true);
   };
   return <EarlyTrigger trigger={props.trigger} opens="dialog" onWant={onWant} />;
@@ -41,14 +41,14 @@ type Overlays = typeof import('./OverlayParts.tsx');
 
 let overlays: Overlays | null = null;
 let loading: Promise<void> | null = null;
-const waiting = new Set<() => void>();
+const listeners = new Set<() => void>();
 
 /** Loads the code for menus and popovers, once. If loading fails, the next call tries again. */
 export async function loadOverlays(): Promise<void> {
   loading ??= import('./OverlayParts.tsx').then(
-    ({ MenuParts, ContextMenuParts, PopoverParts }) => {
-      overlays = { MenuParts, ContextMenuParts, PopoverParts };
-      for (const tell of waiting) tell();
+    ({ MenuImpl: MenuParts, ContextMenuImpl: ContextMenuParts, PopoverImpl: PopoverParts }) => {
+      overlays = { MenuImpl: MenuParts, ContextMenuImpl: ContextMenuParts, PopoverImpl: PopoverParts };
+      for (const listener of listeners) listener();
     },
     () => {
       loading = null;
@@ -57,9 +57,9 @@ export async function loadOverlays(): Promise<void> {
   await loading;
 }
 
-function subscribe(tell: () => void): () => void {
-  waiting.add(tell);
-  return () => waiting.delete(tell);
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
 }
 
 /** Returns the menu and popover implementations, or null until they have been loaded. */
@@ -71,10 +71,10 @@ function useOverlays(): Overlays | null {
  * Returns whether the trigger was clicked before the implementations were loaded, and a function that records such a click and
  * starts loading them.
  */
-function useWanted(): readonly [wanted: boolean, want: () => void] {
-  const [wanted, setWanted] = useState(false);
+function useEarlyClick(): readonly [wanted: boolean, want: () => void] {
+  const [wasClicked, setWanted] = useState(false);
   return [
-    wanted,
+    wasClicked,
     () => {
       setWanted(true);
       void loadOverlays();

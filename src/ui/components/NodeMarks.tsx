@@ -4,32 +4,32 @@
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
 import { useWords } from '../state/language.tsx';
-import { termColours } from './termInk.ts';
+import { termColors } from './termInk.ts';
 import styles from './NodeMarks.module.css';
 
 /** The number of characters kept at the end of a shortened name. Similar names usually differ there. */
-const TAIL = 3;
+const KEPT_SUFFIX_LENGTH = 3;
 
 /** Renders a node's name on one line. If the name doesn't fit, its middle is replaced by an ellipsis. */
 export function NodeName({ id }: { id: NodeId }) {
   const letters = Array.from(id);
-  if (letters.length <= 2 * TAIL) return <span className="clip">{id}</span>;
+  if (letters.length <= 2 * KEPT_SUFFIX_LENGTH) return <span className="clip">{id}</span>;
   return (
     <span className={styles.name} title={id}>
-      <span className="clip">{letters.slice(0, -TAIL).join('')}</span>
-      <span>{letters.slice(-TAIL).join('')}</span>
+      <span className="clip">{letters.slice(0, -KEPT_SUFFIX_LENGTH).join('')}</span>
+      <span>{letters.slice(-KEPT_SUFFIX_LENGTH).join('')}</span>
     </span>
   );
 }
 
-type Marked = Pick<NodeFrame, 'status' | 'role' | 'currentTerm'>;
+type RoleIconNode = Pick<NodeFrame, 'status' | 'role' | 'currentTerm'>;
 
 /**
  * Renders a small icon for a node's role, in the colour of its term: a ring for a follower, a filled disc for a leader, a hollow
  * disc for a stale leader, a dashed ring for a candidate, and a dashed ring with a dot for a pre-candidate.
  */
-export function RoleMark({ node, oldLeader, coloured }: { coloured?: readonly Term[]; node: Marked; oldLeader: boolean }) {
-  const { fill, line } = termColours(node.currentTerm, coloured);
+export function RoleIcon({ node, oldLeader, coloredTerms }: { coloredTerms?: readonly Term[]; node: RoleIconNode; oldLeader: boolean }) {
+  const { fill, line } = termColors(node.currentTerm, coloredTerms);
   return (
     <svg width="15" height="15" viewBox="-7.5 -7.5 15 15" aria-hidden>
       {node.status === 'down' ? (
@@ -47,7 +47,7 @@ export function RoleMark({ node, oldLeader, coloured }: { coloured?: readonly Te
   );
 }
 
-function Disc({ node, oldLeader, fill, line }: { node: Marked; oldLeader: boolean; fill: string; line: string }) {
+function Disc({ node, oldLeader, fill, line }: { node: RoleIconNode; oldLeader: boolean; fill: string; line: string }) {
   if (oldLeader) {
     return (
       <>
@@ -81,9 +81,9 @@ function Disc({ node, oldLeader, fill, line }: { node: Marked; oldLeader: boolea
 }
 
 /** Renders a term number in that term's colour. */
-export function TermNumeral({ term }: { term: Term }) {
+export function TermNumber({ term }: { term: Term }) {
   return (
-    <span className={styles.numeral} style={{ color: termColours(term).ink }}>
+    <span className={styles.numeral} style={{ color: termColors(term).ink }}>
       {term}
     </span>
   );
@@ -93,7 +93,7 @@ export function TermNumeral({ term }: { term: Term }) {
  * Renders references to the Raft paper or thesis, such as `§5.3`, with the document's name as a tooltip. `sections` use the
  * notation of the rule descriptions.
  */
-export function SectionTag({ sections }: { sections: readonly string[] }) {
+export function PaperSectionTag({ sections }: { sections: readonly string[] }) {
   const words = useWords();
   const labels = [...new Map(sections.flatMap((section) => words.sections(section)).map((each) => [each.label, each])).values()];
   if (labels.length === 0) return null;

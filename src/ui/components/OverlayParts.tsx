@@ -12,7 +12,7 @@ import styles from './OverlayParts.module.css';
 import popoverStyles from './Popover.module.css';
 
 /** Renders one menu entry. `ticks` reserves a column for check marks, and is set if any entry of the menu can be checked. */
-function MenuLine({ entry, ticks }: { entry: MenuEntry; ticks: boolean }) {
+function MenuItem({ entry, ticks }: { entry: MenuEntry; ticks: boolean }) {
   const words = useWords().ui;
   const forbidden = useForbiddenReason(entry === 'separator' ? undefined : entry.gives);
   if (entry === 'separator') return <DropdownMenu.Separator className={styles.separator} />;
@@ -33,11 +33,11 @@ function MenuLine({ entry, ticks }: { entry: MenuEntry; ticks: boolean }) {
   );
 }
 
-function MenuLines({ entries }: Pick<MenuProps, 'entries'>) {
+function MenuItems({ entries }: Pick<MenuProps, 'entries'>) {
   const useEntries = typeof entries === 'function' ? entries : () => entries;
   const all = useEntries();
   const ticks = all.some((entry) => entry !== 'separator' && entry.checked !== undefined);
-  return all.map((entry, i) => <MenuLine key={entry === 'separator' ? `separator ${i}` : entry.label} entry={entry} ticks={ticks} />);
+  return all.map((entry, i) => <MenuItem key={entry === 'separator' ? `separator ${i}` : entry.label} entry={entry} ticks={ticks} />);
 }
 
 function MenuSurface({ label, entries, align }: Required<Omit<MenuProps, 'trigger'>>) {
@@ -51,14 +51,14 @@ function MenuSurface({ label, entries, align }: Required<Omit<MenuProps, 'trigge
         collisionPadding={8}
         onCloseAutoFocus={leaveFocus}
       >
-        <MenuLines entries={entries} />
+        <MenuItems entries={entries} />
       </DropdownMenu.Content>
     </DropdownMenu.Portal>
   );
 }
 
 /** Implements `Menu`, a dropdown menu at a button. */
-export function MenuParts({ trigger, label, entries, align = 'end', defaultOpen }: MenuProps & { defaultOpen: boolean }) {
+export function MenuImpl({ trigger, label, entries, align = 'end', defaultOpen }: MenuProps & { defaultOpen: boolean }) {
   return (
     <DropdownMenu.Root modal={false} defaultOpen={defaultOpen}>
       <DropdownMenu.Trigger asChild>{trigger}</DropdownMenu.Trigger>
@@ -68,7 +68,7 @@ export function MenuParts({ trigger, label, entries, align = 'end', defaultOpen 
 }
 
 /** Implements `ContextMenu`, a menu at a point of the window. */
-export function ContextMenuParts({ at, label, entries, onClose }: ContextMenuProps & { at: Point }) {
+export function ContextMenuImpl({ at, label, entries, onClose }: ContextMenuProps & { at: Point }) {
   return (
     <DropdownMenu.Root
       open
@@ -97,12 +97,12 @@ export interface PopoverProps {
   onOpenChange?: (open: boolean) => void;
   className?: string;
   /** Leaves the focus where it is when the popover opens. Meant for popovers that open on hover or focus. */
-  quiet?: boolean;
+  leavesFocus?: boolean;
 }
 
 /** Implements `Popover`, a small floating panel at a button. */
-export function PopoverParts(props: PopoverProps & { defaultOpen: boolean }) {
-  const { trigger, label, children, side = 'bottom', align = 'end', className, quiet = false } = props;
+export function PopoverImpl(props: PopoverProps & { defaultOpen: boolean }) {
+  const { trigger, label, children, side = 'bottom', align = 'end', className, leavesFocus = false } = props;
   return (
     <Radix.Root
       {...(props.open === undefined ? { defaultOpen: props.defaultOpen } : { open: props.open })}
@@ -118,7 +118,7 @@ export function PopoverParts(props: PopoverProps & { defaultOpen: boolean }) {
           sideOffset={6}
           collisionPadding={8}
           onCloseAutoFocus={leaveFocus}
-          {...(quiet ? { onOpenAutoFocus: leaveFocus } : {})}
+          {...(leavesFocus ? { onOpenAutoFocus: leaveFocus } : {})}
         >
           {children}
         </Radix.Content>

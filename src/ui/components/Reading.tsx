@@ -9,25 +9,25 @@ import { Button, type ButtonProps } from './Button.tsx';
 import styles from './Reading.module.css';
 
 /** The blank space under the last line, in px. The text counts as read without scrolling to it. */
-const SLACK = 16;
+const BOTTOM_SLACK_PX = 16;
 /** The fraction of the pane's height that one press scrolls. Less than 1, so that the last lines stay visible. */
-const TURN = 0.8;
+const SCROLL_FRACTION = 0.8;
 
 /** Provides a function that scrolls towards the unread text. Null once all of the text has been visible. */
-const ReadOn = createContext<(() => void) | null>(null);
+const ScrollToUnread = createContext<(() => void) | null>(null);
 
-interface ReadingProps {
+interface ReadingPaneProps {
   /** Identifies the page of text. When it changes, the pane scrolls back to the top. */
   readonly page: string;
   /** Moves the focus to the element marked `data-heading` on each new page, for keyboard and screen reader users. */
   readonly focused?: boolean;
-  readonly foot: ReactNode;
+  readonly footer: ReactNode;
   readonly onClick?: () => void;
   readonly children: ReactNode;
 }
 
 /** Renders one page of text in a scrolling area above a fixed footer, and tracks whether the user has scrolled to its end. */
-export function Reading({ page, focused = false, foot, onClick, children }: ReadingProps) {
+export function ReadingPane({ page, focused = false, footer, onClick, children }: ReadingPaneProps) {
   const body = useRef<HTMLDivElement>(null);
   const [unread, setUnread] = useState(false);
   useLayoutEffect(() => {
@@ -35,13 +35,13 @@ export function Reading({ page, focused = false, foot, onClick, children }: Read
     if (element === null) return undefined;
     element.scrollTo({ top: 0, behavior: 'instant' });
     let seen = 0;
-    const look = (): void => {
+    const updateUnread = (): void => {
       seen = Math.min(element.scrollHeight, Math.max(seen, element.scrollTop + element.clientHeight));
-      setUnread(seen < element.scrollHeight - SLACK);
+      setUnread(seen < element.scrollHeight - BOTTOM_SLACK_PX);
     };
-    look();
+    updateUnread();
     // Render synchronously, so that the button changes in the same frame as the text.
-    const measure = (): void => flushSync(look);
+    const measure = (): void => flushSync(updateUnread);
     const observer = new ResizeObserver(measure);
     for (const each of [element, ...element.children]) observer.observe(each);
     element.addEventListener('scroll', measure);
@@ -53,14 +53,14 @@ export function Reading({ page, focused = false, foot, onClick, children }: Read
   useEffect(() => {
     if (focused) body.current?.querySelector<HTMLElement>('[data-heading]')?.focus({ preventScroll: true });
   }, [page, focused]);
-  const readOn = (): void => body.current?.scrollBy({ top: body.current.clientHeight * TURN });
+  const readOn = (): void => body.current?.scrollBy({ top: body.current.clientHeight * SCROLL_FRACTION });
   return (
     <>
       <div ref={body} className={styles.body} tabIndex={0} onClick={onClick}>
         <div className={styles.inner}>{children}</div>
       </div>
       <div className={styles.foot}>
-        <ReadOn value={unread ? readOn : null}>{foot}</ReadOn>
+        <ScrollToUnread value={unread ? readOn : null}>{footer}</ScrollToUnread>
       </div>
     </>
   );
@@ -70,15 +70,15 @@ export function Reading({ page, focused = false, foot, onClick, children }: Read
  * Renders the primary button in the footer of a `ReadingPane`. While part of the text hasn't been visible yet, the button scrolls
  * down instead of performing its action, unless `ready` is set.
  */
-export function OnButton({ ready = false, ...button }: ButtonProps & { ready?: boolean }) {
-  const readOn = useContext(ReadOn);
+export function ContinueButton({ ready = false, ...button }: ButtonProps & { ready?: boolean }) {
+  const readOn = useContext(ScrollToUnread);
   const { story: words } = useWords();
   const props = readOn === null || ready ? button : { onClick: readOn, children: words.readOn };
   return <Button look="strong" className={styles.ink} data-ink {...props} />;
 }
 
 /** Renders a sentence of feedback on the user's click, such as a hint. It is scrolled into view and announced by screen readers. */
-export function Reply({ className, children }: { className: string | undefined; children: string }) {
+export function FeedbackText({ className, children }: { className: string | undefined; children: string }) {
   const line = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => void line.current?.scrollIntoView({ block: 'nearest' }), [children]);
   return (

@@ -4,27 +4,27 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { TextReference, ReferencePart, RichText, TextPart } from '../../i18n/text.ts';
 import { useCluster } from '../state/PageProvider.tsx';
 import { placeOf, useGoTo, usePointOut } from '../state/pointing.ts';
-import { termColours } from './termInk.ts';
+import { termColors } from './termInk.ts';
 import styles from './Said.module.css';
 
 /**
  * Renders a sentence in which each term number has its term's colour, and each mention of a node, message, entry or event is a
  * link to it. Set `noLinks` inside an element that is itself clickable.
  */
-export function Said({ text, still = false }: { text: RichText; still?: boolean }) {
-  return text.map((part, i) => <SaidPart key={i} part={part} still={still} />);
+export function RichTextView({ text, noLinks = false }: { text: RichText; noLinks?: boolean }) {
+  return text.map((part, i) => <RichTextPartView key={i} part={part} noLinks={noLinks} />);
 }
 
-function SaidPart({ part, still }: { part: TextPart; still: boolean }): ReactNode {
+function RichTextPartView({ part, noLinks }: { part: TextPart; noLinks: boolean }): ReactNode {
   if (typeof part === 'string') return part;
   if ('term' in part.names) {
     return (
-      <strong className={styles.term} style={{ color: termColours(part.names.term).ink }}>
+      <strong className={styles.term} style={{ color: termColors(part.names.term).ink }}>
         {part.text}
       </strong>
     );
   }
-  return still ? part.text : <Link part={part} names={part.names} />;
+  return noLinks ? part.text : <Link part={part} names={part.names} />;
 }
 
 /**
@@ -34,9 +34,9 @@ function SaidPart({ part, still }: { part: TextPart; still: boolean }): ReactNod
 function Link({ part, names }: { part: ReferencePart; names: Exclude<TextReference, { term: number }> }) {
   const goTo = useGoTo();
   const { store } = useCluster();
-  const ringing = usePointOut(() => placeOf(store.getState().frame, names));
+  const highlightHandlers = usePointOut(() => placeOf(store.getState().frame, names));
   return (
-    <span role="button" className={styles.link} tabIndex={-1} onClick={() => goTo(names)} {...ringing}>
+    <span role="button" className={styles.link} tabIndex={-1} onClick={() => goTo(names)} {...highlightHandlers}>
       {part.text}
     </span>
   );
@@ -46,20 +46,20 @@ function Link({ part, names }: { part: ReferencePart; names: Exclude<TextReferen
  * Announces a changing text to screen readers through an invisible live region, at most once every `minIntervalMs`. `initialText`
  * is in the region from the start, so it can be read but isn't announced.
  */
-export function Spoken({ text, quietMs, first = '' }: { text: string; quietMs: number; first?: string }) {
-  const [said, setSaid] = useState(first);
+export function LiveAnnouncement({ text, minIntervalMs, initialText = '' }: { text: string; minIntervalMs: number; initialText?: string }) {
+  const [announced, setAnnounced] = useState(initialText);
   const last = useRef(0);
   useEffect(() => {
-    const wait = Math.max(0, quietMs - (performance.now() - last.current));
+    const wait = Math.max(0, minIntervalMs - (performance.now() - last.current));
     const timer = setTimeout(() => {
       last.current = performance.now();
-      setSaid(text);
+      setAnnounced(text);
     }, wait);
     return () => clearTimeout(timer);
-  }, [text, quietMs]);
+  }, [text, minIntervalMs]);
   return (
     <p className="spoken" aria-live="polite">
-      {said}
+      {announced}
     </p>
   );
 }

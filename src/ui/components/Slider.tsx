@@ -4,20 +4,20 @@ import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 import { pointIn } from '../state/pointing.ts';
 import { stepBack, stepOn } from '../state/stepping.ts';
-import { Late, lazyPart } from './lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from './lazyPart.tsx';
 import styles from './Slider.module.css';
-import type { TrackProps } from './SliderTrack.tsx';
+import type { SliderTrackProps } from './SliderTrack.tsx';
 
 // Every value slider is inside a popover, so the slider library can be loaded after the page.
-const LazyTrack = lazyPart(async () => (await import('./SliderTrack.tsx')).SliderTrack);
+const LazyTrack = lazyComponent(async () => (await import('./SliderTrack.tsx')).SliderTrack);
 
-type Common = Omit<TrackProps, 'thumbs' | 'values' | 'onChange' | 'onCommit'>;
+type CommonSliderProps = Omit<SliderTrackProps, 'thumbs' | 'values' | 'onChange' | 'onCommit'>;
 
-function Track(props: TrackProps) {
+function Track(props: SliderTrackProps) {
   return (
-    <Late fallback={<div className={styles.root} />}>
+    <LazyBoundary fallback={<div className={styles.root} />}>
       <LazyTrack {...props} />
-    </Late>
+    </LazyBoundary>
   );
 }
 
@@ -27,7 +27,7 @@ export function Slider({
   onChange,
   onCommit,
   ...rest
-}: Common & {
+}: CommonSliderProps & {
   value: number;
   onChange: (value: number) => void;
   onCommit?: (value: number) => void;
@@ -51,7 +51,7 @@ export function RangeSlider({
   onChange,
   onCommit,
   ...rest
-}: Common & {
+}: CommonSliderProps & {
   value: SliderRange;
   onChange: (value: SliderRange) => void;
   onCommit?: (value: SliderRange) => void;

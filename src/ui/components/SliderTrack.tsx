@@ -2,7 +2,7 @@
 import { Slider as Radix } from 'radix-ui';
 import styles from './Slider.module.css';
 
-export interface TrackProps {
+export interface SliderTrackProps {
   label: string;
   min: number;
   max: number;
@@ -18,7 +18,7 @@ export interface TrackProps {
 }
 
 /** Renders a slider's track and handles. Slider.tsx loads this component when the first slider is shown. */
-export function SliderTrack({ label, thumbs, values, min, max, step, disabled = false, format, onChange, onCommit }: TrackProps) {
+export function SliderTrack({ label, thumbs, values, min, max, step, disabled = false, format, onChange, onCommit }: SliderTrackProps) {
   return (
     <Radix.Root
       className={styles.root}

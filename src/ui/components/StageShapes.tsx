@@ -21,9 +21,9 @@ interface NodeShapeProps {
 
 /** Draws a node as a disc with rings. The shape shows its role and the colour its term, and the term number is written inside. */
 export function NodeShape({ form, radius, numeral, paused = false, fill }: NodeShapeProps) {
-  const around = 2 * Math.PI * radius;
+  const circumference = 2 * Math.PI * radius;
   // Adjust the dash length so that a whole number of dashes fits around the circle.
-  const dash = around / Math.round(around / 12.57);
+  const dash = circumference / Math.round(circumference / 12.57);
   return (
     <>
       <circle

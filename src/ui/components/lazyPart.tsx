@@ -17,7 +17,7 @@ import { whenBrowserIdle, DEFERRED_LOAD_MS } from '../../session/page/idle.ts';
 import { isMissingPart } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 
-interface LazyPart<P> extends FunctionComponent<P> {
+interface LazyComponent<P> extends FunctionComponent<P> {
   /**
    * Loads the component's code ahead of time. It then renders immediately, whereas `React.lazy` alone would first show a fallback
    * and keep it for 300 ms.
@@ -26,7 +26,7 @@ interface LazyPart<P> extends FunctionComponent<P> {
 }
 
 /** Returns a component whose code is loaded when it is first rendered. Works like `React.lazy`, but adds a `preload` method. */
-export function lazyPart<P extends object>(load: () => Promise<ComponentType<P>>): LazyPart<P> {
+export function lazyComponent<P extends object>(load: () => Promise<ComponentType<P>>): LazyComponent<P> {
   let fetched: ComponentType<P> | null = null;
   const preload = async (): Promise<ComponentType<P>> => (fetched = await load());
   const awaited = lazy(async () => ({ default: await preload() })) as ComponentType<P>;
@@ -39,7 +39,7 @@ export function lazyPart<P extends object>(load: () => Promise<ComponentType<P>>
 }
 
 /** A Suspense fallback that marks the page as busy for as long as it is mounted. Renders its children, if there are any. */
-export function Fetching({ children = null }: { children?: ReactNode }) {
+export function LoadingFallback({ children = null }: { children?: ReactNode }) {
   const { store } = usePage();
   useLayoutEffect(() => {
     changePendingCount(store, 1);
@@ -52,18 +52,18 @@ export function Fetching({ children = null }: { children?: ReactNode }) {
  * Delays mounting its children, and therefore loading their code, until the browser is idle. This keeps them from delaying the
  * first paint and the first click.
  */
-export function WhenIdle({ children }: { children: ReactNode }) {
+export function MountWhenIdle({ children }: { children: ReactNode }) {
   const [idle, setIdle] = useState(hasBeenIdle);
   useEffect(() => {
     if (!idle) void whenBrowserIdle(DEFERRED_LOAD_MS).then(() => setIdle((hasBeenIdle = true)));
   }, [idle]);
-  return idle ? children : <Fetching />;
+  return idle ? children : <LoadingFallback />;
 }
 
 /** Set after the first idle period. Only components mounted during start-up have to wait. */
 let hasBeenIdle = false;
 
-interface LateState {
+interface LazyBoundaryState {
   /** The error that a child threw, or null if there was none. */
   readonly error: Error | null;
 }
@@ -72,10 +72,10 @@ interface LateState {
  * A Suspense and error boundary for a small, lazily loaded component. If the component's code can't be loaded, the error is
  * reported and the page continues without it. Other errors are rethrown.
  */
-export class Late extends Component<{ fallback?: ReactNode; children: ReactNode }, LateState> {
-  override state: LateState = { error: null };
+export class LazyBoundary extends Component<{ fallback?: ReactNode; children: ReactNode }, LazyBoundaryState> {
+  override state: LazyBoundaryState = { error: null };
 
-  static getDerivedStateFromError(error: Error): LateState {
+  static getDerivedStateFromError(error: Error): LazyBoundaryState {
     return { error };
   }
 
@@ -85,7 +85,8 @@ export class Late extends Component<{ fallback?: ReactNode; children: ReactNode 
 
   override render(): ReactNode {
     const { error } = this.state;
-    if (error === null) return <Suspense fallback={<Fetching>{this.props.fallback}</Fetching>}>{this.props.children}</Suspense>;
+    if (error === null)
+      return <Suspense fallback={<LoadingFallback>{this.props.fallback}</LoadingFallback>}>{this.props.children}</Suspense>;
     if (isMissingPart(error)) return null;
     throw error;
   }

@@ -1,11 +1,11 @@
 import { renderToString } from 'react-dom/server';
 import { expect, test, vi } from 'vitest';
-import { MenuParts } from './OverlayParts.tsx';
+import { MenuImpl } from './OverlayParts.tsx';
 
 test('a closed menu doesn’t ask what it would offer', () => {
   const useEntries = vi.fn(() => []);
   expect(
-    renderToString(<MenuParts label="Cuts" trigger={<button type="button">Partition</button>} entries={useEntries} defaultOpen={false} />),
+    renderToString(<MenuImpl label="Cuts" trigger={<button type="button">Partition</button>} entries={useEntries} defaultOpen={false} />),
   ).toContain('Partition');
   expect(useEntries).not.toHaveBeenCalled();
 });

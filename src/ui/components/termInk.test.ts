@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { termColours, termDeclarations } from './termInk.ts';
+import { termColors, termColorDeclarations } from './termInk.ts';
 
 const coloured = [1, 8, 0];
 
 /** As a browser resolves it. */
 function fillOf(term: number): string | undefined {
-  const [, name, fallback] = /^var\((.+?), (.+)\)$/.exec(termColours(term).fill) ?? [];
-  return new RegExp(`${name}:(.+?);`).exec(termDeclarations(coloured))?.[1] ?? fallback;
+  const [, name, fallback] = /^var\((.+?), (.+)\)$/.exec(termColors(term).fill) ?? [];
+  return new RegExp(`${name}:(.+?);`).exec(termColorDeclarations(coloured))?.[1] ?? fallback;
 }
 
 test('terms with a leader have their colours in turn, and the others are grey', () => {
@@ -14,5 +14,5 @@ test('terms with a leader have their colours in turn, and the others are grey', 
 });
 
 test('a picture with terms of its own colours them the same way, and term 0 never takes a free colour', () => {
-  expect([1, 8, 2, 0].map((term) => termColours(term, coloured).fill)).toEqual([...[1, 8, 2].map(fillOf), 'var(--n-4)']);
+  expect([1, 8, 2, 0].map((term) => termColors(term, coloured).fill)).toEqual([...[1, 8, 2].map(fillOf), 'var(--n-4)']);
 });

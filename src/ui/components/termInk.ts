@@ -8,7 +8,7 @@ import { type CSSProperties, useLayoutEffect } from 'react';
 import type { Term } from '../../raft/types.ts';
 
 /** The four CSS colours used to draw something that belongs to a term. */
-export interface TermColours {
+export interface TermColors {
   /** The colour of filled areas. */
   readonly fill: string;
   /** The colour of lines, with a contrast of 3:1 against the page background. */
@@ -19,11 +19,11 @@ export interface TermColours {
   readonly on: string;
 }
 
-const beforeElections: TermColours = { fill: 'var(--n-4)', line: 'var(--n-5)', ink: 'var(--n-6)', on: 'var(--n-8)' };
-const grey: TermColours = { fill: 'var(--n-6)', line: 'var(--n-6)', ink: 'var(--n-7)', on: 'var(--n-0)' };
+const beforeElections: TermColors = { fill: 'var(--n-4)', line: 'var(--n-5)', ink: 'var(--n-6)', on: 'var(--n-8)' };
+const grey: TermColors = { fill: 'var(--n-6)', line: 'var(--n-6)', ink: 'var(--n-7)', on: 'var(--n-0)' };
 
 /** Returns the CSS colours of one of the seven palette slots (1 to 7). Slot 0 is grey. */
-export function slotColours(slot: number): TermColours {
+export function paletteSlotColors(slot: number): TermColors {
   if (slot === 0) return grey;
   return { fill: `var(--t${slot})`, line: `var(--t${slot}-line)`, ink: `var(--t${slot}-ink)`, on: `var(--t${slot}-on)` };
 }
@@ -32,10 +32,10 @@ export function slotColours(slot: number): TermColours {
  * Returns a term's CSS colours. By default they follow the page's current assignment of colours to terms. A drawing that has its
  * own assignment passes `coloredTerms`, the term in each palette slot.
  */
-export function termColours(term: Term, coloured?: readonly Term[]): TermColours {
+export function termColors(term: Term, coloredTerms?: readonly Term[]): TermColors {
   if (term < 1) return beforeElections;
-  if (coloured !== undefined) return slotColours(coloured.indexOf(term) + 1);
-  const of = (use: keyof TermColours): string => `var(--term-${term}-${use}, ${grey[use]})`;
+  if (coloredTerms !== undefined) return paletteSlotColors(coloredTerms.indexOf(term) + 1);
+  const of = (use: keyof TermColors): string => `var(--term-${term}-${use}, ${grey[use]})`;
   return { fill: of('fill'), line: of('line'), ink: of('ink'), on: of('on') };
 }
 
@@ -43,10 +43,10 @@ export function termColours(term: Term, coloured?: readonly Term[]): TermColours
  * Returns the CSS declarations that define the colours and hatch patterns of the given terms. `coloredTerms` lists the term in
  * each palette slot, with 0 for an unused slot.
  */
-export function termDeclarations(coloured: readonly Term[]): string {
-  return coloured
+export function termColorDeclarations(coloredTerms: readonly Term[]): string {
+  return coloredTerms
     .flatMap((term, i) => {
-      const uses = { ...slotColours(i + 1), hatch: `url(#stage-hatch-${i + 1})`, 'fine-hatch': `url(#stage-hatch-${i + 1}-fine)` };
+      const uses = { ...paletteSlotColors(i + 1), hatch: `url(#stage-hatch-${i + 1})`, 'fine-hatch': `url(#stage-hatch-${i + 1}-fine)` };
       return term === 0 ? [] : Object.entries(uses).map(([use, value]) => `--term-${term}-${use}:${value};`);
     })
     .join('');
@@ -56,8 +56,8 @@ export function termDeclarations(coloured: readonly Term[]): string {
  * Returns an inline style that sets `--term-fill`, `--term-line`, `--term-ink` and `--term-on` to a term's colours, for an
  * element and its descendants.
  */
-export function termVars(term: Term, coloured?: readonly Term[]): CSSProperties {
-  const { fill, line, ink, on } = termColours(term, coloured);
+export function termColorVars(term: Term, coloredTerms?: readonly Term[]): CSSProperties {
+  const { fill, line, ink, on } = termColors(term, coloredTerms);
   return {
     '--term-fill': fill,
     '--term-line': line,
@@ -70,11 +70,11 @@ export function termVars(term: Term, coloured?: readonly Term[]): CSSProperties 
  * Installs the style sheet that assigns colours to these terms for the whole page (see facts/termColorSlots.ts). Pass null to
  * leave the assignment to another component.
  */
-export function useTermColours(coloured: readonly Term[] | null): void {
-  const terms = coloured?.join(' ');
+export function useTermColors(coloredTerms: readonly Term[] | null): void {
+  const terms = coloredTerms?.join(' ');
   useLayoutEffect(() => {
     if (terms === undefined) return;
-    const declared = termDeclarations(terms.split(' ').map(Number));
+    const declared = termColorDeclarations(terms.split(' ').map(Number));
     const sheet = new CSSStyleSheet();
     // A var() is resolved where it is declared, so the declarations are repeated wherever the palette differs: in themed subtrees
     // and under forced colours.

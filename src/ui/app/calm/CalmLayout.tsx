@@ -6,10 +6,10 @@ import { PanelRight, Pause, Play, RotateCcw, Search } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { plainText } from '../../../i18n/text.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
-import { Glossed } from '../../components/Glossed.tsx';
-import { Late, lazyPart, WhenIdle } from '../../components/lazyPart.tsx';
-import { Said, Spoken } from '../../components/Said.tsx';
-import { useFresh } from '../../components/useFresh.ts';
+import { GlossaryText } from '../../components/Glossed.tsx';
+import { LazyBoundary, lazyComponent, MountWhenIdle } from '../../components/lazyPart.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
+import { useAccidentalClickGuard } from '../../components/useFresh.ts';
 import { HeadlineTitle, useHeadline } from '../../features/stage/Caption.tsx';
 import { StageField } from '../../features/stage/StagePanel.tsx';
 import { usePlaying } from '../../features/transport/usePlaying.ts';
@@ -74,13 +74,13 @@ function CalmBar() {
 
 // The first screen doesn't need these. They are prefetched after it is painted, so that they are ready by the first click.
 
-const SuggestedQuestions = lazyPart(async () => (await import('./Questions.tsx')).SuggestedQuestions);
-const SelectionExplanation = lazyPart(async () => (await import('./Questions.tsx')).SelectionExplanation);
-const SuggestedActions = lazyPart(async () => (await import('./Questions.tsx')).SuggestedActions);
-const CalmSidePanel = lazyPart(async () => (await import('./CalmSides.tsx')).CalmSidePanel);
-const CalmTimeStrip = lazyPart(async () => (await import('./CalmSides.tsx')).CalmTimeStrip);
-const CalmTimeline = lazyPart(async () => (await import('./CalmSides.tsx')).CalmTimeline);
-const StepAndSpeedControls = lazyPart(async () => (await import('./CalmSides.tsx')).StepAndSpeedControls);
+const SuggestedQuestions = lazyComponent(async () => (await import('./Questions.tsx')).SuggestedQuestions);
+const SelectionExplanation = lazyComponent(async () => (await import('./Questions.tsx')).SelectionExplanation);
+const SuggestedActions = lazyComponent(async () => (await import('./Questions.tsx')).SuggestedActions);
+const CalmSidePanel = lazyComponent(async () => (await import('./CalmSides.tsx')).CalmSidePanel);
+const CalmTimeStrip = lazyComponent(async () => (await import('./CalmSides.tsx')).CalmTimeStrip);
+const CalmTimeline = lazyComponent(async () => (await import('./CalmSides.tsx')).CalmTimeline);
+const StepAndSpeedControls = lazyComponent(async () => (await import('./CalmSides.tsx')).StepAndSpeedControls);
 
 function PreloadCalmParts(): null {
   useEffect(() => {
@@ -98,7 +98,7 @@ function PlaybackFooter({ first }: { first: boolean }) {
   return (
     <div className={styles.foot}>
       <PrimaryPlayButton first={first} />
-      <Late>{!first && <StepAndSpeedControls />}</Late>
+      <LazyBoundary>{!first && <StepAndSpeedControls />}</LazyBoundary>
     </div>
   );
 }
@@ -115,7 +115,7 @@ function PrimaryPlayButton({ first }: { first: boolean }) {
   const page = usePage();
   const { transport, calm } = useWords();
   const does = usePlaying();
-  const { fresh, guarded } = useFresh(does);
+  const { ignoresClicks, guardClick } = useAccidentalClickGuard(does);
   const label = { play: first ? calm.start : transport.play, off: transport.play, pause: transport.pause, again: calm.again }[does];
   const title = {
     play: first ? calm.startTitle : transport.playTitle(false),
@@ -128,11 +128,11 @@ function PrimaryPlayButton({ first }: { first: boolean }) {
       look="strong"
       icon={icons[does]}
       className={styles.play}
-      data-fresh={(fresh && !first) || undefined}
+      data-fresh={(ignoresClicks && !first) || undefined}
       title={title[does]}
       disabledReason={does === 'off' ? transport.atEnd : null}
       // Start needs no guard against stray clicks, because it didn't replace another button.
-      onClick={first ? () => page.play() : guarded(() => toggleOrAgain(page))}
+      onClick={first ? () => page.play() : guardClick(() => toggleOrAgain(page))}
     >
       {label}
     </Button>
@@ -154,9 +154,9 @@ function NarrationColumn({ first, answer }: { first: boolean; answer: Panel | nu
   return (
     <section className={nowColumnStyles.column} aria-label={now} data-region="now">
       {answer !== null ? (
-        <Late>
+        <LazyBoundary>
           <SelectionExplanation panel={answer} back={sentences[0] ?? now} />
-        </Late>
+        </LazyBoundary>
       ) : first ? (
         <div key="first" className={nowColumnStyles.first}>
           <h2 className={nowColumnStyles.sentence}>{words.sentence(computers)}</h2>
@@ -168,19 +168,21 @@ function NarrationColumn({ first, answer }: { first: boolean; answer: Panel | nu
             <HeadlineTitle title={title} explained />
           </h2>
           <p className={nowColumnStyles.detail}>
-            {detail.map((part, i) => (typeof part === 'string' ? <Glossed key={i} text={part} /> : <Said key={i} text={[part]} />))}
+            {detail.map((part, i) =>
+              typeof part === 'string' ? <GlossaryText key={i} text={part} /> : <RichTextView key={i} text={[part]} />,
+            )}
           </p>
-          <Late>
+          <LazyBoundary>
             <SuggestedQuestions />
-          </Late>
+          </LazyBoundary>
         </div>
       )}
-      <WhenIdle>
-        <Late>
+      <MountWhenIdle>
+        <LazyBoundary>
           <SuggestedActions away={answer !== null} />
-        </Late>
-      </WhenIdle>
-      <Spoken text={spoken} quietMs={QUIET_MS} first={spoken} />
+        </LazyBoundary>
+      </MountWhenIdle>
+      <LiveAnnouncement text={spoken} minIntervalMs={QUIET_MS} initialText={spoken} />
     </section>
   );
 }
@@ -199,9 +201,9 @@ export function CalmLayout(props: CalmProps) {
   return (
     <CalmPage value>
       {isGuided ? <GuidedLayout {...props} /> : <FreePlay {...props} />}
-      <WhenIdle>
+      <MountWhenIdle>
         <PreloadCalmParts />
-      </WhenIdle>
+      </MountWhenIdle>
     </CalmPage>
   );
 }
@@ -231,12 +233,12 @@ function FreePlay({ layout, panels }: CalmProps) {
       }
       logs={
         logs ? (
-          <Late>
+          <LazyBoundary>
             <CalmSidePanel panels={panels} />
-          </Late>
+          </LazyBoundary>
         ) : null
       }
-      time={<Late>{lanes ? <CalmTimeline panels={panels} /> : !first && <CalmTimeStrip />}</Late>}
+      time={<LazyBoundary>{lanes ? <CalmTimeline panels={panels} /> : !first && <CalmTimeStrip />}</LazyBoundary>}
     />
   );
 }

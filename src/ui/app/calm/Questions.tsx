@@ -10,9 +10,9 @@ import { suggestQuestion, type SuggestedAction, suggestActions } from '../../../
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { Late, lazyPart } from '../../components/lazyPart.tsx';
-import { Said, Spoken } from '../../components/Said.tsx';
-import { useFresh } from '../../components/useFresh.ts';
+import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
+import { useAccidentalClickGuard } from '../../components/useFresh.ts';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { AutopilotBar } from '../../features/faults/FaultButtons.tsx';
 import { SkipWait, ViolationBar } from '../../features/statusLine/Happened.tsx';
@@ -25,7 +25,7 @@ import type { Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './Questions.module.css';
 
-const NetworkSettings = lazyPart(async () => (await import('../../features/faults/NetworkDials.tsx')).NetworkDials);
+const NetworkSettings = lazyComponent(async () => (await import('../../features/faults/NetworkDials.tsx')).NetworkDials);
 
 const QUIET_MS = 1000;
 
@@ -90,12 +90,12 @@ function LastEventSummary() {
     <div className={styles.justNow} role="group" aria-label={words.justNow}>
       <h3>{words.justNow}</h3>
       <p>
-        <Said text={answer} still />
+        <RichTextView text={answer} noLinks />
       </p>
       <button type="button" className={styles.ask} onClick={() => cluster.select({ kind: 'event', event: event.id })}>
         {words.whyEvent}
       </button>
-      <Spoken text={plainText(answer)} quietMs={QUIET_MS} />
+      <LiveAnnouncement text={plainText(answer)} minIntervalMs={QUIET_MS} />
     </div>
   );
 }
@@ -133,9 +133,9 @@ export function SelectionExplanation({ panel, back }: { panel: Panel; back: stri
         <PanelView panel={panel} />
         {ofLink && (
           <div className={styles.dials}>
-            <Late>
+            <LazyBoundary>
               <NetworkSettings />
-            </Late>
+            </LazyBoundary>
           </div>
         )}
       </div>
@@ -159,7 +159,7 @@ export const SuggestedActions = memo(function YourTurn({ away }: { away: boolean
         <ActiveToolPanel />
         {led && !away && <ActionButtons />}
       </div>
-      <Spoken text={led ? words.announced : ''} quietMs={0} />
+      <LiveAnnouncement text={led ? words.announced : ''} minIntervalMs={0} />
     </>
   );
 });
@@ -194,7 +194,7 @@ function ActionButton({ offer }: { offer: SuggestedAction }) {
   const typing = usePageState((state) => state.tool === 'client');
   const { kind, command } = offer;
   const label = words.offer(offer);
-  const { fresh, guarded } = useFresh(label);
+  const { ignoresClicks, guardClick } = useAccidentalClickGuard(label);
   const Icon = icons[kind];
   const act = () => {
     if (command !== null) void cluster.command(command);
@@ -207,8 +207,8 @@ function ActionButton({ offer }: { offer: SuggestedAction }) {
         title={words.titles[kind]}
         gives={command?.type}
         disabledReason={command === null ? words.noLeader : null}
-        data-fresh={fresh || undefined}
-        onClick={guarded(act)}
+        data-fresh={ignoresClicks || undefined}
+        onClick={guardClick(act)}
       >
         <span className="clip">{label}</span>
       </Button>

@@ -4,8 +4,8 @@
  */
 import { useEffect, useState } from 'react';
 import { declarationLineRanges } from '../../../grader/course/stepTexts.ts';
-import { Late } from '../../components/lazyPart.tsx';
-import { Said } from '../../components/Said.tsx';
+import { LazyBoundary } from '../../components/lazyPart.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { UserCodeEditor } from '../../features/editor/DeskEditor.tsx';
 import { TextWithInlineCode, useCoursePlace } from '../../features/editor/CourseRail.tsx';
 import { SystemsWithSameMistake, RuleVerdictView } from '../../features/editor/RuleRail.tsx';
@@ -35,9 +35,9 @@ export function RuleExerciseColumn() {
       <RuleVerdictView place={place} />
       {!isPhone && (
         <div className={styles.logs}>
-          <Late>
+          <LazyBoundary>
             <LogsView />
-          </Late>
+          </LazyBoundary>
         </div>
       )}
       <SystemsWithSameMistake place={place} />
@@ -143,7 +143,7 @@ function PresentedTest() {
       {open !== null && <h3>{words.tests.titleOf(open)}</h3>}
       {finding !== null && (
         <p>
-          <Said still text={finding.should} /> <Said still text={finding.did} />
+          <RichTextView noLinks text={finding.should} /> <RichTextView noLinks text={finding.did} />
         </p>
       )}
     </div>

@@ -4,7 +4,7 @@
  */
 import { Code as CodeIcon, ListChecks } from 'lucide-react';
 import { type ComponentType, type CSSProperties, useEffect, useLayoutEffect, useMemo } from 'react';
-import { Late } from '../../components/lazyPart.tsx';
+import { LazyBoundary } from '../../components/lazyPart.tsx';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { ApplyFromNowMenu, RunningCodeStatus } from '../../features/editor/CodeStatus.tsx';
 import { UserCodeEditor } from '../../features/editor/DeskEditor.tsx';
@@ -83,9 +83,9 @@ function Statuses() {
   return (
     <div className={styles.statuses}>
       {editorStatusLines.map((Status, i) => (
-        <Late key={i}>
+        <LazyBoundary key={i}>
           <Status />
-        </Late>
+        </LazyBoundary>
       ))}
       <ApplyFromNowMenu />
     </div>
@@ -139,14 +139,16 @@ function WideEditorLayout({ layout, panels }: { layout: Exclude<LayoutName, 'mob
           side="right"
           panels={panels}
           status={<RunningCodeStatus />}
-          beside={<Late>{!stacked && inspects && <OverlayPanel place="beside" panels={panels} />}</Late>}
+          beside={<LazyBoundary>{!stacked && inspects && <OverlayPanel place="beside" panels={panels} />}</LazyBoundary>}
         >
           <Statuses />
           <div className={wide.client} data-region="client">
             <ClientBar />
           </div>
         </PanelColumn>
-        <Late>{(folded || (stacked && inspects)) && <OverlayPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}</Late>
+        <LazyBoundary>
+          {(folded || (stacked && inspects)) && <OverlayPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}
+        </LazyBoundary>
       </main>
       <TimelineRegion panels={panels} tight={isLow} />
     </div>

@@ -4,7 +4,7 @@
  */
 import type { ComponentType } from 'react';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
-import { lazyPart } from '../../components/lazyPart.tsx';
+import { lazyComponent } from '../../components/lazyPart.tsx';
 
 interface RailEntry {
   /** The key of the label for the rail's region, and for its tab on a phone. */
@@ -17,24 +17,24 @@ interface RailEntry {
 
 const loadCounterexampleRail = () => import('../../features/fuzzer/FoundRail.tsx');
 const loadCourseRail = () => import('../../features/editor/CourseRail.tsx');
-const step: RailEntry = { labelKey: 'task', Rail: lazyPart(async () => (await loadCourseRail()).CourseStepRail) };
+const step: RailEntry = { labelKey: 'task', Rail: lazyComponent(async () => (await loadCourseRail()).CourseStepRail) };
 
 /** The available rails, by the id that `showRail` takes. */
 export const editorRails: Readonly<Record<string, RailEntry>> = {
-  found: { labelKey: 'found', Rail: lazyPart(async () => (await loadCounterexampleRail()).CounterexampleRail) },
-  tests: { labelKey: 'tests', Rail: lazyPart(async () => (await loadCourseRail()).TestsRail) },
+  found: { labelKey: 'found', Rail: lazyComponent(async () => (await loadCounterexampleRail()).CounterexampleRail) },
+  tests: { labelKey: 'tests', Rail: lazyComponent(async () => (await loadCourseRail()).TestsRail) },
   course: step,
   holdOut: step,
-  homework: { labelKey: 'task', Rail: lazyPart(async () => (await import('../../features/editor/HomeworkRail.tsx')).HomeworkRail) },
+  homework: { labelKey: 'task', Rail: lazyComponent(async () => (await import('../../features/editor/HomeworkRail.tsx')).HomeworkRail) },
   rule: {
     labelKey: 'task',
-    Rail: lazyPart(async () => (await import('../../features/editor/RuleRail.tsx')).RuleRail),
-    Code: lazyPart(async () => (await import('./CourseParts.tsx')).RuleExerciseColumn),
+    Rail: lazyComponent(async () => (await import('../../features/editor/RuleRail.tsx')).RuleRail),
+    Code: lazyComponent(async () => (await import('./CourseParts.tsx')).RuleExerciseColumn),
   },
 };
 
 /** The status lines below the editor, in order. They stay mounted for as long as the editor's layout does, whichever tab is open. */
 export const editorStatusLines: readonly ComponentType[] = [
-  lazyPart(async () => (await import('../../features/editor/TestList.tsx')).TestsStatus),
-  lazyPart(async () => (await loadCounterexampleRail()).BackgroundFuzzStatus),
+  lazyComponent(async () => (await import('../../features/editor/TestList.tsx')).TestsStatus),
+  lazyComponent(async () => (await loadCounterexampleRail()).BackgroundFuzzStatus),
 ];

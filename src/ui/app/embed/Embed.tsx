@@ -5,7 +5,7 @@ import type { Root } from 'react-dom/client';
 import type { Page } from '../../../session/contract/page.ts';
 import { createBrowserPage } from '../../../session/page/browserPage.ts';
 import { firstVisitSetup } from '../../../session/page/opening.ts';
-import { Fetching, Late, lazyPart } from '../../components/lazyPart.tsx';
+import { LoadingFallback, LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { Caption } from '../../features/stage/Caption.tsx';
 import { StageField } from '../../features/stage/StagePanel.tsx';
 import { useStory } from '../../features/story/StoryText.tsx';
@@ -127,7 +127,7 @@ const Logs = lazy(async () => {
   };
 });
 
-const Timeline = lazyPart(async () => (await import('../../features/timeline/Timeline.tsx')).Timeline);
+const Timeline = lazyComponent(async () => (await import('../../features/timeline/Timeline.tsx')).Timeline);
 
 interface EmbedProps {
   /** Resolves to null once the run is open, or to the reason why it couldn't be opened. */
@@ -142,9 +142,9 @@ function Embed({ opening, panels }: EmbedProps) {
       <Suspense fallback={<main aria-busy="true" />}>
         <EmbedContent opening={opening} panels={panels} />
       </Suspense>
-      <Late>
+      <LazyBoundary>
         <WorkProgressBar />
-      </Late>
+      </LazyBoundary>
     </div>
   );
 }
@@ -183,9 +183,9 @@ function EmbedContent({ opening, panels }: EmbedProps) {
       </header>
       <Panels panels={panels} />
       <Controls strip={!panels.includes('timeline')} />
-      <Late>
+      <LazyBoundary>
         <Notices />
-      </Late>
+      </LazyBoundary>
     </>
   );
 }
@@ -210,7 +210,7 @@ function Panels({ panels }: Pick<EmbedProps, 'panels'>) {
       {panels.map((panel) => (
         <section key={panel} className={styles[panel]} aria-label={app.panels[panel].label}>
           <ErrorBoundary part={app.panels[panel].part}>
-            <Suspense fallback={<Fetching />}>{views[panel]}</Suspense>
+            <Suspense fallback={<LoadingFallback />}>{views[panel]}</Suspense>
           </ErrorBoundary>
         </section>
       ))}

@@ -5,7 +5,7 @@
 import type { LessonSidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import { showsLesson, showsHomework } from '../../../session/facts/story/storyMoments.ts';
-import { lazyPart } from '../../components/lazyPart.tsx';
+import { lazyComponent } from '../../components/lazyPart.tsx';
 import { StoryPage } from '../../features/story/StoryPage.tsx';
 import { useStory } from '../../features/story/StoryText.tsx';
 import { CalmPage } from '../../state/calmParts.ts';
@@ -18,7 +18,7 @@ import { GuidedFrame, type GuidedLayoutProps } from './ToldFrame.tsx';
 import { RunPlaybackBar } from './ToldStage.tsx';
 
 /** Loaded lazily, because it imports the whole course. */
-const GuidedLesson = lazyPart(async () => (await import('./ToldLesson.tsx')).GuidedLesson);
+const GuidedLesson = lazyComponent(async () => (await import('./ToldLesson.tsx')).GuidedLesson);
 
 /** Renders the open lesson, task or story, at any screen width. */
 export function GuidedLayout(place: GuidedLayoutProps) {

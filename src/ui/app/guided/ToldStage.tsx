@@ -16,7 +16,7 @@ import { IconMenu } from '../../components/Controls.tsx';
 import { ForbiddenCommands } from '../../components/forbidden.ts';
 import { ContextMenu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
-import { Spoken } from '../../components/Said.tsx';
+import { LiveAnnouncement } from '../../components/Said.tsx';
 import { AutopilotBar, NetworkPopover, PartitionButton } from '../../features/faults/FaultButtons.tsx';
 import { HeadlineTitle, useHeadline } from '../../features/stage/Caption.tsx';
 import { type MenuTools, messageMenu, nodeMenu, type StageMenu } from '../../features/stage/menus.ts';
@@ -114,7 +114,7 @@ function StageHeadline() {
       <h2 className={frameStyles.line} title={text} data-alarm={alarm !== null || undefined}>
         {alarm ?? <HeadlineTitle title={title} />}
       </h2>
-      <Spoken text={text} quietMs={QUIET_MS} first={text} />
+      <LiveAnnouncement text={text} minIntervalMs={QUIET_MS} initialText={text} />
     </>
   );
 }

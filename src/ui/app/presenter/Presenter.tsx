@@ -9,7 +9,7 @@ import { showsLesson, showsStory } from '../../../session/facts/story/storyMomen
 import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
-import { Late, lazyPart } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { ComparisonSideHeader, useComparisonLabels } from '../../features/compare/ComparePanel.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import type { MatrixSizes } from '../../features/logs/geometry.ts';
@@ -120,7 +120,7 @@ function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: Lo
   );
 }
 
-const PresentedCourse = lazyPart(async () => (await import('../editor/CourseParts.tsx')).CoursePresentation);
+const PresentedCourse = lazyComponent(async () => (await import('../editor/CourseParts.tsx')).CoursePresentation);
 
 interface PresenterProps {
   readonly panels: readonly Panel[];
@@ -180,12 +180,14 @@ export function Presenter({ panels }: PresenterProps) {
         {second === null ? (
           <>
             <PresentedStage panels={panels} />
-            <Late fallback={<div aria-busy="true" />}>{showsCourse ? <PresentedCourse /> : <PresentedPanel panels={panels} />}</Late>
+            <LazyBoundary fallback={<div aria-busy="true" />}>
+              {showsCourse ? <PresentedCourse /> : <PresentedPanel panels={panels} />}
+            </LazyBoundary>
           </>
         ) : (
-          <Late fallback={<div aria-busy="true" />}>
+          <LazyBoundary fallback={<div aria-busy="true" />}>
             <PresentedSides second={second} panels={panels} />
-          </Late>
+          </LazyBoundary>
         )}
       </main>
       {!isEmpty && <SlideView slide={slide} />}

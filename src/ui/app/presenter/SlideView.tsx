@@ -7,7 +7,7 @@ import { conditionContextOf } from '../../../session/lessons/holds.ts';
 import { evaluateRevealedRules, findRemovedEntries } from '../../../session/lessons/lessonAnswers.ts';
 import { type GoalStatus, goalStatus } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
-import { SectionTag } from '../../components/NodeMarks.tsx';
+import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import { usePresenterWords } from '../../state/language.tsx';
 import { useGhosts, useRevealed } from '../../state/lessons/walk.ts';
@@ -148,7 +148,7 @@ function Rules({ step }: { step: RevealStep }) {
           </strong>
           <span>{names}</span>
           <p>
-            {so} <SectionTag sections={[cites]} />
+            {so} <PaperSectionTag sections={[cites]} />
           </p>
         </li>
       ))}

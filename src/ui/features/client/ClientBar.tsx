@@ -8,7 +8,7 @@ import { logIndexOfRequest, type RequestSummary, summarizeRequest } from '../../
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import { requestFromRecord } from '../../../trace/request.ts';
 import { IconButton } from '../../components/Controls.tsx';
-import { Late, lazyPart } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { Menu, Popover } from '../../components/Menu.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
@@ -89,7 +89,7 @@ export function wasDeduplicated(request: RequestRecord, index: LogIndex | null, 
 }
 
 // Loaded lazily: the list brings in the code that predicts pending replies, and few users need it straight away.
-const RequestList = lazyPart(async () => (await import('./RequestList.tsx')).RequestList);
+const RequestList = lazyComponent(async () => (await import('./RequestList.tsx')).RequestList);
 
 /** Shows the newest request in the bar. A click opens the list of recent requests. */
 function RequestHistory({ client }: { client: ClientBarState }) {
@@ -116,9 +116,9 @@ function RequestHistory({ client }: { client: ClientBarState }) {
               </button>
             }
           >
-            <Late>
+            <LazyBoundary>
               <RequestList client={client} />
-            </Late>
+            </LazyBoundary>
           </Popover>
           <RedirectButton request={newest} to={summarizeRequest(newest).redirect} client={client} />
           <RetryMenu request={newest} client={client} />

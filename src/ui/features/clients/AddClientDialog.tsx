@@ -10,10 +10,10 @@ import { type ClientSettings, defaultClient } from '../../../trace/client.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { OnDemandWords, Words } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
-import { Segmented } from '../../components/Controls.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { NumberField, RangeField, type Remarks, Switch } from '../../components/Field.tsx';
-import { SectionTag } from '../../components/NodeMarks.tsx';
+import { NumberField, RangeField, type ValidationMessages, Switch } from '../../components/Field.tsx';
+import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { type FormRemark, FormRemarks, type NumberBounds, type TextRange } from '../../state/formDrafts.ts';
 import { pageTranslation, useAskedWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
@@ -37,7 +37,7 @@ interface ClientFormPartProps {
   change: (is: Partial<ClientFormValues>) => void;
 }
 
-const remarksOn = ({ errors, warnings }: ClientFormValidation, field: ClientField): Remarks => ({
+const remarksOn = ({ errors, warnings }: ClientFormValidation, field: ClientField): ValidationMessages => ({
   errors: errors.filter((remark) => remark.field === field),
   warnings: warnings.filter((remark) => remark.field === field),
 });
@@ -95,7 +95,7 @@ function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
       <div>
         <div className={styles.row}>
           <span>{words.writes}</span>
-          <Segmented
+          <SegmentedControl
             label={words.writes}
             value={form.does}
             options={workloads.map((value) => ({ value, label: words.does[value].label }))}
@@ -108,7 +108,7 @@ function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
       <div>
         <div className={styles.row}>
           <span>{words.reads}</span>
-          <Segmented
+          <SegmentedControl
             label={words.reads}
             value={form.reads}
             options={(Object.keys(ruleByReadMode) as ClientFormValues['reads'][]).map((value) => ({ value, label: words.readings[value] }))}
@@ -121,7 +121,7 @@ function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
         label={words.session.label}
         detail={
           <>
-            {words.session.sentence} <SectionTag sections={['T6.3']} />
+            {words.session.sentence} <PaperSectionTag sections={['T6.3']} />
           </>
         }
         checked={form.session}
@@ -138,7 +138,7 @@ function ReadModeDescription({ reads }: { reads: ClientFormValues['reads'] }) {
   const rule = ruleDescriptions[id];
   return (
     <p className={styles.sentence}>
-      {words.everySecond} {pageTranslation(rule.sentence)} <SectionTag sections={[rule.section]} />
+      {words.everySecond} {pageTranslation(rule.sentence)} <PaperSectionTag sections={[rule.section]} />
     </p>
   );
 }
@@ -184,7 +184,7 @@ function TextField({
   label: string;
   value: string;
   sentence: string;
-  remarks: Remarks;
+  remarks: ValidationMessages;
   onChange: (value: string) => void;
 }) {
   return (

@@ -4,7 +4,7 @@ import { UserRoundPlus } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { attemptsByOperation, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
 import { Button } from '../../components/Button.tsx';
-import { Segmented } from '../../components/Controls.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
 import { stopClients } from '../../state/clusterActs.ts';
 import { useAskedWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
@@ -108,7 +108,7 @@ export function ClientsPanel({ manualRequests }: { manualRequests: ReactNode }) 
         )}
         <span className={styles.space} />
         {any && (
-          <Segmented
+          <SegmentedControl
             label={words.timeShown}
             value={String(span)}
             options={windowSpansMs.map((ms) => ({ value: String(ms), ...words.span(ms) }))}

@@ -6,7 +6,7 @@ import type { SetupChange } from '../../../session/contract/comparing.ts';
 import { clusterOptionTable } from '../../../session/facts/optionBook.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { OptionField, Switch } from '../../components/Field.tsx';
+import { ClusterOptionField, Switch } from '../../components/Field.tsx';
 import { draftOf, draftValue, FormRemarks, type OptionDraft, type OptionKey, optionsOfDraft } from '../../state/formDrafts.ts';
 import { pageTranslation, useAskedWords, useWords } from '../../state/language.tsx';
 import { openOffered } from '../../state/offered.ts';
@@ -88,7 +88,7 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
         ))}
         {clusterOptionTable.map((entry) => (
           <li key={entry.key} data-differs={differing.includes(entry)}>
-            <OptionField
+            <ClusterOptionField
               entry={entry}
               value={draft[entry.key]}
               errors={remarks.errors.filter(({ field }) => field === entry.key)}

@@ -7,9 +7,9 @@ import { compareMetrics, diffSetups, metricsCacheKey, type MetricValue } from '.
 import { differingOptions } from '../../../session/facts/optionBook.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { SectionTag } from '../../components/NodeMarks.tsx';
-import { Spoken } from '../../components/Said.tsx';
-import { termColours } from '../../components/termInk.ts';
+import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { LiveAnnouncement } from '../../components/Said.tsx';
+import { termColors } from '../../components/termInk.ts';
 import { useAskedWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, useStateOf } from '../../state/PageProvider.tsx';
 import styles from './ComparePanel.module.css';
@@ -47,7 +47,7 @@ function MetricsTable({ second }: { second: Cluster }) {
           ))}
         </tbody>
       </table>
-      <Spoken text={words.spoken(rows)} quietMs={QUIET_MS} />
+      <LiveAnnouncement text={words.spoken(rows)} minIntervalMs={QUIET_MS} />
     </>
   );
 }
@@ -55,7 +55,7 @@ function MetricsTable({ second }: { second: Cluster }) {
 /** Renders one metric. Terms and leaders get their term's colour. */
 function Cell({ value }: { value: MetricValue }) {
   const words = useAskedWords().compare.figures;
-  return <td style={'term' in value ? { color: termColours(value.term).ink } : undefined}>{words.value(value)}</td>;
+  return <td style={'term' in value ? { color: termColors(value.term).ink } : undefined}>{words.value(value)}</td>;
 }
 
 /**
@@ -93,7 +93,7 @@ export function ComparePanel({ second, onChange, exports }: { second: Cluster; o
       </header>
       {differingOptions(a, b).map(({ key, section }) => (
         <p key={key} className={styles.sentence}>
-          {options.table[key].sentence} <SectionTag sections={[section]} />
+          {options.table[key].sentence} <PaperSectionTag sections={[section]} />
         </p>
       ))}
       <MetricsTable second={second} />

@@ -16,8 +16,8 @@ import {
 } from '../../../session/facts/console/consoleLines.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
-import { Segmented } from '../../components/Controls.tsx';
-import { Said } from '../../components/Said.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { toClipboard } from '../../state/files.ts';
 import { useAskedWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
@@ -107,14 +107,14 @@ export function ConsolePanel() {
   return (
     <section className={styles.panel} aria-label={words.panel}>
       <div className={styles.bar}>
-        <Segmented
+        <SegmentedControl
           label={words.open}
           value={view}
           options={views.map((each) => ({ ...each, title: words.views[each.value] }))}
           onChange={setView}
         />
         <div className={styles.space} />
-        <Segmented label={words.node} value={sideBySide ? 'all' : (node ?? '')} options={choices} onChange={setPicked} />
+        <SegmentedControl label={words.node} value={sideBySide ? 'all' : (node ?? '')} options={choices} onChange={setPicked} />
       </div>
       {node === null ? null : view === 'tail' ? (
         <Tails nodes={sideBySide ? names : [node]} />
@@ -177,7 +177,7 @@ function Line({ line }: { line: ConsoleLine | undefined }) {
   return (
     <div className={styles.line} data-tone={line.tone} onDoubleClick={() => cluster.select({ kind: 'event', event: line.event })}>
       <span className={styles.time}>{consoleTime(line.time)}</span>
-      <Said text={words.line(line.fact)} />
+      <RichTextView text={words.line(line.fact)} />
     </div>
   );
 }

@@ -9,7 +9,7 @@ import type { Lesson } from '../../../scenarios/lesson/lessonDocument.ts';
 import { rulesBeyondFigure2, figure2Boxes, isFigure2Rule, rulesWithExampleRun } from '../../../session/facts/bookFacts.ts';
 import { fewestActionsToSolve } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
-import { Late } from '../../components/lazyPart.tsx';
+import { LazyBoundary } from '../../components/lazyPart.tsx';
 import { pageTranslation, useAskedWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
 import { clearProgress, type CourseProgress, lessonsOfKind, openLesson, useProgress } from '../../state/lessons/walk.ts';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -198,9 +198,9 @@ export function CoursePage() {
           <h2 className={styles.title}>{words.title}</h2>
           <p className={styles.detail}>{words.detail(course.length)}</p>
           <p>{words.done(done, course.length)}</p>
-          <Late>
+          <LazyBoundary>
             <JumpToWriteRaftButton />
-          </Late>
+          </LazyBoundary>
         </header>
         {groups
           .filter(({ lessons }) => lessons.length > 0)
@@ -214,9 +214,9 @@ export function CoursePage() {
               </ul>
             </section>
           ))}
-        <Late>
+        <LazyBoundary>
           <WriteRaftSection />
-        </Late>
+        </LazyBoundary>
         <footer className={styles.foot}>
           <span>{words.kept}</span>
           <Button look="quiet" disabled={isEmpty} onClick={() => downloadProgress(progress, written)}>

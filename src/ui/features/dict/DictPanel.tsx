@@ -14,9 +14,9 @@ import {
   formatDictValue,
 } from '../../../session/facts/logFacts.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { Animated, type StyleChange } from '../../components/Animated.tsx';
+import { Animated, type StyleAnimation } from '../../components/Animated.tsx';
 import { NodeName } from '../../components/NodeMarks.tsx';
-import { Said } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { useCalm } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { type MotionGate, useMotionGate } from '../../state/motion.ts';
@@ -47,7 +47,7 @@ export function DictPanel() {
         <h2 id="dict-title">{calm ? words.plainTitle : words.title}</h2>
         <span>{calm ? words.plainSubtitle : words.subtitle}</span>
         <span className={styles.summary} data-tone={summary.kind === 'wrong' ? 'bad' : 'quiet'}>
-          <Said text={words.summary(summary)} />
+          <RichTextView text={words.summary(summary)} />
         </span>
       </header>
       <div
@@ -179,7 +179,7 @@ function sameDicts(before: readonly NodeFrame[], now: readonly NodeFrame[]): boo
 
 // Longer texts don't fit in a cell, so they are cut to save layout work. The tooltip has the full text.
 const SHOWN = 60;
-const FLASH: StyleChange = { styles: { opacity: ['1', '0'] }, seconds: 0.6, linear: true };
+const FLASH: StyleAnimation = { styles: { opacity: ['1', '0'] }, seconds: 0.6, linear: true };
 
 interface DictCellValue {
   readonly node: NodeId;

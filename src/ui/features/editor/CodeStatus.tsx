@@ -9,7 +9,7 @@ import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { EventId } from '../../../trace/names.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { Said } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
@@ -79,7 +79,7 @@ export function StepBar({
       return (
         <>
           <p className={styles.breach} title={plainText(sentence)}>
-            <strong className={styles.bad}>{violation.property}</strong> <Said text={sentence} still />
+            <strong className={styles.bad}>{violation.property}</strong> <RichTextView text={sentence} noLinks />
           </p>
           {!isThere && !short && <Button onClick={() => seekToStep(page, cluster, violation.event)}>{words.goThere}</Button>}
         </>

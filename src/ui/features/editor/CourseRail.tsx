@@ -7,7 +7,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { usesMixedCluster, type KnownCourseStep, stepsOfPart } from '../../../grader/course/courseSteps.ts';
 import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
-import { IconButton, Segmented } from '../../components/Controls.tsx';
+import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { deskStore, showRail, useDesk } from '../../state/editor/desk.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
@@ -219,7 +219,7 @@ function UserNodesSelector({ isOne }: { isOne: boolean }) {
   };
   return (
     <div className={styles.whose}>
-      <Segmented label={words.label} value={value} options={options} onChange={show} onClear={() => show(value)} />
+      <SegmentedControl label={words.label} value={value} options={options} onChange={show} onClear={() => show(value)} />
     </div>
   );
 }

@@ -3,7 +3,7 @@
  * editor's keyboard shortcuts.
  */
 import { type ReactNode, type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import { Spoken } from '../../components/Said.tsx';
+import { LiveAnnouncement } from '../../components/Said.tsx';
 import { deskStore, useDesk } from '../../state/editor/desk.ts';
 import { useWriting } from '../../state/editor/writing.ts';
 import { useEditorWords } from '../../state/language.tsx';
@@ -101,7 +101,7 @@ export function StepAnnouncer({ shown: { run, traced } }: { shown: EditorMarks }
   const { spoken: words } = useEditorWords();
   const diagnostic = useWriting(({ checked }) => (checked?.runs === false ? checked.slips[0] : undefined)) ?? run?.trace.slip ?? null;
   const step = run === null || traced.length === 0 ? '' : words.trace(run.trace, stepOutcomeOf(run.trace));
-  return <Spoken text={diagnostic === null ? step : words.slip(diagnostic)} quietMs={QUIET_MS} />;
+  return <LiveAnnouncement text={diagnostic === null ? step : words.slip(diagnostic)} minIntervalMs={QUIET_MS} />;
 }
 
 /**

@@ -5,7 +5,7 @@ import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
 import type { CodeAwaitingConsent } from '../../../session/contract/pageCode.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { Segmented } from '../../components/Controls.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
 import type { LineMark } from '../../state/editor/desk.ts';
 import { changedLines } from '../../state/editor/keptTexts.ts';
 import { useEditorWords } from '../../state/language.tsx';
@@ -54,7 +54,7 @@ export function CodeConsentDialog({ held }: { held: CodeAwaitingConsent }) {
       }
     >
       {held.codes.length > 1 && (
-        <Segmented
+        <SegmentedControl
           label={words.which}
           value={at}
           options={held.codes.map((_, i) => ({ value: String(i), label: words.text(i + 1) }))}

@@ -10,7 +10,7 @@ import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { CodeTracePoint, Diagnostic, TracedValue } from '../../../trace/code.ts';
 import { Button } from '../../components/Button.tsx';
 import { MessageShape } from '../../components/StageShapes.tsx';
-import { termColours, termVars } from '../../components/termInk.ts';
+import { termColors, termColorVars } from '../../components/termInk.ts';
 import { useDesk } from '../../state/editor/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster } from '../../state/PageProvider.tsx';
@@ -20,14 +20,14 @@ import type { TracedLine } from './tracedLines.ts';
 /** Renders a message's icon in the colour of its term. */
 export function MessageIcon({ message }: { message: Message }) {
   return (
-    <svg className={styles.glyph} width={16} height={16} viewBox="-10 -10 20 20" style={termVars(message.term)} aria-hidden>
+    <svg className={styles.glyph} width={16} height={16} viewBox="-10 -10 20 20" style={termColorVars(message.term)} aria-hidden>
       <MessageShape kind={messageKind(message)} />
     </svg>
   );
 }
 
 function Value({ value: { text, term } }: { value: TracedValue }) {
-  return term === undefined ? text : <b style={{ color: termColours(term).ink }}>{text}</b>;
+  return term === undefined ? text : <b style={{ color: termColors(term).ink }}>{text}</b>;
 }
 
 /** Returns whether a value is a boolean, for which showing "yes" or "no" is enough. */

@@ -7,7 +7,7 @@ import { useEffect } from 'react';
 import { ruleArgumentsByName, type RuleCase, formatRuleValue } from '../../../grader/rules/ruleCases.ts';
 import type { ObservedRuleCall } from '../../../grader/rules/ruleHarm.ts';
 import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
-import { Said } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { markLines } from '../../state/editor/desk.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
@@ -100,7 +100,7 @@ export function RuleVerdictView({ place }: { place: RulePlace }) {
       {verdict?.is === 'wrong' && told !== null && (
         <p>
           {`${situation} ${words.gives(told)} `}
-          <Said still text={words.harm(verdict.scene, verdict.hunted)} />{' '}
+          <RichTextView noLinks text={words.harm(verdict.scene, verdict.hunted)} />{' '}
           {verdict.scene.harm !== null && (
             <button type="button" title="Ctrl Enter" onClick={() => void followRule(page).play()}>
               {testList.play}

@@ -15,7 +15,7 @@ import {
 } from '../../../grader/testList.ts';
 import { tallyVerdicts, type TestVerdict } from '../../../grader/testVerdict.ts';
 import { Button } from '../../components/Button.tsx';
-import { Said } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { goToLine, showRail, useDesk } from '../../state/editor/desk.ts';
 import { dropTest, useKeptTests } from '../../state/editor/keptTests.ts';
 import { useWriting } from '../../state/editor/writing.ts';
@@ -167,7 +167,7 @@ function Rows({ tests }: { tests: readonly ListedTest[] }) {
             {test.name !== undefined && <RemoveTestButton name={test.name} />}
             {remark !== null && (
               <p className={styles.remark}>
-                <Said still text={remark.should} /> <Said still text={remark.did} /> {remark.why}
+                <RichTextView noLinks text={remark.should} /> <RichTextView noLinks text={remark.did} /> {remark.why}
               </p>
             )}
           </li>
@@ -211,7 +211,7 @@ function FailureDetails({ verdict, isStale }: { verdict: TestVerdict; isStale: b
   return (
     <div ref={place} className={styles.finding}>
       <p>
-        <Said still text={text.should} /> <Said still text={text.did} />
+        <RichTextView noLinks text={text.should} /> <RichTextView noLinks text={text.did} />
       </p>
       <p className={styles.why}>
         {text.harm}. {text.why}

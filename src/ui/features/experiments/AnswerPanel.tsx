@@ -4,11 +4,11 @@ import { Suspense, useState } from 'react';
 import { advisesTimeout, reproducesPublication } from '../../../experiments/askQuestion.ts';
 import { experimentLink } from '../../../session/experiments/asking.ts';
 import { Button } from '../../components/Button.tsx';
-import { Segmented } from '../../components/Controls.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { Menu } from '../../components/Menu.tsx';
-import { Spoken } from '../../components/Said.tsx';
+import { LiveAnnouncement } from '../../components/Said.tsx';
 import { useNumbersWords } from '../../state/language.tsx';
 import { experimentStore, setExperimentSystem, useExperiment } from '../../state/experiments/askStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -53,9 +53,9 @@ export function ExperimentResultPanel() {
         ))}
         <p>{detail}</p>
       </div>
-      <Spoken text={isBusy ? '' : [headline, ...warnings, detail].join(' ')} quietMs={0} />
+      <LiveAnnouncement text={isBusy ? '' : [headline, ...warnings, detail].join(' ')} minIntervalMs={0} />
       <div className={styles.tools}>
-        <Segmented
+        <SegmentedControl
           label={words.views.label}
           value={view}
           options={views.map((value) => ({ value, label: words.views[value] }))}

@@ -1,7 +1,7 @@
 /** Shows an experiment's trials as a plot in which each dot can be selected by pointer or keyboard, and its statistics as a table. */
 import { type KeyboardEvent, type MouseEvent, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { TrialId } from '../../../session/experiments/dotCalls.ts';
-import { Spoken } from '../../components/Said.tsx';
+import { LiveAnnouncement } from '../../components/Said.tsx';
 import { useNumbersWords } from '../../state/language.tsx';
 import { selectTrial, useExperiment } from '../../state/experiments/askStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -111,7 +111,10 @@ function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
       <p id={keys} className="spoken">
         {words.plot.keys}
       </p>
-      <Spoken text={at !== null && pointed?.byKey === true ? `${words.whichDot(plan, at.dot)}. ${pointedLabel}` : ''} quietMs={300} />
+      <LiveAnnouncement
+        text={at !== null && pointed?.byKey === true ? `${words.whichDot(plan, at.dot)}. ${pointedLabel}` : ''}
+        minIntervalMs={300}
+      />
     </div>
   );
 }

@@ -7,9 +7,9 @@ import { useEffect, useRef } from 'react';
 import { advisedSystemConfig } from '../../../experiments/systemFlags.ts';
 import { MODELLED_SYSTEMS, type ModelledSystem } from '../../../experiments/systems.ts';
 import { Button } from '../../components/Button.tsx';
-import { Segmented } from '../../components/Controls.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { useCopying } from '../../components/LinkField.tsx';
+import { useCopyToClipboard } from '../../components/LinkField.tsx';
 import { pageTranslation, useNumbersWords } from '../../state/language.tsx';
 import { setExperimentSystem, useExperiment } from '../../state/experiments/askStore.ts';
 import styles from './Numbers.module.css';
@@ -28,7 +28,7 @@ export function SystemConfigDialog({ system, onClose }: { system: ModelledSystem
   const assumed = Object.entries(origins ?? {}).flatMap(([name, origin]) => (origin === 'assumed' ? [name] : []));
   const { warnings = [], notes = [] } = config === null ? {} : words.flagNotes(plan, config, assumed);
   const field = useRef<HTMLTextAreaElement>(null);
-  const { copy, copied, said } = useCopying(text, field);
+  const { copy, copied, buttonLabel } = useCopyToClipboard(text, field);
   // oxlint-disable-next-line react/exhaustive-deps -- `copy` is of this very text
   useEffect(() => void (text !== '' && copy()), [text]);
   return (
@@ -42,12 +42,12 @@ export function SystemConfigDialog({ system, onClose }: { system: ModelledSystem
           disabled={config === null}
           onClick={() => void copy()}
         >
-          <span aria-live="polite">{said}</span>
+          <span aria-live="polite">{buttonLabel}</span>
         </Button>
       }
     >
       <div className={styles.flags}>
-        <Segmented
+        <SegmentedControl
           label={words.flags.system}
           value={system}
           options={MODELLED_SYSTEMS.map((value) => ({ value, label: value }))}

@@ -6,7 +6,7 @@ import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { partitionShapes, planPartition } from '../../../session/facts/partitionShapes.ts';
 import { crashLeader } from '../../../session/page/pageActs.ts';
 import { Button } from '../../components/Button.tsx';
-import { Late, lazyPart } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { Menu, Popover } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { useWords } from '../../state/language.tsx';
@@ -35,7 +35,7 @@ export function sliderMax(value: number, least: number): number {
 }
 
 // Loaded lazily, because the slider library is large and seldom needed at first.
-const NetworkDials = lazyPart(async () => (await import('./NetworkDials.tsx')).NetworkDials);
+const NetworkDials = lazyComponent(async () => (await import('./NetworkDials.tsx')).NetworkDials);
 
 /** Renders a toolbar button that shows the current latency and message loss, and opens the network and disk settings. */
 export function NetworkPopover() {
@@ -60,9 +60,9 @@ export function NetworkPopover() {
         </button>
       }
     >
-      <Late fallback={<div className={styles.popoverRoom} />}>
+      <LazyBoundary fallback={<div className={styles.popoverRoom} />}>
         <NetworkDials />
-      </Late>
+      </LazyBoundary>
     </Popover>
   );
 }

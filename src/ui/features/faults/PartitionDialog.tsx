@@ -11,7 +11,7 @@ import {
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { Segmented } from '../../components/Controls.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
 import styles from './PartitionDialog.module.css';
@@ -91,7 +91,7 @@ export function PartitionDialog({ onClose }: { onClose: () => void }) {
             <span className={styles.name}>
               <strong>{id}</strong> {id === leader && <span className={styles.role}>{words.leader}</span>}
             </span>
-            <Segmented
+            <SegmentedControl
               label={words.groupOf(id)}
               value={String(assignment[id] ?? 0)}
               options={options}

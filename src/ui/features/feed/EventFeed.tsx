@@ -11,8 +11,8 @@ import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import { decidingRuleOf } from '../../../trace/reasonRanks.ts';
 import type { RichText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
-import { SectionTag } from '../../components/NodeMarks.tsx';
-import { Said } from '../../components/Said.tsx';
+import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { useAllWords, useAskedWords } from '../../state/language.tsx';
 import { TEXT_PACE, useMotion } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
@@ -171,7 +171,7 @@ const EventRow = memo(function EventRow({ event, future }: { event: TraceEvent; 
     >
       <span className={styles.time}>{seconds(event.time)}</span>
       <Sentence text={happened(event)} node={event.node} />
-      <SectionTag sections={ruling === null ? [] : [ruleDescriptions[ruling].section]} />
+      <PaperSectionTag sections={ruling === null ? [] : [ruleDescriptions[ruling].section]} />
     </button>
   );
 });
@@ -183,7 +183,7 @@ function Sentence({ text, node }: { text: RichText; node: NodeId | null }) {
   return (
     <span className={styles.text}>
       {leads && <span className={styles.node}>{first.text}</span>}
-      <Said text={leads ? rest : text} still />
+      <RichTextView text={leads ? rest : text} noLinks />
     </span>
   );
 }

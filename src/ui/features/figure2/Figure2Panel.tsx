@@ -22,8 +22,8 @@ import type { EventId } from '../../../trace/names.ts';
 import { ruleFiredIn, type RuleFiring, decidingRuleOf } from '../../../trace/reasonRanks.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { SectionTag } from '../../components/NodeMarks.tsx';
-import { Said } from '../../components/Said.tsx';
+import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { pageTranslation, useAllWords, useAskedWords } from '../../state/language.tsx';
 import { openOffered } from '../../state/offered.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -40,7 +40,7 @@ function RuleDetail({ rule, chosen }: { rule: RuleId | null; chosen: boolean }) 
   return (
     <footer className={styles.foot} aria-label={sentence}>
       <p className={styles.sentence}>
-        {sentence} <SectionTag sections={[section]} />
+        {sentence} <PaperSectionTag sections={[section]} />
       </p>
       <div className={styles.halves} data-chosen={chosen}>
         <div>{firing === null ? <NeverFired rule={rule} /> : <LastFiring rule={rule} firing={firing} />}</div>
@@ -98,7 +98,7 @@ function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firin
       ) : (
         <p>
           {result.numbers !== null && <strong className={styles.numbers}>{result.numbers}</strong>}
-          <Said text={result.text} />
+          <RichTextView text={result.text} />
         </p>
       )}
     </>
@@ -140,7 +140,9 @@ function RuleBugItem({ bug, event }: { bug: Bug; event: EventId | null }) {
         {figure2.bug(bug.number, pageTranslation(bug.does))} {words.zoo.breaksSentence(bug.breaks)}
       </p>
       {isOn && <p className={styles.here}>{figure2.offAlready}</p>}
-      {other !== undefined && <p className={styles.here}>{other === null ? figure2.offSame : <Said text={words.happened(other)} />}</p>}
+      {other !== undefined && (
+        <p className={styles.here}>{other === null ? figure2.offSame : <RichTextView text={words.happened(other)} />}</p>
+      )}
       <p className={styles.buttons}>
         <Button onClick={() => void openOffered(page, words, { bug: bug.name })}>{figure2.openBug}</Button>
         {!isOn && alone && <Button onClick={() => void page.compare({ bugs: [...on, bug.name] })}>{figure2.sideBySide}</Button>}

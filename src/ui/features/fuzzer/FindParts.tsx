@@ -13,7 +13,7 @@ import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuAction } from '../../components/menuEntry.ts';
-import { Said } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { saveScenario, scenarioFileName, toClipboard } from '../../state/files.ts';
 import { loadWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -78,10 +78,11 @@ export function KeyMomentList({ counterexample }: { counterexample: FuzzCountere
               <MomentNumber number={i + 1} />
               <span>
                 <span className={styles.title}>
-                  <Said text={title} still />
+                  <RichTextView text={title} noLinks />
                 </span>
                 <span className={styles.detail}>
-                  <Said text={detail} still /> {moment.line !== null && <span className={styles.line}>{words.find.line(moment.line)}</span>}
+                  <RichTextView text={detail} noLinks />{' '}
+                  {moment.line !== null && <span className={styles.line}>{words.find.line(moment.line)}</span>}
                 </span>
               </span>
             </button>

@@ -10,7 +10,7 @@ import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { Said, Spoken } from '../../components/Said.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
 import { deskStore, type LineMark, markLines, showRail, useDesk } from '../../state/editor/desk.ts';
 import { dropTest, isSameTest, keepTest, useKeptTests } from '../../state/editor/keptTests.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
@@ -86,7 +86,7 @@ export function BackgroundFuzzStatus() {
   const sentence = sentences[shownPhase] ?? (runCounts.runs === 0 ? backgroundWords.waits : backgroundWords.status(runCounts));
   return (
     <div className={styles.status} data-testid="hunt-status" data-phase={shownPhase}>
-      <Spoken text={counterexample === null ? '' : backgroundWords.broken(counterexample)} quietMs={3000} />
+      <LiveAnnouncement text={counterexample === null ? '' : backgroundWords.broken(counterexample)} minIntervalMs={3000} />
       {counterexample === null ? (
         <span className="clip">{sentence}</span>
       ) : (
@@ -130,11 +130,11 @@ export function CounterexampleRail() {
           {counterexample !== null && (
             <>
               <h2>{plainText(words.title(counterexample))}</h2>
-              <p>{words.blame(counterexample) ?? <Said text={words.harm(counterexample)} still />}</p>
+              <p>{words.blame(counterexample) ?? <RichTextView text={words.harm(counterexample)} noLinks />}</p>
               {counterexample.blame !== null &&
                 counterexample.moments.every(({ event, divergence }) => event.id !== counterexample.event || divergence !== null) && (
                   <p className={styles.harm}>
-                    <Said text={words.harm(counterexample)} still />
+                    <RichTextView text={words.harm(counterexample)} noLinks />
                   </p>
                 )}
               {(isStale || stillFails) && <p className={styles.still}>{isStale ? backgroundWords.checking : backgroundWords.still}</p>}

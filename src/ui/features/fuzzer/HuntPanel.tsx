@@ -16,8 +16,8 @@ import {
 } from '../../../fuzzer/huntFind.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
-import { Segmented } from '../../components/Controls.tsx';
-import { Said, Spoken } from '../../components/Said.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
 import { useIsStale } from '../../state/editor/staleness.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import {
@@ -77,7 +77,7 @@ function FuzzTestForm() {
         <p className={styles.lead}>{words.lead}</p>
       </header>
       <div className={styles.target}>
-        <Segmented
+        <SegmentedControl
           label={words.what}
           value={choice.kind}
           options={TARGET_KINDS.map((value) => ({ value, label: words.kinds[value] }))}
@@ -153,7 +153,7 @@ function FuzzTestView({ test }: { test: FuzzTestState }) {
             {isClean && <Check size={18} aria-hidden />}
             {sentence}
           </h2>
-          <Spoken text={end === null ? '' : sentence} quietMs={0} />
+          <LiveAnnouncement text={end === null ? '' : sentence} minIntervalMs={0} />
         </div>
         <div className={styles.buttons}>
           <Button onClick={end === null ? cancelFuzzTest : restart}>{end === null ? words.cancel : words.again}</Button>
@@ -193,7 +193,7 @@ function CounterexampleDetails({ counterexample, note }: { counterexample: FuzzC
   return (
     <>
       <p className={styles.text}>
-        <strong>{words.label(counterexample)}.</strong> <Said text={words.harm(counterexample)} still /> {blame}
+        <strong>{words.label(counterexample)}.</strong> <RichTextView text={words.harm(counterexample)} noLinks /> {blame}
       </p>
       <div className={styles.acts}>
         <PlayCounterexampleButton counterexample={counterexample} />

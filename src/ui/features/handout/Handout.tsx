@@ -5,7 +5,7 @@ import type { Term } from '../../../raft/types.ts';
 import { termColorsAt, printedLogsAt, type PrintedLog } from '../../../session/facts/handout.ts';
 import { isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import type { EventId } from '../../../trace/names.ts';
-import { termVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termInk.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
 import { useMediaQuery } from '../../state/roomStore.ts';
 import { useAllWords } from '../../state/language.tsx';
@@ -61,13 +61,13 @@ function HandoutSheet() {
           <h2>{words.marks}</h2>
           <ul className={styles.marks}>
             <li>
-              <i className={styles.cell} data-committed style={termVars(2, [1, 2])}>
+              <i className={styles.cell} data-committed style={termColorVars(2, [1, 2])}>
                 2
               </i>{' '}
               {words.committed}
             </li>
             <li>
-              <i className={styles.cell} style={termVars(2, [1, 2])}>
+              <i className={styles.cell} style={termColorVars(2, [1, 2])}>
                 2
               </i>{' '}
               {words.onDisk}
@@ -117,7 +117,7 @@ function Logs({ logs, coloured }: { logs: readonly PrintedLog[]; coloured: reado
             <td>
               {compacted > 0 && <span>≤{compacted} </span>}
               {entries.map(({ index, term, committed }) => (
-                <i key={index} className={styles.cell} data-committed={committed || undefined} style={termVars(term, coloured)}>
+                <i key={index} className={styles.cell} data-committed={committed || undefined} style={termColorVars(term, coloured)}>
                   {term}
                 </i>
               ))}

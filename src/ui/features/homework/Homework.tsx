@@ -18,10 +18,10 @@ import { writeTaskLink } from '../../../session/homework/taskLinks.ts';
 import { conditionContextOf } from '../../../session/lessons/holds.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
-import { IconButton, Segmented } from '../../components/Controls.tsx';
-import { Late, lazyPart } from '../../components/lazyPart.tsx';
+import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
-import { Said } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { judgeFile } from '../../state/bringFiles.ts';
 import { saveText } from '../../state/files.ts';
 import {
@@ -169,7 +169,7 @@ function GoalsField({ goals }: { goals: readonly TaskGoal[] }) {
           <li key={JSON.stringify(goal)}>
             <span className={styles.number}>{i + 1}</span>
             <span>
-              <Said still text={textOf(goal)} />
+              <RichTextView noLinks text={textOf(goal)} />
             </span>
             {isGoalMet(goal, seen) && (
               <span className={styles.now}>
@@ -409,8 +409,8 @@ function PasteAnswersForm({ isNone }: { isNone: boolean }) {
   );
 }
 
-const CodeTaskForm = lazyPart(async () => (await import('./CodeHomework.tsx')).CodeTaskForm);
-const CodeAnswers = lazyPart(async () => (await import('./CodeHomework.tsx')).CodeSubmissionsTable);
+const CodeTaskForm = lazyComponent(async () => (await import('./CodeHomework.tsx')).CodeTaskForm);
+const CodeAnswers = lazyComponent(async () => (await import('./CodeHomework.tsx')).CodeSubmissionsTable);
 
 /** The kind of form shown last, so that the teacher returns to it after trying a task. */
 let lastKind: 'run' | 'code' = 'run';
@@ -427,15 +427,15 @@ export function HomeworkPage() {
   const options = (['run', 'code'] as const).map((value) => ({ value, label: words.kinds[value] }));
   const kinds = (
     <div className={styles.kinds}>
-      <Segmented label={words.kind} value={kind} options={options} onChange={(next) => setKind((lastKind = next))} />
+      <SegmentedControl label={words.kind} value={kind} options={options} onChange={(next) => setKind((lastKind = next))} />
     </div>
   );
   return (
     <div className={styles.page} data-layout={useLayout()}>
-      <Late fallback={<div aria-busy="true" />}>
+      <LazyBoundary fallback={<div aria-busy="true" />}>
         {kind === 'code' ? <CodeTaskForm kinds={kinds} /> : draft !== null && <TaskForm draft={draft} kinds={kinds} />}
-      </Late>
-      <Late>{codeBatch === null ? <SubmittedAnswers /> : <CodeAnswers key={text} batch={codeBatch} />}</Late>
+      </LazyBoundary>
+      <LazyBoundary>{codeBatch === null ? <SubmittedAnswers /> : <CodeAnswers key={text} batch={codeBatch} />}</LazyBoundary>
     </div>
   );
 }

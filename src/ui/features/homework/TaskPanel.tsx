@@ -22,7 +22,7 @@ import { Button } from '../../components/Button.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
-import { Said } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { openTask, runNow, useAnswers, withHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
 import { useGhosts } from '../../state/lessons/walk.ts';
@@ -128,7 +128,7 @@ function AnswerView({ answer }: { answer: HomeworkAnswer }) {
             <li key={i}>
               <span className={styles.tick}>{holds && <Check size={14} aria-hidden />}</span>
               <span>
-                <Said still text={goal(asked)} />
+                <RichTextView noLinks text={goal(asked)} />
               </span>
               {first !== null && (
                 <button type="button" aria-label={words.goTo(plainText(goal(asked)))} onClick={() => page.first.seekEvent(first.event)}>

@@ -7,9 +7,9 @@ import type { KnownNodeState } from '../../../importers/known.ts';
 import type { LineRef } from '../../../importers/stamps.ts';
 import type { Role } from '../../../raft/types.ts';
 import type { MessageKind } from '../../../session/facts/messageKind.ts';
-import { RoleMark } from '../../components/NodeMarks.tsx';
+import { RoleIcon } from '../../components/NodeMarks.tsx';
 import { MessageShape } from '../../components/StageShapes.tsx';
-import { termColours, termVars } from '../../components/termInk.ts';
+import { termColors, termColorVars } from '../../components/termInk.ts';
 import { selectLine, showTabOfLogs, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { useLayout } from '../../state/roomStore.ts';
@@ -22,7 +22,7 @@ import textColumnStyles from './TextColumn.module.css';
  * event, or null if unknown.
  */
 export function EventIcon({ event, message, term }: { event: ImportedEvent; message: ImportedMessage | null; term: number | null }) {
-  const { fill, line, on } = term === null ? { fill: 'var(--n-2)', line: 'var(--n-5)', on: 'var(--n-8)' } : termColours(term);
+  const { fill, line, on } = term === null ? { fill: 'var(--n-2)', line: 'var(--n-5)', on: 'var(--n-8)' } : termColors(term);
   const { says } = event;
   if (says.tally !== undefined) return <span className={styles.tally}>{`${says.tally.granted}:${says.tally.refused}`}</span>;
   if (says.role !== undefined && event.kind === 'role') return <ImportedRoleIcon role={says.role} term={term} />;
@@ -31,7 +31,7 @@ export function EventIcon({ event, message, term }: { event: ImportedEvent; mess
       {message === null ? (
         nodeEventShape(event.kind, fill, on)
       ) : (
-        <g transform="scale(.75)" style={termVars(term ?? 0)}>
+        <g transform="scale(.75)" style={termColorVars(term ?? 0)}>
           <MessageShape kind={messageIconKindOf(message)} />
         </g>
       )}
@@ -50,7 +50,7 @@ export function ImportedRoleIcon({ role, term }: { role: Role | null; term: numb
   }
   return (
     <span className={styles.mark}>
-      <RoleMark node={{ role, status: 'up', currentTerm: term ?? 0 }} oldLeader={false} />
+      <RoleIcon node={{ role, status: 'up', currentTerm: term ?? 0 }} oldLeader={false} />
     </span>
   );
 }

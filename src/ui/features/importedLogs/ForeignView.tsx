@@ -6,8 +6,8 @@ import { type ReactNode, useEffect } from 'react';
 import { type CheckVerdict, linesOfViolation, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
 import { firstLogViolation, overallLogOutcome } from '../../../importers/checks/coverage.ts';
 import { Button } from '../../components/Button.tsx';
-import { IconButton, Segmented } from '../../components/Controls.tsx';
-import { termColours } from '../../components/termInk.ts';
+import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
+import { termColors } from '../../components/termInk.ts';
 import { showReading } from '../../state/importedLogs/bringLogs.ts';
 import {
   chooseInAnswer,
@@ -336,7 +336,7 @@ function PhoneLayout({ run }: { run: ReactNode }) {
   return (
     <main className={styles.narrow}>
       <div className={styles.tabs}>
-        <Segmented
+        <SegmentedControl
           label={words.label}
           value={tab}
           options={tabs.map((value) => ({ value, label: words[value] }))}
@@ -409,7 +409,7 @@ function ClusterSummary() {
     <dl className={styles.facts}>
       <div>
         <dt>{words.term}</dt>
-        <dd style={{ color: termColours(term ?? 0).ink }}>{term ?? words.unknown}</dd>
+        <dd style={{ color: termColors(term ?? 0).ink }}>{term ?? words.unknown}</dd>
       </div>
       <div>
         <dt>{words.leader}</dt>

@@ -5,7 +5,7 @@ import { useRef } from 'react';
 import type { ImportedMessage } from '../../../importers/foreignTrace.ts';
 import type { KnownNodeState } from '../../../importers/known.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
-import { termVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termInk.ts';
 import { useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
 import { useBox } from '../../state/useBox.ts';
@@ -114,7 +114,7 @@ function Node({ place, known, geometry, wroteSelectedLine, voteOf }: NodeProps) 
   const detail =
     tally !== null && role !== 'follower' ? words.votes(tally.granted, tally.refused) : voteOf === null ? '' : words.votedFor(voteOf);
   return (
-    <g data-form={role ?? 'unknown'} style={termVars(term ?? 0)} role="img" aria-label={words.node(place.id, known)}>
+    <g data-form={role ?? 'unknown'} style={termColorVars(term ?? 0)} role="img" aria-label={words.node(place.id, known)}>
       <g transform={`translate(${place.x} ${place.y})`}>
         {wroteSelectedLine && <circle r={disc + 12} className={styles.speaking} />}
         <NodeShape form={role ?? 'unknown'} radius={disc} numeral={term ?? words.unknownTerm} />
@@ -153,7 +153,7 @@ function MessageLine({
   const middle = pointOnTrack(track, 0.5);
   const isWhole = message.sent !== null && message.received !== null;
   return (
-    <g className={styles.message} style={termVars(message.term ?? 0)}>
+    <g className={styles.message} style={termColorVars(message.term ?? 0)}>
       <line
         x1={track.a.x}
         y1={track.a.y}
@@ -238,7 +238,7 @@ function Row({ label, node, columns }: { label: string; node: KnownNodeState; co
               <span
                 className={styles.cell}
                 data-known={term !== undefined || undefined}
-                style={term === undefined ? undefined : termVars(term)}
+                style={term === undefined ? undefined : termColorVars(term)}
                 title={words.entry(index, term ?? null)}
               >
                 {term ?? <span className="spoken">{words.there}</span>}

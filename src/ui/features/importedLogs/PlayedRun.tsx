@@ -6,7 +6,7 @@ import { type ReactNode, useState } from 'react';
 import { isPastMoment } from '../../../session/facts/story/storyMoments.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { termVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termInk.ts';
 import {
   type FollowedLogs,
   playHere,
@@ -93,7 +93,7 @@ function ElectionList({ played }: { played: FollowedLogs }) {
               <button
                 type="button"
                 className={styles.election}
-                style={termVars(replayed.term)}
+                style={termColorVars(replayed.term)}
                 aria-current={i === now ? 'step' : undefined}
                 aria-label={words.played.chapter(story, replayed)}
                 title={words.played.show}

@@ -4,7 +4,7 @@ import { Search } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { ImportedMessage } from '../../../importers/foreignTrace.ts';
 import { searchLogLines, type ImportedLogs, compactJsonLogLine } from '../../../session/importedLogs/logs.ts';
-import { Segmented } from '../../components/Controls.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
 import { showReading } from '../../state/importedLogs/bringLogs.ts';
 import { foreignStore, selectLine, showFile, showOnlyTold, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useForeignWords } from '../../state/language.tsx';
@@ -37,7 +37,7 @@ export function LogTextPanel() {
       <div className={styles.bar}>
         <FindField />
         {hasOthers && (
-          <Segmented
+          <SegmentedControl
             label={words.text.shown}
             value={onlyTold ? 'told' : 'all'}
             options={[

@@ -14,7 +14,7 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { significanceOf } from '../../../trace/grain.ts';
 import type { EventId } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
-import { Said } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { useCalm } from '../../state/calmParts.ts';
 import { useSchedule } from '../../state/files.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
@@ -217,7 +217,7 @@ function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
   const why = useMemo(() => explainEvent(events, event), [events, event]);
   return (
     <>
-      <InspectorHead kicker={kicker} title={<Said text={words.happened(event)} />} />
+      <InspectorHead kicker={kicker} title={<RichTextView text={words.happened(event)} />} />
       <div className={styles.block}>
         <WhyBlock why={why} answered />
       </div>

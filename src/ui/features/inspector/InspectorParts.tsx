@@ -9,9 +9,9 @@ import type { EventId, MessageId, VirtualMs } from '../../../trace/names.ts';
 import type { EventSideEffect } from '../../../i18n/en/happened/happened.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { IconButton } from '../../components/Controls.tsx';
-import { SectionTag } from '../../components/NodeMarks.tsx';
-import { Said } from '../../components/Said.tsx';
-import { termVars } from '../../components/termInk.ts';
+import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { RichTextView } from '../../components/Said.tsx';
+import { termColorVars } from '../../components/termInk.ts';
 import { useCalm } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { TEXT_PACE, useMotion } from '../../state/motion.ts';
@@ -115,7 +115,7 @@ export function FactTable({ title, columns, rows }: { title: string; columns: re
 /** Renders a term number, underlined in the term's colour. */
 export function TermValue({ term }: { term: Term }) {
   return (
-    <span className={factTableStyles.term} style={termVars(term)}>
+    <span className={factTableStyles.term} style={termColorVars(term)}>
       {term}
     </span>
   );
@@ -199,7 +199,7 @@ function Line({ link }: { link: CauseChainLink }) {
       <span className={styles.dot} aria-hidden />
       <span className={styles.text}>
         {link.state === 'expected' && <span className="spoken">{inspector.expected}</span>}
-        <Said text={why.link(link)} still={target !== null} />
+        <RichTextView text={why.link(link)} noLinks={target !== null} />
       </span>
     </>
   );
@@ -227,7 +227,7 @@ function MoreClauses({ clauses }: { clauses: readonly EventSideEffect[] }) {
         {clauses.map((clause, i) => (
           <li key={i} className={clausesStyles.row}>
             <span>
-              <Said text={clause.text} />
+              <RichTextView text={clause.text} />
             </span>
             {clause.numbers !== null && <span className={clausesStyles.value}>{clause.numbers}</span>}
           </li>
@@ -249,19 +249,19 @@ export function WhyBlock({ why, answered = false }: { why: Explanation; answered
     <section aria-label={plainText(question)} data-testid="why">
       <div className={styles.top}>
         <h3 className={styles.question}>
-          <Said text={question} still />
+          <RichTextView text={question} noLinks />
         </h3>
         {calm && sections.some((section) => section.includes('Fig. 2')) ? (
           <button type="button" className={styles.figure} title={yourTurn.showFigure2} onClick={() => showTab('right', 'figure2')}>
-            <SectionTag sections={sections} />
+            <PaperSectionTag sections={sections} />
           </button>
         ) : (
-          <SectionTag sections={sections} />
+          <PaperSectionTag sections={sections} />
         )}
       </div>
       {!answered && (
         <p className={styles.answer}>
-          <Said text={answer} />
+          <RichTextView text={answer} />
         </p>
       )}
       {checks.length > 0 && (
@@ -270,16 +270,16 @@ export function WhyBlock({ why, answered = false }: { why: Explanation; answered
             <li key={i} className={styles.check} data-state={state}>
               <span>
                 <span className="spoken">{inspector.rules[state]}</span>
-                <Said text={text} />
+                <RichTextView text={text} />
                 {paper.length > 0 && (
                   <span className={styles.paper}>
-                    <Said text={paper} />
+                    <RichTextView text={paper} />
                   </span>
                 )}
               </span>
               {value.length > 0 && (
                 <span className={styles.value}>
-                  <Said text={value} />
+                  <RichTextView text={value} />
                 </span>
               )}
             </li>
@@ -288,7 +288,7 @@ export function WhyBlock({ why, answered = false }: { why: Explanation; answered
       )}
       {remark.length > 0 && (
         <p className={styles.remark}>
-          <Said text={remark} />
+          <RichTextView text={remark} />
         </p>
       )}
       <CauseChain links={why.chain} />

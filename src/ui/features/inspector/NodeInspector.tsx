@@ -12,9 +12,9 @@ import type { WhatIfStep, Explanation } from '../../../session/facts/why/whyQues
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
-import { Segmented } from '../../components/Controls.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
-import { Said } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { useCalm } from '../../state/calmParts.ts';
 import { commandAndTell } from '../../state/clusterActs.ts';
 import { useAllWords } from '../../state/language.tsx';
@@ -61,7 +61,7 @@ function WhatIf({ node }: { node: NodeFrame }) {
         <span className={styles.lead} aria-hidden>
           {words.lead}
         </span>
-        <Segmented
+        <SegmentedControl
           label={words.label}
           value={step ?? ''}
           options={steps.map((value) => ({ value, label: words.steps[value] }))}
@@ -194,7 +194,7 @@ function OtherQuestions({ whys, onAsk }: { whys: readonly Explanation[]; onAsk: 
       {whys.map((why) => (
         <li key={questionKeyOf(why)}>
           <button type="button" className={inspectorStyles.link} onClick={() => onAsk(questionKeyOf(why))}>
-            <Said text={question(why)} still />
+            <RichTextView text={question(why)} noLinks />
           </button>
         </li>
       ))}

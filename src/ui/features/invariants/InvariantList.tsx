@@ -2,7 +2,7 @@
 import { Check, CircleAlert, CircleHelp } from 'lucide-react';
 import type { InvariantStatus } from '../../../session/contract/frame.ts';
 import { Button } from '../../components/Button.tsx';
-import { Said } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { pageTranslation, useAllWords } from '../../state/language.tsx';
 import styles from './InvariantList.module.css';
@@ -31,7 +31,7 @@ function InvariantRow({ invariant, onGo }: { invariant: InvariantStatus; onGo: (
         {violation !== null && (
           <>
             <p className={styles.detail}>
-              <Said text={breach(violation.detail)} />
+              <RichTextView text={breach(violation.detail)} />
             </p>
             <Button
               onClick={() => {

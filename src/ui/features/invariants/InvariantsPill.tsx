@@ -3,14 +3,14 @@ import { Check, CircleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
 import { detectStuckElection } from '../../../session/facts/stuck.ts';
-import { Late, lazyPart } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useUi } from '../../state/uiStore.ts';
 import styles from './InvariantsPill.module.css';
 
-const InvariantList = lazyPart(async () => (await import('./InvariantList.tsx')).InvariantList);
+const InvariantList = lazyComponent(async () => (await import('./InvariantList.tsx')).InvariantList);
 
 /** Shows whether the invariants hold at the cursor. A click opens the full list. */
 export function InvariantsPill({ short = false }: { short?: boolean }) {
@@ -46,9 +46,9 @@ export function InvariantsPill({ short = false }: { short?: boolean }) {
         </button>
       }
     >
-      <Late>
+      <LazyBoundary>
         <InvariantList onGo={() => setOpen(false)} />
-      </Late>
+      </LazyBoundary>
     </Popover>
   );
 }

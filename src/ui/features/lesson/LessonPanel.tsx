@@ -11,10 +11,10 @@ import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { fewestActionsToSolve, type GoalStatus, goalStatus, isPracticeStepDone } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { Glossed } from '../../components/Glossed.tsx';
+import { GlossaryText } from '../../components/Glossed.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
-import { SectionTag } from '../../components/NodeMarks.tsx';
-import { OnButton, Reading, Reply } from '../../components/Reading.tsx';
+import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { ContinueButton, ReadingPane, FeedbackText } from '../../components/Reading.tsx';
 import { useCalm } from '../../state/calmParts.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import {
@@ -124,7 +124,7 @@ function LessonFoot({ view }: { view: LessonView }) {
           {words.skip}
         </Button>
       )}
-      <OnButton
+      <ContinueButton
         ready={plays || (asks && !open)}
         disabledReason={open ? words.whyNotYet[asks ? 'answer' : looks ? 'saw' : 'goal'] : null}
         onClick={({ detail }) => {
@@ -134,7 +134,7 @@ function LessonFoot({ view }: { view: LessonView }) {
         }}
       >
         {plays ? words.toTheEnd : asks ? words.findOut : last ? words.finish : words.next}
-      </OnButton>
+      </ContinueButton>
     </>
   );
 }
@@ -171,7 +171,7 @@ function LessonSummary({ lesson: { card } }: { lesson: CourseLesson }) {
         <dd>{card.end}</dd>
         <dt>{words.rule}</dt>
         <dd>
-          <Glossed text={card.rule} /> <SectionTag sections={card.cites} />
+          <GlossaryText text={card.rule} /> <PaperSectionTag sections={card.cites} />
         </dd>
       </dl>
       {ask !== null && (
@@ -213,9 +213,9 @@ function CardFoot({ lesson }: { lesson: CourseLesson }) {
           {words.card.course}
         </Button>
       )}
-      <OnButton onClick={() => (next === null ? showOverRun('course') : void openLesson(page, next.id))} title={next?.question}>
+      <ContinueButton onClick={() => (next === null ? showOverRun('course') : void openLesson(page, next.id))} title={next?.question}>
         {next === null ? words.card.course : words.next}
-      </OnButton>
+      </ContinueButton>
     </>
   );
 }
@@ -253,7 +253,7 @@ function PracticeStep({ view: { lesson, at }, step }: { view: LessonView; step: 
         </h2>
         {step.words !== '' && (
           <p className={body.words}>
-            <Glossed text={step.words} />
+            <GlossaryText text={step.words} />
           </p>
         )}
       </div>
@@ -276,9 +276,9 @@ function PracticeStep({ view: { lesson, at }, step }: { view: LessonView; step: 
           ))}
         </div>
       )}
-      {!done && help.includes('hint') && <Reply className={body.words}>{step.hint}</Reply>}
-      {!done && help.includes('show') && <Reply className={body.words}>{step.show.text}</Reply>}
-      {done && step.after !== null && <Reply className={body.after}>{step.after}</Reply>}
+      {!done && help.includes('hint') && <FeedbackText className={body.words}>{step.hint}</FeedbackText>}
+      {!done && help.includes('show') && <FeedbackText className={body.words}>{step.show.text}</FeedbackText>}
+      {done && step.after !== null && <FeedbackText className={body.after}>{step.after}</FeedbackText>}
     </>
   );
 }
@@ -302,7 +302,7 @@ function StepBody({ view }: { view: LessonView }) {
             {words.kind[step.kind]}
           </h2>
           <p className={body.words}>
-            <Glossed text={step.words} />
+            <GlossaryText text={step.words} />
           </p>
         </>
       );
@@ -345,14 +345,14 @@ export function LessonContent({ view }: { view: LessonView }) {
       ) : (
         <LessonHead view={view} card={card} />
       )}
-      <Reading
+      <ReadingPane
         page={[lesson.id, at, card, phase, looks].join()}
         focused
-        foot={card ? <CardFoot lesson={lesson} /> : <LessonFoot view={view} />}
+        footer={card ? <CardFoot lesson={lesson} /> : <LessonFoot view={view} />}
         onClick={() => hurry(page)}
       >
         {card ? <LessonSummary lesson={lesson} /> : <StepBody key={`${lesson.id} ${at}`} view={view} />}
-      </Reading>
+      </ReadingPane>
     </div>
   );
 }

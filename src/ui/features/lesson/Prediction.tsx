@@ -6,8 +6,8 @@ import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { highestTerm, currentLeader, findNode } from '../../../session/facts/clusterFacts.ts';
 import type { LessonAnswer } from '../../../session/lessons/lessonAnswers.ts';
 import { Button } from '../../components/Button.tsx';
-import { Glossed } from '../../components/Glossed.tsx';
-import { termColours, termVars } from '../../components/termInk.ts';
+import { GlossaryText } from '../../components/Glossed.tsx';
+import { termColors, termColorVars } from '../../components/termInk.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import { changeAttempt, useAttempt, usePhase } from '../../state/lessons/walk.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
@@ -48,7 +48,7 @@ function Cells({ terms, next = false }: { terms: readonly number[]; next?: boole
   return (
     <ol className={styles.cells}>
       {terms.map((term, i) => (
-        <li key={i} style={termVars(term)} data-term aria-label={words.place(i + 1, term)}>
+        <li key={i} style={termColorVars(term)} data-term aria-label={words.place(i + 1, term)}>
           t{term}
         </li>
       ))}
@@ -109,7 +109,7 @@ function LogInput({ node, drawn, onDraw }: DrawingProps) {
             type="button"
             aria-label={words.drawing.term(term)}
             className={styles.term}
-            style={{ background: termColours(term).fill, color: termColours(term).on }}
+            style={{ background: termColors(term).fill, color: termColors(term).on }}
             onClick={() => add(term)}
           >
             {term}
@@ -146,7 +146,7 @@ export function PredictionStepView({ view: { lesson, at }, step }: { view: Lesso
     <>
       {step.words !== '' && (
         <p className={stepBodyStyles.words}>
-          <Glossed text={step.words} />
+          <GlossaryText text={step.words} />
         </p>
       )}
       <h2 id={heading} className={stepBodyStyles.question} data-heading tabIndex={-1}>

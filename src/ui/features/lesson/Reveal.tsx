@@ -13,10 +13,10 @@ import {
   correctOptionIndexes,
 } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
-import { Glossed } from '../../components/Glossed.tsx';
-import { SectionTag } from '../../components/NodeMarks.tsx';
-import { Reply } from '../../components/Reading.tsx';
-import { termColours } from '../../components/termInk.ts';
+import { GlossaryText } from '../../components/Glossed.tsx';
+import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { FeedbackText } from '../../components/Reading.tsx';
+import { termColors } from '../../components/termInk.ts';
 import { useCalm } from '../../state/calmParts.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import { changeAttempt, playAgain, useAttempt, usePhase, useRevealed } from '../../state/lessons/walk.ts';
@@ -94,7 +94,7 @@ export function RevealStepView({ view: { lesson, at }, step }: { view: LessonVie
         <PredictionOutcome asked={asked} answer={answer} plays={plays} title={step.title}>
           {step.words !== '' && (
             <p>
-              <Glossed text={step.words} />
+              <GlossaryText text={step.words} />
             </p>
           )}
           <ol className={styles.rules}>
@@ -140,7 +140,7 @@ function Rule({ rule: { number, event, left, sign, right, terms, names, so, cite
         <span>{names}</span>
       </p>
       <p className={styles.so}>
-        {so} {!calm && <SectionTag sections={[cites]} />}
+        {so} {!calm && <PaperSectionTag sections={[cites]} />}
       </p>
     </li>
   );
@@ -148,7 +148,7 @@ function Rule({ rule: { number, event, left, sign, right, terms, names, so, cite
 
 /** Renders a compared value, in its term's colour if it is a term. */
 function ComparedValue({ value, isTerm }: { value: RevealedRule['left']; isTerm: boolean }) {
-  return <span style={isTerm && typeof value === 'number' ? { color: termColours(value).ink } : undefined}>{value ?? '–'}</span>;
+  return <span style={isTerm && typeof value === 'number' ? { color: termColors(value).ink } : undefined}>{value ?? '–'}</span>;
 }
 
 /** Asks what the user observed, answered with one click. A wrong choice replays the segment and explains what contradicts it. */
@@ -178,7 +178,9 @@ function ObservationQuestion({ lesson, at, step }: { lesson: string; at: number;
         chosen={last === null ? null : open.indexOf(last)}
         onChoose={choose}
       />
-      {last !== null && <Reply className={body.words}>{`${step.saw[last]?.because ?? ''}${done ? '' : ` ${words.lookAgain}.`}`}</Reply>}
+      {last !== null && (
+        <FeedbackText className={body.words}>{`${step.saw[last]?.because ?? ''}${done ? '' : ` ${words.lookAgain}.`}`}</FeedbackText>
+      )}
     </>
   );
 }

@@ -5,7 +5,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { createSearch } from '../../../base/search.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
-import { IconButton, Segmented } from '../../components/Controls.tsx';
+import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { useAskedWords, useLibraryWords } from '../../state/language.tsx';
 import { openOffered } from '../../state/offered.ts';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -252,7 +252,7 @@ function Filters({ filter, onChange }: { filter: Filter; onChange: (filter: Filt
   const { filter: words, level } = useLibraryWords().library;
   return (
     <>
-      <Segmented
+      <SegmentedControl
         label={words.label}
         value={filter.notSeen ? 'notSeen' : 'all'}
         options={[
@@ -261,7 +261,7 @@ function Filters({ filter, onChange }: { filter: Filter; onChange: (filter: Filt
         ]}
         onChange={(which) => onChange({ ...filter, notSeen: which === 'notSeen' })}
       />
-      <Segmented
+      <SegmentedControl
         label={level.label}
         value={String(filter.level ?? 'any')}
         options={[

@@ -6,8 +6,8 @@ import { sketches } from 'virtual:sketches';
 import { colorTermsInOrder } from '../../../session/facts/colouredTerms.ts';
 import { type ThumbnailPath, thumbnailSize } from '../../../session/facts/sketch.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
-import { SectionTag } from '../../components/NodeMarks.tsx';
-import { termColours } from '../../components/termInk.ts';
+import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { termColors } from '../../components/termInk.ts';
 import { useLibraryWords } from '../../state/language.tsx';
 import type { Bookmark } from '../../state/storyWalk.ts';
 import type { LibraryItem } from './librarySteps.ts';
@@ -39,7 +39,7 @@ export const TimelineThumbnail = memo(function Picture({ paths, small = false, p
   return (
     <svg className={small ? styles.small : styles.picture} viewBox={`0 0 ${thumbnailSize.width} ${thumbnailSize.height}`} aria-hidden>
       {paths.map(([mark, term, path]) => {
-        const { fill, line } = termColours(term, terms);
+        const { fill, line } = termColors(term, terms);
         return (
           <path
             key={`${mark} ${path.slice(0, 24)} ${term}`}
@@ -94,7 +94,7 @@ export const LibraryCard = memo(function Card({ item, mark, current, onOpen }: C
           <span className={styles.meta}>
             <DifficultyLevel level={item.level} />{' '}
             {minutes !== undefined && <span title={library.minutesTitle}>{library.minutes(minutes)}</span>}{' '}
-            <SectionTag sections={item.cites} /> <ProgressBadge mark={mark} />
+            <PaperSectionTag sections={item.cites} /> <ProgressBadge mark={mark} />
           </span>
           {item.seenIn !== null && <span className={styles.seenIn}>{zoo.seenIn(item.seenIn)}</span>}
         </span>

@@ -2,13 +2,13 @@
 import { memo } from 'react';
 import type { Term } from '../../../raft/types.ts';
 import type { LogCellStatus } from '../../../session/facts/clusterFacts.ts';
-import { termVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { KeyItem } from './matrixModel.ts';
 import { Triangle } from './MatrixRow.tsx';
 import cellStyles from './LogCell.module.css';
 import styles from './LogKey.module.css';
-import { Explained } from '../../components/Glossed.tsx';
+import { GlossaryWord } from '../../components/Glossed.tsx';
 
 /** Renders the legend of the log matrix for the given items. Each sample has the colour of its term in `terms`, or else of `term`. */
 export function LogKey({
@@ -26,7 +26,7 @@ export function LogKey({
   return (
     <ul className={styles.key} aria-label={words.key}>
       {items.map((item) => (
-        <li key={item} style={termVars(terms.get(item) ?? term)}>
+        <li key={item} style={termColorVars(terms.get(item) ?? term)}>
           <Sample item={item} />
           {item === 'applied' || item === 'matchIndex' || item === 'nextIndex' ? <Dotted what={item} /> : words.keys[item]}
         </li>
@@ -42,9 +42,9 @@ export function LogKey({
 
 const Dotted = memo(function Dotted({ what }: { what: 'applied' | 'matchIndex' | 'nextIndex' | 'noOp' }) {
   return (
-    <Explained what={what} inText>
+    <GlossaryWord entry={what} inText>
       {useAllWords().logs.keys[what]}
-    </Explained>
+    </GlossaryWord>
   );
 });
 

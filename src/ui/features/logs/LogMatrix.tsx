@@ -20,7 +20,7 @@ import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { committedIndex, highestTerm, lastLogIndex, currentLeader } from '../../../session/facts/clusterFacts.ts';
 import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
-import { Late, lazyPart } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useMotionGate } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
@@ -45,8 +45,8 @@ import { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogMatrix.module.css';
 
 const loadLessonParts = () => import('./LogsLessonLayer.tsx');
-const DrawnRow = lazyPart(async () => (await loadLessonParts()).DrawnRow);
-const LessonLayer = lazyPart(async () => (await loadLessonParts()).LogsLessonLayer);
+const DrawnRow = lazyComponent(async () => (await loadLessonParts()).DrawnRow);
+const LessonLayer = lazyComponent(async () => (await loadLessonParts()).LogsLessonLayer);
 
 /**
  * Renders all nodes' logs as rows, aligned by index. Only the columns near the visible area are in the DOM. `plain` hides the
@@ -141,17 +141,17 @@ export function LogMatrix({
                   gate={gate}
                 />
                 {drawn !== null && i === drawnAt && (
-                  <Late fallback={<div style={{ height: sizes.pitch }} />}>
+                  <LazyBoundary fallback={<div style={{ height: sizes.pitch }} />}>
                     <DrawnRow drawn={drawn} node={node} axis={axis} sizes={sizes} />
-                  </Late>
+                  </LazyBoundary>
                 )}
               </Fragment>
             ))}
             <MatrixOverlay frame={frame} model={model} sizes={sizes} height={height} drawnAt={drawnAt} />
             {marks !== null && (
-              <Late>
+              <LazyBoundary>
                 <LessonLayer marks={marks} matrix={{ frame, axis, sizes, height: height - 2 }} onWidth={setTold} />
-              </Late>
+              </LazyBoundary>
             )}
           </div>
         </div>

@@ -4,8 +4,8 @@ import { memo, useState } from 'react';
 import type { Entry, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { type LogCellStatus, entryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
-import { Animated, type StyleChange } from '../../components/Animated.tsx';
-import { termVars } from '../../components/termInk.ts';
+import { Animated, type StyleAnimation } from '../../components/Animated.tsx';
+import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { MotionGate } from '../../state/motion.ts';
 import { columnX, lineX, type LogColumns, type MatrixSizes, TERM_ONLY } from './geometry.ts';
@@ -27,7 +27,7 @@ export interface LogCellProps {
   gate: MotionGate;
 }
 
-const FILL: StyleChange = { styles: { clipPath: ['inset(0% 100% 0% 0%)', 'inset(0% 0% 0% 0%)'] }, seconds: 0.18, linear: true };
+const FILL: StyleAnimation = { styles: { clipPath: ['inset(0% 100% 0% 0%)', 'inset(0% 0% 0% 0%)'] }, seconds: 0.18, linear: true };
 const isCommitted = (fate: LogCellStatus) => fate === 'committed' || fate === 'committedHere';
 
 /** Renders one log entry of one node. When the entry becomes committed, the cell fills from left to right. */
@@ -55,7 +55,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
       data-down={down || undefined}
       data-selected={selected || undefined}
       data-broken={broken || undefined}
-      style={{ ...termVars(entry.term), left: x, width }}
+      style={{ ...termColorVars(entry.term), left: x, width }}
     >
       <CellFace entry={entry} fate={fillingFrom ?? fate} />
       {fillingFrom !== null && (
@@ -85,7 +85,7 @@ export function CellFace({ entry, fate }: { entry: Entry; fate: LogCellStatus })
   );
 }
 
-const COLLAPSE: StyleChange = { styles: { transform: ['scaleX(1)', 'scaleX(0)'], opacity: ['1', '0.6'] }, seconds: 0.24 };
+const COLLAPSE: StyleAnimation = { styles: { transform: ['scaleX(1)', 'scaleX(0)'], opacity: ['1', '0.6'] }, seconds: 0.24 };
 const none: readonly Entry[] = [];
 
 /** Briefly keeps truncated entries on screen, and collapses them to the left. */
@@ -116,7 +116,7 @@ function Ghosts({
       key={`${entry.index} ${entry.term}`}
       aria-hidden
       className={logCellStyles.ghost}
-      style={{ ...termVars(entry.term), left: xOf(entry.index), width }}
+      style={{ ...termColorVars(entry.term), left: xOf(entry.index), width }}
     >
       <Animated
         className={logCellStyles.collapsing}
@@ -231,7 +231,7 @@ function Snapshot({ node, axis, sizes }: { node: NodeFrame; axis: LogColumns; si
     <div
       className={styles.snapshot}
       data-down={node.status === 'down' || undefined}
-      style={{ ...termVars(node.snapshotTerm), width }}
+      style={{ ...termColorVars(node.snapshotTerm), width }}
       title={words.snapshotTitle(node)}
       data-testid={`snapshot-${node.id}`}
     >

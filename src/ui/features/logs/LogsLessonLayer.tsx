@@ -7,7 +7,7 @@ import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { committedIndex, entryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
 import { keepMomentsThatOccurred, type RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
 import type { GoalPreview } from '../../../session/lessons/practice.ts';
-import { termVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords, useLessonWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import type { DrawnLog, LessonMarks } from '../../state/pointing.ts';
@@ -115,7 +115,7 @@ function Gone({ node, row, lost, matrix }: { node: NodeFrame; row: number; lost:
   return (
     <div className={styles.gone} style={{ left: goneX(node, matrix), top: sizes.heads + row * sizes.pitch, height: sizes.cellHeight }}>
       {shown.map(({ entry }) => (
-        <div key={entry.index} className={styles.struck} style={{ ...termVars(entry.term), width: sizes.cell }}>
+        <div key={entry.index} className={styles.struck} style={{ ...termColorVars(entry.term), width: sizes.cell }}>
           <CellFace entry={entry} fate="memory" />
         </div>
       ))}
@@ -161,7 +161,13 @@ export function DrawnRow({
             />
           ) : null;
         return (
-          <span key={index} className={styles.rowCell} style={{ ...at, ...termVars(term) }} data-term data-differs={differs || undefined}>
+          <span
+            key={index}
+            className={styles.rowCell}
+            style={{ ...at, ...termColorVars(term) }}
+            data-term
+            data-differs={differs || undefined}
+          >
             {words.cellTerm(term)}
           </span>
         );

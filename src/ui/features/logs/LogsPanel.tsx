@@ -4,7 +4,7 @@ import { clusterConfig, voterSetsOf } from '../../../session/facts/members/membe
 import { tolerableNodeFailures } from '../../../session/facts/logFacts.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
-import { Explained } from '../../components/Glossed.tsx';
+import { GlossaryWord } from '../../components/Glossed.tsx';
 import { useLayout, useMediaQuery } from '../../state/roomStore.ts';
 import { axisOf, cellWidth, sizesFor } from './geometry.ts';
 import { LogMatrix } from './LogMatrix.tsx';
@@ -67,7 +67,7 @@ export function LogsPanel() {
           </div>
           {frame.hidesConclusions !== true && (
             <span className={styles.majority}>
-              <Explained what="majority">{words.majority(voterSetsOf(clusterConfig(frame).config, frame))}</Explained>
+              <GlossaryWord entry="majority">{words.majority(voterSetsOf(clusterConfig(frame).config, frame))}</GlossaryWord>
               {spare !== null && (
                 <span className={styles.spare} title={words.spareTitle(spare)}>
                   {words.spare(spare)}

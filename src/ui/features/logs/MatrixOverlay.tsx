@@ -6,7 +6,7 @@ import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { committedIndex, entryAt, lastLogIndex, votesNeeded } from '../../../session/facts/clusterFacts.ts';
 import { type CopyCountSource, votersOf } from '../../../session/facts/entryCopies.ts';
 import type { DoomedEntryBlock } from '../../../session/facts/logFacts.ts';
-import { termVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
 import { bracketX, copyLetters, type MatrixModel } from './matrixModel.ts';
@@ -60,7 +60,7 @@ function DoomNote({
 }) {
   const words = useAllWords().logs;
   return (
-    <div className={styles.note} style={{ ...termVars(term), left: x, top, height }}>
+    <div className={styles.note} style={{ ...termColorVars(term), left: x, top, height }}>
       <i className={styles.bracket} aria-hidden />
       <p style={{ marginTop: place.top, height: place.height }}>
         <strong>{words.doomCopies(run)}</strong>

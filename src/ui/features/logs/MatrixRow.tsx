@@ -6,9 +6,9 @@ import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { isStaleLeader, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
 import { clusterConfig, type MembershipStatus, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
-import { Explained } from '../../components/Glossed.tsx';
-import { NodeName, RoleMark } from '../../components/NodeMarks.tsx';
-import { termVars } from '../../components/termInk.ts';
+import { GlossaryWord } from '../../components/Glossed.tsx';
+import { NodeName, RoleIcon } from '../../components/NodeMarks.tsx';
+import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { MotionGate } from '../../state/motion.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
@@ -45,7 +45,7 @@ const RowHead = memo(
         title={node.error ?? undefined}
         onClick={() => onSelect(node.id)}
       >
-        <RoleMark node={node} oldLeader={oldLeader} />
+        <RoleIcon node={node} oldLeader={oldLeader} />
         <span className={styles.name}>
           <NodeName id={node.id} />
         </span>
@@ -92,19 +92,19 @@ const LeaderMarks = memo(function LeaderMarks({
   const middle = (index: LogIndex) => columnX(axis, sizes, index) + sizes.cell / 2;
   return (
     // Hidden from screen readers, because the leader's inspector has the same numbers in a table.
-    <div className={styles.lane} style={termVars(term)} aria-hidden>
+    <div className={styles.lane} style={termColorVars(term)} aria-hidden>
       {free && <i className={styles.slot} style={{ left: columnX(axis, sizes, Math.max(next, axis.base + 1)), width: sizes.cell }} />}
       {match > axis.base && (
         <span className={styles.mark} style={{ left: middle(match) }} title={words.matchTitle(leader, peer, match)}>
-          <Explained what="matchIndex" now={words.matchTitle(leader, peer, match)} inText>
+          <GlossaryWord entry="matchIndex" currentValue={words.matchTitle(leader, peer, match)} inText>
             <i className={styles.dot} />
-          </Explained>
+          </GlossaryWord>
         </span>
       )}
       <span className={styles.mark} style={{ left: middle(Math.max(next, axis.base + 1)) }} title={words.nextTitle(leader, peer, next)}>
-        <Explained what="nextIndex" now={words.nextTitle(leader, peer, next)} inText>
+        <GlossaryWord entry="nextIndex" currentValue={words.nextTitle(leader, peer, next)} inText>
           <Triangle />
-        </Explained>
+        </GlossaryWord>
       </span>
     </div>
   );
@@ -123,7 +123,7 @@ const PinnedMatch = memo(function PinnedMatch({
   match: LogIndex;
 }) {
   return (
-    <span className={styles.pinned} style={termVars(term)} title={useAllWords().logs.matchTitle(leader, peer, match)}>
+    <span className={styles.pinned} style={termColorVars(term)} title={useAllWords().logs.matchTitle(leader, peer, match)}>
       {match}
       <i className={styles.dot} />
     </span>

@@ -17,8 +17,8 @@ import {
 import { describeRequestRefusal } from '../../../session/facts/members/requestRefusal.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { Said } from '../../components/Said.tsx';
-import { Segmented } from '../../components/Controls.tsx';
+import { RichTextView } from '../../components/Said.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
 import { addNode, answerTo } from '../../state/clusterActs.ts';
 import { useAskedWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
@@ -69,7 +69,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
   return (
     <Dialog
       title={words.title}
-      detail={<Said text={words.now(inForce)} still />}
+      detail={<RichTextView text={words.now(inForce)} noLinks />}
       onClose={onClose}
       width={560}
       footer={
@@ -97,7 +97,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
                 {status === 'down' && words.crashed}
               </span>
             </span>
-            <Segmented
+            <SegmentedControl
               label={words.placeOf(id)}
               value={chosen[id] ?? now[id] ?? 'out'}
               options={seats.map((value) => ({ value, ...words.seats[value] }))}
@@ -112,7 +112,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
       <PlanView plan={plan} option={membership} />
       {refused !== null && (
         <p role="alert" className={styles.refused}>
-          <Said text={words.refused(refused)} />
+          <RichTextView text={words.refused(refused)} />
         </p>
       )}
     </Dialog>
@@ -127,7 +127,7 @@ function PlanView({ plan, option }: { plan: ConfigChangePlan; option: RaftOption
     <section className={styles.plan} aria-label={words.willHappen} aria-live="polite" data-kind={kind}>
       <h3>{words.plans[kind === 'none' ? option : kind]}</h3>
       <p>
-        <Said text={words.plan(plan)} still />
+        <RichTextView text={words.plan(plan)} noLinks />
       </p>
       {steps.length > 0 && (
         <ol className={styles.steps}>

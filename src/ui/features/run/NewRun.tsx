@@ -7,10 +7,18 @@ import { bugZoo } from '../../../bugs/zoo.ts';
 import { clusterOptionTable } from '../../../session/facts/optionBook.ts';
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import { getAutosaver } from '../../../session/page/storage/keeping.ts';
-import { BarWindow } from '../../components/AtButton.tsx';
+import { TopBarPopover } from '../../components/AtButton.tsx';
 import { Button } from '../../components/Button.tsx';
-import { IconButton, Segmented } from '../../components/Controls.tsx';
-import { ChoiceField, FieldNote, NumberField, OptionField, RangeField, type Remarks, Switch } from '../../components/Field.tsx';
+import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
+import {
+  ChoiceField,
+  FieldNote,
+  NumberField,
+  ClusterOptionField,
+  RangeField,
+  type ValidationMessages,
+  Switch,
+} from '../../components/Field.tsx';
 import { pageTranslation, useAskedWords, useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { roomStore } from '../../state/roomStore.ts';
@@ -35,7 +43,7 @@ export interface RunFormPartProps {
   change: (is: Partial<RunForm>) => void;
 }
 
-const remarksOn = ({ errors, warnings }: RunFormValidation, field: RunField): Remarks => ({
+const remarksOn = ({ errors, warnings }: RunFormValidation, field: RunField): ValidationMessages => ({
   errors: errors.filter((remark) => remark.field === field),
   warnings: warnings.filter((remark) => remark.field === field),
 });
@@ -73,7 +81,7 @@ function TimingPart({ form, checked, change }: RunFormPartProps) {
   return (
     <section className={styles.part}>
       <ChoiceField label={<h3>{words.timing}</h3>} sentence={words.presets[shown].sentence}>
-        <Segmented
+        <SegmentedControl
           label={words.timingPreset}
           value={shown}
           options={names.map((name) => ({ value: name, label: words.presets[name].label }))}
@@ -178,7 +186,7 @@ function RaftPart({ form, checked, change }: RunFormPartProps) {
     <section className={styles.part}>
       <h3>{words.raft}</h3>
       {clusterOptionTable.map((entry) => (
-        <OptionField
+        <ClusterOptionField
           key={entry.key}
           entry={entry}
           value={form.options[entry.key]}
@@ -240,11 +248,11 @@ export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: 
   const broken = checked.errors.length;
   const changed = countChangedSettings(form);
   return (
-    <BarWindow anchor="newRun" title={run.title} width={392} onClose={onClose}>
+    <TopBarPopover anchor="newRun" title={run.title} width={392} onClose={onClose}>
       <form className={styles.form} onSubmit={start} noValidate>
         <div className={styles.head}>
           <h2>{run.howMany}</h2>
-          <Segmented label={run.fields.size.label} value={form.size} options={sizes} onChange={(size) => change({ size })} />
+          <SegmentedControl label={run.fields.size.label} value={form.size} options={sizes} onChange={(size) => change({ size })} />
           <p className={styles.gives} aria-live="polite">
             {run.gives(Number(form.size))}
           </p>
@@ -264,7 +272,7 @@ export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: 
           <div className={styles.more}>
             <div className={styles.beginning}>
               <span>{newRun.label}</span>
-              <Segmented
+              <SegmentedControl
                 label={newRun.label}
                 value={beginning}
                 options={[
@@ -282,6 +290,6 @@ export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: 
           </div>
         )}
       </form>
-    </BarWindow>
+    </TopBarPopover>
   );
 }

@@ -9,9 +9,9 @@ import { isLinkHash } from '../../../session/links/link.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
-import { Dialog, type DialogRoom } from '../../components/Dialog.tsx';
-import { Late } from '../../components/lazyPart.tsx';
-import { LinkField, useCopying } from '../../components/LinkField.tsx';
+import { Dialog, type DialogArea } from '../../components/Dialog.tsx';
+import { LazyBoundary } from '../../components/lazyPart.tsx';
+import { LinkField, useCopyToClipboard } from '../../components/LinkField.tsx';
 import { addressBar } from '../../state/address/runHistory.ts';
 import { addressOfRun, type LinkParts, namedOnShow } from '../../state/address/shareable.ts';
 import { embedLines, type EmbedPanel, embedPanels, usualWishes } from '../../state/embed/wishes.ts';
@@ -56,7 +56,7 @@ function EmbedSnippet({ link }: { link: string }) {
   const field = useRef<HTMLTextAreaElement>(null);
   const heading = useId();
   const lines = embedLines(link, panels, title);
-  const { copied, copy, said } = useCopying(lines, field);
+  const { copied, copy, buttonLabel } = useCopyToClipboard(lines, field);
   const toggle = (panel: EmbedPanel) => setPanels(embedPanels.filter((each) => panels.includes(each) !== (each === panel)));
   return (
     <section className={styles.embed} aria-labelledby={heading}>
@@ -87,7 +87,7 @@ function EmbedSnippet({ link }: { link: string }) {
           onFocus={(event) => event.target.select()}
         />
         <Button icon={copied ? <Check size={14} /> : <Copy size={14} />} onClick={() => void copy()}>
-          <span aria-live="polite">{said}</span>
+          <span aria-live="polite">{buttonLabel}</span>
         </Button>
       </div>
     </section>
@@ -221,7 +221,7 @@ function selectedText(selection: Selection, words: OnDemandWords['share']['selec
 const WIDTH = 648;
 
 /** Returns the bounds of the right column, or null on a phone, which has none. */
-function rightColumnBounds(): DialogRoom | null {
+function rightColumnBounds(): DialogArea | null {
   const column = document.querySelector('[data-region=right]');
   if (column === null) return null;
   const { scale } = roomStore.getState();
@@ -258,12 +258,12 @@ export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictur
         </div>
         <QrCode link={link} />
       </div>
-      <Late>
+      <LazyBoundary>
         <ImageExport link={link} held={held} parts={pictured} />
-      </Late>
-      <Late>
+      </LazyBoundary>
+      <LazyBoundary>
         <EmbedSnippet link={link} />
-      </Late>
+      </LazyBoundary>
     </Dialog>
   );
 }

@@ -7,9 +7,9 @@ import { type LastWriteStatus, lastWriteStatus } from '../../../session/facts/he
 import type { Violation } from '../../../trace/verdict.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { Explained } from '../../components/Glossed.tsx';
-import { Said, Spoken } from '../../components/Said.tsx';
-import { termColours } from '../../components/termInk.ts';
+import { GlossaryWord } from '../../components/Glossed.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
+import { termColors } from '../../components/termInk.ts';
 import { useCalm } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
@@ -23,14 +23,14 @@ export function HeadlineTitle({ title, explained = false }: Pick<ReturnType<Firs
   return title.map(({ text, term, tone }, i) => (
     <span key={i}>
       {i > 0 && ' '}
-      <span className={styles.part} data-tone={tone} style={term === null ? undefined : { color: termColours(term).ink }}>
+      <span className={styles.part} data-tone={tone} style={term === null ? undefined : { color: termColors(term).ink }}>
         {text.map((part, at) =>
           explained && i === 0 && typeof part !== 'string' && 'term' in part.names ? (
-            <Explained key={at} what="term" now={String(part.names.term)} inText>
+            <GlossaryWord key={at} entry="term" currentValue={String(part.names.term)} inText>
               {part.text}
-            </Explained>
+            </GlossaryWord>
           ) : (
-            <Said key={at} text={[part]} />
+            <RichTextView key={at} text={[part]} />
           ),
         )}
       </span>
@@ -96,9 +96,9 @@ export function Caption() {
         <HeadlineTitle title={title} />
       </h2>
       <p className={styles.detail} title={plainText(detail)}>
-        <Said text={detail} />
+        <RichTextView text={detail} />
       </p>
-      <Spoken text={whole} quietMs={QUIET_MS} first={whole} />
+      <LiveAnnouncement text={whole} minIntervalMs={QUIET_MS} initialText={whole} />
     </div>
   );
 }

@@ -3,7 +3,7 @@
 import { memo } from 'react';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Envelope } from '../../../trace/event.ts';
-import { slotColours } from '../../components/termInk.ts';
+import { paletteSlotColors } from '../../components/termInk.ts';
 import { type CutState, linkKey, type NodePair } from '../../viz/cutLines.ts';
 import { halfArrowPath } from '../../viz/glyphPaths.ts';
 import { lerpPoint, segmentIntersection, distance, type Segment, shortenSegment } from '../../viz/plane.ts';
@@ -102,7 +102,7 @@ export const Hatches = memo(function Hatches() {
 });
 
 function Hatch({ id, slot, pitch, width }: { id: string; slot: number; pitch: number; width: number }) {
-  const { fill, line } = slotColours(slot);
+  const { fill, line } = paletteSlotColors(slot);
   return (
     <pattern id={id} width={pitch} height={pitch} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
       <rect width={pitch} height={pitch} style={{ fill: `color-mix(in srgb, ${fill} 10%, var(--n-0))` }} />

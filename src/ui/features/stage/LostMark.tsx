@@ -5,7 +5,7 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { senderTerm } from '../../../trace/grain.ts';
 import type { MessageId, VirtualMs } from '../../../trace/names.ts';
-import { termVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termInk.ts';
 import { useWords } from '../../state/language.tsx';
 import { useMotion } from '../../state/motion.ts';
 import { chevronAheadPath, crossPath, messageGlyphRadius } from '../../viz/glyphPaths.ts';
@@ -61,7 +61,7 @@ export function Trail({ trail, standing }: { trail: Trailed; standing: ReadonlyM
   const line = useRef<SVGLineElement>(null);
   const { track } = trail.way;
   useMotion((now) => placeTrail(line.current, track, trailEnd(trail, standing, now)));
-  return <line ref={line} x1={track.a.x} y1={track.a.y} className={styles.trail} style={termVars(trail.term)} />;
+  return <line ref={line} x1={track.a.x} y1={track.a.y} className={styles.trail} style={termColorVars(trail.term)} />;
 }
 
 /** Draws a message that never arrives. It travels to the point where it is lost, and then turns into a cross that fades out. */
@@ -83,7 +83,7 @@ export const LostMark = memo(
       root.current.style.opacity = dead ? ghostOpacity(now, lost.diedAt, holdMs).toFixed(2) : '';
     });
     return (
-      <g ref={root} data-testid={`lost-${lost.id}`} className={styles.lost} style={termVars(senderTerm(message))}>
+      <g ref={root} data-testid={`lost-${lost.id}`} className={styles.lost} style={termColorVars(senderTerm(message))}>
         <line ref={trail} x1={track.a.x} y1={track.a.y} className={styles.trail} />
         <g ref={head}>
           <g className={styles.alive}>

@@ -2,7 +2,7 @@
 
 import { useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import type { Envelope } from '../../../trace/event.ts';
-import { termColours } from '../../components/termInk.ts';
+import { termColors } from '../../components/termInk.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { onThemeChange } from '../../viz/canvasPalette.ts';
@@ -52,7 +52,7 @@ export function MessageCanvas({ geometry, messages, ways, standing, timed, playi
     for (const trail of trails) {
       const { track } = trail.way;
       const end = pointOnTrack(track, Math.max(0, trailEnd(trail, standing, now)));
-      context.strokeStyle = sprites.colour(termColours(trail.term).line);
+      context.strokeStyle = sprites.colour(termColors(trail.term).line);
       context.beginPath();
       context.moveTo(track.a.x, track.a.y);
       context.lineTo(end.x, end.y);

@@ -8,7 +8,7 @@ import type { Envelope } from '../../../trace/event.ts';
 import { senderTerm } from '../../../trace/grain.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { MessageShape } from '../../components/StageShapes.tsx';
-import { termColours, termVars } from '../../components/termInk.ts';
+import { termColors, termColorVars } from '../../components/termInk.ts';
 import { useWords } from '../../state/language.tsx';
 import { useMotion } from '../../state/motion.ts';
 import { chevronAheadPath, glyphBadgeNumber, heldMessageRingPath, messageGlyphRadius, entrySquaresOf } from '../../viz/glyphPaths.ts';
@@ -45,7 +45,7 @@ function PageNumber({ message, x }: { message: Message; x: number }) {
 function Entries({ entries }: { entries: readonly Entry[] }) {
   const stack = entrySquaresOf(entries);
   return stack.map(({ term, x }, i) => {
-    const { fill, line, on } = termColours(term);
+    const { fill, line, on } = termColors(term);
     return (
       <g key={x}>
         <rect
@@ -117,7 +117,7 @@ export const MessageMark = memo(function MessageMark(props: MessageMarkProps) {
       data-focus="message"
       data-kind={kind}
       className={styles.message}
-      style={termVars(senderTerm(message))}
+      style={termColorVars(senderTerm(message))}
     >
       <g ref={head}>
         <circle r={12} className={styles.reach} />

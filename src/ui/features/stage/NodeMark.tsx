@@ -6,7 +6,7 @@ import { findNode } from '../../../session/facts/clusterFacts.ts';
 import type { MembershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import { type NodeView, timerArcFraction } from '../../../session/facts/stageFacts.ts';
 import { NodeShape } from '../../components/StageShapes.tsx';
-import { termVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termInk.ts';
 import { useCalm } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { TEXT_PACE, useMotion } from '../../state/motion.ts';
@@ -118,7 +118,7 @@ export const NodeMark = memo(function NodeMark({ view, place, geometry, selected
       data-status={view.form === 'crashed' ? 'down' : view.paused ? 'paused' : 'up'}
       data-term={view.term}
       className={styles.node}
-      style={termVars(view.term)}
+      style={termColorVars(view.term)}
     >
       <NodeLabel view={view} label={place.label} rows={geometry.rows} />
       <g transform={`translate(${place.x} ${place.y})`}>
@@ -266,7 +266,7 @@ function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement })
   return (
     <g transform={`translate(${left} ${label.stripY})`} className={styles.strip} data-mark="squares">
       {compacted !== null && (
-        <g style={termVars(compacted)}>
+        <g style={termColorVars(compacted)}>
           <rect x={0.5} y={-4.5} width={9} height={9} rx={1.5} className={styles.square} data-fate="committed" />
           <path d="M3 -3V3M5.2 -3V3" className={styles.compacted} />
         </g>
@@ -281,7 +281,7 @@ function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement })
           rx={1.5}
           className={styles.square}
           data-fate={fate}
-          style={fate === 'doomed' ? { ...termVars(term), fill: fineHatchFill(term) } : termVars(term)}
+          style={fate === 'doomed' ? { ...termColorVars(term), fill: fineHatchFill(term) } : termColorVars(term)}
         />
       ))}
       <text x={marks + 3} y={4} className={styles.index}>

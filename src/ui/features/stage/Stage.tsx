@@ -15,7 +15,7 @@ import { buildNodeView, type NodeView, pausedSince } from '../../../session/fact
 import { isFreePlay } from '../../../session/facts/story/storyMoments.ts';
 import { frameLoop } from '../../../session/page/frameLoop.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { Late, lazyPart } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { ContextMenu } from '../../components/Menu.tsx';
 import { useCalm, useCalmPart } from '../../state/calmParts.ts';
 import { focusUnseen, reachedByKeyboard } from '../../state/focus.ts';
@@ -82,9 +82,9 @@ function useRelayout(target: StageGeometry, calm: boolean): StageGeometry {
 }
 
 /** Loaded when the first automatic client appears. */
-const ActorsLayer = lazyPart(async () => (await import('./ActorsLayer.tsx')).ActorsLayer);
+const ActorsLayer = lazyComponent(async () => (await import('./ActorsLayer.tsx')).ActorsLayer);
 
-const LessonLayer = lazyPart(async () => (await import('./StageLessonLayer.tsx')).StageLessonLayer);
+const LessonLayer = lazyComponent(async () => (await import('./StageLessonLayer.tsx')).StageLessonLayer);
 
 /** Draws the cluster in an area of the given size, and handles pointer and keyboard input on it. */
 export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number }) {
@@ -187,9 +187,9 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
         <CutLines picture={cuts.picture} links={cuts.links} cut={cuts.cut} since={cuts.since} notes={places.notes} />
         <LostLayer lost={lost} ways={ways} holdMs={holdMs} still={still} />
         {frame.clients.length > 0 && (
-          <Late>
+          <LazyBoundary>
             <ActorsLayer frame={frame} geometry={geometry} places={places.actors} still={still} />
-          </Late>
+          </LazyBoundary>
         )}
         <ClientsLayer clients={places.clients} />
         {starting !== null && <StartingMark id={starting} geometry={geometry} />}
@@ -204,9 +204,9 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
           taken={places.taken}
         />
         {marks !== null && (
-          <Late>
+          <LazyBoundary>
             <LessonLayer marks={marks} geometry={geometry} taken={places.taken} lines={cuts.picture.lines} />
-          </Late>
+          </LazyBoundary>
         )}
         {slice !== null && <SliceOverlay slice={slice} geometry={geometry} />}
         {drag !== null && <MessageDragOverlay drag={drag} />}

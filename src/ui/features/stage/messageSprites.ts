@@ -8,7 +8,7 @@ import type { Message } from '../../../raft/messages.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { senderTerm } from '../../../trace/grain.ts';
-import { termColours, type TermColours } from '../../components/termInk.ts';
+import { termColors, type TermColors } from '../../components/termInk.ts';
 import {
   chevronPath,
   glyphBadgeNumber,
@@ -43,7 +43,7 @@ interface Paint {
   readonly opacity?: number;
 }
 
-function paintsOf({ fill, line, on }: TermColours): Record<GlyphPartStyle, Paint> {
+function paintsOf({ fill, line, on }: TermColors): Record<GlyphPartStyle, Paint> {
   return {
     stroke: { stroke: line, width: 1.5 },
     hollow: { fill: GROUND, stroke: line, width: 1.75 },
@@ -122,7 +122,7 @@ export class MessageSprites {
     if (context === null) return sprite;
     context.setTransform(this.ratio, 0, 0, this.ratio, half + offset.x, half + offset.y);
     context.miterLimit = 4;
-    const colours = termColours(senderTerm(message));
+    const colours = termColors(senderTerm(message));
     context.save();
     context.rotate((angle * Math.PI) / 180);
     if (copyOf !== null) this.#paint(context, new Path2D(`M${-reach - 2.5} 0h-5`), { stroke: 'var(--n-6)', width: 1.5, dash: [2, 1] });
@@ -134,13 +134,13 @@ export class MessageSprites {
     return sprite;
   }
 
-  #glyph(context: CanvasRenderingContext2D, message: Message, colours: TermColours): void {
+  #glyph(context: CanvasRenderingContext2D, message: Message, colours: TermColors): void {
     const kind = messageKind(message);
     const number = glyphBadgeNumber(message);
     if (message.type === 'AppendEntries' && number !== null) {
       const stack = entrySquaresOf(message.entries);
       for (const [i, { term, x }] of stack.entries()) {
-        const { fill, line, on } = termColours(term);
+        const { fill, line, on } = termColors(term);
         const square = new Path2D();
         square.roundRect(x - 5.5, -x - 5.5, 11, 11, 1.5);
         this.#paint(context, square, { fill, stroke: stack.length === 1 ? line : GROUND, width: 1 });

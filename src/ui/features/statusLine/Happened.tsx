@@ -13,8 +13,8 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
-import { RoleMark, SectionTag } from '../../components/NodeMarks.tsx';
-import { Said, Spoken } from '../../components/Said.tsx';
+import { RoleIcon, PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { TEXT_PACE, useMotion } from '../../state/motion.ts';
 import { sideBySide, withoutBugs } from '../../state/offered.ts';
@@ -86,18 +86,18 @@ export function Happened({ touch }: { touch: boolean }) {
     sections,
   } = words.why.format(explainEvent([], event));
   // During playback, screen readers announce the headline instead.
-  const spoken = playing ? null : <Spoken text={plainText(answer)} quietMs={QUIET_MS} />;
+  const spoken = playing ? null : <LiveAnnouncement text={plainText(answer)} minIntervalMs={QUIET_MS} />;
   if (touch) {
     return (
       <div className={styles.strip}>
         <button type="button" className={styles.touch} onClick={why(event.id)}>
           <span className={styles.two}>
             <span className={`${styles.what} clip`}>
-              <Said text={answer} still />
+              <RichTextView text={answer} noLinks />
             </span>
             {rule !== undefined && (
               <span className={`${styles.rule} clip`}>
-                <Said text={rule.text} still />
+                <RichTextView text={rule.text} noLinks />
               </span>
             )}
           </span>
@@ -115,9 +115,9 @@ export function Happened({ touch }: { touch: boolean }) {
       <Actor event={event} />
       <FoldedViolation />
       <span className={`${styles.sentence} clip`} title={plainText(answer)}>
-        <Said text={answer} />
+        <RichTextView text={answer} />
       </span>
-      <SectionTag sections={sections} />
+      <PaperSectionTag sections={sections} />
       <span className={styles.space} />
       <SkipWait />
       <Cause event={event} />
@@ -133,7 +133,7 @@ export function Happened({ touch }: { touch: boolean }) {
 function Actor({ event: { node: id } }: { event: TraceEvent }) {
   const node = useClusterState(({ frame }) => (id === null ? null : findNode(frame, id)));
   const old = useClusterState(({ frame }) => node !== null && isStaleLeader(node, frame));
-  return node === null ? null : <RoleMark node={node} oldLeader={old} />;
+  return node === null ? null : <RoleIcon node={node} oldLeader={old} />;
 }
 
 /** Shows the name of the violated invariant after the user has dismissed the violation bar. */
@@ -152,7 +152,7 @@ function Cause({ event }: { event: TraceEvent }) {
   const text = plainText(briefly(cause));
   return (
     <span className={`${styles.cause} clip`} title={text}>
-      {statusLine.causedBy} <Said text={[{ text, names: { event: cause.id } }]} />
+      {statusLine.causedBy} <RichTextView text={[{ text, names: { event: cause.id } }]} />
     </span>
   );
 }
@@ -183,9 +183,9 @@ export function ViolationBar() {
       <CircleAlert size={16} color="var(--bad)" aria-hidden />
       <span className={styles.broken}>{property}</span>
       <span className={`${styles.sentence} clip`} title={plainText(sentence)}>
-        <Said text={sentence} />
+        <RichTextView text={sentence} />
       </span>
-      <Spoken text={`${property}: ${plainText(sentence)}`} quietMs={0} />
+      <LiveAnnouncement text={`${property}: ${plainText(sentence)}`} minIntervalMs={0} />
       <span className={styles.buttons}>
         <Button onClick={why}>{words.why}</Button>
         <Button look="strong" disabledReason={more || playing ? null : transport.atEnd} onClick={() => page.toggle()}>

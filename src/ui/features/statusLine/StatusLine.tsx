@@ -6,7 +6,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { firstVisitSetup } from '../../../session/page/opening.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
-import { Fetching, lazyPart } from '../../components/lazyPart.tsx';
+import { LoadingFallback, lazyComponent } from '../../components/lazyPart.tsx';
 import { useWords } from '../../state/language.tsx';
 import { openOffered } from '../../state/offered.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -130,8 +130,8 @@ function WayPicture({ way }: { way: InvitationWay }) {
 // the first event.
 const happened = import('./Happened.tsx');
 const violationBar = import('./Happened.tsx');
-const Happened = lazyPart(async () => (await happened).Happened);
-const ViolationBar = lazyPart(async () => (await violationBar).ViolationBar);
+const Happened = lazyComponent(async () => (await happened).Happened);
+const ViolationBar = lazyComponent(async () => (await violationBar).ViolationBar);
 
 /** Returns what the status line shows for this cluster: the first-visit invitation, a violation, or the current event. */
 export function useStatusKind(): StatusKind {
@@ -150,7 +150,7 @@ export function StatusLine({ place = 'row' }: { place?: 'row' | 'half' | 'phone'
   useBegun();
   return (
     <div className={styles.status} data-slot={kind} data-place={place}>
-      <Suspense fallback={<Fetching />}>
+      <Suspense fallback={<LoadingFallback />}>
         {kind === 'invitation' ? <Invitation /> : kind === 'violation' ? <ViolationBar /> : <Happened touch={place === 'phone'} />}
       </Suspense>
     </div>

@@ -7,8 +7,8 @@ import type { Words } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { OnButton, Reading } from '../../components/Reading.tsx';
-import { Said } from '../../components/Said.tsx';
+import { ContinueButton, ReadingPane } from '../../components/Reading.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { nextInStory, previousInStory, tellAgain } from '../../state/storyWalk.ts';
@@ -30,12 +30,12 @@ export function StoryPage({ view }: { view: StoryView }) {
   };
   return (
     <div className={styles.page} onPointerDown={({ clientX }) => (pressed.current = clientX)} onPointerUp={onPointerUp}>
-      <Reading page={[story.name, place.is, open?.at.event, ended].join()} foot={<PageButtons view={view} />}>
+      <ReadingPane page={[story.name, place.is, open?.at.event, ended].join()} footer={<PageButtons view={view} />}>
         <div className={styles.text} aria-live="polite">
           <PageText view={view} />
           <ChapterViolations view={view} />
         </div>
-      </Reading>
+      </ReadingPane>
     </div>
   );
 }
@@ -75,7 +75,7 @@ function ChapterViolations({ view: { story, place, open } }: { view: StoryView }
     <div key={property} className={styles.broken}>
       <h3>{words.broken(property)}</h3>
       <p>
-        <Said text={breach(detail)} still />
+        <RichTextView text={breach(detail)} noLinks />
       </p>
       <Button onClick={() => first.select({ kind: 'event', event })}>{words.why}</Button>
     </div>
@@ -87,14 +87,16 @@ function PageButtons({ view: { place, reachedLastStop, ended, story } }: { view:
   const words = useAllWords().story;
   const playing = usePageState((state) => state.playing);
   if (place.is === 'off' || place.is === 'changed')
-    return <OnButton onClick={() => nextInStory(page)}>{place.is === 'off' ? words.off.back(null) : words.changed.back}</OnButton>;
+    return (
+      <ContinueButton onClick={() => nextInStory(page)}>{place.is === 'off' ? words.off.back(null) : words.changed.back}</ContinueButton>
+    );
   const over = reachedLastStop && (ended || story.ending === null);
   return (
     <>
       {place.is !== 'begin' && <Button onClick={() => previousInStory(page)}>{words.back}</Button>}
-      <OnButton ready={playing} onClick={() => (over ? tellAgain(page) : nextInStory(page))}>
+      <ContinueButton ready={playing} onClick={() => (over ? tellAgain(page) : nextInStory(page))}>
         {over ? words.again : playing ? words.skip : place.is === 'begin' ? words.start : words.on}
-      </OnButton>
+      </ContinueButton>
     </>
   );
 }

@@ -13,8 +13,8 @@ import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition, type S
 import type { Chapter, NextRun, StoryMoment, StoryPointer, ParsedStory as StoryDocument } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
-import { SectionTag } from '../../components/NodeMarks.tsx';
-import { Said } from '../../components/Said.tsx';
+import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { RichTextView } from '../../components/Said.tsx';
 import { useCalm } from '../../state/calmParts.ts';
 import { pageTranslation, useAllWords } from '../../state/language.tsx';
 import { openOffered, withoutBugs } from '../../state/offered.ts';
@@ -176,7 +176,7 @@ function Row({ row, open }: { row: StoryRow; open: boolean }) {
           <span className={styles.event}>{row.at.event}</span>
           <span className={styles.property}>{property}</span>
           <span className={styles.detail}>
-            <Said text={breach(detail)} still />
+            <RichTextView text={breach(detail)} noLinks />
           </span>
         </button>
       </li>
@@ -249,7 +249,7 @@ export function StoryHead({ view, titled = true }: { view: StoryView; titled?: b
         {cites.length > 0 && (
           <>
             {' · '}
-            <SectionTag sections={cites} />
+            <PaperSectionTag sections={cites} />
           </>
         )}
       </p>

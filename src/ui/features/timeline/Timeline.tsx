@@ -9,8 +9,8 @@ import { summarizeTimeline } from '../../../session/facts/timeline/timelineCause
 import { cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
-import { MarkKey, MessageFilterControl } from '../../components/MarkKey.tsx';
-import { NodeName, RoleMark } from '../../components/NodeMarks.tsx';
+import { TimelineLegend, MessageFilterControl } from '../../components/MarkKey.tsx';
+import { NodeName, RoleIcon } from '../../components/NodeMarks.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { timelineOf, useNodesFrame } from '../../state/timelineStore.ts';
@@ -47,7 +47,7 @@ function LaneHeads({ layout }: { layout: LaneLayout }) {
             title={role}
             onClick={() => cluster.select({ kind: 'node', node: node.id })}
           >
-            {!tight && <RoleMark node={node} oldLeader={old} />}
+            {!tight && <RoleIcon node={node} oldLeader={old} />}
             {lane % every === 0 && <NodeName id={node.id} />}
           </button>
         );
@@ -172,7 +172,7 @@ export function Timeline() {
       </div>
       <div className={styles.tools}>
         <MessageFilterControl />
-        <MarkKey />
+        <TimelineLegend />
       </div>
     </div>
   );

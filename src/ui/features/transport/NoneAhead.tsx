@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { isUp, computeLeadership } from '../../../session/facts/whoLeads.ts';
 import { crashLeader } from '../../../session/page/pageActs.ts';
 import type { StepUnit } from '../../../trace/grain.ts';
-import { AtButton } from '../../components/AtButton.tsx';
+import { AnchoredPopover } from '../../components/AtButton.tsx';
 import { Button } from '../../components/Button.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
@@ -37,7 +37,7 @@ export function NoneAhead({ notice, grain, searched }: { notice: number; grain: 
     crashLeader(page, page.first);
   };
   return (
-    <AtButton
+    <AnchoredPopover
       anchor="step"
       role="alert"
       className={styles.noneAhead}
@@ -47,6 +47,6 @@ export function NoneAhead({ notice, grain, searched }: { notice: number; grain: 
     >
       <p>{leader === null || grain === 'violation' ? searched : words.transport.grain.noneAhead(grain, leader)}</p>
       {leader !== null && free && grain !== 'commit' && <Button onClick={crash}>{words.faults.crashLeader(leader)}</Button>}
-    </AtButton>
+    </AnchoredPopover>
   );
 }

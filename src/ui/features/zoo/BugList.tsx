@@ -5,7 +5,7 @@ import { findBug, type Bug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/Menu.tsx';
-import { SectionTag } from '../../components/NodeMarks.tsx';
+import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { pageTranslation, useWords } from '../../state/language.tsx';
 import { sideBySide, withoutBugs } from '../../state/offered.ts';
@@ -77,7 +77,7 @@ function BugDescription({ bug: { number, does, breaks, seenIn, rule } }: { bug: 
       </h2>
       {paper !== null && (
         <p className={styles.rule}>
-          {words.rule(pageTranslation(paper.sentence))} <SectionTag sections={[paper.section]} />
+          {words.rule(pageTranslation(paper.sentence))} <PaperSectionTag sections={[paper.section]} />
         </p>
       )}
       <p>{words.breaksSentence(breaks)}</p>

@@ -7,8 +7,8 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { groupChangesByCause, type LeaderChange, type LeaderReport, type LogStatement } from '../../../../importers/why/leaderReport.ts';
 import { summarizeLogLine } from '../../../../session/importedLogs/logs.ts';
 import { Button } from '../../../components/Button.tsx';
-import { IconButton, Segmented } from '../../../components/Controls.tsx';
-import { termVars } from '../../../components/termInk.ts';
+import { IconButton, SegmentedControl } from '../../../components/Controls.tsx';
+import { termColorVars } from '../../../components/termInk.ts';
 import { chooseFiles, toClipboard } from '../../../state/files.ts';
 import { addDropped, addLogs } from '../../../state/importedLogs/bringLogs.ts';
 import {
@@ -113,7 +113,7 @@ function LeaderStrip({ report: { changes, firstLeader, until } }: { report: Lead
   if (changes.length > MAX_STRIP_CHANGES || hasUnknownTime) return null;
   const led = (key: string, name: string | null | undefined, term: number | null, ms: number) =>
     typeof name === 'string' && (
-      <span key={key} style={{ ...termVars(term ?? 0), flexGrow: Math.max(0, ms) }}>
+      <span key={key} style={{ ...termColorVars(term ?? 0), flexGrow: Math.max(0, ms) }}>
         {name}
       </span>
     );
@@ -141,7 +141,7 @@ export function EvidenceLines({ choice }: { choice: LeaderChoice }) {
       <header>
         <h3>{words.title}</h3>
         <p>{words.of(count, files.length)}</p>
-        <Segmented
+        <SegmentedControl
           label={words.shown}
           value={choice.isAround ? 'around' : 'only'}
           options={(['only', 'around'] as const).map((value) => ({ value, label: words[value] }))}

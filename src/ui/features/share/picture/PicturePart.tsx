@@ -6,7 +6,7 @@ import { useCallback, useMemo, useState } from 'react';
 import { axisOf, cursorAxisPosition } from '../../../../session/facts/timeline/timelineData.ts';
 import { embedRunInPng } from '../../../../session/links/runInPicture.ts';
 import { Button } from '../../../components/Button.tsx';
-import { Segmented } from '../../../components/Controls.tsx';
+import { SegmentedControl } from '../../../components/Controls.tsx';
 import { linkOfRun, type LinkParts } from '../../../state/address/shareable.ts';
 import { runFileName, saveFile, toClipboard } from '../../../state/files.ts';
 import { useAllWords, useAskedWords } from '../../../state/language.tsx';
@@ -37,14 +37,14 @@ function ImageSettingsForm({ choice, onChange, height }: ImageSettingsFormProps)
   return (
     <div className={styles.choices}>
       <span>{words.shows}</span>
-      <Segmented
+      <SegmentedControl
         label={words.shows}
         value={choice.shows}
         onChange={(shows) => onChange({ shows })}
         options={imageContentKinds.map((value) => ({ value, label: words.parts[value] }))}
       />
       <span>{words.theme}</span>
-      <Segmented
+      <SegmentedControl
         label={words.theme}
         value={choice.theme}
         onChange={(theme) => onChange({ theme })}
@@ -68,7 +68,7 @@ function ImageSettingsForm({ choice, onChange, height }: ImageSettingsFormProps)
       </div>
       <span>{words.format}</span>
       <div className={styles.line}>
-        <Segmented
+        <SegmentedControl
           label={words.format}
           value={choice.format}
           onChange={(format) => onChange({ format })}

@@ -2,7 +2,7 @@
 
 import { type ComponentType, type CSSProperties, memo, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import { Late } from '../../../components/lazyPart.tsx';
+import { LazyBoundary } from '../../../components/lazyPart.tsx';
 import { MAX_QR_BYTES, encodeQrCode, type QrCodePath } from '../QrCode.tsx';
 import styles from './Sheet.module.css';
 
@@ -56,9 +56,9 @@ export const ExportSheet = memo(function Sheet({ parts, shows, theme, name, time
           </svg>
         )}
       </header>
-      <Late>
+      <LazyBoundary>
         <SheetContent parts={parts} shows={shows} />
-      </Late>
+      </LazyBoundary>
       <footer className={styles.foot}>
         <span>
           <strong>{name}</strong> {time}
