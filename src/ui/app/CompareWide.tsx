@@ -12,7 +12,7 @@ import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { PlayButtons } from '../features/transport/PlayButtons.tsx';
-import { BranchMenu, Clock, NewestButton, SpeedControl } from '../features/transport/Transport.tsx';
+import { BranchMenu, VirtualTimeDisplay, BackToNowButton, SpeedControl } from '../features/transport/Transport.tsx';
 import { useWords } from '../state/language.tsx';
 import { ClusterProvider, usePage, usePageState, useStateOf } from '../state/PageProvider.tsx';
 import type { LayoutName } from '../state/roomStore.ts';
@@ -28,9 +28,9 @@ function CompareTransport() {
   return (
     <div className={styles.compareTransport}>
       <PlayButtons />
-      <Clock />
+      <VirtualTimeDisplay />
       <SpeedControl />
-      <NewestButton />
+      <BackToNowButton />
       <BranchMenu />
       <div className={styles.space} />
       <CompareLegend />

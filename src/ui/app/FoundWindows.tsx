@@ -3,14 +3,14 @@
  * opens them at its own position, in any layout.
  */
 import { TopBarPopover } from '../components/AtButton.tsx';
-import { NetworkDials } from '../features/faults/NetworkDials.tsx';
+import { NetworkSettings } from '../features/faults/NetworkDials.tsx';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { useWords } from '../state/language.tsx';
 
 export function NetworkSettingsWindow({ onClose }: { onClose: () => void }) {
   return (
     <TopBarPopover anchor="palette" title={useWords().faults.network.label} width={322} onClose={onClose}>
-      <NetworkDials />
+      <NetworkSettings />
     </TopBarPopover>
   );
 }

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
 import { LazyBoundary } from '../components/lazyPart.tsx';
-import { MobileTransport } from '../features/transport/Transport.tsx';
+import { MobilePlaybackBar } from '../features/transport/Transport.tsx';
 import { useWords } from '../state/language.tsx';
 import { ClusterProvider, useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { showTab, useUi } from '../state/uiStore.ts';
@@ -102,7 +102,7 @@ export function MobileLayout({ panels = all, chip, foot }: { panels?: readonly P
         {foot}
       </main>
       <section className={styles.transport} aria-label={words.regions.time}>
-        <MobileTransport />
+        <MobilePlaybackBar />
       </section>
       <MobileTabs tabs={tabs} current={tab} />
     </div>

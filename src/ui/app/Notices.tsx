@@ -9,7 +9,7 @@ import { findAnchorButton } from '../components/AtButton.tsx';
 import { Button, Kbd } from '../components/Button.tsx';
 import { IconButton } from '../components/Controls.tsx';
 import { LiveAnnouncement } from '../components/Said.tsx';
-import { NoneAhead } from '../features/transport/NoneAhead.tsx';
+import { NothingAheadNotice } from '../features/transport/NoneAhead.tsx';
 import { useNoticeWords, useWords } from '../state/language.tsx';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { noticeText } from './noticeText.ts';
@@ -62,7 +62,7 @@ function PlacedNotice({ notice }: { notice: Notice }) {
   const words = useNoticeWords();
   const { id, message } = notice;
   if (typeof message !== 'string' && message.kind === 'refused' && message.reason.kind === 'noneAhead' && findAnchorButton('step') !== null)
-    return <NoneAhead notice={id} grain={message.reason.grain} searched={noticeText(notice, words)} />;
+    return <NothingAheadNotice notice={id} stepUnit={message.reason.grain} searched={noticeText(notice, words)} />;
   return <NoticeLine notice={notice} />;
 }
 

@@ -8,7 +8,7 @@ import { RichTextView, LiveAnnouncement } from '../components/Said.tsx';
 import { ExperimentResultPanel } from '../features/experiments/AnswerPanel.tsx';
 import { TrialProgress, ModelLimitations, ExperimentFields, ExperimentHeader } from '../features/experiments/QuestionRail.tsx';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
-import { Transport } from '../features/transport/Transport.tsx';
+import { PlaybackBar } from '../features/transport/Transport.tsx';
 import { useNumbersWords, useWords } from '../state/language.tsx';
 import { attachExperimentPage, openTrialOnStage, useExperiment } from '../state/experiments/askStore.ts';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
@@ -94,7 +94,7 @@ function TrialRunView({ panels, transport, lanes, isPhone }: RunPreviewProps & {
         <>
           <TrialExplanation played={played} isPhone={isPhone} />
           <div className={styles.transport}>
-            <ErrorBoundary part={parts.transport}>{isPhone ? transport : <Transport />}</ErrorBoundary>
+            <ErrorBoundary part={parts.transport}>{isPhone ? transport : <PlaybackBar />}</ErrorBoundary>
           </div>
           <div className={styles.timeline}>
             {panelsInDock(panels, 'time').map((panel) => (

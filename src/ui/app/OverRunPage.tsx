@@ -6,7 +6,7 @@ import { Button } from '../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
-import { MobileTransport } from '../features/transport/Transport.tsx';
+import { MobilePlaybackBar } from '../features/transport/Transport.tsx';
 import type { OverRun } from '../state/address/historyEntry.ts';
 import { focusUnseen } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
@@ -71,7 +71,7 @@ export function OverlayPage({ shows, panels }: { shows: OverRun; panels: readonl
             </main>
           }
         >
-          <View onFile={files.open} panels={panels} pill={<InvariantsPill short />} transport={<MobileTransport />} />
+          <View onFile={files.open} panels={panels} pill={<InvariantsPill short />} transport={<MobilePlaybackBar />} />
         </Suspense>
       </ErrorBoundary>
     </div>

@@ -17,7 +17,7 @@ const Logs = lazy(async () => {
   const parts = await import('./LogsView.tsx');
   return {
     default: function Logs({ width }: LogsProps) {
-      return <LogsPicture width={width} sayCut={useAskedWords().pictures.cut} parts={parts} />;
+      return <LogsPicture width={width} formatOmitted={useAskedWords().pictures.cut} parts={parts} />;
     },
   };
 });

@@ -7,7 +7,7 @@ import type { EngineFault as Trouble } from '../../session/contract/pageState.ts
 import { Button } from '../components/Button.tsx';
 import { LoadingFallback, LazyBoundary, lazyComponent, MountWhenIdle } from '../components/lazyPart.tsx';
 import { type RunFileActions, useRunFiles } from '../features/run/useRunFiles.ts';
-import { Caption } from '../features/stage/Caption.tsx';
+import { StageHeadline } from '../features/stage/Caption.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
 import { isMissingPart, useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
@@ -80,9 +80,9 @@ const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
   compare: lazyComponent(async () => (await import('../features/compare/CompareDialog.tsx')).CompareDialog),
   members: lazyComponent(async () => (await import('../features/members/MembersDialog.tsx')).MembersDialog),
   client: lazyComponent(async () => (await import('../features/clients/AddClientDialog.tsx')).AddClientDialog),
-  share: lazyComponent(async () => (await import('./ShareView.tsx')).createShareDialog({ Headline: Caption, Stage })),
+  share: lazyComponent(async () => (await import('./ShareView.tsx')).createShareDialog({ Headline: StageHeadline, Stage })),
   reading: lazyComponent(async () => (await import('../features/importedLogs/ReadingDialog.tsx')).ImportDialog),
-  marks: lazyComponent(async () => (await import('../features/stage/MarkNames.tsx')).MarkNames),
+  marks: lazyComponent(async () => (await import('../features/stage/MarkNames.tsx')).SymbolHelpOverlay),
   help: lazyComponent(async () => (await import('./HelpDialog.tsx')).HelpDialog),
   network: lazyComponent(async () => (await import('./FoundWindows.tsx')).NetworkSettingsWindow),
   properties: lazyComponent(async () => (await import('./FoundWindows.tsx')).PropertiesWindow),

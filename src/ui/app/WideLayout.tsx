@@ -9,8 +9,8 @@ import { IconButton } from '../components/Controls.tsx';
 import { LoadingFallback, LazyBoundary } from '../components/lazyPart.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
 import { StatusLine, useStatusKind } from '../features/statusLine/StatusLine.tsx';
-import { Strip } from '../features/transport/Strip.tsx';
-import { Transport } from '../features/transport/Transport.tsx';
+import { MiniTimeline } from '../features/transport/Strip.tsx';
+import { PlaybackBar } from '../features/transport/Transport.tsx';
 import { useWords } from '../state/language.tsx';
 import { usePageState } from '../state/PageProvider.tsx';
 import { type LayoutName, setRoom, useRoom } from '../state/roomStore.ts';
@@ -141,7 +141,7 @@ export function TimelineRegion({ panels, tight = false }: { panels: readonly Pan
         {!folded && <SplitHandle of="timeline" usual={usual} />}
         <div className={styles.transport}>
           <ErrorBoundary part={words.parts.transport}>
-            <Transport />
+            <PlaybackBar />
           </ErrorBoundary>
           <IconButton
             label={folded ? words.fold.timelineBack : words.fold.timeline}
@@ -153,7 +153,7 @@ export function TimelineRegion({ panels, tight = false }: { panels: readonly Pan
           </IconButton>
         </div>
         <div className={styles.timeline}>
-          {folded ? <Strip /> : panelsInDock(panels, 'time').map((panel) => <PanelView key={panel.id} panel={panel} />)}
+          {folded ? <MiniTimeline /> : panelsInDock(panels, 'time').map((panel) => <PanelView key={panel.id} panel={panel} />)}
         </div>
       </div>
     </section>

@@ -70,7 +70,7 @@ export function StageView() {
   const invited = useStatusKind() === 'invitation';
   const hasStory = useClusterState(showsStory);
   // A phone has no space for the toolbar beside the invitation or a story. Its menu and a long press offer the same tools.
-  return <StagePanel underCaption={<AutopilotBar />} toolbarExtras={<StageExtras />} away={phone && (invited || hasStory)} />;
+  return <StagePanel underCaption={<AutopilotBar />} toolbarExtras={<StageExtras />} hideToolbar={phone && (invited || hasStory)} />;
 }
 
 /** Renders the story strip and the status line below the stage on a phone. */

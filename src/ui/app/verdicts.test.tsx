@@ -33,7 +33,7 @@ import { FuzzPanel } from '../features/fuzzer/HuntPanel.tsx';
 import { fuzzStore, type FuzzTestState } from '../features/fuzzer/huntStore.ts';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
-import { GrainChoice } from '../features/transport/PlayButtons.tsx';
+import { StepUnitField } from '../features/transport/PlayButtons.tsx';
 import { CourseStepRail } from '../features/editor/CourseRail.tsx';
 import { RuleRail, RuleVerdictView } from '../features/editor/RuleRail.tsx';
 import { addressBar } from '../state/address/runHistory.ts';
@@ -109,13 +109,13 @@ describe('the invariants', () => {
   it('don’t read as holding once the linearizability check has given up', async () => {
     await page.newRun(threeNodeSetup);
     for (const pill of await pills()) expect(pill).toContain(CHECK_MARK);
-    expect(await html(<GrainChoice />)).toContain(englishWords.transport.grain.noViolation);
+    expect(await html(<StepUnitField />)).toContain(englishWords.transport.grain.noViolation);
 
     vi.spyOn(ClientHistory.prototype, 'verdict', 'get').mockReturnValue('unknown');
     await page.newRun(threeNodeSetup);
     for (const pill of await pills())
       expect([pill, textOf(pill)]).toEqual([expect.not.stringMatching(HOLDS), expect.stringMatching(/unknown/)]);
-    expect(await html(<GrainChoice />)).not.toContain(englishWords.transport.grain.noViolation);
+    expect(await html(<StepUnitField />)).not.toContain(englishWords.transport.grain.noViolation);
     const lines = (await html(<InvariantList onGo={() => undefined} />)).match(/<li.*?<\/li>/g) ?? [];
     expect(lines.filter((line) => !line.includes(CHECK_MARK)).map(textOf)).toEqual([expect.stringMatching(/Linearizability.*unknown$/)]);
   });

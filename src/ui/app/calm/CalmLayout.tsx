@@ -11,8 +11,8 @@ import { LazyBoundary, lazyComponent, MountWhenIdle } from '../../components/laz
 import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
 import { useAccidentalClickGuard } from '../../components/useFresh.ts';
 import { HeadlineTitle, useHeadline } from '../../features/stage/Caption.tsx';
-import { StageField } from '../../features/stage/StagePanel.tsx';
-import { usePlaying } from '../../features/transport/usePlaying.ts';
+import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
+import { usePlayButtonAction } from '../../features/transport/usePlaying.ts';
 import { CalmPage, choosePart, followParts, useCalmPart } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -114,7 +114,7 @@ const icons = {
 function PrimaryPlayButton({ first }: { first: boolean }) {
   const page = usePage();
   const { transport, calm } = useWords();
-  const does = usePlaying();
+  const does = usePlayButtonAction();
   const { ignoresClicks, guardClick } = useAccidentalClickGuard(does);
   const label = { play: first ? calm.start : transport.play, off: transport.play, pause: transport.pause, again: calm.again }[does];
   const title = {
@@ -227,7 +227,7 @@ function FreePlay({ layout, panels }: CalmProps) {
       foot={<PlaybackFooter first={first} />}
       stage={
         <>
-          <StageField />
+          <AutoSizedStage />
           {!logs && !first && <LogsButton />}
         </>
       }

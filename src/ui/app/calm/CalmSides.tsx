@@ -7,8 +7,8 @@ import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { ContextMenu, Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
-import { GrainChoice, StepBackButton, StepOnButton } from '../../features/transport/PlayButtons.tsx';
-import { Strip } from '../../features/transport/Strip.tsx';
+import { StepUnitField, StepBackButton, StepForwardButton } from '../../features/transport/PlayButtons.tsx';
+import { MiniTimeline } from '../../features/transport/Strip.tsx';
 import { BranchMenu, SpeedControl } from '../../features/transport/Transport.tsx';
 import { bringPart, choosePart, useCalmPart } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
@@ -80,7 +80,7 @@ export function CalmTimeStrip() {
     <div className={styles.strip}>
       {/* Expand only on pointer up, because the strip must stay in place while it is dragged. */}
       <div className={styles.line} data-mark="time" onPointerUp={() => bringPart('timeline')}>
-        <Strip />
+        <MiniTimeline />
       </div>
       <BranchMenu />
       <Button look="quiet" title={words.openTitle} onClick={() => choosePart('timeline', true)}>
@@ -139,9 +139,9 @@ export function StepAndSpeedControls() {
   return (
     <div className={styles.steps}>
       <StepBackButton />
-      <StepOnButton />
+      <StepForwardButton />
       <span className={styles.sideSpace} />
-      <SpeedControl inWords more={<GrainChoice />} />
+      <SpeedControl inWords more={<StepUnitField />} />
     </div>
   );
 }

@@ -15,8 +15,8 @@ import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
 import { useAccidentalClickGuard } from '../../components/useFresh.ts';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { AutopilotBar } from '../../features/faults/FaultButtons.tsx';
-import { SkipWait, ViolationBar } from '../../features/statusLine/Happened.tsx';
-import { Invitation } from '../../features/statusLine/StatusLine.tsx';
+import { SkipWaitButton, ViolationBar } from '../../features/statusLine/Happened.tsx';
+import { FirstVisitInvitation } from '../../features/statusLine/StatusLine.tsx';
 import { bringPart, showPart, useCalmPart } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -25,7 +25,7 @@ import type { Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './Questions.module.css';
 
-const NetworkSettings = lazyComponent(async () => (await import('../../features/faults/NetworkDials.tsx')).NetworkDials);
+const NetworkSettings = lazyComponent(async () => (await import('../../features/faults/NetworkDials.tsx')).NetworkSettings);
 
 const QUIET_MS = 1000;
 
@@ -45,7 +45,7 @@ export const SuggestedQuestions = memo(function Questions() {
   return (
     <div className={styles.questions}>
       <QuestionButton />
-      {playing ? <SkipWait /> : <LastEventSummary />}
+      {playing ? <SkipWaitButton /> : <LastEventSummary />}
     </div>
   );
 });
@@ -273,7 +273,7 @@ function GettingStarted() {
   if (!asked || !invites) return null;
   return (
     <div className={styles.ways}>
-      <Invitation />
+      <FirstVisitInvitation />
     </div>
   );
 }

@@ -43,7 +43,7 @@ function WideCode() {
 
 function CodeUnderStage() {
   const Code = useRail()?.Code;
-  const stage = <StagePanel away />;
+  const stage = <StagePanel hideToolbar />;
   if (Code === undefined) return <PhoneEditor stage={stage} />;
   return (
     <div className={styles.phone}>

@@ -6,11 +6,11 @@ import type { Page } from '../../../session/contract/page.ts';
 import { createBrowserPage } from '../../../session/page/browserPage.ts';
 import { firstVisitSetup } from '../../../session/page/opening.ts';
 import { LoadingFallback, LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
-import { Caption } from '../../features/stage/Caption.tsx';
-import { StageField } from '../../features/stage/StagePanel.tsx';
+import { StageHeadline } from '../../features/stage/Caption.tsx';
+import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
 import { useStory } from '../../features/story/StoryText.tsx';
 import { PlayButtons } from '../../features/transport/PlayButtons.tsx';
-import { Strip } from '../../features/transport/Strip.tsx';
+import { MiniTimeline } from '../../features/transport/Strip.tsx';
 import { openAddress } from '../../state/address/openAddress.ts';
 import { addressOfRun, namedOnShow } from '../../state/address/shareable.ts';
 import { type EmbedPanel, wishesIn } from '../../state/embed/wishes.ts';
@@ -63,9 +63,9 @@ function Controls({ strip }: { strip: boolean }) {
   const { app } = useWords();
   return (
     <footer className={styles.controls} role="group" aria-label={app.regions.time}>
-      <PlayButtons keyless />
+      <PlayButtons hideShortcuts />
       <Chapters />
-      <div className={styles.strip}>{strip && <Strip bare />}</div>
+      <div className={styles.strip}>{strip && <MiniTimeline bare />}</div>
       <OpenLink />
     </footer>
   );
@@ -115,8 +115,8 @@ const Logs = lazy(async () => {
       const cell = last - base <= FEW ? CELL.few : CELL.many;
       const sizes = useMemo(() => {
         const usual = sizesFor(count, cell, 'usual');
-        const room = Math.floor((height - usual.heads - usual.foot) / count);
-        return { ...usual, pitch: Math.min(PITCH.max, Math.max(PITCH.min, room)) };
+        const room = Math.floor((height - usual.columnHeaderHeight - usual.footerHeight) / count);
+        return { ...usual, rowPitch: Math.min(PITCH.max, Math.max(PITCH.min, room)) };
       }, [count, cell, height]);
       return (
         <div ref={place} className={styles.logsLogs}>
@@ -179,7 +179,7 @@ function EmbedContent({ opening, panels }: EmbedProps) {
   return (
     <>
       <header className={styles.caption}>
-        <Caption />
+        <StageHeadline />
       </header>
       <Panels panels={panels} />
       <Controls strip={!panels.includes('timeline')} />
@@ -198,7 +198,7 @@ function Panels({ panels }: Pick<EmbedProps, 'panels'>) {
     stage: (
       <div className={styles.look} role="img" aria-label={stage.cluster(nodes)}>
         <div className={styles.look} inert>
-          <StageField />
+          <AutoSizedStage />
         </div>
       </div>
     ),

@@ -19,12 +19,12 @@ import type { MenuEntry } from '../../components/menuEntry.ts';
 import { LiveAnnouncement } from '../../components/Said.tsx';
 import { AutopilotBar, NetworkPopover, PartitionButton } from '../../features/faults/FaultButtons.tsx';
 import { HeadlineTitle, useHeadline } from '../../features/stage/Caption.tsx';
-import { type MenuTools, messageMenu, nodeMenu, type StageMenu } from '../../features/stage/menus.ts';
-import { StageField } from '../../features/stage/StagePanel.tsx';
-import { GrainChoice, StepBackButton, StepOnButton } from '../../features/transport/PlayButtons.tsx';
-import { Strip, stripPx, stripSpan } from '../../features/transport/Strip.tsx';
+import { type NodeMenuContext, buildMessageMenu, buildNodeMenu, type StageMenu } from '../../features/stage/menus.ts';
+import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
+import { StepUnitField, StepBackButton, StepForwardButton } from '../../features/transport/PlayButtons.tsx';
+import { MiniTimeline, axisToMiniTimelineX, miniTimelineRange } from '../../features/transport/Strip.tsx';
 import { BranchMenu, SpeedControl } from '../../features/transport/Transport.tsx';
-import { usePlaying } from '../../features/transport/usePlaying.ts';
+import { usePlayButtonAction } from '../../features/transport/usePlaying.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { hurry, toggleOrAgain } from '../../state/storyWalk.ts';
@@ -63,7 +63,7 @@ export function GuidedStage({ acts, tools, onWrite, corner }: GuidedStageProps) 
       </div>
       <AutopilotBar />
       <div className={frameStyles.field} onClick={skip}>
-        <StageField />
+        <AutoSizedStage />
       </div>
       {acts && <SelectionActions />}
       {(tools || onWrite !== null) && <Tools network={tools} onWrite={onWrite} />}
@@ -143,13 +143,17 @@ function SelectionActions() {
   const message = useClusterState(({ frame }) =>
     frame.inFlight.find(({ id }) => selection?.kind === 'message' && id === selection.message),
   );
-  const tools: MenuTools = {
+  const tools: NodeMenuContext = {
     words,
     sendTo: () => page.setTool('client'),
     openNext: (label, entries) => setNext({ at: row.current?.getBoundingClientRect() ?? { x: 0, y: 0 }, label, entries }),
   };
   const entries = (): MenuEntry[] =>
-    node !== null ? nodeMenu(page, cluster, node, tools) : message === undefined ? [] : messageMenu(cluster, words.stage, message);
+    node !== null
+      ? buildNodeMenu(page, cluster, node, tools)
+      : message === undefined
+        ? []
+        : buildMessageMenu(cluster, words.stage, message);
   const shown = pickQuickActions(entries(), words.stage.menu, useContext(ForbiddenCommands)?.types ?? []);
   const isChosen = node !== null || message !== undefined;
   return (
@@ -183,7 +187,7 @@ const MIN_MARKER_GAP = 24;
 function PlayButton({ instead = null }: { instead?: ButtonProps | null }) {
   const page = usePage();
   const { transport: words } = useWords();
-  const does = usePlaying();
+  const does = usePlayButtonAction();
   const Icon = does === 'pause' ? Pause : Play;
   const props = instead ?? {
     icon: <Icon size={13} fill="currentColor" />,
@@ -202,12 +206,12 @@ export function RunPlaybackBar() {
       <span className={styles.back}>
         <StepBackButton />
       </span>
-      <StepOnButton />
+      <StepForwardButton />
       <div className={styles.line}>
-        <Strip />
+        <MiniTimeline />
       </div>
       <BranchMenu />
-      <SpeedControl inWords more={<GrainChoice />} />
+      <SpeedControl inWords more={<StepUnitField />} />
     </div>
   );
 }
@@ -224,17 +228,17 @@ export function SegmentPlaybackBar({ instead, moments }: SegmentPlaybackProps) {
   const width = useBox(marks)?.width ?? 0;
   const end = useClusterState(({ story }) => story?.end ?? null);
   const span = useClusterState(
-    (state) => stripSpan(timelineOf(cluster), recordedEndPosition(state), cursorAxisPosition(state, state.frame.time)),
+    (state) => miniTimelineRange(timelineOf(cluster), recordedEndPosition(state), cursorAxisPosition(state, state.frame.time)),
     'shallow',
   );
   const px = ({ event, time }: StoryMoment): number =>
-    stripPx({ left: 0, right: width }, span, axisPositionOf(timelineOf(cluster).axis, { id: event, time }));
+    axisToMiniTimelineX({ left: 0, right: width }, span, axisPositionOf(timelineOf(cluster).axis, { id: event, time }));
   const inOrder = moments.toSorted((a, b) => a.event - b.event);
   return (
     <div className={styles.time}>
       <PlayButton instead={instead} />
       <div className={styles.line}>
-        <Strip bare />
+        <MiniTimeline bare />
         <div ref={marks} className={styles.marks}>
           {end !== null && instead === null && <i className={styles.end} style={{ left: px(end) }} />}
           {inOrder.map(({ number, label, event }, i) => (

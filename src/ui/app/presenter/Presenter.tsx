@@ -14,7 +14,7 @@ import { ComparisonSideHeader, useComparisonLabels } from '../../features/compar
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import type { MatrixSizes } from '../../features/logs/geometry.ts';
 import { useStory } from '../../features/story/StoryText.tsx';
-import { Clock } from '../../features/transport/Transport.tsx';
+import { VirtualTimeDisplay } from '../../features/transport/Transport.tsx';
 import { useDesk } from '../../state/editor/desk.ts';
 import { focusUnseen } from '../../state/focus.ts';
 import { useAllWords, useLessonWords, usePresenterWords, useWords } from '../../state/language.tsx';
@@ -110,7 +110,10 @@ function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: Lo
   // Cells that show only a term can be narrow, which the twelve columns of Figure 7 need.
   const cell = dense ? Math.max(TERM, Math.min(wide, Math.floor((width - HEAD) / columns) - GAP)) : wide;
   const sizes = useMemo(
-    (): MatrixSizes => ({ ...sizesFor(count, cell, 'usual'), ...(dense ? { heads: 26, pitch: 28, cellHeight: 24 } : { pitch: 42 }) }),
+    (): MatrixSizes => ({
+      ...sizesFor(count, cell, 'usual'),
+      ...(dense ? { columnHeaderHeight: 26, rowPitch: 28, cellHeight: 24 } : { rowPitch: 42 }),
+    }),
     [sizesFor, count, cell, dense],
   );
   return (
@@ -161,7 +164,7 @@ export function Presenter({ panels }: PresenterProps) {
         {told.moments.length > 0 && <span>{words.place(Math.max(0, told.at) + 1, told.moments.length)}</span>}
         <div className={styles.facts}>
           <ClusterStatusSummary short />
-          <Clock />
+          <VirtualTimeDisplay />
         </div>
         <IconButton label={words.previous} shortcut="PgUp" onClick={() => perform(page, 'previous')}>
           <ChevronLeft size={16} />

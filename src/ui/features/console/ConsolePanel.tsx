@@ -86,7 +86,7 @@ const views: readonly { value: ConsoleView; label: string }[] = [
 ];
 
 /** The largest cluster whose consoles are shown side by side. For a larger one, the user picks a node. */
-const SIDE_BY_SIDE = 3;
+const MAX_SIDE_BY_SIDE = 3;
 
 /** Shows each node's console output, like `tail -f`, or one of its three files: log, storage and state machine. */
 export function ConsolePanel() {
@@ -96,7 +96,7 @@ export function ConsolePanel() {
   const words = useAskedWords().console;
   const [view, setView] = useState<ConsoleView>('tail');
   const [picked, setPicked] = useState<NodeId | 'all'>('all');
-  const few = names.length <= SIDE_BY_SIDE && !narrow;
+  const few = names.length <= MAX_SIDE_BY_SIDE && !narrow;
   const wanted = picked === 'all' ? (selected ?? names[0] ?? null) : picked;
   const node = wanted !== null && names.includes(wanted) ? wanted : (names[0] ?? null);
   const sideBySide = view === 'tail' && few && picked === 'all';
@@ -176,14 +176,14 @@ function Line({ line }: { line: ConsoleLine | undefined }) {
   if (line === undefined) return null;
   return (
     <div className={styles.line} data-tone={line.tone} onDoubleClick={() => cluster.select({ kind: 'event', event: line.event })}>
-      <span className={styles.time}>{consoleTime(line.time)}</span>
+      <span className={styles.time}>{formatConsoleTime(line.time)}</span>
       <RichTextView text={words.line(line.fact)} />
     </div>
   );
 }
 
 /** Formats virtual time as seconds, for example `12.480`. */
-function consoleTime(time: VirtualMs): string {
+function formatConsoleTime(time: VirtualMs): string {
   return (time / 1000).toFixed(3);
 }
 
@@ -193,7 +193,7 @@ function FileView({ id, name }: { id: NodeId; name: NodeFileName }) {
   const words = useAskedWords().console;
   if (node === null) return null;
   const file = buildNodeFile(node, name);
-  const parted = file.volatile.length > 0 && file.durable.length > 0;
+  const hasBothParts = file.volatile.length > 0 && file.durable.length > 0;
   const inMemory = name === '.state_machine' ? words.inMemory : words.notOnDisk;
   const count = file.durable.length + (file.volatile.length > 0 ? 1 : 0) + file.volatile.length;
   return (
@@ -207,7 +207,7 @@ function FileView({ id, name }: { id: NodeId; name: NodeFileName }) {
       {file.remark !== null && <p className={styles.empty}>{words.remark(file.remark)}</p>}
       {count > 0 && (
         <VirtualLines
-          label={words.fileLabel(file.fileName, parted)}
+          label={words.fileLabel(file.fileName, hasBothParts)}
           count={count}
           line={(i) => <FileLine file={file} index={i} divider={inMemory} />}
         />

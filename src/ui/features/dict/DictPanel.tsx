@@ -27,7 +27,7 @@ import styles from './DictPanel.module.css';
 
 const ROW_PX = 20;
 /** With more keys than this, the table is virtualised: only the visible rows are in the DOM. */
-const ALL_ROWS = 100;
+const MAX_UNVIRTUALIZED_ROWS = 100;
 
 /** Shows the key-value data that each node has built by applying its log, with a column per node and a row per key. */
 export function DictPanel() {
@@ -38,7 +38,7 @@ export function DictPanel() {
   const mobile = useLayout() === 'mobile';
   const scroller = useRef<HTMLDivElement>(null);
   const shared = mobile || table.columns.length > 5;
-  const restored = useClusterState(restoredOf, 'shallow');
+  const restored = useClusterState(restoredSnapshotIndexes, 'shallow');
   const calm = useCalm();
   const summary = summarizeDictTable(table);
   return (
@@ -60,8 +60,8 @@ export function DictPanel() {
         style={{ '--columns': table.columns.length } as CSSProperties}
         data-shared={shared || undefined}
       >
-        <Heads table={table} shared={shared} />
-        {table.keys.length > ALL_ROWS ? (
+        <HeaderRow table={table} shared={shared} />
+        {table.keys.length > MAX_UNVIRTUALIZED_ROWS ? (
           <VirtualRows table={table} shared={shared} gate={gate} scroller={scroller} />
         ) : (
           <div role="rowgroup">
@@ -70,7 +70,7 @@ export function DictPanel() {
             ))}
           </div>
         )}
-        <Feet table={table} shared={shared} restored={restored} />
+        <FooterRow table={table} shared={shared} restored={restored} />
       </div>
     </section>
   );
@@ -105,7 +105,7 @@ function VirtualRows({
   );
 }
 
-function Heads({ table, shared }: { table: DictTable; shared: boolean }) {
+function HeaderRow({ table, shared }: { table: DictTable; shared: boolean }) {
   const words = useAllWords().dict;
   const calm = useCalm();
   return (
@@ -129,19 +129,19 @@ function Heads({ table, shared }: { table: DictTable; shared: boolean }) {
  * Returns the key of the newest request if that is a pending write. Null otherwise, and while a lesson is asking the user for a
  * prediction.
  */
-function keyOnItsWay({ requests, hidesConclusions }: Frame): string | null {
+function pendingWriteKey({ requests, hidesConclusions }: Frame): string | null {
   const request = requests.at(-1);
   if (hidesConclusions === true || request?.status !== 'pending' || request.op !== 'propose') return null;
   return request.command !== null && 'set' in request.command ? request.command.set[0] : null;
 }
 
 /** Renders a note under each column: how far the node is behind, whether its data was just restored from a snapshot, or why it is empty. */
-function Feet({ table, shared, restored }: { table: DictTable; shared: boolean; restored: readonly (LogIndex | null)[] }) {
+function FooterRow({ table, shared, restored }: { table: DictTable; shared: boolean; restored: readonly (LogIndex | null)[] }) {
   const words = useAllWords().dict;
-  const coming = useClusterState(({ frame }) => keyOnItsWay(frame));
-  const feet = table.columns.map((column, i) => words.foot(column, restored[i] ?? null));
-  if (table.keys.length === 0 && feet.every((each) => each === '')) {
-    return <p className={styles.empty}>{words.empty(coming)}</p>;
+  const pendingKey = useClusterState(({ frame }) => pendingWriteKey(frame));
+  const footers = table.columns.map((column, i) => words.foot(column, restored[i] ?? null));
+  if (table.keys.length === 0 && footers.every((each) => each === '')) {
+    return <p className={styles.empty}>{words.empty(pendingKey)}</p>;
   }
   return (
     <div className={styles.feet}>
@@ -150,7 +150,7 @@ function Feet({ table, shared, restored }: { table: DictTable; shared: boolean; 
         const upTo = restored[i] ?? null;
         return (
           <span key={node} data-wrong={wrong || undefined} title={upTo === null ? undefined : words.restoredTitle(node, upTo)}>
-            {feet[i]}
+            {footers[i]}
           </span>
         );
       })}
@@ -178,7 +178,7 @@ function sameDicts(before: readonly NodeFrame[], now: readonly NodeFrame[]): boo
 }
 
 // Longer texts don't fit in a cell, so they are cut to save layout work. The tooltip has the full text.
-const SHOWN = 60;
+const MAX_CELL_CHARS = 60;
 const FLASH: StyleAnimation = { styles: { opacity: ['1', '0'] }, seconds: 0.6, linear: true };
 
 interface DictCellValue {
@@ -213,7 +213,7 @@ const DictRow = memo(
     return (
       <div role="row" className={styles.row} style={style}>
         <span role="rowheader" className={shared ? styles.sharedKey : 'spoken'} title={name}>
-          {name.slice(0, SHOWN)}
+          {name.slice(0, MAX_CELL_CHARS)}
         </span>
         {cells.map((cell) => (
           <DictCell key={cell.node} name={name} cell={cell} shared={shared} gate={gate} />
@@ -252,26 +252,26 @@ function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellVa
       {flashing && <Animated className={styles.flash} change={FLASH} onDone={() => setFlashing(false)} />}
       {!shared && !cell.down && (
         <span className={styles.key} aria-hidden>
-          {name.slice(0, SHOWN)}
+          {name.slice(0, MAX_CELL_CHARS)}
         </span>
       )}
-      <span className={styles.value}>{cell.value.slice(0, SHOWN)}</span>
+      <span className={styles.value}>{cell.value.slice(0, MAX_CELL_CHARS)}</span>
     </span>
   );
 }
 
 /** The number of recent events to search for a snapshot being installed or restored. */
-const LOOKED_AT = 3000;
+const MAX_SEARCHED_EVENTS = 3000;
 
 /**
  * Returns the snapshot's last index if the node's dict was restored from a snapshot (paper §7) and nothing has been applied
  * since. Returns null otherwise, including when the node took that snapshot itself.
  */
-export function restoredFrom(node: NodeFrame, events: readonly TraceEvent[], eventCount: number): LogIndex | null {
+export function restoredSnapshotIndex(node: NodeFrame, events: readonly TraceEvent[], eventCount: number): LogIndex | null {
   const { status, snapshotIndex, lastApplied } = node;
   if (status === 'down' || snapshotIndex === 0 || lastApplied !== snapshotIndex) return null;
   const newest = Math.min(events.length, eventCount - (events[0]?.id ?? 1) + 1) - 1;
-  for (let i = newest; i >= Math.max(0, newest - LOOKED_AT); i -= 1) {
+  for (let i = newest; i >= Math.max(0, newest - MAX_SEARCHED_EVENTS); i -= 1) {
     const event = events[i];
     if (event?.node !== node.id) continue;
     if (event.command?.type === 'restart') return snapshotIndex;
@@ -284,6 +284,6 @@ export function restoredFrom(node: NodeFrame, events: readonly TraceEvent[], eve
 }
 
 /** Returns `restoredSnapshotIndex` for every node, in cluster order. */
-function restoredOf({ frame, events }: Pick<ClusterState, 'frame' | 'events'>): (LogIndex | null)[] {
-  return frame.nodes.map((node) => restoredFrom(node, events, frame.eventCount));
+function restoredSnapshotIndexes({ frame, events }: Pick<ClusterState, 'frame' | 'events'>): (LogIndex | null)[] {
+  return frame.nodes.map((node) => restoredSnapshotIndex(node, events, frame.eventCount));
 }

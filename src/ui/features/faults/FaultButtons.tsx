@@ -28,14 +28,14 @@ export function formatPercent(probability: number): string {
  * Returns the maximum for a slider: `defaultMax`, doubled until it is at least `value`. This keeps a large value from a preset or
  * scenario on the slider's track.
  */
-export function sliderMax(value: number, least: number): number {
-  let max = least;
+export function sliderMax(value: number, defaultMax: number): number {
+  let max = defaultMax;
   while (max < value) max *= 2;
   return max;
 }
 
 // Loaded lazily, because the slider library is large and seldom needed at first.
-const NetworkDials = lazyComponent(async () => (await import('./NetworkDials.tsx')).NetworkDials);
+const NetworkSettings = lazyComponent(async () => (await import('./NetworkDials.tsx')).NetworkSettings);
 
 /** Renders a toolbar button that shows the current latency and message loss, and opens the network and disk settings. */
 export function NetworkPopover() {
@@ -61,7 +61,7 @@ export function NetworkPopover() {
       }
     >
       <LazyBoundary fallback={<div className={styles.popoverRoom} />}>
-        <NetworkDials />
+        <NetworkSettings />
       </LazyBoundary>
     </Popover>
   );
@@ -109,15 +109,15 @@ export function CrashLeaderButton() {
   );
 }
 
-function useCuts(): readonly MenuEntry[] {
+function usePartitionEntries(): readonly MenuEntry[] {
   const cluster = useCluster();
   const words = useWords().faults.partition;
   const frame = useClusterState((state) => state.frame);
   const shapes = partitionShapes.map((shape) => {
-    const made = planPartition(frame, shape);
-    return typeof made === 'string'
-      ? { shape, sides: '', reason: made, commands: [] }
-      : { shape, sides: made.sides.join(' | '), reason: null, commands: made.commands };
+    const plan = planPartition(frame, shape);
+    return typeof plan === 'string'
+      ? { shape, sides: '', reason: plan, commands: [] }
+      : { shape, sides: plan.sides.join(' | '), reason: null, commands: plan.commands };
   });
   const halves = shapes.find(({ shape }) => shape === 'halves');
   return [
@@ -157,7 +157,7 @@ export function PartitionButton() {
           <span data-yields={3}>{words.open}</span>
         </Button>
       }
-      entries={useCuts}
+      entries={usePartitionEntries}
     />
   );
 }

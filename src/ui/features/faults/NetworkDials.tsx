@@ -9,7 +9,7 @@ import { useWords } from '../../state/language.tsx';
 import { formatMsRange, formatPercent, sliderMax } from './FaultButtons.tsx';
 import styles from './NetworkDials.module.css';
 
-function Dial({ label, value, sentence, children }: { label: string; value: string; sentence: string; children: ReactNode }) {
+function SettingRow({ label, value, sentence, children }: { label: string; value: string; sentence: string; children: ReactNode }) {
   return (
     <div className={styles.dial}>
       <div className={styles.head}>
@@ -26,40 +26,40 @@ function Dial({ label, value, sentence, children }: { label: string; value: stri
  * Holds a slider's value locally during a drag, and shows it until the run reports a different value. Only releasing the handle
  * calls `commit`, so a drag records one command.
  */
-function useHeld<T>(value: T, commit: (value: T) => void) {
-  const [held, setHeld] = useState<{ over: string; value: T } | null>(null);
+function useDraftValue<T>(value: T, commit: (value: T) => void) {
+  const [draft, setDraft] = useState<{ over: string; value: T } | null>(null);
   const over = String(value);
   return {
-    value: held?.over === over ? held.value : value,
-    onChange: (next: T) => setHeld({ over, value: next }),
+    value: draft?.over === over ? draft.value : value,
+    onChange: (next: T) => setDraft({ over, value: next }),
     onCommit: commit,
   };
 }
 
-function MsDial({
+function DurationSetting({
   label,
   sentence,
   range,
-  least,
+  defaultMax,
   disabled,
   commit,
 }: {
   label: string;
   sentence: string;
   range: SliderRange;
-  least: number;
+  defaultMax: number;
   disabled: boolean;
   commit: (range: SliderRange) => void;
 }) {
-  const held = useHeld(range, commit);
+  const draft = useDraftValue(range, commit);
   return (
-    <Dial label={label} value={formatMsRange(held.value)} sentence={sentence}>
-      <RangeSlider {...held} disabled={disabled} label={label} min={0} max={sliderMax(range[1], least)} format={(ms) => `${ms} ms`} />
-    </Dial>
+    <SettingRow label={label} value={formatMsRange(draft.value)} sentence={sentence}>
+      <RangeSlider {...draft} disabled={disabled} label={label} min={0} max={sliderMax(range[1], defaultMax)} format={(ms) => `${ms} ms`} />
+    </SettingRow>
   );
 }
 
-function ChanceDial({
+function ProbabilitySetting({
   label,
   sentence,
   chance,
@@ -72,16 +72,16 @@ function ChanceDial({
   disabled: boolean;
   commit: (chance: number) => void;
 }) {
-  const held = useHeld(chance * 100, (percent) => commit(percent / 100));
+  const draft = useDraftValue(chance * 100, (percent) => commit(percent / 100));
   return (
-    <Dial label={label} value={formatPercent(held.value / 100)} sentence={sentence}>
-      <Slider {...held} disabled={disabled} label={label} min={0} max={100} format={(percent) => `${percent} %`} />
-    </Dial>
+    <SettingRow label={label} value={formatPercent(draft.value / 100)} sentence={sentence}>
+      <Slider {...draft} disabled={disabled} label={label} min={0} max={100} format={(percent) => `${percent} %`} />
+    </SettingRow>
   );
 }
 
 /** Renders the settings for all links and all disks. A change applies from the current moment of the run onwards. */
-export function NetworkDials() {
+export function NetworkSettings() {
   const cluster = useCluster();
   const words = useWords().faults.network;
   const network = useClusterState((state) => state.frame.network);
@@ -94,15 +94,20 @@ export function NetworkDials() {
     <div className={styles.dials}>
       {disabled && <p className={styles.forbidden}>{forbidden}</p>}
       <h2>{words.links}</h2>
-      <MsDial
+      <DurationSetting
         {...words.dials.latency}
         disabled={disabled}
         range={network.latencyMs}
-        least={200}
+        defaultMax={200}
         commit={(latencyMs) => set({ latencyMs })}
       />
-      <ChanceDial {...words.dials.loss} disabled={disabled} chance={network.loss} commit={(loss) => set({ loss })} />
-      <ChanceDial {...words.dials.duplicate} disabled={disabled} chance={network.duplicate} commit={(duplicate) => set({ duplicate })} />
+      <ProbabilitySetting {...words.dials.loss} disabled={disabled} chance={network.loss} commit={(loss) => set({ loss })} />
+      <ProbabilitySetting
+        {...words.dials.duplicate}
+        disabled={disabled}
+        chance={network.duplicate}
+        commit={(duplicate) => set({ duplicate })}
+      />
       <Switch
         label={words.dials.reorder.label}
         detail={words.dials.reorder.sentence}
@@ -111,11 +116,11 @@ export function NetworkDials() {
         onChange={(reorder) => set({ reorder })}
       />
       <h2>{words.disks}</h2>
-      <MsDial
+      <DurationSetting
         {...words.dials.fsync}
         disabled={disabled}
         range={fsyncMs}
-        least={100}
+        defaultMax={100}
         commit={(next) => void cluster.command({ type: 'disk', settings: { fsyncMs: next } })}
       />
     </div>

@@ -16,9 +16,9 @@ import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
 import styles from './PartitionDialog.module.css';
 
-const letters = 'ABCDEFGHI';
+const GROUP_LETTERS = 'ABCDEFGHI';
 
-function Shortcuts({ set }: { set: (assignment: PartitionAssignment) => void }) {
+function PartitionPresets({ set }: { set: (assignment: PartitionAssignment) => void }) {
   const words = useWords().faults.partition;
   const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
@@ -56,7 +56,7 @@ export function PartitionDialog({ onClose }: { onClose: () => void }) {
   const enough = useClusterState((state) => state.frame.enough);
   const [assignment, setAssignment] = useState(() => partitionFromCuts(nodes, cluster.store.getState().frame.cuts));
   const groups = listPartitionGroups(nodes, assignment);
-  const options = nodes.slice(0, letters.length).map((_, i) => ({ value: String(i), label: letters[i] ?? '' }));
+  const options = nodes.slice(0, GROUP_LETTERS.length).map((_, i) => ({ value: String(i), label: GROUP_LETTERS[i] ?? '' }));
   const apply = () => {
     void cluster.command(groups.length < 2 ? { type: 'heal', links: null } : { type: 'partition', groups });
     onClose();
@@ -84,7 +84,7 @@ export function PartitionDialog({ onClose }: { onClose: () => void }) {
         </>
       }
     >
-      <Shortcuts set={setAssignment} />
+      <PartitionPresets set={setAssignment} />
       <ul className={styles.nodes}>
         {nodes.map((id) => (
           <li key={id} className={styles.node}>

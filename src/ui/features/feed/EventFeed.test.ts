@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { appendEntries, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
-import { feedRows, rowKey, type FeedFilter } from './EventFeed.tsx';
+import { buildFeedRows, feedRowKey, type FeedFilter } from './EventFeed.tsx';
 
 const all: FeedFilter = { node: null, decisionsOnly: false, foldHeartbeats: false };
 const beat = (id: number): TraceEvent =>
@@ -22,7 +22,7 @@ const heard = (id: number): TraceEvent =>
 const crash = (id: number): TraceEvent => traceEvent({ id, kind: 'command', node: 'S1', command: { type: 'crash', node: 'S1' } });
 const written = (id: number): TraceEvent => traceEvent({ id, kind: 'disk' });
 const events = [beat(1), heard(2), crash(3), beat(4), heard(5), beat(6), written(7)];
-const keys = (count: number, filter: Partial<FeedFilter>, of = events) => feedRows(of, count, { ...all, ...filter }).map(rowKey);
+const keys = (count: number, filter: Partial<FeedFilter>, of = events) => buildFeedRows(of, count, { ...all, ...filter }).map(feedRowKey);
 
 describe('the feed’s rows', () => {
   it('are the events in order, with the cursor after the last that has happened', () => {
@@ -38,7 +38,7 @@ describe('the feed’s rows', () => {
 
   it('count what a fold hides, losses too', () => {
     const lost = traceEvent({ id: 5, kind: 'lost', message: testEnvelope(appendEntries()) });
-    const [fold] = feedRows([beat(3), beat(4), lost], 9, { ...all, foldHeartbeats: true });
+    const [fold] = buildFeedRows([beat(3), beat(4), lost], 9, { ...all, foldHeartbeats: true });
     expect(fold).toMatchObject({ kind: 'fold', beats: 2, events: 3, lost: 3 });
   });
 

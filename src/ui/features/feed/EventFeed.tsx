@@ -79,7 +79,7 @@ function FeedList({ filter, onUnfold }: { filter: FeedFilter; onUnfold: () => vo
   const words = useAskedWords().feed;
   const events = useClusterState((state) => state.events);
   const eventCount = useClusterState((state) => state.frame.eventCount);
-  const rows = useMemo(() => feedRows(events, eventCount, filter), [events, eventCount, filter]);
+  const rows = useMemo(() => buildFeedRows(events, eventCount, filter), [events, eventCount, filter]);
   const cursor = useMemo(() => rows.findIndex((row) => row.kind === 'cursor'), [rows]);
   const scroller = useRef<HTMLDivElement>(null);
   const [follows, setFollows] = useState(true);
@@ -89,7 +89,7 @@ function FeedList({ filter, onUnfold }: { filter: FeedFilter; onUnfold: () => vo
     estimateSize: () => ROW_PX,
     getItemKey: (index) => {
       const row = rows[index];
-      return row === undefined ? index : rowKey(row);
+      return row === undefined ? index : feedRowKey(row);
     },
     overscan: 8,
   });
@@ -179,11 +179,11 @@ const EventRow = memo(function EventRow({ event, future }: { event: TraceEvent; 
 /** Renders an event's sentence with the acting node emphasised, so that the list is easy to scan for one node. */
 function Sentence({ text, node }: { text: RichText; node: NodeId | null }) {
   const [first, ...rest] = text;
-  const leads = typeof first === 'object' && 'node' in first.names && first.names.node === node;
+  const startsWithNode = typeof first === 'object' && 'node' in first.names && first.names.node === node;
   return (
     <span className={styles.text}>
-      {leads && <span className={styles.node}>{first.text}</span>}
-      <RichTextView text={leads ? rest : text} noLinks />
+      {startsWithNode && <span className={styles.node}>{first.text}</span>}
+      <RichTextView text={startsWithNode ? rest : text} noLinks />
     </span>
   );
 }
@@ -246,7 +246,7 @@ export type FeedRow =
  * Builds the feed's rows from the loaded events, oldest first. The result has exactly one cursor row, after event `eventCount`,
  * and heartbeats are never folded across it.
  */
-export function feedRows(events: readonly TraceEvent[], eventCount: EventId, filter: FeedFilter): FeedRow[] {
+export function buildFeedRows(events: readonly TraceEvent[], eventCount: EventId, filter: FeedFilter): FeedRow[] {
   const rows: FeedRow[] = [];
   let run: TraceEvent[] = [];
   let crossed = false;
@@ -298,7 +298,7 @@ function interestOfCached(event: TraceEvent): EventSignificance {
 }
 
 /** Returns a row's React key, which stays the same as other rows are added. */
-export function rowKey(row: FeedRow): string {
+export function feedRowKey(row: FeedRow): string {
   switch (row.kind) {
     case 'event':
       return `e${row.event.id}`;

@@ -19,7 +19,7 @@ import { useCalm } from '../../state/calmParts.ts';
 import { useSchedule } from '../../state/files.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { FactTable, Gone, InspectorHead, MessageRows, TermValue, WhyBlock } from './InspectorParts.tsx';
+import { FactTable, MissingSelection, InspectorHeader, MessageRows, TermValue, ExplanationView } from './InspectorParts.tsx';
 import { MessageInspector } from './MessageInspector.tsx';
 import { NodeInspector } from './NodeInspector.tsx';
 import styles from './Inspector.module.css';
@@ -28,28 +28,28 @@ import clausesStyles from './Clauses.module.css';
 /** Explains one entry of one node's log: which nodes have it, and what will happen to it. */
 function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
   const { inspector, why: words } = useAllWords();
-  const own = inspector.entry;
+  const labels = inspector.entry;
   const { client } = useWords();
   const frame = useClusterState((state) => state.frame);
   const events = useClusterState((state) => state.events);
   const node = frame.nodes.find((each) => each.id === id) ?? null;
   const why = useMemo(() => (node === null ? null : explainEntry(frame, events, node, index)), [frame, events, node, index]);
   const waiting = useMemo(() => requestsWaitingForEntry(id, index, { events, frame }), [id, index, events, frame]);
-  const kicker = own.kicker(index, id);
-  if (node === null || why === null) return <Gone kicker={kicker} {...own.gone(index, id)} />;
+  const kicker = labels.kicker(index, id);
+  if (node === null || why === null) return <MissingSelection kicker={kicker} {...labels.gone(index, id)} />;
   const entry = entryAt(node, index);
-  const title = entry === null ? own.inSnapshot(index) : own.title(words.command(entry.command), entry.term);
+  const title = entry === null ? labels.inSnapshot(index) : labels.title(words.command(entry.command), entry.term);
   return (
     <>
-      <InspectorHead kicker={`${kicker}, ${own.fates[entryStatus(frame, node, index)]}`} title={title} />
+      <InspectorHeader kicker={`${kicker}, ${labels.fates[entryStatus(frame, node, index)]}`} title={title} />
       <div className={styles.block}>
-        <WhyBlock why={why} />
+        <ExplanationView why={why} />
         {waiting.map((request) => {
           const answer = predictClientReply(request, { events, frame });
           return (
             answer !== null && (
               <p key={request.id} className={styles.client}>
-                <strong>{own.client}</strong> {client.answerAhead(answer)}
+                <strong>{labels.client}</strong> {client.answerAhead(answer)}
               </p>
             )
           );
@@ -58,18 +58,18 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
       {entry !== null && (
         <div className={styles.block}>
           <FactTable
-            title={own.index(index)}
-            columns={[own.there, own.term]}
+            title={labels.index(index)}
+            columns={[labels.there, labels.term]}
             rows={locateEntry(frame, node, index).map((place) => ({
               label: place.node,
               values: [
-                own.holds[place.holds],
+                labels.holds[place.holds],
                 place.term === null || place.holds === 'snapshot' ? null : <TermValue key="t" term={place.term} />,
               ],
             }))}
           />
-          <pre className={styles.quote} tabIndex={0} aria-label={own.inFull}>
-            {own.command(entry.command)}
+          <pre className={styles.quote} tabIndex={0} aria-label={labels.inFull}>
+            {labels.command(entry.command)}
           </pre>
         </div>
       )}
@@ -79,37 +79,45 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
 
 /** Shows both directions of a link: whether each is cut, and which messages are in flight on it. */
 function LinkInspector({ a, b }: { a: NodeId; b: NodeId }) {
-  const { link: own } = useAllWords().inspector;
+  const { link: labels } = useAllWords().inspector;
   const frame = useClusterState((state) => state.frame);
   const there = isLinkCut(frame, a, b);
   const back = isLinkCut(frame, b, a);
   const state = there && back ? 'cut' : there || back ? 'half' : 'open';
   return (
     <>
-      <InspectorHead kicker={own.kicker} title={own.title(a, b, state)} actions={<LinkActions a={a} b={b} there={there} back={back} />} />
+      <InspectorHeader
+        kicker={labels.kicker}
+        title={labels.title(a, b, state)}
+        actions={<LinkActions a={a} b={b} there={there} back={back} />}
+      />
       <div className={styles.block}>
         <FactTable
-          title={own.direction}
+          title={labels.direction}
           columns={[`${a} → ${b}`, `${b} → ${a}`]}
           rows={[
-            { label: own.state, values: [own.states[there ? 'cut' : 'open'], own.states[back ? 'cut' : 'open']] },
-            { label: own.onTheWay, values: [onTheWay(frame, a, b).length, onTheWay(frame, b, a).length] },
-            { label: own.latency, values: [own.range(frame.network.latencyMs), own.range(frame.network.latencyMs)], hint: own.latencyHint },
+            { label: labels.state, values: [labels.states[there ? 'cut' : 'open'], labels.states[back ? 'cut' : 'open']] },
+            { label: labels.onTheWay, values: [messagesInFlight(frame, a, b).length, messagesInFlight(frame, b, a).length] },
+            {
+              label: labels.latency,
+              values: [labels.range(frame.network.latencyMs), labels.range(frame.network.latencyMs)],
+              hint: labels.latencyHint,
+            },
           ]}
         />
-        {(there || back) && <p className={styles.meta}>{own.lostInCut}</p>}
+        {(there || back) && <p className={styles.meta}>{labels.lostInCut}</p>}
       </div>
-      <OnTheWay frame={frame} a={a} b={b} />
+      <LinkMessages frame={frame} a={a} b={b} />
     </>
   );
 }
 
-function onTheWay(frame: Frame, from: NodeId, to: NodeId) {
+function messagesInFlight(frame: Frame, from: NodeId, to: NodeId) {
   return frame.inFlight.filter(({ message }) => message.from === from && message.to === to);
 }
 
 function LinkActions({ a, b, there, back }: { a: NodeId; b: NodeId; there: boolean; back: boolean }) {
-  const { link: own } = useAllWords().inspector;
+  const { link: labels } = useAllWords().inspector;
   const cluster = useCluster();
   const links = [
     { from: a, to: b, cut: there },
@@ -127,7 +135,7 @@ function LinkActions({ a, b, there, back }: { a: NodeId; b: NodeId; there: boole
             links.filter((link) => !link.cut),
           )}
         >
-          {own.cutBoth}
+          {labels.cutBoth}
         </Button>
       )}
       {links.every((link) => link.cut) && (
@@ -138,41 +146,41 @@ function LinkActions({ a, b, there, back }: { a: NodeId; b: NodeId; there: boole
             links.filter((link) => link.cut),
           )}
         >
-          {own.healBoth}
+          {labels.healBoth}
         </Button>
       )}
       {links.map((link) => (
         <Button key={link.from} gives={link.cut ? 'heal' : 'cut'} onClick={act(link.cut ? 'heal' : 'cut', [link])}>
-          {own.act(link.cut, link.from, link.to)}
+          {labels.act(link.cut, link.from, link.to)}
         </Button>
       ))}
     </>
   );
 }
 
-function OnTheWay({ frame, a, b }: { frame: Frame; a: NodeId; b: NodeId }) {
-  const { link: own } = useAllWords().inspector;
-  const messages = [...onTheWay(frame, a, b), ...onTheWay(frame, b, a)];
+function LinkMessages({ frame, a, b }: { frame: Frame; a: NodeId; b: NodeId }) {
+  const { link: labels } = useAllWords().inspector;
+  const messages = [...messagesInFlight(frame, a, b), ...messagesInFlight(frame, b, a)];
   // Omitted in the calm layout, where rows that come and go would move the sliders below them.
   if (useCalm() || messages.length === 0) return null;
   return (
-    <section className={styles.block} aria-label={own.messages}>
-      <MessageRows title={own.messagesTitle} messages={messages} tell={({ message }) => `${message.from} → ${message.to}`} />
+    <section className={styles.block} aria-label={labels.messages}>
+      <MessageRows title={labels.messagesTitle} messages={messages} renderDetail={({ message }) => `${message.from} → ${message.to}`} />
     </section>
   );
 }
 
 /** Lists the messages that an event sent. */
 function SentMessages({ sent }: { sent: readonly Envelope[] }) {
-  const { event: own } = useAllWords().inspector;
+  const { event: labels } = useAllWords().inspector;
   return (
-    <section aria-label={own.sentLabel}>
+    <section aria-label={labels.sentLabel}>
       <MessageRows
-        title={own.sent}
+        title={labels.sent}
         messages={sent}
-        tell={({ lost, message }) => (
+        renderDetail={({ lost, message }) => (
           <>
-            {lost !== null && <span className={clausesStyles.lost}>{own.lost}</span>}→ {message.to}
+            {lost !== null && <span className={clausesStyles.lost}>{labels.lost}</span>}→ {message.to}
           </>
         )}
       />
@@ -182,23 +190,23 @@ function SentMessages({ sent }: { sent: readonly Envelope[] }) {
 
 /** Explains one event: what happened, which rules decided it, what caused it, and what it sent. */
 function EventInspector({ id }: { id: EventId }) {
-  const { event: own } = useAllWords().inspector;
+  const { event: labels } = useAllWords().inspector;
   const events = useClusterState((state) => state.events);
   const happened = useClusterState((state) => id <= state.frame.eventCount);
   const event = eventAt(events, id);
   if (event === null) {
-    return <Gone {...own.gone(id)} />;
+    return <MissingSelection {...labels.gone(id)} />;
   }
   return (
     <>
-      <EventBody event={event} kicker={own.kicker(id, event.time, happened)} />
-      {happened && <LedTo id={id} />}
+      <EventBody event={event} kicker={labels.kicker(id, event.time, happened)} />
+      {happened && <SaveCausesButton id={id} />}
     </>
   );
 }
 
 /** Renders a button that downloads a scenario with only the steps that led to this event. */
-function LedTo({ id }: { id: EventId }) {
+function SaveCausesButton({ id }: { id: EventId }) {
   const words = useAllWords().schedule;
   const schedule = useSchedule();
   return (
@@ -217,9 +225,9 @@ function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
   const why = useMemo(() => explainEvent(events, event), [events, event]);
   return (
     <>
-      <InspectorHead kicker={kicker} title={<RichTextView text={words.happened(event)} />} />
+      <InspectorHeader kicker={kicker} title={<RichTextView text={words.happened(event)} />} />
       <div className={styles.block}>
-        <WhyBlock why={why} answered />
+        <ExplanationView why={why} answered />
       </div>
       {event.sent.length > 0 && (
         <div className={styles.block}>
@@ -231,13 +239,13 @@ function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
 }
 
 /** Explains the latest decision before the cursor. Shown while nothing is selected. */
-function LatestInspector() {
+function LatestDecisionInspector() {
   const { latest } = useAllWords().inspector;
   const events = useClusterState((state) => state.events);
   const count = useClusterState((state) => state.frame.eventCount);
   const event = useMemo(() => findEventBackward(events, count, (each) => significanceOf(each) === 'decision'), [events, count]);
   if (event === null) {
-    return <Gone {...latest.none} />;
+    return <MissingSelection {...latest.none} />;
   }
   return <EventBody event={event} kicker={latest.kicker(event.time)} />;
 }
@@ -255,12 +263,12 @@ export function Inspector() {
   }, [selection]);
   return (
     <div ref={inspector} className={styles.inspector} data-testid="inspector">
-      {selection === null ? <LatestInspector /> : <Selected selection={selection} />}
+      {selection === null ? <LatestDecisionInspector /> : <SelectionInspector selection={selection} />}
     </div>
   );
 }
 
-function Selected({ selection }: { selection: Selection }) {
+function SelectionInspector({ selection }: { selection: Selection }) {
   switch (selection.kind) {
     case 'node':
       return <NodeInspector id={selection.node} />;

@@ -27,7 +27,7 @@ import styles from './InspectorParts.module.css';
  * Renders an inspector's header: the name of the selected item, its action buttons and a close button. `kicker` is the small line
  * above the title.
  */
-export function InspectorHead({
+export function InspectorHeader({
   kicker,
   title,
   meta,
@@ -57,10 +57,10 @@ export function InspectorHead({
 }
 
 /** Renders the notice that the selected item doesn't exist at the current moment of the run. */
-export function Gone({ kicker, title, text }: { kicker: string; title: string; text: string }) {
+export function MissingSelection({ kicker, title, text }: { kicker: string; title: string; text: string }) {
   return (
     <>
-      <InspectorHead kicker={kicker} title={title} />
+      <InspectorHeader kicker={kicker} title={title} />
       <div className={inspectorStyles.block}>{text}</div>
     </>
   );
@@ -125,18 +125,18 @@ export function TermValue({ term }: { term: Term }) {
  * Renders a live countdown from the playhead to the virtual time `at`, such as `in 42 ms`. `format` can embed that text in a
  * longer phrase.
  */
-export function Countdown({ at, say = (left) => left }: { at: VirtualMs; say?: (left: string) => string }) {
+export function Countdown({ at, format = (left) => left }: { at: VirtualMs; format?: (left: string) => string }) {
   const { until } = useAllWords().inspector;
-  return <AtPlayhead text={(now) => say(until(at, now))} />;
+  return <PlayheadText text={(now) => format(until(at, now))} />;
 }
 
 /** Renders the number of virtual milliseconds from `since` to the playhead, updated live. */
-export function Ago({ since }: { since: number }) {
-  return <AtPlayhead text={(now) => String(Math.max(0, Math.round(now - since)))} />;
+export function ElapsedMs({ since }: { since: number }) {
+  return <PlayheadText text={(now) => String(Math.max(0, Math.round(now - since)))} />;
 }
 
 /** Renders a text that depends on the playhead's time. The playback clock writes it straight to the DOM, without a React render. */
-function AtPlayhead({ text }: { text: (now: VirtualMs) => string }) {
+function PlayheadText({ text }: { text: (now: VirtualMs) => string }) {
   const ref = useRef<HTMLSpanElement>(null);
   useMotion((now) => {
     const written = text(now);
@@ -149,11 +149,11 @@ function AtPlayhead({ text }: { text: (now: VirtualMs) => string }) {
 export function MessageRows({
   title,
   messages,
-  tell,
+  renderDetail,
 }: {
   title: string;
   messages: readonly Envelope[];
-  tell: (envelope: Envelope) => ReactNode;
+  renderDetail: (envelope: Envelope) => ReactNode;
 }) {
   const { messages: words } = useAllWords();
   const cluster = useCluster();
@@ -165,7 +165,7 @@ export function MessageRows({
           <li key={envelope.id}>
             <button type="button" className={clausesStyles.row} onClick={() => cluster.select({ kind: 'message', message: envelope.id })}>
               <span>{words.title(envelope.message)}</span>
-              <span className={clausesStyles.value}>{tell(envelope)}</span>
+              <span className={clausesStyles.value}>{renderDetail(envelope)}</span>
             </button>
           </li>
         ))}
@@ -182,14 +182,14 @@ function CauseChain({ links }: { links: readonly CauseChainLink[] }) {
     <ol className={styles.chain} aria-label={howItCame}>
       {links.map((link, i) => (
         <li key={i} className={styles.row} data-state={link.state}>
-          <Line link={link} />
+          <CauseChainRow link={link} />
         </li>
       ))}
     </ol>
   );
 }
 
-function Line({ link }: { link: CauseChainLink }) {
+function CauseChainRow({ link }: { link: CauseChainLink }) {
   const { inspector, why } = useAllWords();
   const go = useGoTo();
   const target = targetOf(link);
@@ -218,7 +218,7 @@ function targetOf(link: CauseChainLink): { readonly event: EventId } | { readonl
 }
 
 /** Lists the other effects of the same event, each with the numbers that were compared. */
-function MoreClauses({ clauses }: { clauses: readonly EventSideEffect[] }) {
+function SideEffectList({ clauses }: { clauses: readonly EventSideEffect[] }) {
   const words = useAllWords().inspector;
   return (
     <section aria-label={words.followed}>
@@ -241,7 +241,7 @@ function MoreClauses({ clauses }: { clauses: readonly EventSideEffect[] }) {
  * Renders an explanation: the question, its answer, the rules checked with their values, the chain of causes, and any side
  * effects. Set `answered` to omit the answer when the header already states it.
  */
-export function WhyBlock({ why, answered = false }: { why: Explanation; answered?: boolean }) {
+export function ExplanationView({ why, answered = false }: { why: Explanation; answered?: boolean }) {
   const { inspector, yourTurn, why: words } = useAllWords();
   const calm = useCalm();
   const { question, answer, sections, checks, remark, also } = words.format(why);
@@ -294,7 +294,7 @@ export function WhyBlock({ why, answered = false }: { why: Explanation; answered
       <CauseChain links={why.chain} />
       {also.length > 0 && (
         <div className={styles.also}>
-          <MoreClauses clauses={also} />
+          <SideEffectList clauses={also} />
         </div>
       )}
     </section>

@@ -9,13 +9,13 @@ import { Button } from '../../components/Button.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useForesight } from '../../state/useForesight.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { Countdown, type FactRow, FactTable, Gone, InspectorHead, TermValue, WhyBlock } from './InspectorParts.tsx';
+import { Countdown, type FactRow, FactTable, MissingSelection, InspectorHeader, TermValue, ExplanationView } from './InspectorParts.tsx';
 import styles from './Inspector.module.css';
 
 /** Explains one message: its delivery status, its fields, why it was sent, and how its receiver reacts to it. */
 export function MessageInspector({ id }: { id: MessageId }) {
   const {
-    inspector: { message: own },
+    inspector: { message: labels },
     messages,
   } = useAllWords();
   const frame = useClusterState((state) => state.frame);
@@ -24,32 +24,32 @@ export function MessageInspector({ id }: { id: MessageId }) {
     const envelope = findEnvelope(frame, events, id);
     return envelope === null ? null : { envelope, fate: messageStatus(frame, events, envelope) };
   }, [frame, events, id]);
-  const supposed = useMemo(() => {
+  const hypothetical = useMemo(() => {
     const what = found === null ? [] : dryRunInputsForMessage(events, found.envelope, found.fate);
     return { key: `${id} ${found?.fate.kind ?? ''} ${what.length}`, what };
   }, [events, found, id]);
-  const foreseen = useForesight(supposed);
+  const dryRuns = useForesight(hypothetical);
   if (found === null) {
-    return <Gone {...own.gone(id)} />;
+    return <MissingSelection {...labels.gone(id)} />;
   }
   const { envelope, fate } = found;
-  const why = explainMessage(frame, events, envelope, fate, { arrival: foreseen?.[0] ?? null, again: foreseen?.[1] ?? null });
+  const why = explainMessage(frame, events, envelope, fate, { arrival: dryRuns?.[0] ?? null, again: dryRuns?.[1] ?? null });
   const { message } = envelope;
   return (
     <>
-      <InspectorHead
-        kicker={<Where envelope={envelope} fate={fate} />}
+      <InspectorHeader
+        kicker={<DeliveryStatus envelope={envelope} fate={fate} />}
         title={messages.title(message)}
         actions={fate.kind === 'inFlight' ? <MessageActions envelope={envelope} /> : undefined}
       />
       {why !== null && (
         <div className={styles.block}>
-          <WhyBlock why={why} />
+          <ExplanationView why={why} />
         </div>
       )}
       <div className={styles.block}>
         <FactTable
-          title={own.fields}
+          title={labels.fields}
           columns={['']}
           rows={messages.fields(message).map(({ name, value, hint }) => ({
             label: name,
@@ -63,31 +63,31 @@ export function MessageInspector({ id }: { id: MessageId }) {
         />
       </div>
       <div className={styles.block}>
-        <Since frame={frame} envelope={envelope} fate={fate} />
-        <Pair frame={frame} envelope={envelope} />
+        <NewerStateNotice frame={frame} envelope={envelope} fate={fate} />
+        <SenderAndReceiver frame={frame} envelope={envelope} />
       </div>
     </>
   );
 }
 
 /** Warns that the node state shown is newer than the message's delivery or loss, and links to that earlier moment. */
-function Since({ frame, envelope, fate }: { frame: Frame; envelope: Envelope; fate: MessageStatus }) {
-  const { message: own } = useAllWords().inspector;
+function NewerStateNotice({ frame, envelope, fate }: { frame: Frame; envelope: Envelope; fate: MessageStatus }) {
+  const { message: labels } = useAllWords().inspector;
   const cluster = useCluster();
   const decided =
     fate.kind === 'lost' ? { id: envelope.sentBy, time: envelope.sentAt, ...fate.event } : 'event' in fate ? fate.event : null;
   if (decided === null || decided.id >= frame.eventCount) return null;
   return (
     <p className={styles.since}>
-      {own.asOfNow(decided.time)}{' '}
+      {labels.asOfNow(decided.time)}{' '}
       <button type="button" className={styles.link} onClick={() => cluster.seekEvent(decided.id)}>
-        {own.goThen}
+        {labels.goThen}
       </button>
     </p>
   );
 }
 
-function Pair({ frame, envelope }: { frame: Frame; envelope: Envelope }) {
+function SenderAndReceiver({ frame, envelope }: { frame: Frame; envelope: Envelope }) {
   const { from, to } = envelope.message;
   const sender = frame.nodes.find((node) => node.id === from);
   const receiver = frame.nodes.find((node) => node.id === to);
@@ -95,32 +95,36 @@ function Pair({ frame, envelope }: { frame: Frame; envelope: Envelope }) {
   return <PairTables frame={frame} left={sender} right={receiver} />;
 }
 
-function Where({ envelope, fate }: { envelope: Envelope; fate: MessageStatus }) {
-  const { message: own } = useAllWords().inspector;
+function DeliveryStatus({ envelope, fate }: { envelope: Envelope; fate: MessageStatus }) {
+  const { message: labels } = useAllWords().inspector;
   const { from, to } = envelope.message;
-  const way = own.way(from, to, envelope.copyOf !== null);
+  const route = labels.way(from, to, envelope.copyOf !== null);
   switch (fate.kind) {
     case 'notSent':
-      return own.leaves(own.way(from, to, false), envelope.sentAt);
+      return labels.leaves(labels.way(from, to, false), envelope.sentAt);
     case 'inFlight':
-      return envelope.deliverAt === null ? own.waits(way) : <Countdown at={envelope.deliverAt} say={(left) => own.arrives(way, left)} />;
+      return envelope.deliverAt === null ? (
+        labels.waits(route)
+      ) : (
+        <Countdown at={envelope.deliverAt} format={(left) => labels.arrives(route, left)} />
+      );
     case 'inbox':
-      return own.inInbox(way, to);
+      return labels.inInbox(route, to);
     case 'lost':
       return (
         <>
-          {way}, <span className={styles.bad}>{own.lost}</span>
+          {route}, <span className={styles.bad}>{labels.lost}</span>
         </>
       );
     case 'removed':
       return (
         <>
-          {way}, <span className={styles.bad}>{own.dropped}</span>
-          {own.at(fate.event.time)}
+          {route}, <span className={styles.bad}>{labels.dropped}</span>
+          {labels.at(fate.event.time)}
         </>
       );
     case 'delivered':
-      return own.arrived(way, fate.event.time);
+      return labels.arrived(route, fate.event.time);
   }
 }
 
@@ -171,10 +175,10 @@ function MessageActions({ envelope }: { envelope: Envelope }) {
 
 /** Shows the state of two nodes side by side, under the headings of the paper's Figure 2. */
 function PairTables({ frame, left, right }: { frame: Frame; left: NodeFrame; right: NodeFrame }) {
-  const { state: words, node: own } = useAllWords().inspector;
+  const { state: words, node: labels } = useAllWords().inspector;
   const head = (node: NodeFrame) => (
     <>
-      <strong>{node.id}</strong> {own.role(node, frame)}
+      <strong>{node.id}</strong> {labels.role(node, frame)}
     </>
   );
   const both = (label: string, value: (node: NodeFrame) => FactRow['values'][number]): FactRow => ({

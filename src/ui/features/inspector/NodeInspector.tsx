@@ -22,13 +22,13 @@ import { useCluster, useClusterState, usePage, usePageState } from '../../state/
 import { useNodesFrame } from '../../state/timelineStore.ts';
 import { askWhy, openDialog, useUi } from '../../state/uiStore.ts';
 import { useForesight } from '../../state/useForesight.ts';
-import { Countdown, Gone, InspectorHead, MessageRows, WhyBlock } from './InspectorParts.tsx';
-import { NodeTables } from './NodeTables.tsx';
+import { Countdown, MissingSelection, InspectorHeader, MessageRows, ExplanationView } from './InspectorParts.tsx';
+import { NodeStateTables } from './NodeTables.tsx';
 import inspectorStyles from './Inspector.module.css';
 import styles from './NodeInspector.module.css';
 
 /** The most incoming messages to offer for a dry run. More would fill the panel. */
-const MESSAGES_SHOWN = 5;
+const MAX_WHAT_IF_MESSAGES = 5;
 
 /**
  * Lets the user pick something that could happen to the node next, and explains the result of a dry run. No dry run is requested
@@ -44,13 +44,13 @@ function WhatIf({ node }: { node: NodeFrame }) {
   const step = wanted === null ? null : (steps.find((each) => each === wanted) ?? (isTimer(wanted) ? (steps.find(isTimer) ?? null) : null));
   const messages = step === 'hear' ? messagesInFlightTo(frame, node.id) : [];
   const message = messages.find(({ id }) => id === chosen) ?? messages[0] ?? null;
-  const supposed = useMemo(() => {
+  const hypothetical = useMemo(() => {
     const what = step === null ? null : toHypotheticalInput(node.id, step, message);
     return { key: `${node.id} ${step ?? ''} ${message?.id ?? ''}`, what: what === null ? [] : [what] };
   }, [node.id, step, message]);
-  const foresight = useForesight(supposed)?.[0] ?? null;
+  const dryRun = useForesight(hypothetical)?.[0] ?? null;
   const answer = useRef<HTMLDivElement>(null);
-  const answered = foresight !== null;
+  const answered = dryRun !== null;
   // Scroll to the result, which may be below the panel's edge.
   useEffect(() => {
     if (wanted !== null && answered) answer.current?.scrollIntoView({ block: 'nearest' });
@@ -69,10 +69,10 @@ function WhatIf({ node }: { node: NodeFrame }) {
           onClear={() => setWanted(null)}
         />
       </div>
-      {step === 'hear' && <Messages messages={messages} chosen={message} onChoose={choose} />}
-      {foresight !== null && (
+      {step === 'hear' && <WhatIfMessageChoice messages={messages} chosen={message} onChoose={choose} />}
+      {dryRun !== null && (
         <div ref={answer} className={styles.answer}>
-          <WhyBlock why={explainWhatIf(frame, foresight)} />
+          <ExplanationView why={explainWhatIf(frame, dryRun)} />
         </div>
       )}
     </section>
@@ -83,7 +83,7 @@ function isTimer(step: WhatIfStep): boolean {
   return step === 'campaign' || step === 'heartbeat';
 }
 
-function Messages({
+function WhatIfMessageChoice({
   messages,
   chosen,
   onChoose,
@@ -100,7 +100,7 @@ function Messages({
   if (messages.length === 1) return null;
   return (
     <ul className={styles.messages} aria-label={words.coming}>
-      {messages.slice(0, MESSAGES_SHOWN).map(({ id, message }) => (
+      {messages.slice(0, MAX_WHAT_IF_MESSAGES).map(({ id, message }) => (
         <li key={id}>
           <button type="button" className={styles.message} aria-pressed={id === chosen?.id} onClick={() => onChoose(id)}>
             <span>{titleOf(message)}</span>
@@ -108,14 +108,14 @@ function Messages({
           </button>
         </li>
       ))}
-      {messages.length > MESSAGES_SHOWN && <li className={styles.none}>{words.more(messages.length - MESSAGES_SHOWN)}</li>}
+      {messages.length > MAX_WHAT_IF_MESSAGES && <li className={styles.none}>{words.more(messages.length - MAX_WHAT_IF_MESSAGES)}</li>}
     </ul>
   );
 }
 
 /** Shows one node: its role, an explanation of the most relevant question about it, and its state as the paper's Figure 2 lists it. */
 export function NodeInspector({ id }: { id: NodeId }) {
-  const { node: own } = useAllWords().inspector;
+  const { node: labels } = useAllWords().inspector;
   const frame = useClusterState((state) => state.frame);
   const events = useClusterState((state) => state.events);
   const node = frame.nodes.find((each) => each.id === id) ?? null;
@@ -124,33 +124,33 @@ export function NodeInspector({ id }: { id: NodeId }) {
   const selection = useClusterState((state) => state.selection);
   const wanted = useUi(({ asked }) => (asked?.about === selection ? asked.question : null));
   const want = (question: string) => askWhy(cluster, { kind: 'node', node: id }, question);
-  if (node === null || whys === null) return <Gone kicker={own.kicker} title={id} text={own.gone} />;
+  if (node === null || whys === null) return <MissingSelection kicker={labels.kicker} title={id} text={labels.gone} />;
   const why = whys.find((each) => questionKeyOf(each) === wanted) ?? whys[0];
   return (
     <>
-      <InspectorHead
-        kicker={own.kicker}
-        title={own.title(node, frame)}
+      <InspectorHeader
+        kicker={labels.kicker}
+        title={labels.title(node, frame)}
         meta={<NextTimer node={node} />}
         actions={<NodeActions node={node} />}
       />
       <div className={inspectorStyles.block}>
-        <WhyBlock why={why} />
+        <ExplanationView why={why} />
         <OtherQuestions whys={whys.filter((each) => each !== why)} onAsk={want} />
       </div>
       <WhatIf node={node} />
-      <Fields of={id}>
-        <Incoming frame={frame} node={id} />
+      <CollapsibleFields of={id}>
+        <IncomingMessages frame={frame} node={id} />
         <div className={inspectorStyles.block}>
-          <NodeTables node={node} time={frame.time} />
+          <NodeStateTables node={node} time={frame.time} />
         </div>
-      </Fields>
+      </CollapsibleFields>
     </>
   );
 }
 
 /** Wraps the node's state tables. In the calm layout they are collapsed. */
-function Fields({ of, children }: { of: NodeId; children: ReactNode }) {
+function CollapsibleFields({ of, children }: { of: NodeId; children: ReactNode }) {
   const { allFields } = useAllWords().yourTurn;
   if (!useCalm()) return children;
   return (
@@ -162,25 +162,25 @@ function Fields({ of, children }: { of: NodeId; children: ReactNode }) {
 }
 
 function NextTimer({ node }: { node: NodeFrame }) {
-  const { node: own } = useAllWords().inspector;
-  if (node.status === 'down') return node.error === null ? own.diskIntact : <span className={inspectorStyles.bad}>{node.error}</span>;
+  const { node: labels } = useAllWords().inspector;
+  if (node.status === 'down') return node.error === null ? labels.diskIntact : <span className={inspectorStyles.bad}>{node.error}</span>;
   const leads = node.role === 'leader';
   const at = leads ? node.heartbeatAt : node.electionAt;
   return (
     <>
       {node.status === 'paused' ? (
         node.slow?.stall ? (
-          own.stalled[node.slow.stall.by]
+          labels.stalled[node.slow.stall.by]
         ) : (
-          own.paused
+          labels.paused
         )
       ) : at === null ? (
-        own.noTimer
+        labels.noTimer
       ) : (
-        <Countdown at={at} say={leads ? own.nextHeartbeat : own.electionTimeout} />
+        <Countdown at={at} format={leads ? labels.nextHeartbeat : labels.electionTimeout} />
       )}
-      {node.clockRate !== 1 && own.clockAt(node.clockRate)}
-      {node.slow && own.slowAs(node.slow.settings)}
+      {node.clockRate !== 1 && labels.clockAt(node.clockRate)}
+      {node.slow && labels.slowAs(node.slow.settings)}
     </>
   );
 }
@@ -203,10 +203,10 @@ function OtherQuestions({ whys, onAsk }: { whys: readonly Explanation[]; onAsk: 
 }
 
 /** The most incoming messages to list. More would fill the panel. */
-const SHOWN = 8;
+const MAX_INCOMING_MESSAGES = 8;
 
 /** Lists the messages in flight to a node, in order of arrival. Hidden during playback, when the rows would change too fast to read. */
-function Incoming({ frame, node }: { frame: Frame; node: NodeId }) {
+function IncomingMessages({ frame, node }: { frame: Frame; node: NodeId }) {
   const { incoming: words } = useAllWords().inspector;
   const playing = usePageState((state) => state.playing);
   if (playing) return null;
@@ -216,10 +216,12 @@ function Incoming({ frame, node }: { frame: Frame; node: NodeId }) {
     <section className={inspectorStyles.block} aria-label={words.title(node, messages.length)}>
       <MessageRows
         title={words.title(node, messages.length)}
-        messages={messages.slice(0, SHOWN)}
-        tell={({ message, deliverAt }) => words.when(message.from, deliverAt === null ? null : deliverAt - frame.time)}
+        messages={messages.slice(0, MAX_INCOMING_MESSAGES)}
+        renderDetail={({ message, deliverAt }) => words.when(message.from, deliverAt === null ? null : deliverAt - frame.time)}
       />
-      {messages.length > SHOWN && <p className={inspectorStyles.meta}>{words.more(messages.length - SHOWN)}</p>}
+      {messages.length > MAX_INCOMING_MESSAGES && (
+        <p className={inspectorStyles.meta}>{words.more(messages.length - MAX_INCOMING_MESSAGES)}</p>
+      )}
     </section>
   );
 }
@@ -234,23 +236,27 @@ function NodeActions({ node }: { node: NodeFrame }) {
   const [open, setOpen] = useState(false);
   const cluster = useCluster();
   const { id: name, status, role } = node;
-  const give = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'campaign' | 'heartbeat') => ({
+  const commandProps = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'campaign' | 'heartbeat') => ({
     gives: type,
     onClick: () => void cluster.command({ type, node: name }),
   });
   if (status === 'down') {
     return (
       <>
-        <Button {...give('restart')}>{words.restart}</Button>
+        <Button {...commandProps('restart')}>{words.restart}</Button>
         <MemberMenu node={node} />
       </>
     );
   }
-  const asleep = status === 'paused' ? words.timersStand(name) : null;
+  const frozenReason = status === 'paused' ? words.timersStand(name) : null;
   return (
     <>
-      <Button {...give('crash')}>{words.crash}</Button>
-      {status === 'paused' ? <Button {...give('resume')}>{words.resume}</Button> : <Button {...give('pause')}>{words.pause}</Button>}
+      <Button {...commandProps('crash')}>{words.crash}</Button>
+      {status === 'paused' ? (
+        <Button {...commandProps('resume')}>{words.resume}</Button>
+      ) : (
+        <Button {...commandProps('pause')}>{words.pause}</Button>
+      )}
       {folds && (
         <Button aria-expanded={open} onClick={() => setOpen(!open)}>
           {more} <ChevronDown size={13} aria-hidden />
@@ -259,15 +265,19 @@ function NodeActions({ node }: { node: NodeFrame }) {
       {(open || !folds) && (
         <>
           {role === 'leader' ? (
-            <Button {...give('heartbeat')} disabledReason={asleep} title={words.heartbeatTitle}>
+            <Button {...commandProps('heartbeat')} disabledReason={frozenReason} title={words.heartbeatTitle}>
               {words.heartbeat}
             </Button>
           ) : (
-            <Button {...give('campaign')} disabledReason={role === 'learner' ? words.noVote(name) : asleep} title={words.timeoutTitle}>
+            <Button
+              {...commandProps('campaign')}
+              disabledReason={role === 'learner' ? words.noVote(name) : frozenReason}
+              title={words.timeoutTitle}
+            >
               {words.timeout}
             </Button>
           )}
-          <HandOver node={node} />
+          <LeadershipTransferControl node={node} />
           <MemberMenu node={node} />
         </>
       )}
@@ -309,7 +319,7 @@ function MemberMenu({ node }: { node: NodeFrame }) {
  * Renders the control for leadership transfer (thesis §3.10). A leader gets a menu of possible successors, and any other node a
  * button that transfers leadership to it.
  */
-function HandOver({ node }: { node: NodeFrame }) {
+function LeadershipTransferControl({ node }: { node: NodeFrame }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useAllWords().memberActions;

@@ -10,7 +10,7 @@ import type { VirtualMs } from '../../../trace/names.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { useAllWords, useAskedWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { Ago, Countdown, type FactRow, FactTable, TermValue } from './InspectorParts.tsx';
+import { ElapsedMs, Countdown, type FactRow, FactTable, TermValue } from './InspectorParts.tsx';
 import styles from './FactTable.module.css';
 
 /**
@@ -41,7 +41,7 @@ function leaderRows(
     rows.push({
       label: words.lease,
       hint: words.leaseHint,
-      values: [held ? <Countdown key="l" at={leaseUntil} say={words.ends} /> : words.none],
+      values: [held ? <Countdown key="l" at={leaseUntil} format={words.ends} /> : words.none],
     });
   }
   if (quorumDeadline !== null) {
@@ -49,11 +49,11 @@ function leaderRows(
   }
   if (transfer !== null) {
     const { target, told, until } = transfer;
-    const say = (left: string | null) => words.transferTo(target, told, left);
+    const format = (left: string | null) => words.transferTo(target, told, left);
     rows.push({
       label: words.transfer,
       hint: words.transferHint,
-      values: [until === null ? say(null) : <Countdown key="t" at={until} say={say} />],
+      values: [until === null ? format(null) : <Countdown key="t" at={until} format={format} />],
     });
   }
   if (change !== null) {
@@ -61,11 +61,11 @@ function leaderRows(
     rows.push({ label: words.change, hint: words.changeHint, values: [[...voters, ...learners.map((id) => `+${id}`)].join(' ')] });
     if (catchUp !== null) {
       const { round, target, until } = catchUp;
-      const say = (left: string | null) => words.round(round, target, left);
+      const format = (left: string | null) => words.round(round, target, left);
       rows.push({
         label: words.catchUp,
         hint: words.catchUpHint,
-        values: [until === null ? say(null) : <Countdown key="c" at={until} say={say} />],
+        values: [until === null ? format(null) : <Countdown key="c" at={until} format={format} />],
       });
     } else rows.push({ label: '', values: [words.inLog] });
   }
@@ -76,7 +76,7 @@ function leaderRows(
  * Returns the rows for a node that isn't leader. `ignoreVotesMs` is how long it ignores vote requests after hearing from a
  * leader, or null if CheckQuorum is off.
  */
-function followerRows(words: Duties, node: NodeFrame, time: VirtualMs, loyalMs: number | null): FactRow[] {
+function followerRows(words: Duties, node: NodeFrame, time: VirtualMs, ignoreVotesMs: number | null): FactRow[] {
   const { leaderHeardAt, transfer } = node;
   const rows: FactRow[] = [];
   if (leaderHeardAt !== null)
@@ -84,18 +84,18 @@ function followerRows(words: Duties, node: NodeFrame, time: VirtualMs, loyalMs: 
       label: 'leader heard',
       values: [
         <span key="h">
-          <Ago since={leaderHeardAt} /> ms ago
+          <ElapsedMs since={leaderHeardAt} /> ms ago
         </span>,
       ],
     });
   if (node.timerRunsFreely && node.leaderId !== null && node.electionAt !== null) {
     rows.push({ label: words.voteRequests, hint: words.keepsLeaderHint, values: [words.keepsLeader] });
-  } else if (leaderHeardAt !== null && loyalMs !== null) {
-    const until = leaderHeardAt + loyalMs;
+  } else if (leaderHeardAt !== null && ignoreVotesMs !== null) {
+    const until = leaderHeardAt + ignoreVotesMs;
     rows.push({
       label: words.voteRequests,
       hint: words.loyalHint,
-      values: [until > time ? <Countdown key="v" at={until} say={words.ignored} /> : words.lookedAt],
+      values: [until > time ? <Countdown key="v" at={until} format={words.ignored} /> : words.lookedAt],
     });
   }
   if (transfer !== null) rows.push({ label: words.transfer, hint: words.handedOverHint, values: [words.handedOver(transfer.target)] });
@@ -103,7 +103,7 @@ function followerRows(words: Duties, node: NodeFrame, time: VirtualMs, loyalMs: 
 }
 
 /** Renders all tables of one node's state, starting with those of the paper's Figure 2. */
-export function NodeTables({ node, time }: { node: NodeFrame; time: VirtualMs }) {
+export function NodeStateTables({ node, time }: { node: NodeFrame; time: VirtualMs }) {
   const words = useAllWords().inspector.state;
   const up = node.status !== 'down';
   return (
@@ -145,7 +145,7 @@ export function NodeTables({ node, time }: { node: NodeFrame; time: VirtualMs })
       {up && <DutiesTable node={node} time={time} />}
       {up && <ReadsTable node={node} />}
       <ConfigTable node={node} />
-      <IncomingTable node={node} />
+      <IncomingSnapshotTable node={node} />
       <SnapshotTable node={node} />
       {up && <SessionsTable node={node} />}
     </>
@@ -179,7 +179,7 @@ function LeaderTable({ node }: { node: NodeFrame }) {
         ...(peers.some(([, progress]) => progress.state === 'snapshot')
           ? [row(words.chunkAt, words.chunkHint, (progress) => (progress.state === 'snapshot' ? progress.snapshotOffset : '–'))]
           : []),
-        row(words.heard, words.heardHint, (progress) => <Ago key="h" since={progress.heardAt} />),
+        row(words.heard, words.heardHint, (progress) => <ElapsedMs key="h" since={progress.heardAt} />),
         row(words.rollbacks, words.rollbacksHint, (progress) => progress.rollbacks),
       ]}
     />
@@ -215,20 +215,20 @@ function ReadsTable({ node }: { node: NodeFrame }) {
 }
 
 /** The most sessions to list. The rest are only counted. */
-const LISTED = 12;
+const MAX_LISTED_SESSIONS = 12;
 
 /** Lists the client sessions in the node's state machine, most recently used first (thesis §6.3). */
 function SessionsTable({ node: { sessions } }: { node: NodeFrame }) {
   const words = useAllWords().inspector.sessions;
   if (sessions.size === 0) return null;
   const newest = [...sessions].sort(([, a], [, b]) => b.usedAt - a.usedAt);
-  const more = newest.length - LISTED;
+  const more = newest.length - MAX_LISTED_SESSIONS;
   return (
     <FactTable
       title={words.title}
       columns={[words.last, words.returned, words.entry]}
       rows={[
-        ...newest.slice(0, LISTED).map(([client, { seq, result, usedAt, expired }]) => ({
+        ...newest.slice(0, MAX_LISTED_SESSIONS).map(([client, { seq, result, usedAt, expired }]) => ({
           label: client,
           hint: words.hint(client),
           values: expired ? [words.expired, '', usedAt] : [`#${seq}`, result === null ? words.ok : String(result), usedAt],
@@ -296,7 +296,7 @@ function SnapshotTable({ node: { snapshot, snapshotDurable, snapshotIndex, snaps
 }
 
 /** Shows the progress of a snapshot that the node is receiving in chunks (paper §7). A crash loses the chunks received so far. */
-function IncomingTable({ node: { incoming } }: { node: NodeFrame }) {
+function IncomingSnapshotTable({ node: { incoming } }: { node: NodeFrame }) {
   const words = useAllWords().inspector.snapshot;
   if (incoming === null) return null;
   const { leader, lastIncludedIndex, lastIncludedTerm, bytes, total } = incoming;

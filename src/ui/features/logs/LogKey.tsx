@@ -4,22 +4,22 @@ import type { Term } from '../../../raft/types.ts';
 import type { LogCellStatus } from '../../../session/facts/clusterFacts.ts';
 import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
-import type { KeyItem } from './matrixModel.ts';
-import { Triangle } from './MatrixRow.tsx';
+import type { LogLegendItem } from './matrixModel.ts';
+import { NextIndexIcon } from './MatrixRow.tsx';
 import cellStyles from './LogCell.module.css';
 import styles from './LogKey.module.css';
 import { GlossaryWord } from '../../components/Glossed.tsx';
 
 /** Renders the legend of the log matrix for the given items. Each sample has the colour of its term in `terms`, or else of `term`. */
-export function LogKey({
+export function LogLegend({
   items,
   term,
   terms,
   noOp = false,
 }: {
-  items: readonly KeyItem[];
+  items: readonly LogLegendItem[];
   term: Term;
-  terms: ReadonlyMap<KeyItem, Term>;
+  terms: ReadonlyMap<LogLegendItem, Term>;
   noOp?: boolean;
 }) {
   const words = useAllWords().logs;
@@ -28,19 +28,19 @@ export function LogKey({
       {items.map((item) => (
         <li key={item} style={termColorVars(terms.get(item) ?? term)}>
           <Sample item={item} />
-          {item === 'applied' || item === 'matchIndex' || item === 'nextIndex' ? <Dotted what={item} /> : words.keys[item]}
+          {item === 'applied' || item === 'matchIndex' || item === 'nextIndex' ? <GlossaryLabel what={item} /> : words.keys[item]}
         </li>
       ))}
       {noOp && (
         <li>
-          <Dotted what="noOp" />
+          <GlossaryLabel what="noOp" />
         </li>
       )}
     </ul>
   );
 }
 
-const Dotted = memo(function Dotted({ what }: { what: 'applied' | 'matchIndex' | 'nextIndex' | 'noOp' }) {
+const GlossaryLabel = memo(function Dotted({ what }: { what: 'applied' | 'matchIndex' | 'nextIndex' | 'noOp' }) {
   return (
     <GlossaryWord entry={what} inText>
       {useAllWords().logs.keys[what]}
@@ -48,14 +48,14 @@ const Dotted = memo(function Dotted({ what }: { what: 'applied' | 'matchIndex' |
   );
 });
 
-function Sample({ item }: { item: KeyItem }) {
+function Sample({ item }: { item: LogLegendItem }) {
   switch (item) {
     case 'applied':
       return <i className={styles.applied} aria-hidden />;
     case 'matchIndex':
       return <i className={styles.dot} aria-hidden />;
     case 'nextIndex':
-      return <Triangle />;
+      return <NextIndexIcon />;
     case 'down':
       return <Swatch fate="committed" down />;
     default:

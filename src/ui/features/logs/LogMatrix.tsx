@@ -27,25 +27,25 @@ import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { pointIn, useDrawnLog, useLessonMarks } from '../../state/pointing.ts';
 import { roomStore } from '../../state/roomStore.ts';
 import {
-  axisOf,
+  logColumnsOf,
   type ColumnWindow,
   columnWindow,
   columnX,
-  followScroll,
-  indexAt,
-  lineX,
+  scrollLeftToFollow,
+  logIndexAtX,
+  xAfterColumn,
   type LogColumns,
   type MatrixSizes,
-  revealScroll,
+  scrollLeftToReveal,
 } from './geometry.ts';
-import { LogKey } from './LogKey.tsx';
-import { keyItems, keyTerms, matrixModel, rowFates, selectedColumns, showsNoOp } from './matrixModel.ts';
-import { MatrixHeads, MatrixOverlay } from './MatrixOverlay.tsx';
+import { LogLegend } from './LogKey.tsx';
+import { visibleLegendItems, legendSampleTerms, buildMatrixModel, encodeRowStatuses, selectedColumns, showsNoOp } from './matrixModel.ts';
+import { ColumnHeaders, MatrixOverlay } from './MatrixOverlay.tsx';
 import { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogMatrix.module.css';
 
 const loadLessonParts = () => import('./LogsLessonLayer.tsx');
-const DrawnRow = lazyComponent(async () => (await loadLessonParts()).DrawnRow);
+const PredictedLogRow = lazyComponent(async () => (await loadLessonParts()).PredictedLogRow);
 const LessonLayer = lazyComponent(async () => (await loadLessonParts()).LogsLessonLayer);
 
 /**
@@ -70,19 +70,19 @@ export function LogMatrix({
   const drawn = useDrawnLog();
   const drawnAt = drawn === null ? -1 : frame.nodes.findIndex(({ id }) => id === drawn.node);
   const axis = useAxis(frame.nodes, drawn?.terms.length ?? 0);
-  const model = useMemo(() => matrixModel(frame, sizes, words.need, view, axis), [frame, sizes, words, view, axis]);
+  const model = useMemo(() => buildMatrixModel(frame, sizes, words.need, view, axis), [frame, sizes, words, view, axis]);
   // A lesson's annotations can extend past the end of the logs.
-  const [told, setTold] = useState(0);
-  const width = Math.max(model.width, told);
-  const scroll = useMatrixScroll(axis, sizes, width, model.commit, told);
+  const [annotationEnd, setAnnotationEnd] = useState(0);
+  const width = Math.max(model.width, annotationEnd);
+  const scroll = useMatrixScroll(axis, sizes, width, model.commit, annotationEnd);
   const { first, last } = scroll.columns;
-  const rows = frame.nodes.map((node) => rowFates(frame, node, first, last));
+  const rows = frame.nodes.map((node) => encodeRowStatuses(frame, node, first, last));
   const leader = view === 'leader' ? model.leader : null;
   // Read from the store's frame, because messages in flight can change while the nodes stay the same.
   const band = useClusterState((state) => selectedColumns(state.frame, state.selection), 'shallow');
   const events = useMatrixEvents(frame, axis, sizes, scroll.reveal);
-  const rowsHeight = (frame.nodes.length + (drawnAt === -1 ? 0 : 1)) * sizes.pitch;
-  const height = sizes.heads + rowsHeight + sizes.foot;
+  const rowsHeight = (frame.nodes.length + (drawnAt === -1 ? 0 : 1)) * sizes.rowPitch;
+  const height = sizes.columnHeaderHeight + rowsHeight + sizes.footerHeight;
   const chosen = selection?.kind === 'entry' ? selection : null;
   return (
     <>
@@ -103,21 +103,31 @@ export function LogMatrix({
             className={styles.canvas}
             role="presentation"
             style={
-              { width: sizes.head + width, height, '--head': `${sizes.head}px`, '--cell-height': `${sizes.cellHeight}px` } as CSSProperties
+              {
+                width: sizes.rowHeaderWidth + width,
+                height,
+                '--head': `${sizes.rowHeaderWidth}px`,
+                '--cell-height': `${sizes.cellHeight}px`,
+              } as CSSProperties
             }
           >
-            <div ref={events.hoverBand} hidden className={styles.hover} style={{ width: sizes.column, height: sizes.heads + rowsHeight }} />
+            <div
+              ref={events.hoverBand}
+              hidden
+              className={styles.hover}
+              style={{ width: sizes.column, height: sizes.columnHeaderHeight + rowsHeight }}
+            />
             {band !== null && (
               <div
                 className={styles.band}
                 style={{
-                  left: sizes.head + columnX(axis, sizes, band[0]) - 1.5,
+                  left: sizes.rowHeaderWidth + columnX(axis, sizes, band[0]) - 1.5,
                   width: (band[1] - band[0] + 1) * sizes.column,
-                  height: sizes.heads + rowsHeight,
+                  height: sizes.columnHeaderHeight + rowsHeight,
                 }}
               />
             )}
-            <MatrixHeads
+            <ColumnHeaders
               plain={plain}
               frame={frame}
               view={view}
@@ -136,13 +146,13 @@ export function LogMatrix({
                   axis={axis}
                   sizes={sizes}
                   columns={scroll.columns}
-                  fates={rows[i] ?? ''}
+                  statuses={rows[i] ?? ''}
                   selection={selection}
                   gate={gate}
                 />
                 {drawn !== null && i === drawnAt && (
-                  <LazyBoundary fallback={<div style={{ height: sizes.pitch }} />}>
-                    <DrawnRow drawn={drawn} node={node} axis={axis} sizes={sizes} />
+                  <LazyBoundary fallback={<div style={{ height: sizes.rowPitch }} />}>
+                    <PredictedLogRow drawn={drawn} node={node} axis={axis} sizes={sizes} />
                   </LazyBoundary>
                 )}
               </Fragment>
@@ -150,7 +160,7 @@ export function LogMatrix({
             <MatrixOverlay frame={frame} model={model} sizes={sizes} height={height} drawnAt={drawnAt} />
             {marks !== null && (
               <LazyBoundary>
-                <LessonLayer marks={marks} matrix={{ frame, axis, sizes, height: height - 2 }} onWidth={setTold} />
+                <LessonLayer marks={marks} matrix={{ frame, axis, sizes, height: height - 2 }} onWidth={setAnnotationEnd} />
               </LazyBoundary>
             )}
           </div>
@@ -161,10 +171,10 @@ export function LogMatrix({
           </button>
         )}
       </div>
-      <LogKey
-        items={keyItems(frame, rows, leader !== null && frame.nodes.length > 1)}
+      <LogLegend
+        items={visibleLegendItems(frame, rows, leader !== null && frame.nodes.length > 1)}
         term={model.leader?.currentTerm ?? highestTerm(frame)}
-        terms={keyTerms(frame, rows, first)}
+        terms={legendSampleTerms(frame, rows, first)}
         noOp={showsNoOp(frame, first, last)}
       />
     </>
@@ -176,7 +186,7 @@ export function LogMatrix({
  * has predicted in a lesson.
  */
 function useAxis(nodes: readonly NodeFrame[], drawn: number): LogColumns {
-  const { base, last: end, hasSnapshot } = axisOf(nodes);
+  const { base, last: end, hasSnapshot } = logColumnsOf(nodes);
   const last = Math.max(end, drawn + 1);
   return useMemo(() => ({ base, last, hasSnapshot }), [base, last, hasSnapshot]);
 }
@@ -192,10 +202,10 @@ function useMatrixEvents(frame: Frame, axis: LogColumns, sizes: MatrixSizes, rev
   const hover = (event: PointerEvent<HTMLElement>) => {
     const band = hoverBand.current;
     if (band === null) return;
-    const inView = pointIn(event.currentTarget, event).x - sizes.head;
-    const index = inView < 0 ? null : indexAt(axis, sizes, inView + event.currentTarget.scrollLeft);
+    const inView = pointIn(event.currentTarget, event).x - sizes.rowHeaderWidth;
+    const index = inView < 0 ? null : logIndexAtX(axis, sizes, inView + event.currentTarget.scrollLeft);
     band.hidden = index === null;
-    if (index !== null) band.style.transform = `translateX(${sizes.head + columnX(axis, sizes, index) - 1.5}px)`;
+    if (index !== null) band.style.transform = `translateX(${sizes.rowHeaderWidth + columnX(axis, sizes, index) - 1.5}px)`;
   };
   const handlers = {
     ...pan,
@@ -215,7 +225,7 @@ function useMatrixEvents(frame: Frame, axis: LogColumns, sizes: MatrixSizes, rev
       if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
       const { selection } = cluster.store.getState();
       const from: CellPosition | null = selection?.kind === 'entry' ? selection : null;
-      const page = Math.floor((event.currentTarget.clientWidth - sizes.head) / sizes.column);
+      const page = Math.floor((event.currentTarget.clientWidth - sizes.rowHeaderWidth) / sizes.column);
       const to = moveSelection(frame, from, event.key, page);
       if (to === null) return;
       event.preventDefault();
@@ -229,7 +239,7 @@ function useMatrixEvents(frame: Frame, axis: LogColumns, sizes: MatrixSizes, rev
 
 // The distance that the mouse must move before a press becomes a drag. Touch needs no handling, because the browser scrolls natively.
 
-const SLOP_PX = 4;
+const DRAG_THRESHOLD_PX = 4;
 
 interface DragPan {
   onPointerDown(event: PointerEvent<HTMLElement>): void;
@@ -257,7 +267,7 @@ function useDragPan(): DragPan {
         return;
       }
       const by = event.clientX - from.x;
-      if (!from.moved && Math.abs(by) < SLOP_PX) return;
+      if (!from.moved && Math.abs(by) < DRAG_THRESHOLD_PX) return;
       if (!from.moved) event.currentTarget.setPointerCapture(event.pointerId);
       from.moved = true;
       event.currentTarget.scrollLeft = from.scrollLeft - by / roomStore.getState().scale;
@@ -291,12 +301,12 @@ export function moveSelection(frame: Frame, from: CellPosition | null, key: stri
   if (step === null) return null;
   const at = from === null ? -1 : frame.nodes.findIndex((node) => node.id === from.node);
   if (from === null || at < 0) {
-    const start = startPlace(frame);
+    const start = initialCell(frame);
     return start === null || Number.isFinite(step.columns) ? start : moveSelection(frame, start, key, page);
   }
-  if (step.rows === 0) return placeOn(frame.nodes[at], from.index + step.columns);
+  if (step.rows === 0) return nearestCell(frame.nodes[at], from.index + step.columns);
   for (let row = at + step.rows; row >= 0 && row < frame.nodes.length; row += step.rows) {
-    const place = placeOn(frame.nodes[row], from.index);
+    const place = nearestCell(frame.nodes[row], from.index);
     if (place !== null) return place;
   }
   return from;
@@ -329,18 +339,18 @@ function stepOf(key: string, page: number): { rows: number; columns: number } | 
  * Returns the cell where keyboard navigation starts: the newest committed entry in the leader's log, or else in the first log
  * that has entries.
  */
-function startPlace(frame: Frame): CellPosition | null {
+function initialCell(frame: Frame): CellPosition | null {
   const leader = currentLeader(frame);
   const index = Math.max(1, committedIndex(frame));
   for (const node of leader === null ? frame.nodes : [leader, ...frame.nodes]) {
-    const place = placeOn(node, index);
+    const place = nearestCell(node, index);
     if (place !== null) return place;
   }
   return null;
 }
 
 /** Returns the node's entry that is nearest to `index`, or null if its log has none. */
-function placeOn(node: NodeFrame | undefined, index: number): CellPosition | null {
+function nearestCell(node: NodeFrame | undefined, index: number): CellPosition | null {
   if (node === undefined || node.entries.length === 0) return null;
   return { node: node.id, index: Math.min(lastLogIndex(node), Math.max(node.snapshotIndex + 1, index)) };
 }
@@ -366,13 +376,13 @@ function useMatrixScroll(
   contentWidth: number,
   commit: LogIndex,
   /** The right edge of a lesson's annotations in px, which is kept in view. 0 if there are none. */
-  told: number,
+  annotationEnd: number,
 ): MatrixScroll {
   const scroller = useRef<HTMLDivElement>(null);
   const expected = useRef(0);
   const [following, setFollowing] = useState(true);
   const [scrollLeft, setScrollLeft] = useState(0);
-  const width = useAxisWidth(scroller, sizes.head);
+  const width = useAxisWidth(scroller, sizes.rowHeaderWidth);
   const columns = columnWindow(axis, sizes, scrollLeft, width);
 
   const moveTo = useCallback((left: number) => {
@@ -383,10 +393,10 @@ function useMatrixScroll(
     setScrollLeft(element.scrollLeft);
   }, []);
 
-  const line = lineX(axis, sizes, commit);
+  const line = xAfterColumn(axis, sizes, commit);
   useLayoutEffect(() => {
-    if (following && width > 0) moveTo(Math.max(followScroll(line, contentWidth, width), told - width));
-  }, [following, line, contentWidth, told, width, moveTo]);
+    if (following && width > 0) moveTo(Math.max(scrollLeftToFollow(line, contentWidth, width), annotationEnd - width));
+  }, [following, line, contentWidth, annotationEnd, width, moveTo]);
 
   const onScroll = () => {
     const left = scroller.current?.scrollLeft ?? 0;
@@ -400,7 +410,7 @@ function useMatrixScroll(
 
   const reveal = (index: LogIndex) => {
     const left = scroller.current?.scrollLeft ?? 0;
-    const target = revealScroll(axis, sizes, index, left, width);
+    const target = scrollLeftToReveal(axis, sizes, index, left, width);
     if (target === left) return;
     setFollowing(false);
     moveTo(target);

@@ -8,8 +8,8 @@ import { Animated, type StyleAnimation } from '../../components/Animated.tsx';
 import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { MotionGate } from '../../state/motion.ts';
-import { columnX, lineX, type LogColumns, type MatrixSizes, TERM_ONLY } from './geometry.ts';
-import { fateIn } from './matrixModel.ts';
+import { columnX, xAfterColumn, type LogColumns, type MatrixSizes, TERM_ONLY_CELL_WIDTH } from './geometry.ts';
+import { decodeCellStatus } from './matrixModel.ts';
 import logCellStyles from './LogCell.module.css';
 import styles from './LogRow.module.css';
 
@@ -51,16 +51,16 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
       aria-selected={selected}
       title={useAllWords().logs.cellTitle(node, entry, fate, down)}
       className={logCellStyles.cell}
-      data-slim={width === TERM_ONLY || undefined}
+      data-slim={width === TERM_ONLY_CELL_WIDTH || undefined}
       data-down={down || undefined}
       data-selected={selected || undefined}
       data-broken={broken || undefined}
       style={{ ...termColorVars(entry.term), left: x, width }}
     >
-      <CellFace entry={entry} fate={fillingFrom ?? fate} />
+      <LogCellContent entry={entry} fate={fillingFrom ?? fate} />
       {fillingFrom !== null && (
         <Animated className={logCellStyles.fill} change={FILL} onDone={() => setFillingFrom(null)}>
-          <CellFace entry={entry} fate={fate} />
+          <LogCellContent entry={entry} fate={fate} />
         </Animated>
       )}
     </div>
@@ -71,7 +71,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
  * Renders the visible content of a log cell: the entry's term and command, styled by its status. Also used for entries that have
  * been removed.
  */
-export function CellFace({ entry, fate }: { entry: Entry; fate: LogCellStatus }) {
+export function LogCellContent({ entry, fate }: { entry: Entry; fate: LogCellStatus }) {
   const words = useAllWords().logs;
   return (
     <div className={logCellStyles.face} data-fate={fate} data-config={(entry.command !== null && 'config' in entry.command) || undefined}>
@@ -89,7 +89,7 @@ const COLLAPSE: StyleAnimation = { styles: { transform: ['scaleX(1)', 'scaleX(0)
 const none: readonly Entry[] = [];
 
 /** Briefly keeps truncated entries on screen, and collapses them to the left. */
-function Ghosts({
+function TruncatedCells({
   entries,
   first,
   last,
@@ -108,7 +108,7 @@ function Ghosts({
   const [gone, setGone] = useState(none);
   if (before !== entries) {
     setBefore(entries);
-    const removed = gate.open ? removedEntries(before, entries, first, last) : none;
+    const removed = gate.open ? findTruncatedEntries(before, entries, first, last) : none;
     if (removed.length > 0 || !gate.open) setGone(removed);
   }
   return gone.map((entry) => (
@@ -123,20 +123,20 @@ function Ghosts({
         change={COLLAPSE}
         onDone={() => setGone((all) => all.filter((each) => each !== entry))}
       >
-        <CellFace entry={entry} fate="doomed" />
+        <LogCellContent entry={entry} fate="doomed" />
       </Animated>
     </div>
   ));
 }
 
-export interface LogRowProps {
+export interface LogCellsProps {
   node: NodeFrame;
   axis: LogColumns;
   sizes: MatrixSizes;
   first: LogIndex;
   last: LogIndex;
   /** The status of each cell from index `first` on, one letter per column (see `encodeRowStatuses`). */
-  fates: string;
+  statuses: string;
   selected: LogIndex | null;
   /** The comma-separated indexes of this node's entries that are involved in an invariant violation. */
   broken: string;
@@ -144,14 +144,14 @@ export interface LogRowProps {
 }
 
 /** Renders one node's log: its snapshot, its entries, and a line under the part that has been applied. */
-export const LogCells = memo(function LogCells(props: LogRowProps) {
-  const { node, axis, sizes, first, last, fates, selected, broken, gate } = props;
+export const LogCells = memo(function LogCells(props: LogCellsProps) {
+  const { node, axis, sizes, first, last, statuses, selected, broken, gate } = props;
   const words = useAllWords().logs;
   const brokenAt = new Set(broken.split(','));
   const cells = [];
   for (let index = first; index <= last; index += 1) {
     const entry = entryAt(node, index);
-    const fate = fateIn(fates, index - first);
+    const fate = decodeCellStatus(statuses, index - first);
     if (entry === null || fate === null) continue;
     cells.push(
       <LogCell
@@ -175,7 +175,7 @@ export const LogCells = memo(function LogCells(props: LogRowProps) {
       )}
       {node.snapshotIndex > 0 && <Snapshot node={node} axis={axis} sizes={sizes} />}
       {cells}
-      <Ghosts
+      <TruncatedCells
         entries={node.entries}
         first={first}
         last={last}
@@ -195,7 +195,7 @@ export const LogCells = memo(function LogCells(props: LogRowProps) {
 }, sameCells);
 
 // Compare only the fields that the cells depend on, because a node's timers change all the time.
-function sameCells(before: LogRowProps, now: LogRowProps): boolean {
+function sameCells(before: LogCellsProps, now: LogCellsProps): boolean {
   return (
     before.node.entries === now.node.entries &&
     before.node.snapshotIndex === now.node.snapshotIndex &&
@@ -206,7 +206,7 @@ function sameCells(before: LogRowProps, now: LogRowProps): boolean {
     before.sizes === now.sizes &&
     before.first === now.first &&
     before.last === now.last &&
-    before.fates === now.fates &&
+    before.statuses === now.statuses &&
     before.selected === now.selected &&
     before.broken === now.broken
   );
@@ -215,11 +215,11 @@ function sameCells(before: LogRowProps, now: LogRowProps): boolean {
 /** Returns the extent of the line that runs from the start of the log to the end of the last applied entry. */
 function appliedSpan(axis: LogColumns, sizes: MatrixSizes, applied: LogIndex): { left: number; width: number } {
   const left = axis.hasSnapshot ? 0 : columnX(axis, sizes, axis.base + 1);
-  return { left, width: Math.max(8, lineX(axis, sizes, applied) - left) };
+  return { left, width: Math.max(8, xAfterColumn(axis, sizes, applied) - left) };
 }
 
 // A snapshot block at least this wide (about three columns) has space for its full label.
-const WIDE = 150;
+const WIDE_SNAPSHOT_PX = 150;
 
 /** Renders the block that replaces the compacted entries, from the left edge to the snapshot's last index. */
 function Snapshot({ node, axis, sizes }: { node: NodeFrame; axis: LogColumns; sizes: MatrixSizes }) {
@@ -236,7 +236,7 @@ function Snapshot({ node, axis, sizes }: { node: NodeFrame; axis: LogColumns; si
       data-testid={`snapshot-${node.id}`}
     >
       <i className={styles.spine} aria-hidden />
-      {width < WIDE ? (
+      {width < WIDE_SNAPSHOT_PX ? (
         <span>
           <span className={styles.snapWord}>{words.snapshotShort}</span>
           <span>≤{node.snapshotIndex}</span>
@@ -252,13 +252,13 @@ function Snapshot({ node, axis, sizes }: { node: NodeFrame; axis: LogColumns; si
 }
 
 // A log that loses more entries than this at once was replaced, and not truncated by one message.
-const MOST = 24;
+const MAX_ANIMATED_ENTRIES = 24;
 
 /**
  * Returns the entries between indexes `first` and `last` that were truncated or overwritten between the logs `before` and `now`.
  * Returns none if there are too many to animate.
  */
-export function removedEntries(before: readonly Entry[], now: readonly Entry[], first: LogIndex, last: LogIndex): Entry[] {
+export function findTruncatedEntries(before: readonly Entry[], now: readonly Entry[], first: LogIndex, last: LogIndex): Entry[] {
   const nowFrom = now[0]?.index ?? Infinity;
   const beforeFrom = before[0]?.index ?? Infinity;
   const gone: Entry[] = [];
@@ -268,7 +268,7 @@ export function removedEntries(before: readonly Entry[], now: readonly Entry[], 
     // Entries before the start of the new log were compacted, not truncated.
     if (index < nowFrom && nowFrom !== Infinity) continue;
     if (now[index - nowFrom]?.term !== old.term) gone.push(old);
-    if (gone.length > MOST) return [];
+    if (gone.length > MAX_ANIMATED_ENTRIES) return [];
   }
   return gone;
 }

@@ -11,11 +11,11 @@ import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords, useLessonWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import type { DrawnLog, LessonMarks } from '../../state/pointing.ts';
-import { columnX, lineX, type LogColumns, type MatrixSizes } from './geometry.ts';
-import { CellFace } from './LogRow.tsx';
+import { columnX, xAfterColumn, type LogColumns, type MatrixSizes } from './geometry.ts';
+import { LogCellContent } from './LogRow.tsx';
 import styles from './LogsLessonLayer.module.css';
 
-interface Matrix {
+interface MatrixLayout {
   readonly frame: Frame;
   readonly axis: LogColumns;
   readonly sizes: MatrixSizes;
@@ -24,9 +24,9 @@ interface Matrix {
 }
 
 /** The most removed entries that fit next to a log. */
-const GONE_MOST = 3;
+const MAX_REMOVED_ENTRIES = 3;
 /** The width reserved for the caption that says when the entries were removed. */
-const GONE_WORDS = 84;
+const REMOVED_CAPTION_PX = 84;
 
 /** Overlays the log matrix with a lesson's goals, drawn dashed, and with the entries removed during its run, struck through. */
 export function LogsLessonLayer({
@@ -35,7 +35,7 @@ export function LogsLessonLayer({
   onWidth,
 }: {
   marks: LessonMarks;
-  matrix: Matrix;
+  matrix: MatrixLayout;
   /** Called with the right edge of the annotations, in px along the index axis. */
   onWidth: (px: number) => void;
 }) {
@@ -49,7 +49,7 @@ export function LogsLessonLayer({
     0,
     ...frame.nodes.map((node) => {
       const lost = past.filter((each) => each.node === node.id).length;
-      return lost === 0 ? 0 : goneX(node, matrix) + Math.min(lost, GONE_MOST) * sizes.column + GONE_WORDS;
+      return lost === 0 ? 0 : removedEntriesX(node, matrix) + Math.min(lost, MAX_REMOVED_ENTRIES) * sizes.column + REMOVED_CAPTION_PX;
     }),
   );
   useLayoutEffect(() => {
@@ -57,24 +57,24 @@ export function LogsLessonLayer({
     return () => onWidth(0);
   }, [end, onWidth]);
   return (
-    <div className={styles.layer} style={{ left: sizes.head }} aria-hidden>
+    <div className={styles.layer} style={{ left: sizes.rowHeaderWidth }} aria-hidden>
       {ghosts.map((ghost) => {
-        if (ghost.is === 'committed') return <WantedLine key="line" index={ghost.index} matrix={matrix} />;
-        return ghost.is === 'entry' ? <WantedEntry key={`${ghost.node} ${ghost.index}`} ghost={ghost} matrix={matrix} /> : null;
+        if (ghost.is === 'committed') return <GoalCommitLine key="line" index={ghost.index} matrix={matrix} />;
+        return ghost.is === 'entry' ? <GoalEntry key={`${ghost.node} ${ghost.index}`} ghost={ghost} matrix={matrix} /> : null;
       })}
       {frame.nodes.map((node, row) => {
         const lost = past.filter((each) => each.node === node.id);
-        return lost.length === 0 ? null : <Gone key={node.id} node={node} row={row} lost={lost} matrix={matrix} />;
+        return lost.length === 0 ? null : <RemovedEntries key={node.id} node={node} row={row} lost={lost} matrix={matrix} />;
       })}
     </div>
   );
 }
 
-function WantedLine({ index, matrix: { frame, axis, sizes, height } }: { index: LogIndex; matrix: Matrix }) {
+function GoalCommitLine({ index, matrix: { frame, axis, sizes, height } }: { index: LogIndex; matrix: MatrixLayout }) {
   const { goal: words } = useLessonWords();
-  const x = lineX(axis, sizes, index);
+  const x = xAfterColumn(axis, sizes, index);
   // Extend the label back to the real commit line, to cover that line's own caption.
-  const covered = x - lineX(axis, sizes, committedIndex(frame)) - 4;
+  const covered = x - xAfterColumn(axis, sizes, committedIndex(frame)) - 4;
   return (
     <div data-testid="goal" className={styles.line} style={{ left: x, height }}>
       <span style={{ left: -covered, paddingLeft: covered + 7 }}>{words.committed}</span>
@@ -82,19 +82,24 @@ function WantedLine({ index, matrix: { frame, axis, sizes, height } }: { index: 
   );
 }
 
-function WantedEntry({
+function GoalEntry({
   ghost: { node: id, index, term },
   matrix: { frame, axis, sizes },
 }: {
   ghost: Extract<GoalPreview, { is: 'entry' }>;
-  matrix: Matrix;
+  matrix: MatrixLayout;
 }) {
   const { cellTerm } = useAllWords().logs;
   const { goal: words } = useLessonWords();
   const row = frame.nodes.findIndex((node) => node.id === id);
   const node = frame.nodes[row];
   if (node === undefined || index <= axis.base) return null;
-  const at = { left: columnX(axis, sizes, index), top: sizes.heads + row * sizes.pitch, width: sizes.cell, height: sizes.cellHeight };
+  const at = {
+    left: columnX(axis, sizes, index),
+    top: sizes.columnHeaderHeight + row * sizes.rowPitch,
+    width: sizes.cell,
+    height: sizes.cellHeight,
+  };
   return (
     <div data-testid="goal" data-over={entryAt(node, index) !== null || undefined} className={styles.cell} style={at}>
       {term !== null && <span>{cellTerm(term)}</span>}
@@ -103,20 +108,33 @@ function WantedEntry({
   );
 }
 
-function goneX(node: NodeFrame, { axis, sizes }: Matrix): number {
+function removedEntriesX(node: NodeFrame, { axis, sizes }: MatrixLayout): number {
   return columnX(axis, sizes, Math.max(axis.base, lastLogIndex(node)) + 1) + 14;
 }
 
 /** Renders the entries removed from a node's log, to the right of its current entries. */
-function Gone({ node, row, lost, matrix }: { node: NodeFrame; row: number; lost: readonly RemovedEntry[]; matrix: Matrix }) {
+function RemovedEntries({
+  node,
+  row,
+  lost,
+  matrix,
+}: {
+  node: NodeFrame;
+  row: number;
+  lost: readonly RemovedEntry[];
+  matrix: MatrixLayout;
+}) {
   const words = useLessonWords();
-  const shown = lost.slice(0, GONE_MOST);
+  const shown = lost.slice(0, MAX_REMOVED_ENTRIES);
   const { sizes } = matrix;
   return (
-    <div className={styles.gone} style={{ left: goneX(node, matrix), top: sizes.heads + row * sizes.pitch, height: sizes.cellHeight }}>
+    <div
+      className={styles.gone}
+      style={{ left: removedEntriesX(node, matrix), top: sizes.columnHeaderHeight + row * sizes.rowPitch, height: sizes.cellHeight }}
+    >
       {shown.map(({ entry }) => (
         <div key={entry.index} className={styles.struck} style={{ ...termColorVars(entry.term), width: sizes.cell }}>
-          <CellFace entry={entry} fate="memory" />
+          <LogCellContent entry={entry} fate="memory" />
         </div>
       ))}
       <p>{words.gone(lost.length, shown.length, lost.at(-1)?.time ?? 0)}</p>
@@ -128,7 +146,7 @@ function Gone({ node, row, lost, matrix }: { node: NodeFrame; row: number; lost:
  * Renders the log that the user predicts for a node, as an extra row under its real log. Once the prediction is submitted, the
  * cells that differ are marked.
  */
-export function DrawnRow({
+export function PredictedLogRow({
   drawn: { terms, open },
   node,
   axis,
@@ -142,13 +160,13 @@ export function DrawnRow({
   const words = useAllWords().logs;
   const places = Array.from({ length: axis.last - axis.base }, (_, i) => axis.base + 1 + i);
   return (
-    <div className={styles.row} style={{ height: sizes.pitch }} aria-hidden>
-      <span className={styles.head} style={{ width: sizes.head }}>
+    <div className={styles.row} style={{ height: sizes.rowPitch }} aria-hidden>
+      <span className={styles.head} style={{ width: sizes.rowHeaderWidth }}>
         {words.drawing}
       </span>
       {places.map((index) => {
         const term = terms[index - 1];
-        const at = { left: sizes.head + columnX(axis, sizes, index), width: sizes.cell, height: sizes.cellHeight };
+        const at = { left: sizes.rowHeaderWidth + columnX(axis, sizes, index), width: sizes.cell, height: sizes.cellHeight };
         const differs = !open && (term ?? null) !== termAt(node, index);
         if (term === undefined)
           return open || differs ? (

@@ -6,7 +6,7 @@ import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
 import { GlossaryWord } from '../../components/Glossed.tsx';
 import { useLayout, useMediaQuery } from '../../state/roomStore.ts';
-import { axisOf, cellWidth, sizesFor } from './geometry.ts';
+import { logColumnsOf, chooseCellWidth, matrixSizesFor } from './geometry.ts';
 import { LogMatrix } from './LogMatrix.tsx';
 import styles from './LogsPanel.module.css';
 import { useBox } from '../../state/useBox.ts';
@@ -17,7 +17,7 @@ import { useCalm, useCalmPart } from '../../state/calmParts.ts';
 /** The padding on each side of the matrix, in px. */
 const PADDING = 16;
 /** The width in px that the header needs for the full names of both views and the majority next to them. */
-const BOTH_VIEWS = 490;
+const FULL_HEADER_PX = 490;
 
 /**
  * Shows every node's log. The user chooses whether copies of an entry are counted as the leader knows them or as they really are
@@ -34,19 +34,19 @@ export function LogsPanel() {
   const narrow = mobile || layout === 'laptop';
   const count = frame.nodes.length;
   const panel = useRef<HTMLElement>(null);
-  const { base, last, hasSnapshot } = axisOf(frame.nodes);
+  const { base, last, hasSnapshot } = logColumnsOf(frame.nodes);
   // The snapshot slot, if there is one, counts as one more column below.
   const width = useBox(panel)?.width ?? 0;
   // If no entry has a command, allow narrow cells that show only the term, so that more entries fit.
   const termsSuffice = useCalm() && frame.nodes.every(({ entries }) => entries.every(({ command }) => command === null));
-  const cell = cellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow, termsSuffice);
+  const cell = chooseCellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow, termsSuffice);
   const height = tall ? 'tall' : low ? 'low' : 'usual';
   const knows = useCalmPart('knows');
   // In the calm layout, the surrounding frame shows the title.
   const calm = useCalm();
   const plain = calm && !knows;
-  const sizes = useMemo(() => sizesFor(count, cell, height), [count, cell, height]);
-  const short = width < BOTH_VIEWS;
+  const sizes = useMemo(() => matrixSizesFor(count, cell, height), [count, cell, height]);
+  const short = width < FULL_HEADER_PX;
   const leader = currentLeader(frame);
   const spare = tolerableNodeFailures(frame);
   const view = leader === null || plain ? 'disks' : chosen;

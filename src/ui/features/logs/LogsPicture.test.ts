@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { logMatrixWords } from '../../../i18n/en/logWords.ts';
 import * as geometry from './geometry.ts';
-import { matrixModel } from './matrixModel.ts';
-import { picturedLogs } from './LogsPicture.tsx';
+import { buildMatrixModel } from './matrixModel.ts';
+import { layOutLogsPicture } from './LogsPicture.tsx';
 
 const WIDTH = 760;
 const log = (length: number): number[] => Array.from({ length }, () => 1);
 const pictured = (length: number, commitIndex: number) => {
   const nodes = ['S1', 'S2', 'S3'].map((id) => makeNodeFrame(id, { entries: makeEntries(log(length)), commitIndex, durableIndex: length }));
-  return picturedLogs(makeFrame(nodes), WIDTH, logMatrixWords.need, { ...geometry, matrixModel });
+  return layOutLogsPicture(makeFrame(nodes), WIDTH, logMatrixWords.need, { ...geometry, buildMatrixModel });
 };
 
 it('logs that have room are there whole', () => {
@@ -22,7 +22,7 @@ it('of longer ones the newest entries are there, the others are counted, and not
   expect(after).toBe(0);
   expect(before).toBe(model.axis.base);
   expect(model.axis.last).toBe(3001);
-  expect(sizes.head + model.width).toBeLessThanOrEqual(WIDTH);
+  expect(sizes.rowHeaderWidth + model.width).toBeLessThanOrEqual(WIDTH);
   expect(3000 - before).toBeGreaterThan(8);
 });
 
@@ -31,5 +31,5 @@ it('the end of what is committed is there, however much follows', () => {
   expect(model.axis.base).toBeLessThan(20);
   expect(model.axis.last).toBeGreaterThan(20);
   expect(before + (model.axis.last - model.axis.base) + after).toBe(300);
-  expect(sizes.head + model.width).toBeLessThanOrEqual(WIDTH);
+  expect(sizes.rowHeaderWidth + model.width).toBeLessThanOrEqual(WIDTH);
 });

@@ -9,48 +9,56 @@ import { useAllWords } from '../../state/language.tsx';
 import type { MotionGate } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useNodesFrame } from '../../state/timelineStore.ts';
-import type { axisOf, cellWidth, MatrixSizes, sizesFor } from './geometry.ts';
-import type { LogKey } from './LogKey.tsx';
-import type { keyItems, keyTerms, MatrixModel, matrixModel, rowFates } from './matrixModel.ts';
-import type { MatrixHeads, MatrixOverlay } from './MatrixOverlay.tsx';
+import type { logColumnsOf, chooseCellWidth, MatrixSizes, matrixSizesFor } from './geometry.ts';
+import type { LogLegend } from './LogKey.tsx';
+import type { visibleLegendItems, legendSampleTerms, MatrixModel, buildMatrixModel, encodeRowStatuses } from './matrixModel.ts';
+import type { ColumnHeaders, MatrixOverlay } from './MatrixOverlay.tsx';
 import type { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogsPicture.module.css';
 
 /** The Logs panel's components and helpers. They are passed in, because they are part of the panel's lazily loaded chunk. */
-interface Parts extends Measures {
-  readonly keyItems: typeof keyItems;
-  readonly keyTerms: typeof keyTerms;
-  readonly LogKey: typeof LogKey;
-  readonly MatrixHeads: typeof MatrixHeads;
+interface LogMatrixParts extends MatrixLayoutFunctions {
+  readonly visibleLegendItems: typeof visibleLegendItems;
+  readonly legendSampleTerms: typeof legendSampleTerms;
+  readonly LogLegend: typeof LogLegend;
+  readonly ColumnHeaders: typeof ColumnHeaders;
   readonly MatrixOverlay: typeof MatrixOverlay;
   readonly MatrixRow: typeof MatrixRow;
-  readonly rowFates: typeof rowFates;
+  readonly encodeRowStatuses: typeof encodeRowStatuses;
 }
 
-const still: MotionGate = { open: false };
+const NO_MOTION: MotionGate = { open: false };
 
 /**
  * Renders the log matrix at a fixed width in px, without scrolling. `formatOmitted` writes the caption that says how many indexes
  * were left out at each end.
  */
-export function LogsPicture({ width, sayCut, parts }: { width: number; sayCut: (before: number, after: number) => string; parts: Parts }) {
-  const { keyItems, keyTerms, LogKey, MatrixHeads, MatrixOverlay, MatrixRow, rowFates } = parts;
+export function LogsPicture({
+  width,
+  formatOmitted,
+  parts,
+}: {
+  width: number;
+  formatOmitted: (before: number, after: number) => string;
+  parts: LogMatrixParts;
+}) {
+  const { visibleLegendItems, legendSampleTerms, LogLegend, ColumnHeaders, MatrixOverlay, MatrixRow, encodeRowStatuses } = parts;
   const { logs: words } = useAllWords();
   const frame = useNodesFrame();
   const selection = useClusterState((state) => state.selection);
-  const { model, sizes, before, after } = useMemo(() => picturedLogs(frame, width, words.need, parts), [frame, width, words, parts]);
+  const { model, sizes, before, after } = useMemo(() => layOutLogsPicture(frame, width, words.need, parts), [frame, width, words, parts]);
   const { axis, leader } = model;
   const [first, last] = [axis.base + 1, axis.last];
-  const rows = frame.nodes.map((node) => rowFates(frame, node, first, last));
-  const height = sizes.heads + frame.nodes.length * sizes.pitch + sizes.foot;
+  const rows = frame.nodes.map((node) => encodeRowStatuses(frame, node, first, last));
+  const height = sizes.columnHeaderHeight + frame.nodes.length * sizes.rowPitch + sizes.footerHeight;
   return (
     // Without the hidden overflow, the sticky row headers would stick to the window's edge.
     <div style={{ width, overflow: 'hidden' }}>
       <div
         className={styles.canvas}
-        style={{ height, '--head': `${sizes.head}px`, '--cell-height': `${sizes.cellHeight}px` } as CSSProperties}
+        style={{ height, '--head': `${sizes.rowHeaderWidth}px`, '--cell-height': `${sizes.cellHeight}px` } as CSSProperties}
       >
-        <MatrixHeads
+        <ColumnHeaders
           frame={frame}
           view={leader === null ? 'disks' : 'leader'}
           leader={leader}
@@ -68,19 +76,19 @@ export function LogsPicture({ width, sayCut, parts }: { width: number; sayCut: (
             axis={axis}
             sizes={sizes}
             columns={{ first, last, firstVisible: first }}
-            fates={rows[i] ?? ''}
+            statuses={rows[i] ?? ''}
             selection={selection}
-            gate={still}
+            gate={NO_MOTION}
           />
         ))}
         <MatrixOverlay frame={frame} model={model} sizes={sizes} height={height} drawnAt={-1} />
       </div>
-      {before + after > 0 && <p className={styles.cut}>{sayCut(before, after)}</p>}
+      {before + after > 0 && <p className={styles.cut}>{formatOmitted(before, after)}</p>}
       <div className={styles.keyBelow}>
-        <LogKey
-          items={keyItems(frame, rows, leader !== null && frame.nodes.length > 1)}
+        <LogLegend
+          items={visibleLegendItems(frame, rows, leader !== null && frame.nodes.length > 1)}
           term={leader?.currentTerm ?? highestTerm(frame)}
-          terms={keyTerms(frame, rows, first)}
+          terms={legendSampleTerms(frame, rows, first)}
         />
       </div>
     </div>
@@ -88,14 +96,14 @@ export function LogsPicture({ width, sayCut, parts }: { width: number; sayCut: (
 }
 
 /** The log matrix's layout functions. They are passed in, because they are part of the Logs panel's lazily loaded chunk. */
-export interface Measures {
-  readonly axisOf: typeof axisOf;
-  readonly cellWidth: typeof cellWidth;
-  readonly matrixModel: typeof matrixModel;
-  readonly sizesFor: typeof sizesFor;
+export interface MatrixLayoutFunctions {
+  readonly logColumnsOf: typeof logColumnsOf;
+  readonly chooseCellWidth: typeof chooseCellWidth;
+  readonly buildMatrixModel: typeof buildMatrixModel;
+  readonly matrixSizesFor: typeof matrixSizesFor;
 }
 
-export interface PicturedLogs {
+export interface LogsPictureLayout {
   readonly model: MatrixModel;
   readonly sizes: MatrixSizes;
   /** The number of log indexes left out before the first column. `after` counts those after the last. */
@@ -107,23 +115,23 @@ export interface PicturedLogs {
  * Chooses the columns for an image of the logs that is `width` px wide. Prefers the newest entries, but always includes the last
  * committed one.
  */
-export function picturedLogs(
+export function layOutLogsPicture(
   frame: Frame,
   width: number,
-  sayNeed: (need: CommitBlocker) => string,
-  { axisOf, cellWidth, matrixModel, sizesFor }: Measures,
-): PicturedLogs {
-  const all = axisOf(frame.nodes);
-  const sizes = sizesFor(frame.nodes.length, cellWidth(width, all.last - all.base + (all.hasSnapshot ? 1 : 0), false), 'tall');
-  const most = Math.floor((width - sizes.head) / sizes.column);
+  formatCommitBlocker: (need: CommitBlocker) => string,
+  { logColumnsOf, chooseCellWidth, buildMatrixModel, matrixSizesFor }: MatrixLayoutFunctions,
+): LogsPictureLayout {
+  const all = logColumnsOf(frame.nodes);
+  const sizes = matrixSizesFor(frame.nodes.length, chooseCellWidth(width, all.last - all.base + (all.hasSnapshot ? 1 : 0), false), 'tall');
+  const maxColumns = Math.floor((width - sizes.rowHeaderWidth) / sizes.column);
   const modelOf = (base: LogIndex, last: LogIndex): MatrixModel =>
-    matrixModel(frame, sizes, sayNeed, 'leader', { base, last, hasSnapshot: all.hasSnapshot && base === all.base });
-  const fits = (model: MatrixModel): boolean => sizes.head + model.width <= width;
+    buildMatrixModel(frame, sizes, formatCommitBlocker, 'leader', { base, last, hasSnapshot: all.hasSnapshot && base === all.base });
+  const fits = (model: MatrixModel): boolean => sizes.rowHeaderWidth + model.width <= width;
   // The latest start that still includes the last committed entry.
   const latest = Math.max(all.base, committedIndex(frame) - 1);
-  let base = Math.min(latest, Math.max(all.base, all.last - most));
+  let base = Math.min(latest, Math.max(all.base, all.last - maxColumns));
   while (base < latest && !fits(modelOf(base, all.last))) base += 1;
-  let last = Math.min(all.last, base + most);
+  let last = Math.min(all.last, base + maxColumns);
   while (last > base + 1 && !fits(modelOf(base, last))) last -= 1;
   return { model: modelOf(base, last), sizes, before: base - all.base, after: Math.max(0, all.last - 1 - last) };
 }

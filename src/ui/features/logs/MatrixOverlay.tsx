@@ -9,7 +9,7 @@ import type { DoomedEntryBlock } from '../../../session/facts/logFacts.ts';
 import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
-import { bracketX, copyLetters, type MatrixModel } from './matrixModel.ts';
+import { doomedBracketX, encodeCopies, type MatrixModel } from './matrixModel.ts';
 import styles from './MatrixOverlay.module.css';
 import logMatrixStyles from './LogMatrix.module.css';
 
@@ -21,25 +21,25 @@ const CommitLine = memo(function CommitLine({
   x,
   height,
   need,
-  said,
+  label,
   believed,
 }: {
   x: number;
   height: number;
   need: string;
-  said: string;
+  label: string;
   believed: boolean;
 }) {
   return (
     <div className={styles.line} data-believed={believed || undefined} style={{ left: x, height }}>
-      <span className={styles.committed}>{said}</span>
+      <span className={styles.committed}>{label}</span>
       <span className={styles.need}>{need}</span>
     </div>
   );
 });
 
 /** Renders a bracket next to rows whose last entries conflict with other logs, with a note on what will happen to those entries. */
-function DoomNote({
+function DoomedEntriesNote({
   run,
   term,
   x,
@@ -87,33 +87,36 @@ export function MatrixOverlay({
 }) {
   const words = useAllWords().logs;
   const empty = frame.nodes.every((node) => lastLogIndex(node) === 0);
-  const rowTop = (row: number) => sizes.heads + (drawnAt !== -1 && row > drawnAt ? row + 1 : row) * sizes.pitch;
+  const rowTop = (row: number) => sizes.columnHeaderHeight + (drawnAt !== -1 && row > drawnAt ? row + 1 : row) * sizes.rowPitch;
   return (
-    <div className={logMatrixStyles.overlay} style={{ left: sizes.head }}>
+    <div className={logMatrixStyles.overlay} style={{ left: sizes.rowHeaderWidth }}>
       {empty ? (
-        <p className={logMatrixStyles.empty} style={{ top: sizes.heads, left: sizes.column + 12, minHeight: sizes.cellHeight }}>
+        <p
+          className={logMatrixStyles.empty}
+          style={{ top: sizes.columnHeaderHeight, left: sizes.column + 12, minHeight: sizes.cellHeight }}
+        >
           {words.noEntries(model.leader !== null)}
         </p>
       ) : (
         <CommitLine
-          x={model.line}
+          x={model.commitLineX}
           height={height - 2}
-          need={model.need}
-          said={words.committed(model.believers)}
+          need={model.commitCaption}
+          label={words.committed(model.believers)}
           believed={model.believers !== null}
         />
       )}
-      {model.runs.map((run) => {
+      {model.doomedBlocks.map((run) => {
         const node = frame.nodes[run.fromRow];
         return (
-          <DoomNote
+          <DoomedEntriesNote
             key={`${run.fromRow} ${run.from}`}
             run={run}
             term={node === undefined ? 0 : (entryAt(node, run.from)?.term ?? 0)}
-            x={bracketX(model.axis, sizes, run)}
+            x={doomedBracketX(model.axis, sizes, run)}
             top={rowTop(run.fromRow)}
             height={rowTop(run.toRow) - rowTop(run.fromRow) + sizes.cellHeight}
-            words={{ top: Math.floor((run.toRow - run.fromRow) / 2) * sizes.pitch, height: sizes.cellHeight }}
+            words={{ top: Math.floor((run.toRow - run.fromRow) / 2) * sizes.rowPitch, height: sizes.cellHeight }}
           />
         );
       })}
@@ -121,10 +124,10 @@ export function MatrixOverlay({
   );
 }
 
-const PIPS_WIDTH = 36;
+const COPY_INDICATORS_WIDTH = 36;
 
 /** Renders a column's log index with one small box per voter, filled if that voter counts as having the entry. */
-const ColumnHead = memo(function ColumnHead({
+const ColumnHeader = memo(function ColumnHead({
   index,
   x,
   width,
@@ -150,13 +153,13 @@ const ColumnHead = memo(function ColumnHead({
       title={title}
     >
       {index}
-      {copies !== '' && <Pips copies={copies} />}
+      {copies !== '' && <CopyIndicators copies={copies} />}
     </div>
   );
 });
 
-function Pips({ copies }: { copies: string }) {
-  const pitch = Math.min(7, PIPS_WIDTH / copies.length);
+function CopyIndicators({ copies }: { copies: string }) {
+  const pitch = Math.min(7, COPY_INDICATORS_WIDTH / copies.length);
   const width = Math.max(2.5, pitch - 1.5);
   return (
     <svg className={styles.pips} width={pitch * copies.length} height="8" aria-hidden>
@@ -171,7 +174,7 @@ function Pips({ copies }: { copies: string }) {
  * Renders the header row of the log matrix: each log index, and which voters have its entry. `view` selects between the leader's
  * knowledge and the real state of the disks.
  */
-export function MatrixHeads({
+export function ColumnHeaders({
   frame,
   view,
   leader,
@@ -195,9 +198,9 @@ export function MatrixHeads({
   const known = view === 'leader' ? leader : null;
   const heads = [];
   for (let index = first; index <= last; index += 1) {
-    const copies = copyLetters(frame, index, known === null ? 'disks' : 'leader');
+    const copies = encodeCopies(frame, index, known === null ? 'disks' : 'leader');
     heads.push(
-      <ColumnHead
+      <ColumnHeader
         key={index}
         index={index}
         x={columnX(axis, sizes, index)}
@@ -209,8 +212,8 @@ export function MatrixHeads({
     );
   }
   return (
-    <div role="row" className={logMatrixStyles.row} style={{ height: sizes.heads }}>
-      <div role="columnheader" className={logMatrixStyles.corner} style={{ width: sizes.head }}>
+    <div role="row" className={logMatrixStyles.row} style={{ height: sizes.columnHeaderHeight }}>
+      <div role="columnheader" className={logMatrixStyles.corner} style={{ width: sizes.rowHeaderWidth }}>
         <span className={plain ? 'spoken' : undefined}>{words.index}</span>
         {!plain && <span>{words.copies(known?.id ?? null)}</span>}
       </div>

@@ -14,12 +14,12 @@ import type { MotionGate } from '../../state/motion.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
 import { type ColumnWindow, columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
 import { LogCells } from './LogRow.tsx';
-import { brokenIndexes } from './matrixModel.ts';
+import { violatingIndexes } from './matrixModel.ts';
 import styles from './MatrixRow.module.css';
 import logMatrixStyles from './LogMatrix.module.css';
 
 /** Renders a button with the node's role icon, name and role. Clicking it selects the node. */
-const RowHead = memo(
+const RowHeader = memo(
   function RowHead({
     node,
     oldLeader,
@@ -73,7 +73,7 @@ interface MarkProps {
 }
 
 /** Marks the newest leader's view of one follower: a dot at matchIndex and a triangle at nextIndex. */
-const LeaderMarks = memo(function LeaderMarks({
+const ProgressMarkers = memo(function LeaderMarks({
   leader,
   term,
   peer,
@@ -103,7 +103,7 @@ const LeaderMarks = memo(function LeaderMarks({
       )}
       <span className={styles.mark} style={{ left: middle(Math.max(next, axis.base + 1)) }} title={words.nextTitle(leader, peer, next)}>
         <GlossaryWord entry="nextIndex" currentValue={words.nextTitle(leader, peer, next)} inText>
-          <Triangle />
+          <NextIndexIcon />
         </GlossaryWord>
       </span>
     </div>
@@ -131,7 +131,7 @@ const PinnedMatch = memo(function PinnedMatch({
 });
 
 /** Draws the triangle that marks nextIndex, in the log matrix and in its legend. */
-export function Triangle() {
+export function NextIndexIcon() {
   return (
     <svg width="12" height="10" viewBox="-6 -5.5 12 10" aria-hidden>
       <path d="M0-4 4.75 3.75H-4.75Z" fill="var(--bg)" stroke="var(--term-line)" strokeWidth="1.5" />
@@ -150,7 +150,7 @@ export function MatrixRow({
   axis,
   sizes,
   columns,
-  fates,
+  statuses,
   selection,
   gate,
 }: {
@@ -160,7 +160,7 @@ export function MatrixRow({
   axis: LogColumns;
   sizes: MatrixSizes;
   columns: ColumnWindow;
-  fates: string;
+  statuses: string;
   selection: Selection | null;
   gate: MotionGate;
 }) {
@@ -169,9 +169,9 @@ export function MatrixRow({
   const progress = leader === null ? undefined : leader.progress[node.id];
   const outOfView = progress !== undefined && progress.matchIndex < Math.max(axis.base + 1, columns.firstVisible);
   return (
-    <div role="row" className={logMatrixStyles.row} style={{ height: sizes.pitch }}>
-      <div role="rowheader" className={logMatrixStyles.head} style={{ width: sizes.head }}>
-        <RowHead
+    <div role="row" className={logMatrixStyles.row} style={{ height: sizes.rowPitch }}>
+      <div role="rowheader" className={logMatrixStyles.head} style={{ width: sizes.rowHeaderWidth }}>
+        <RowHeader
           node={node}
           oldLeader={isStaleLeader(node, frame)}
           membership={membershipStatus(clusterConfig(frame).config, node.id)}
@@ -189,13 +189,13 @@ export function MatrixRow({
           sizes={sizes}
           first={columns.first}
           last={columns.last}
-          fates={fates}
+          statuses={statuses}
           selected={selection?.kind === 'entry' && selection.node === node.id ? selection.index : null}
-          broken={brokenIndexes(frame, node.id)}
+          broken={violatingIndexes(frame, node.id)}
           gate={gate}
         />
         {leader !== null && progress !== undefined && (
-          <LeaderMarks
+          <ProgressMarkers
             leader={leader.id}
             term={leader.currentTerm}
             peer={node.id}

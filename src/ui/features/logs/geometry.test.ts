@@ -1,16 +1,26 @@
 import { describe, expect, it } from 'vitest';
 import { makeEntries, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
-import { axisOf, cellWidth, columnWindow, columnX, followScroll, indexAt, lineX, revealScroll, sizesFor } from './geometry.ts';
+import {
+  logColumnsOf,
+  chooseCellWidth,
+  columnWindow,
+  columnX,
+  scrollLeftToFollow,
+  logIndexAtX,
+  xAfterColumn,
+  scrollLeftToReveal,
+  matrixSizesFor,
+} from './geometry.ts';
 
-const sizes = sizesFor(5, 41, 'tall');
+const sizes = matrixSizesFor(5, 41, 'tall');
 const axis = { base: 12, last: 20, hasSnapshot: true };
 const long = { base: 0, last: 10_001, hasSnapshot: false };
 
 describe('cells', () => {
   it('have whole values while there is room, and give way in steps', () => {
-    const widths = Array.from({ length: 12 }, (_, i) => cellWidth(600, i + 1, false));
+    const widths = Array.from({ length: 12 }, (_, i) => chooseCellWidth(600, i + 1, false));
     expect(widths).toEqual([96, 96, 96, 96, 96, 66, 66, 50, 50, 41, 41, 41]);
-    expect(cellWidth(290, 9, true)).toBe(38);
+    expect(chooseCellWidth(290, 9, true)).toBe(38);
   });
 });
 
@@ -18,8 +28,8 @@ describe('the axis', () => {
   it('begins after what every node has compacted and ends with the next free slot', () => {
     const compacted = makeNodeFrame('S1', { snapshotIndex: 12, entries: makeEntries([1, 1], 12) });
     const older = makeNodeFrame('S2', { snapshotIndex: 4, entries: makeEntries([1], 4) });
-    expect(axisOf([compacted, older])).toEqual({ base: 4, last: 15, hasSnapshot: true });
-    expect(axisOf([makeNodeFrame('S1')])).toEqual({ base: 0, last: 1, hasSnapshot: false });
+    expect(logColumnsOf([compacted, older])).toEqual({ base: 4, last: 15, hasSnapshot: true });
+    expect(logColumnsOf([makeNodeFrame('S1')])).toEqual({ base: 0, last: 1, hasSnapshot: false });
   });
 
   it('puts the first column after the snapshot slot, and at the left end without one', () => {
@@ -30,19 +40,19 @@ describe('the axis', () => {
 
   it('finds the column under a point again', () => {
     for (const index of [13, 17, 20]) {
-      expect(indexAt(axis, sizes, columnX(axis, sizes, index))).toBe(index);
-      expect(indexAt(axis, sizes, columnX(axis, sizes, index) + 43)).toBe(index);
+      expect(logIndexAtX(axis, sizes, columnX(axis, sizes, index))).toBe(index);
+      expect(logIndexAtX(axis, sizes, columnX(axis, sizes, index) + 43)).toBe(index);
     }
-    expect(indexAt(axis, sizes, sizes.snapshot - 1)).toBeNull();
-    expect(indexAt(axis, sizes, columnX(axis, sizes, 21))).toBeNull();
+    expect(logIndexAtX(axis, sizes, sizes.snapshot - 1)).toBeNull();
+    expect(logIndexAtX(axis, sizes, columnX(axis, sizes, 21))).toBeNull();
   });
 
   it('draws the commit line between two cells, and at the left end when nothing is committed', () => {
-    const x = lineX(axis, sizes, 18);
+    const x = xAfterColumn(axis, sizes, 18);
     expect(x).toBeGreaterThan(columnX(axis, sizes, 18) + sizes.cell);
     expect(x).toBeLessThan(columnX(axis, sizes, 19));
-    expect(lineX(long, sizes, 0)).toBeGreaterThanOrEqual(0);
-    expect(lineX(long, sizes, 0)).toBeLessThan(columnX(long, sizes, 1) - 1.5);
+    expect(xAfterColumn(long, sizes, 0)).toBeGreaterThanOrEqual(0);
+    expect(xAfterColumn(long, sizes, 0)).toBeLessThan(columnX(long, sizes, 1) - 1.5);
   });
 });
 
@@ -70,23 +80,23 @@ describe('the columns in the document', () => {
 
 describe('following the commit line', () => {
   it('shows the end of a log that is hardly longer than the line', () => {
-    expect(followScroll(1_000, 1_100, 400)).toBe(700);
+    expect(scrollLeftToFollow(1_000, 1_100, 400)).toBe(700);
   });
 
   it('keeps the line in the middle when much lies beyond it', () => {
-    expect(followScroll(1_000, 50_000, 400)).toBe(800);
+    expect(scrollLeftToFollow(1_000, 50_000, 400)).toBe(800);
   });
 
   it('does not scroll what fits', () => {
-    expect(followScroll(100, 300, 400)).toBe(0);
+    expect(scrollLeftToFollow(100, 300, 400)).toBe(0);
   });
 });
 
 describe('revealing a cell', () => {
   it('scrolls only when it is out of view', () => {
-    expect(revealScroll(long, sizes, 50, 44 * 45, 440)).toBe(44 * 45);
-    expect(revealScroll(long, sizes, 50, 44 * 60, 440)).toBe(columnX(long, sizes, 49));
-    expect(revealScroll(long, sizes, 100, 0, 440)).toBe(columnX(long, sizes, 102) - 440);
-    expect(revealScroll(long, sizes, 1, 500, 440)).toBe(0);
+    expect(scrollLeftToReveal(long, sizes, 50, 44 * 45, 440)).toBe(44 * 45);
+    expect(scrollLeftToReveal(long, sizes, 50, 44 * 60, 440)).toBe(columnX(long, sizes, 49));
+    expect(scrollLeftToReveal(long, sizes, 100, 0, 440)).toBe(columnX(long, sizes, 102) - 440);
+    expect(scrollLeftToReveal(long, sizes, 1, 500, 440)).toBe(0);
   });
 });

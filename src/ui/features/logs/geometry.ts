@@ -14,39 +14,39 @@ const GAP = 3;
 /** The dimensions of the log matrix, in px. */
 export interface MatrixSizes {
   /** The width of the row headers. */
-  readonly head: number;
+  readonly rowHeaderWidth: number;
   readonly snapshot: number;
   readonly column: number;
   readonly cell: number;
   readonly cellHeight: number;
   /** The distance from the top of one row to the next. Includes the space under the cells for the applied line and the leader's markers. */
-  readonly pitch: number;
+  readonly rowPitch: number;
   /** The height of the column headers. */
-  readonly heads: number;
-  readonly foot: number;
+  readonly columnHeaderHeight: number;
+  readonly footerHeight: number;
 }
 
-const HEAD = 86;
+const ROW_HEADER_WIDTH = 86;
 /**
  * The cell widths used when there is space to spare, widest first. There are only a few, so that the width seldom changes as a
  * log grows.
  */
-const WIDE = [96, 66, 50] as const;
+const WIDE_CELL_WIDTHS = [96, 66, 50] as const;
 
 /** Reserve at least this many columns, so that the text next to a single column has space too. */
-const COLUMNS_LEAST = 2;
+const MIN_COLUMNS = 2;
 
 /** The width in px of a log cell that shows only its term, as in the paper's Figure 7. */
-export const TERM_ONLY = 27;
+export const TERM_ONLY_CELL_WIDTH = 27;
 
 /**
  * Returns the cell width for a matrix that has `width` px for its row headers and `columns` columns. Cells have a minimum width,
  * so the result may need scrolling. `termsSuffice` allows cells that show only the term.
  */
-export function cellWidth(width: number, columns: number, narrow: boolean, termsSuffice = false): number {
-  const each = (width - HEAD - MARGIN) / Math.max(COLUMNS_LEAST, columns) - GAP;
-  if (termsSuffice && each < 41) return TERM_ONLY;
-  return WIDE.find((wide) => wide <= each) ?? (narrow ? 38 : 41);
+export function chooseCellWidth(width: number, columns: number, narrow: boolean, termsSuffice = false): number {
+  const each = (width - ROW_HEADER_WIDTH - MARGIN) / Math.max(MIN_COLUMNS, columns) - GAP;
+  if (termsSuffice && each < 41) return TERM_ONLY_CELL_WIDTH;
+  return WIDE_CELL_WIDTHS.find((wide) => wide <= each) ?? (narrow ? 38 : 41);
 }
 
 /**
@@ -56,16 +56,16 @@ export function cellWidth(width: number, columns: number, narrow: boolean, terms
 export type WindowHeight = 'tall' | 'usual' | 'low';
 
 /** Returns the dimensions of the log matrix. Rows are closer together for more nodes and in lower windows. */
-export function sizesFor(nodes: number, cell: number, window: WindowHeight): MatrixSizes {
+export function matrixSizesFor(nodes: number, cell: number, window: WindowHeight): MatrixSizes {
   return {
-    head: HEAD,
+    rowHeaderWidth: ROW_HEADER_WIDTH,
     snapshot: 42,
     column: cell + GAP,
     cell,
     cellHeight: window === 'low' ? 30 : 34,
-    pitch: pitchFor(nodes, window),
-    heads: 41,
-    foot: 16,
+    rowPitch: pitchFor(nodes, window),
+    columnHeaderHeight: 41,
+    footerHeight: 16,
   };
 }
 
@@ -87,7 +87,7 @@ export interface LogColumns {
 }
 
 /** Returns the range of columns needed to show the logs of all these nodes. */
-export function axisOf(nodes: readonly NodeFrame[]): LogColumns {
+export function logColumnsOf(nodes: readonly NodeFrame[]): LogColumns {
   const base = nodes.length === 0 ? 0 : Math.min(...nodes.map((node) => node.snapshotIndex));
   return {
     base,
@@ -102,12 +102,12 @@ export function columnX(axis: LogColumns, sizes: MatrixSizes, index: LogIndex): 
 }
 
 /** Returns the x of a vertical line just after the cell for `index`, such as the commit line. */
-export function lineX(axis: LogColumns, sizes: MatrixSizes, index: LogIndex): number {
+export function xAfterColumn(axis: LogColumns, sizes: MatrixSizes, index: LogIndex): number {
   return columnX(axis, sizes, index + 1) - 2.25;
 }
 
 /** Returns the log index of the column at `x`, or null if `x` is outside the columns. */
-export function indexAt(axis: LogColumns, sizes: MatrixSizes, x: number): LogIndex | null {
+export function logIndexAtX(axis: LogColumns, sizes: MatrixSizes, x: number): LogIndex | null {
   const start = columnX(axis, sizes, axis.base + 1);
   const index = axis.base + 1 + Math.floor((x - start) / sizes.column);
   return index <= axis.base || index > axis.last ? null : index;
@@ -123,21 +123,21 @@ export interface ColumnWindow {
 }
 
 // The rendered range moves in steps of this many columns, so that scrolling seldom causes a render.
-const STEP = 4;
-const BEYOND = 6;
+const WINDOW_STEP = 4;
+const OVERSCAN_COLUMNS = 6;
 
 /** Returns the columns to render when the matrix is scrolled by `scrollLeft` px and `width` px of it are visible. */
 export function columnWindow(axis: LogColumns, sizes: MatrixSizes, scrollLeft: number, width: number): ColumnWindow {
   const start = columnX(axis, sizes, axis.base + 1);
   const left = (scrollLeft - start) / sizes.column;
   const right = (scrollLeft + width - start) / sizes.column;
-  const first = Math.floor((Math.floor(left) - BEYOND) / STEP) * STEP;
-  const last = Math.ceil((Math.ceil(right) + BEYOND) / STEP) * STEP;
-  const within = (index: number) => Math.min(axis.last, Math.max(axis.base + 1, index));
+  const first = Math.floor((Math.floor(left) - OVERSCAN_COLUMNS) / WINDOW_STEP) * WINDOW_STEP;
+  const last = Math.ceil((Math.ceil(right) + OVERSCAN_COLUMNS) / WINDOW_STEP) * WINDOW_STEP;
+  const clampIndex = (index: number) => Math.min(axis.last, Math.max(axis.base + 1, index));
   return {
-    first: within(axis.base + 1 + first),
-    last: within(axis.base + last),
-    firstVisible: within(axis.base + 1 + Math.round(left)),
+    first: clampIndex(axis.base + 1 + first),
+    last: clampIndex(axis.base + last),
+    firstVisible: clampIndex(axis.base + 1 + Math.round(left)),
   };
 }
 
@@ -145,14 +145,14 @@ export function columnWindow(axis: LogColumns, sizes: MatrixSizes, scrollLeft: n
  * Returns the scroll position for following the commit line. It shows as much as possible after the line, while keeping at least
  * half of the view for the entries before it.
  */
-export function followScroll(lineAt: number, contentWidth: number, width: number): number {
+export function scrollLeftToFollow(lineAt: number, contentWidth: number, width: number): number {
   const showEnd = contentWidth - width;
   const keepHistory = lineAt - width / 2;
   return Math.max(0, Math.round(Math.min(showEnd, keepHistory)));
 }
 
 /** Returns the scroll position that brings the cell for `index` into view, or the current position if it is already visible. */
-export function revealScroll(axis: LogColumns, sizes: MatrixSizes, index: LogIndex, scrollLeft: number, width: number): number {
+export function scrollLeftToReveal(axis: LogColumns, sizes: MatrixSizes, index: LogIndex, scrollLeft: number, width: number): number {
   const left = columnX(axis, sizes, index);
   if (left < scrollLeft) return Math.max(0, left - sizes.column);
   if (left + sizes.column > scrollLeft + width) return left + 2 * sizes.column - width;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
-import { fateIn, keyItems, rowFates } from './matrixModel.ts';
+import { decodeCellStatus, visibleLegendItems, encodeRowStatuses } from './matrixModel.ts';
 
 const leader = makeNodeFrame('S1', {
   role: 'leader',
@@ -15,31 +15,39 @@ const frame = makeFrame([leader, slowDisk, stray]);
 
 describe('the cells of a row', () => {
   it('are one letter a column, blank where there is nothing', () => {
-    expect(rowFates(frame, leader, 1, 5)).toBe('ccdm ');
-    expect(rowFates(frame, slowDisk, 1, 3)).toBe('ch ');
-    expect(rowFates(frame, stray, 1, 3)).toBe('cx ');
+    expect(encodeRowStatuses(frame, leader, 1, 5)).toBe('ccdm ');
+    expect(encodeRowStatuses(frame, slowDisk, 1, 3)).toBe('ch ');
+    expect(encodeRowStatuses(frame, stray, 1, 3)).toBe('cx ');
   });
 
   it('are blank under a snapshot, which is drawn as one', () => {
     const compacted = makeNodeFrame('S1', { snapshotIndex: 2, snapshotTerm: 1, entries: makeEntries([1], 2), commitIndex: 3 });
-    expect(rowFates(makeFrame([compacted]), compacted, 1, 4)).toBe('  c ');
+    expect(encodeRowStatuses(makeFrame([compacted]), compacted, 1, 4)).toBe('  c ');
   });
 
   it('can be read back', () => {
-    expect([0, 1, 2].map((at) => fateIn('hx ', at))).toEqual(['committedHere', 'doomed', null]);
-    expect(fateIn('c', 5)).toBeNull();
+    expect([0, 1, 2].map((at) => decodeCellStatus('hx ', at))).toEqual(['committedHere', 'doomed', null]);
+    expect(decodeCellStatus('c', 5)).toBeNull();
   });
 });
 
 describe('the key', () => {
   it('lists only what is on screen', () => {
-    expect(keyItems(frame, ['cc', 'c '], false)).toEqual(['committed', 'applied']);
-    expect(keyItems(frame, ['cd', 'mx'], true)).toEqual(['committed', 'durable', 'memory', 'doomed', 'applied', 'matchIndex', 'nextIndex']);
-    expect(keyItems(makeFrame([makeNodeFrame('S1')]), ['  '], false)).toEqual([]);
+    expect(visibleLegendItems(frame, ['cc', 'c '], false)).toEqual(['committed', 'applied']);
+    expect(visibleLegendItems(frame, ['cd', 'mx'], true)).toEqual([
+      'committed',
+      'durable',
+      'memory',
+      'doomed',
+      'applied',
+      'matchIndex',
+      'nextIndex',
+    ]);
+    expect(visibleLegendItems(makeFrame([makeNodeFrame('S1')]), ['  '], false)).toEqual([]);
   });
 
   it('explains faded cells and the applied rule when there are any', () => {
     const down = makeFrame([makeNodeFrame('S1', { status: 'down', entries: makeEntries([1]), lastApplied: 1 })]);
-    expect(keyItems(down, ['d'], false)).toEqual(['durable', 'down', 'applied']);
+    expect(visibleLegendItems(down, ['d'], false)).toEqual(['durable', 'down', 'applied']);
   });
 });

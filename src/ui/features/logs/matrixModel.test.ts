@@ -2,34 +2,34 @@ import { describe, expect, it } from 'vitest';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { logMatrixWords } from '../../../i18n/en/logWords.ts';
-import { columnX, sizesFor } from './geometry.ts';
-import { brokenIndexes, copyLetters, matrixModel, selectedColumns } from './matrixModel.ts';
+import { columnX, matrixSizesFor } from './geometry.ts';
+import { violatingIndexes, encodeCopies, buildMatrixModel, selectedColumns } from './matrixModel.ts';
 
-const sizes = sizesFor(3, 41, 'tall');
+const sizes = matrixSizesFor(3, 41, 'tall');
 const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1, 3]), commitIndex: 1 });
 const other = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 2, 2]) });
 const frame = makeFrame([leader, other, makeNodeFrame('S3')]);
 
 describe('the matrix', () => {
   it('has its line after the committed index and says what the next one needs', () => {
-    const model = matrixModel(frame, sizes, logMatrixWords.need, 'leader');
+    const model = buildMatrixModel(frame, sizes, logMatrixWords.need, 'leader');
     expect(model.commit).toBe(1);
-    expect(model.need).toBe('needs 1 more');
+    expect(model.commitCaption).toBe('needs 1 more');
     expect(model.leader?.id).toBe('S1');
   });
 
   it('is wide enough for every column and for the notes beside the last ones', () => {
-    const model = matrixModel(frame, sizes, logMatrixWords.need, 'leader');
+    const model = buildMatrixModel(frame, sizes, logMatrixWords.need, 'leader');
     expect(model.axis.last).toBe(4);
     expect(model.width).toBeGreaterThanOrEqual(columnX(model.axis, sizes, 5));
     expect(model.width).toBeGreaterThan(columnX(model.axis, sizes, 4) + 90);
   });
 
   it('has pips where somebody has an entry, and none beyond', () => {
-    expect(copyLetters(frame, 1, 'disks')).toBe('110');
-    expect(copyLetters(frame, 2, 'disks')).toBe('100');
-    expect(copyLetters(frame, 1, 'leader')).toBe('100');
-    expect(copyLetters(frame, 4, 'disks')).toBe('');
+    expect(encodeCopies(frame, 1, 'disks')).toBe('110');
+    expect(encodeCopies(frame, 2, 'disks')).toBe('100');
+    expect(encodeCopies(frame, 1, 'leader')).toBe('100');
+    expect(encodeCopies(frame, 4, 'disks')).toBe('');
   });
 });
 
@@ -77,7 +77,7 @@ describe('highlights', () => {
         { ...status, violation: null },
       ],
     });
-    expect(brokenIndexes(broken, 'S2')).toBe('2');
-    expect(brokenIndexes(broken, 'S1')).toBe('');
+    expect(violatingIndexes(broken, 'S2')).toBe('2');
+    expect(violatingIndexes(broken, 'S1')).toBe('');
   });
 });

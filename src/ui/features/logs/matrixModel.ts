@@ -16,20 +16,20 @@ import {
 } from '../../../session/facts/clusterFacts.ts';
 import { findCommitBlocker, type CommitBlocker, votersHoldingEntry, type CopyCountSource } from '../../../session/facts/entryCopies.ts';
 import { type DoomedEntryBlock, findDoomedEntryBlocks } from '../../../session/facts/logFacts.ts';
-import { axisOf, columnX, lineX, type LogColumns, type MatrixSizes } from './geometry.ts';
+import { logColumnsOf, columnX, xAfterColumn, type LogColumns, type MatrixSizes } from './geometry.ts';
 
 /** Everything that the log matrix draws apart from its cells. Computed once per frame. */
 export interface MatrixModel {
   readonly axis: LogColumns;
   readonly commit: LogIndex;
   /** The x of the commit line. */
-  readonly line: number;
+  readonly commitLineX: number;
   /** The caption at the commit line that says what is needed for it to advance. */
-  readonly need: string;
+  readonly commitCaption: string;
   /** The nodes that merely believe the entries before the line to be committed. Null if they really are committed. */
   readonly believers: readonly NodeId[] | null;
   readonly leader: NodeFrame | null;
-  readonly runs: readonly DoomedEntryBlock[];
+  readonly doomedBlocks: readonly DoomedEntryBlock[];
   /** The width of the index axis in px, including the notes at its right end. */
   readonly width: number;
 }
@@ -42,43 +42,43 @@ const NEED_PX_PER_CHARACTER = 5.6;
  * Computes the log matrix's commit line, notes and total width for a frame. `formatCommitBlocker` writes the commit line's
  * caption, whose length affects the width. `view` selects between the leader's knowledge and the real state of the disks.
  */
-export function matrixModel(
+export function buildMatrixModel(
   frame: Frame,
   sizes: MatrixSizes,
-  sayNeed: (need: CommitBlocker) => string,
+  formatCommitBlocker: (need: CommitBlocker) => string,
   view: CopyCountSource,
-  axis: LogColumns = axisOf(frame.nodes),
+  axis: LogColumns = logColumnsOf(frame.nodes),
 ): MatrixModel {
   const commit = committedIndex(frame);
-  const line = lineX(axis, sizes, commit);
-  const need = sayNeed(findCommitBlocker(frame, view));
+  const line = xAfterColumn(axis, sizes, commit);
+  const need = formatCommitBlocker(findCommitBlocker(frame, view));
   const runs = findDoomedEntryBlocks(frame).flatMap((run) =>
     run.to <= axis.base || run.from > axis.last ? [] : [{ ...run, to: Math.min(run.to, axis.last) }],
   );
   const ends = [
     columnX(axis, sizes, axis.last + 1),
     line + 8 + need.length * NEED_PX_PER_CHARACTER,
-    ...runs.map((run) => bracketX(axis, sizes, run) + DOOM_NOTE_PX),
+    ...runs.map((run) => doomedBracketX(axis, sizes, run) + DOOM_NOTE_PX),
   ];
   return {
     axis,
     commit,
-    line,
-    need,
+    commitLineX: line,
+    commitCaption: need,
     believers: nodesAssumingCommit(frame),
     leader: currentLeader(frame),
-    runs,
+    doomedBlocks: runs,
     width: Math.ceil(Math.max(...ends)),
   };
 }
 
 /** Returns the x of the bracket that marks a block of entries that will be overwritten. It is just after the last of them. */
-export function bracketX(axis: LogColumns, sizes: MatrixSizes, run: DoomedEntryBlock): number {
+export function doomedBracketX(axis: LogColumns, sizes: MatrixSizes, run: DoomedEntryBlock): number {
   return columnX(axis, sizes, run.to + 1) + 2;
 }
 
 /** Returns one character per voter: `1` if it has the entry at `index`, else `0`. Returns an empty string if no node has an entry there. */
-export function copyLetters(frame: Frame, index: LogIndex, view: CopyCountSource): string {
+export function encodeCopies(frame: Frame, index: LogIndex, view: CopyCountSource): string {
   const some = index <= committedIndex(frame) || frame.nodes.some((node) => entryAt(node, index) !== null);
   if (!some) return '';
   return votersHoldingEntry(frame, index, view)
@@ -101,7 +101,7 @@ export function selectedColumns(frame: Frame, selection: Selection | null): read
 }
 
 /** Returns the comma-separated indexes of the node's entries that are involved in an invariant violation. */
-export function brokenIndexes(frame: Frame, node: NodeId): string {
+export function violatingIndexes(frame: Frame, node: NodeId): string {
   const indexes = new Set<LogIndex>();
   for (const { violation } of frame.invariants) {
     if (violation !== null && violation.index !== null && violation.nodes.includes(node)) indexes.add(violation.index);
@@ -122,36 +122,36 @@ const letters: Record<LogCellStatus, string> = {
 };
 
 const byLetter = new Map<string, LogCellStatus>(
-  (Object.entries(letters) as [LogCellStatus, string][]).map(([fate, letter]) => [letter, fate]),
+  (Object.entries(letters) as [LogCellStatus, string][]).map(([status, letter]) => [letter, status]),
 );
 
 /**
  * Encodes the status of a node's log entries from index `first` to `last` as a string, one letter per index. A space means that
  * the entry doesn't exist or has been compacted.
  */
-export function rowFates(frame: Frame, node: NodeFrame, first: LogIndex, last: LogIndex): string {
+export function encodeRowStatuses(frame: Frame, node: NodeFrame, first: LogIndex, last: LogIndex): string {
   const end = lastLogIndex(node);
-  let fates = '';
+  let statuses = '';
   for (let index = first; index <= last; index += 1) {
-    fates += index <= node.snapshotIndex || index > end ? ' ' : letters[cellFate(frame, node, index)];
+    statuses += index <= node.snapshotIndex || index > end ? ' ' : letters[cellStatus(frame, node, index)];
   }
-  return fates;
+  return statuses;
 }
 
 /** Returns the cell status at position `at` of a string from `encodeRowStatuses`, or null if there is no entry there. */
-export function fateIn(fates: string, at: number): LogCellStatus | null {
-  return byLetter.get(fates[at] ?? ' ') ?? null;
+export function decodeCellStatus(statuses: string, at: number): LogCellStatus | null {
+  return byLetter.get(statuses[at] ?? ' ') ?? null;
 }
 
-function cellFate(frame: Frame, node: NodeFrame, index: LogIndex): LogCellStatus {
-  const fate = entryStatus(frame, node, index);
-  return fate === 'committed' && index > node.durableIndex ? 'committedHere' : fate;
+function cellStatus(frame: Frame, node: NodeFrame, index: LogIndex): LogCellStatus {
+  const status = entryStatus(frame, node, index);
+  return status === 'committed' && index > node.durableIndex ? 'committedHere' : status;
 }
 
 /** A cell style or marker that the legend of the log matrix can explain. */
-export type KeyItem = LogCellStatus | 'down' | 'applied' | 'matchIndex' | 'nextIndex';
+export type LogLegendItem = LogCellStatus | 'down' | 'applied' | 'matchIndex' | 'nextIndex';
 
-const keyOrder: readonly KeyItem[] = [
+const legendOrder: readonly LogLegendItem[] = [
   'committed',
   'committedHere',
   'believed',
@@ -168,14 +168,14 @@ const keyOrder: readonly KeyItem[] = [
  * Returns, for each cell status, the term of the first rendered entry with that status. The legend uses it to colour its samples
  * like cells that are on screen. `rows` start at log index `from`.
  */
-export function keyTerms(frame: Frame, rows: readonly string[], from: LogIndex): ReadonlyMap<KeyItem, Term> {
-  const terms = new Map<KeyItem, Term>();
+export function legendSampleTerms(frame: Frame, rows: readonly string[], from: LogIndex): ReadonlyMap<LogLegendItem, Term> {
+  const terms = new Map<LogLegendItem, Term>();
   for (const [i, node] of frame.nodes.entries()) {
     for (const [at, letter] of [...(rows[i] ?? '')].entries()) {
-      const fate = byLetter.get(letter);
+      const status = byLetter.get(letter);
       const term = termAt(node, from + at);
-      if (fate === undefined || term === null) continue;
-      if (!terms.has(fate)) terms.set(fate, term);
+      if (status === undefined || term === null) continue;
+      if (!terms.has(status)) terms.set(status, term);
       if (node.status === 'down' && !terms.has('down')) terms.set('down', term);
     }
   }
@@ -183,13 +183,13 @@ export function keyTerms(frame: Frame, rows: readonly string[], from: LogIndex):
 }
 
 /** Returns the legend items for the cell styles and markers that are on screen, in the legend's order. */
-export function keyItems(frame: Frame, rows: readonly string[], leaderMarks: boolean): KeyItem[] {
-  const shown = new Set<KeyItem>();
-  for (const row of rows) for (const letter of row) addFate(shown, letter);
+export function visibleLegendItems(frame: Frame, rows: readonly string[], leaderMarks: boolean): LogLegendItem[] {
+  const shown = new Set<LogLegendItem>();
+  for (const row of rows) for (const letter of row) addStatus(shown, letter);
   if (shown.size > 0 && frame.nodes.some((node) => node.status === 'down')) shown.add('down');
   if (frame.nodes.some((node) => node.lastApplied > 0)) shown.add('applied');
   if (leaderMarks) shown.add('matchIndex').add('nextIndex');
-  return keyOrder.filter((item) => shown.has(item));
+  return legendOrder.filter((item) => shown.has(item));
 }
 
 /** Returns whether any node has a no-op entry between indexes `first` and `last`. */
@@ -198,7 +198,7 @@ export function showsNoOp({ nodes }: Frame, first: LogIndex, last: LogIndex): bo
   return false;
 }
 
-function addFate(shown: Set<KeyItem>, letter: string): void {
-  const fate = byLetter.get(letter);
-  if (fate !== undefined) shown.add(fate);
+function addStatus(shown: Set<LogLegendItem>, letter: string): void {
+  const status = byLetter.get(letter);
+  if (status !== undefined) shown.add(status);
 }

@@ -25,7 +25,7 @@ import { useCluster, useClusterState, usePage } from '../../state/PageProvider.t
 import { useUi } from '../../state/uiStore.ts';
 import styles from './MembersDialog.module.css';
 
-const seats: readonly MemberRole[] = ['voter', 'learner', 'out'];
+const memberRoles: readonly MemberRole[] = ['voter', 'learner', 'out'];
 
 /**
  * Lets the user make each node a voter, a learner or a non-member, and proposes all of that as one membership change. Previews
@@ -40,24 +40,25 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
   const membership = useClusterState((state) => state.setup.cluster.options.membership);
   const starting = useUi((state) => state.starting);
   const leader = currentLeader(frame);
-  const inForce = clusterConfig(frame);
+  const activeConfig = clusterConfig(frame);
   const nodes = frame.nodes.map((node) => node.id);
-  const now = memberRolesOf(nodes, inForce.config);
+  const now = memberRolesOf(nodes, activeConfig.config);
   // Store only the user's choices. All other nodes follow the current configuration, even if it changes while the dialog is open.
   const [chosen, setChosen] = useState<MemberRoles>({});
   const [refused, setRefused] = useState<RequestRefusal | null>(null);
   const target = targetMembersOf(nodes, { ...now, ...chosen });
-  const plan = planConfigChange(inForce.config, target, membership, leader?.id ?? null);
+  const plan = planConfigChange(activeConfig.config, target, membership, leader?.id ?? null);
   const moved =
-    symmetricDifference(inForce.config.voters, target.voters).length + symmetricDifference(inForce.config.learners, target.learners).length;
-  const unready = leader === null ? words.nobodyToAsk : moved === 0 ? words.nothingChanges : null;
+    symmetricDifference(activeConfig.config.voters, target.voters).length +
+    symmetricDifference(activeConfig.config.learners, target.learners).length;
+  const disabledReason = leader === null ? words.nobodyToAsk : moved === 0 ? words.nothingChanges : null;
   const propose = async () => {
     if (leader === null) return;
     setRefused(null);
     const result = await cluster.command({ type: 'change', via: leader.id, ...target });
     if (result === null) return;
-    const asked = cluster.store.getState().frame.requests.find(({ id }) => id === result.request);
-    if (asked?.status !== 'refused') onClose();
+    const request = cluster.store.getState().frame.requests.find(({ id }) => id === result.request);
+    if (request?.status !== 'refused') onClose();
     const answer = await answerTo(cluster, result);
     if (answer?.status !== 'refused') return;
     // An immediate refusal is shown in the dialog. A later one, such as for a node that never caught up, becomes a notice,
@@ -69,7 +70,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
   return (
     <Dialog
       title={words.title}
-      detail={<RichTextView text={words.now(inForce)} noLinks />}
+      detail={<RichTextView text={words.now(activeConfig)} noLinks />}
       onClose={onClose}
       width={560}
       footer={
@@ -81,7 +82,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
           >
             {app.menu.addNode}
           </Button>
-          <Button look="strong" gives="change" disabledReason={unready} onClick={() => void propose()}>
+          <Button look="strong" gives="change" disabledReason={disabledReason} onClick={() => void propose()}>
             {words.propose}
           </Button>
         </>
@@ -93,16 +94,16 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
             <span className={styles.name}>
               <strong>{id}</strong>{' '}
               <span className={styles.role}>
-                {id === leader?.id ? words.leader : words.memberships[membershipStatus(inForce.config, id)]}
+                {id === leader?.id ? words.leader : words.memberships[membershipStatus(activeConfig.config, id)]}
                 {status === 'down' && words.crashed}
               </span>
             </span>
             <SegmentedControl
               label={words.placeOf(id)}
               value={chosen[id] ?? now[id] ?? 'out'}
-              options={seats.map((value) => ({ value, ...words.seats[value] }))}
-              onChange={(seat) => {
-                setChosen({ ...chosen, [id]: seat });
+              options={memberRoles.map((value) => ({ value, ...words.seats[value] }))}
+              onChange={(role) => {
+                setChosen({ ...chosen, [id]: role });
                 setRefused(null);
               }}
             />

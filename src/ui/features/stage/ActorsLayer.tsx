@@ -15,26 +15,26 @@ import {
   clientToNodeSegment,
 } from '../../viz/labels/clientPlaces.ts';
 import { LOST_MESSAGE_PROGRESS, type PlacedNode, messageSpeedOn, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
-import { clipped } from './Clients.tsx';
+import { truncateText } from './Clients.tsx';
 import styles from './ActorsLayer.module.css';
 
-export interface ActorMarkProps {
+export interface AutoClientMarkProps {
   readonly view: ClientView;
   readonly place: AutoClientPlacement;
   /** The node that the client is sending its request to, or null if there is none. */
   readonly node: PlacedNode | null;
   readonly geometry: StageGeometry;
   /** Disables the animation of requests and replies, for users who prefer reduced motion. */
-  readonly still: boolean;
+  readonly reducedMotion: boolean;
   /** Shows only the client's name, because there is no space for its request and status. */
-  readonly terse: boolean;
+  readonly nameOnly: boolean;
   readonly tabbable: boolean;
 }
 
 /** Draws one automatic client: its terminal icon, its current request and status, and the request or reply in flight. */
-const ActorMark = memo(
-  function ActorMark(props: ActorMarkProps) {
-    const { view, place, geometry, terse, tabbable } = props;
+const AutoClientMark = memo(
+  function ActorMark(props: AutoClientMarkProps) {
+    const { view, place, geometry, nameOnly, tabbable } = props;
     const { terminal, text } = place;
     const words = useWords().stage.client;
     const asks = words.asks(view);
@@ -51,22 +51,22 @@ const ActorMark = memo(
         tabIndex={tabbable ? 0 : -1}
         aria-label={words.label(view)}
       >
-        <Way {...props} />
-        <rect {...reachOf(place)} className={styles.reach} />
+        <ClientConnection {...props} />
+        <rect {...hitAreaOf(place)} className={styles.reach} />
         <rect x={terminal.x - 11} y={terminal.y - 9} width={22} height={18} rx={3} className={styles.terminal} />
         <path d={promptIconPath} className={styles.prompt} transform={`translate(${terminal.x} ${terminal.y})`} />
         <g textAnchor={text.anchor}>
           <text x={nameX} y={terminal.y + 4.5} className={styles.name}>
-            {clipped(view.id, 10)}
+            {truncateText(view.id, 10)}
           </text>
-          {!terse && (
+          {!nameOnly && (
             <>
               <text x={text.x} y={terminal.y + AUTO_CLIENT_LINE_OFFSETS.asks} className={styles.asks}>
                 <title>{asks}</title>
-                {clipped(asks, letters)}
+                {truncateText(asks, letters)}
               </text>
               <text x={text.x} y={terminal.y + AUTO_CLIENT_LINE_OFFSETS.doing - (asks === '' ? 13 : 0)} className={styles.doing}>
-                {clipped(words.doing(view), letters + 5)}
+                {truncateText(words.doing(view), letters + 5)}
               </text>
             </>
           )}
@@ -78,33 +78,44 @@ const ActorMark = memo(
     before.place === after.place &&
     before.node === after.node &&
     before.geometry === after.geometry &&
-    before.still === after.still &&
-    before.terse === after.terse &&
+    before.reducedMotion === after.reducedMotion &&
+    before.nameOnly === after.nameOnly &&
     before.tabbable === after.tabbable &&
     JSON.stringify(before.view) === JSON.stringify(after.view),
 );
 
 /** Draws the line from a client to the node that it is talking to, and moves the request or reply along it. */
-function Way({ view, place, node, geometry, still }: ActorMarkProps) {
+function ClientConnection({ view, place, node, geometry, reducedMotion }: AutoClientMarkProps) {
   const head = useRef<SVGGElement>(null);
   const { journey } = view;
-  const way = node === null ? null : clientToNodeSegment(place, node, geometry);
-  const track = way === null ? null : clientMessageTrack(way, journey?.what === 'answer');
+  const segment = node === null ? null : clientToNodeSegment(place, node, geometry);
+  const track = segment === null ? null : clientMessageTrack(segment, journey?.what === 'answer');
   const pace =
-    still || track === null || journey === null
+    reducedMotion || track === null || journey === null
       ? 0
       : geometry.scale * messageSpeedOn(track, { sentAt: journey.from, deliverAt: journey.to });
   useMotion((now) => {
     if (head.current === null || track === null || journey === null) return;
     const arrived = messageProgressAt({ sentAt: journey.from, deliverAt: journey.to }, now);
-    const progress = journey.lost ? Math.min(LOST_MESSAGE_PROGRESS, still ? LOST_MESSAGE_PROGRESS : arrived) : still ? 0.5 : arrived;
+    const progress = journey.lost
+      ? Math.min(LOST_MESSAGE_PROGRESS, reducedMotion ? LOST_MESSAGE_PROGRESS : arrived)
+      : reducedMotion
+        ? 0.5
+        : arrived;
     head.current.setAttribute('transform', `translate(${(progress * track.length).toFixed(2)} 0)`);
-    head.current.dataset['dead'] = String(journey.lost && (still || arrived >= LOST_MESSAGE_PROGRESS));
+    head.current.dataset['dead'] = String(journey.lost && (reducedMotion || arrived >= LOST_MESSAGE_PROGRESS));
   }, pace);
-  if (way === null || track === null) return null;
+  if (segment === null || track === null) return null;
   return (
     <>
-      <line x1={way.a.x} y1={way.a.y} x2={way.b.x} y2={way.b.y} className={styles.way} data-waits={journey === null || undefined} />
+      <line
+        x1={segment.a.x}
+        y1={segment.a.y}
+        x2={segment.b.x}
+        y2={segment.b.y}
+        className={styles.way}
+        data-waits={journey === null || undefined}
+      />
       {journey !== null && (
         <g transform={`translate(${track.a.x.toFixed(2)} ${track.a.y.toFixed(2)}) rotate(${track.angle.toFixed(2)})`}>
           <g ref={head} className={styles.head} data-what={journey.what}>
@@ -136,22 +147,22 @@ function Way({ view, place, node, geometry, still }: ActorMarkProps) {
 }
 
 /** Returns the client's clickable area, which covers its icon and text and is large enough for touch. */
-function reachOf({ terminal, text }: AutoClientPlacement): { x: number; y: number; width: number; height: number } {
+function hitAreaOf({ terminal, text }: AutoClientPlacement): { x: number; y: number; width: number; height: number } {
   const x = text.anchor === 'start' ? terminal.x - 15 : terminal.x - 85;
   return { x, y: terminal.y - 13, width: 100, height: AUTO_CLIENT_LINE_OFFSETS.doing + 17 };
 }
 
 /** Draws all automatic clients at their positions on the stage. */
-export function ActorsLayer({
+export function AutoClientsLayer({
   frame,
   geometry,
   places,
-  still,
+  reducedMotion,
 }: {
   frame: Frame;
   geometry: StageGeometry;
   places: readonly AutoClientPlacement[];
-  still: boolean;
+  reducedMotion: boolean;
 }) {
   const events = useClusterState((state) => state.events);
   const views = buildClientViews(frame, events);
@@ -160,14 +171,14 @@ export function ActorsLayer({
     if (place === undefined) return null;
     const node = view.asking === null ? null : (geometry.nodes.find(({ id }) => id === view.asking) ?? null);
     return (
-      <ActorMark
+      <AutoClientMark
         key={view.id}
         view={view}
         place={place}
         node={node}
         geometry={geometry}
-        still={still}
-        terse={!place.hasLabel}
+        reducedMotion={reducedMotion}
+        nameOnly={!place.hasLabel}
         tabbable={i === 0}
       />
     );

@@ -49,20 +49,20 @@ export function useHeadline(): ReturnType<FirstWords['headline']> {
       calm ? lastWriteStatus(state.frame) : null,
     ]),
   );
-  const waits = usePageState((state) => !state.playing);
+  const isPaused = usePageState((state) => !state.playing);
   const [now, broken, log] = JSON.parse(facts) as [HeadlineFacts, Violation | null, LastWriteStatus | null];
-  return useWords().headline(now, broken, waits, log);
+  return useWords().headline(now, broken, isPaused, log);
 }
 
 /** The inner size of an element, in px. */
-export interface AreaSize {
+export interface ElementSize {
   readonly width: number;
   readonly height: number;
 }
 
 /** Returns an element's inner size and tracks its changes. Null until the element has been measured. */
-export function useAreaSize(ref: RefObject<HTMLElement | null>): AreaSize | null {
-  const [size, setSize] = useState<AreaSize | null>(null);
+export function useElementSize(ref: RefObject<HTMLElement | null>): ElementSize | null {
+  const [size, setSize] = useState<ElementSize | null>(null);
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return;
@@ -79,17 +79,17 @@ export function useAreaSize(ref: RefObject<HTMLElement | null>): AreaSize | null
   return size;
 }
 
-const QUIET_MS = 1000;
+const ANNOUNCE_INTERVAL_MS = 1000;
 /** A title taller than this many px has wrapped to a second line. */
 const LINE_PX = 36;
 
 /** Renders the headline and its line of detail, and announces changes to screen readers. */
-export function Caption() {
+export function StageHeadline() {
   const { title, detail } = useHeadline();
   const titleText = title.map(({ text }) => plainText(text)).join(' ');
-  const whole = `${titleText} ${plainText(detail)}`;
+  const fullText = `${titleText} ${plainText(detail)}`;
   const heading = useRef<HTMLHeadingElement>(null);
-  const long = (useAreaSize(heading)?.height ?? 0) > LINE_PX;
+  const long = (useElementSize(heading)?.height ?? 0) > LINE_PX;
   return (
     <div className={styles.caption}>
       <h2 ref={heading} data-long={long || undefined} className={styles.title} title={titleText}>
@@ -98,7 +98,7 @@ export function Caption() {
       <p className={styles.detail} title={plainText(detail)}>
         <RichTextView text={detail} />
       </p>
-      <LiveAnnouncement text={whole} minIntervalMs={QUIET_MS} initialText={whole} />
+      <LiveAnnouncement text={fullText} minIntervalMs={ANNOUNCE_INTERVAL_MS} initialText={fullText} />
     </div>
   );
 }

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { makeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { clipped, recentRequests } from './Clients.tsx';
+import { truncateText, recentManualRequests } from './Clients.tsx';
 
 it('clips by letters, not in the middle of one', () => {
-  expect(clipped('set a key=of some length', 13)).toBe('set a key=of…');
-  expect(clipped('💚💚💚', 3)).toBe('💚💚💚');
-  expect(clipped('💚💚💚💚', 3)).toBe('💚💚…');
+  expect(truncateText('set a key=of some length', 13)).toBe('set a key=of…');
+  expect(truncateText('💚💚💚', 3)).toBe('💚💚💚');
+  expect(truncateText('💚💚💚💚', 3)).toBe('💚💚…');
 });
 
 const request = (id: number, is: Partial<Extract<RequestRecord, { op: 'propose' }>> = {}): RequestRecord => ({
@@ -22,7 +22,7 @@ const request = (id: number, is: Partial<Extract<RequestRecord, { op: 'propose' 
   resolvedAt: null,
   ...is,
 });
-const shown = (requests: RequestRecord[], time = 1000) => recentRequests(makeFrame([], { requests, time }));
+const shown = (requests: RequestRecord[], time = 1000) => recentManualRequests(makeFrame([], { requests, time }));
 
 it('shows what waits and what was answered a moment ago, three a node at most', () => {
   const lines = shown([1, 2, 3, 4].map((id) => request(id))).get('S5');
@@ -43,6 +43,6 @@ it('leaves to acting clients what they have asked', () => {
     requests: [1],
     attempts: 1,
   } as const;
-  const lines = recentRequests(makeFrame([], { requests: [request(1), request(2)], operations: { first: 0, list: [operation] } }));
+  const lines = recentManualRequests(makeFrame([], { requests: [request(1), request(2)], operations: { first: 0, list: [operation] } }));
   expect(lines.get('S5')?.map(({ id }) => id)).toEqual([2]);
 });

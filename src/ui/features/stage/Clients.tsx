@@ -24,38 +24,38 @@ import { occupiedBoxes, type StageGeometry } from '../../viz/ring.ts';
 import styles from './Clients.module.css';
 
 /** The label for one manually sent request on the stage: its command and outcome, shortened to fit. */
-export interface ClientLine {
+export interface RequestLabel {
   readonly id: RequestId;
   readonly command: string;
   /** The unshortened command, for the tooltip. */
-  readonly whole: string;
+  readonly fullCommand: string;
   readonly outcome: string;
   readonly status: RequestRecord['status'];
 }
 
-const COMMAND = { size: 12, data: true, strong: true } as const;
-const OUTCOME = { size: 11 } as const;
+const COMMAND_FONT = { size: 12, data: true, strong: true } as const;
+const OUTCOME_FONT = { size: 11 } as const;
 /** Label widths are rounded up to a multiple of this, so that a client's icon doesn't move whenever its text changes. */
-const STEP = 30;
-const LEAST = 90;
+const WIDTH_STEP = 30;
+const MIN_WIDTH = 90;
 
 /** Returns a width in px that fits all of these labels. */
-function widthOf(lines: readonly ClientLine[]): number {
+function widthOf(lines: readonly RequestLabel[]): number {
   const widest = Math.max(
-    ...lines.map((line) => Math.max(estimateTextWidth(line.command, COMMAND), estimateTextWidth(line.outcome, OUTCOME))),
+    ...lines.map((line) => Math.max(estimateTextWidth(line.command, COMMAND_FONT), estimateTextWidth(line.outcome, OUTCOME_FONT))),
   );
-  return Math.max(LEAST, Math.ceil(widest / STEP) * STEP);
+  return Math.max(MIN_WIDTH, Math.ceil(widest / WIDTH_STEP) * WIDTH_STEP);
 }
 
-export interface ClientMarkProps {
+export interface ManualClientMarkProps {
   readonly node: NodeId;
   readonly place: ManualClientPlacement;
-  readonly lines: readonly ClientLine[];
+  readonly lines: readonly RequestLabel[];
 }
 
 /** Draws the manual requests to one node: a terminal icon with an arrow to the node, and each request's command and outcome. */
-export const ClientMark = memo(
-  function ClientMark({ node, place, lines }: ClientMarkProps) {
+export const ManualClientMark = memo(
+  function ClientMark({ node, place, lines }: ManualClientMarkProps) {
     const { terminal, text } = place;
     const arrow = { from: place.arrow.a, to: place.arrow.b };
     const angle = (Math.atan2(arrow.to.y - arrow.from.y, arrow.to.x - arrow.from.x) * 180) / Math.PI;
@@ -65,11 +65,11 @@ export const ClientMark = memo(
         <path d="M-5 -4.4L0 0L-5 4.4" className={styles.arrow} transform={`translate(${arrow.to.x} ${arrow.to.y}) rotate(${angle})`} />
         <rect x={terminal.x - 11} y={terminal.y - 9} width={22} height={18} rx={3} className={styles.terminal} data-requests />
         <path d={promptIconPath} className={styles.prompt} transform={`translate(${terminal.x} ${terminal.y})`} />
-        {!place.hasLabel && <title>{lines.map((line) => `${line.whole}: ${line.outcome}`).join('\n')}</title>}
+        {!place.hasLabel && <title>{lines.map((line) => `${line.fullCommand}: ${line.outcome}`).join('\n')}</title>}
         {place.hasLabel &&
           lines.map((line, i) => (
             <g key={line.id} textAnchor={text.anchor} transform={`translate(${text.x} ${text.y + i * REQUEST_LABEL_HEIGHT})`}>
-              <title>{line.whole}</title>
+              <title>{line.fullCommand}</title>
               <text className={styles.command}>{line.command}</text>
               <text y={13} className={styles.outcome} data-status={line.status}>
                 {line.outcome}
@@ -87,97 +87,97 @@ export const ClientMark = memo(
 );
 
 /** Shortens a text to at most `maxLength` characters, ending in an ellipsis if anything was cut. */
-export function clipped(text: string, most: number): string {
+export function truncateText(text: string, maxLength: number): string {
   const letters = Array.from(text);
-  return letters.length <= most ? text : `${letters.slice(0, most - 1).join('')}…`;
+  return letters.length <= maxLength ? text : `${letters.slice(0, maxLength - 1).join('')}…`;
 }
 
 /** The positions of the labels that come and go on the stage: automatic clients, captions of cuts, and manual requests. */
-export interface WordPlaces {
-  readonly actors: readonly AutoClientPlacement[];
-  readonly notes: readonly (Point | null)[];
+export interface StageLabelLayout {
+  readonly autoClients: readonly AutoClientPlacement[];
+  readonly cutCaptions: readonly (Point | null)[];
   /** The nodes that recently received manual requests, each with its labels and their position. */
-  readonly clients: readonly { readonly node: NodeId; readonly lines: readonly ClientLine[]; readonly place: ManualClientPlacement }[];
+  readonly clients: readonly { readonly node: NodeId; readonly lines: readonly RequestLabel[]; readonly place: ManualClientPlacement }[];
   /** The bounding boxes of everything placed so far, including the nodes and their labels. Moving labels avoid them. */
   readonly taken: readonly Box[];
 }
 
-const HANDLE = 8;
+const CUT_HANDLE_RADIUS = 8;
 
 /**
  * Positions the labels that come and go on the stage. Those that stay longest are placed first: nodes, then automatic clients,
  * captions of cuts, and manual requests. A new label therefore never displaces a longer-lived one.
  */
-export function useWordPlaces(frame: Frame, geometry: StageGeometry, { lines }: CutDrawing): WordPlaces {
+export function useStageLabelLayout(frame: Frame, geometry: StageGeometry, { lines }: CutDrawing): StageLabelLayout {
   const words = useWords().stage.request;
   const calm = useCalm();
-  const actors = useMemo(() => placeAutoClients(frame.clients.length, geometry), [frame.clients.length, geometry]);
+  const autoClients = useMemo(() => placeAutoClients(frame.clients.length, geometry), [frame.clients.length, geometry]);
   const { notes, ground } = useMemo(() => {
     const stage = { left: 0, top: 0, right: geometry.width, bottom: geometry.height };
     const before = [
       ...occupiedBoxes(geometry),
-      ...actors.map(({ box }) => box),
-      ...lines.flatMap(({ a, b }) => [boxAround(a, HANDLE), boxAround(b, HANDLE)]),
+      ...autoClients.map(({ box }) => box),
+      ...lines.flatMap(({ a, b }) => [boxAround(a, CUT_HANDLE_RADIUS), boxAround(b, CUT_HANDLE_RADIUS)]),
     ];
     const placed = geometry.narrow ? lines.map(() => null) : placeCutCaptions(lines, { stage, taken: before, lines: [] });
     const boxes = placed.flatMap((at) =>
       at === null ? [] : [{ left: at.x, top: at.y, right: at.x + CUT_CAPTION_SIZE.width, bottom: at.y + CUT_CAPTION_SIZE.height }],
     );
     return { notes: placed, ground: { stage, taken: [...before, ...boxes], lines } };
-  }, [geometry, actors, lines]);
+  }, [geometry, autoClients, lines]);
 
-  const asked = [...recentRequests(frame)]
-    .map(([node, requests]) => ({ node, lines: requests.map((request) => clientLine(request, words, calm)) }))
+  const labelsByNode = [...recentManualRequests(frame)]
+    .map(([node, requests]) => ({ node, lines: requests.map((request) => requestLabel(request, words, calm)) }))
     .sort((x, y) => (x.lines[0]?.id ?? 0) - (y.lines[0]?.id ?? 0));
-  const key = JSON.stringify(asked.map((each) => [each.node, widthOf(each.lines), each.lines.length]));
+  const key = JSON.stringify(labelsByNode.map((each) => [each.node, widthOf(each.lines), each.lines.length]));
   const places = useMemo(() => {
-    const askers = (JSON.parse(key) as [NodeId, number, number][]).flatMap(([id, width, requests]) => {
+    const manualClients = (JSON.parse(key) as [NodeId, number, number][]).flatMap(([id, width, requests]) => {
       const node = geometry.nodes.find((each) => each.id === id);
       return node === undefined ? [] : [{ node, width, requests }];
     });
-    return new Map(placeManualClients(askers, geometry, ground).map((place, i) => [askers[i]?.node.id, place]));
+    return new Map(placeManualClients(manualClients, geometry, ground).map((place, i) => [manualClients[i]?.node.id, place]));
   }, [key, geometry, ground]);
-  const clients = asked.flatMap((each) => {
+  const clients = labelsByNode.flatMap((each) => {
     const place = places.get(each.node);
     return place === undefined ? [] : [{ ...each, place }];
   });
   const taken = useMemo(() => [...ground.taken, ...[...places.values()].map(({ box }) => box)], [ground, places]);
-  return { actors, notes, clients, taken };
+  return { autoClients, cutCaptions: notes, clients, taken };
 }
 
-const LONGEST = 13;
+const MAX_COMMAND_CHARS = 13;
 /** The most characters to show of a value that was read, since it is only part of the outcome's text. */
-const LONGEST_VALUE = 7;
-const LONGEST_OUTCOME = 22;
+const MAX_VALUE_CHARS = 7;
+const MAX_OUTCOME_CHARS = 22;
 
-function clientLine(request: RequestRecord, words: Words['stage']['request'], calm: boolean): ClientLine {
-  const whole = words.asked(request);
-  const outcome = clipped(
-    words.outcome(request, (value) => clipped(value, LONGEST_VALUE), calm),
-    LONGEST_OUTCOME,
+function requestLabel(request: RequestRecord, words: Words['stage']['request'], calm: boolean): RequestLabel {
+  const fullCommand = words.asked(request);
+  const outcome = truncateText(
+    words.outcome(request, (value) => truncateText(value, MAX_VALUE_CHARS), calm),
+    MAX_OUTCOME_CHARS,
   );
-  return { id: request.id, command: clipped(whole, LONGEST), whole, outcome, status: request.status };
+  return { id: request.id, command: truncateText(fullCommand, MAX_COMMAND_CHARS), fullCommand, outcome, status: request.status };
 }
 
 // The most requests to show per node.
 
-const MOST = 3;
-const STAYS_MS = 300;
+const MAX_REQUESTS_PER_NODE = 3;
+const RESOLVED_VISIBLE_MS = 300;
 
 /**
  * Returns the manual requests to show at each node, oldest first: up to three that are pending or were resolved in the last 300
  * virtual ms. Requests of automatic clients are left out, because they are shown at those clients.
  */
-export function recentRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
+export function recentManualRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
   const { requests, time } = frame;
-  const acting = automaticRequestIds(frame.operations);
+  const automaticRequests = automaticRequestIds(frame.operations);
   const byNode = new Map<NodeId, RequestRecord[]>();
   for (let i = requests.length - 1; i >= 0; i -= 1) {
     const request = requests[i];
-    if (request === undefined || acting.has(request.id)) continue;
-    if (request.resolvedAt !== null && time - request.resolvedAt > STAYS_MS) continue;
+    if (request === undefined || automaticRequests.has(request.id)) continue;
+    if (request.resolvedAt !== null && time - request.resolvedAt > RESOLVED_VISIBLE_MS) continue;
     const newest = byNode.get(request.to) ?? [];
-    if (newest.length >= MOST) continue;
+    if (newest.length >= MAX_REQUESTS_PER_NODE) continue;
     newest.unshift(request);
     byNode.set(request.to, newest);
   }

@@ -19,7 +19,7 @@ import {
 import { crossPath } from '../../viz/glyphPaths.ts';
 import { distance, type Point, type Segment, shortenSegment } from '../../viz/plane.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
-import type { MessageDrag, SliceDrag } from './stageGestures.ts';
+import type { MessageDrag, CutLineDrag } from './stageGestures.ts';
 import styles from './Links.module.css';
 
 export interface CutLinesProps {
@@ -27,15 +27,15 @@ export interface CutLinesProps {
   readonly links: readonly NodePair[];
   readonly cut: ReadonlyMap<string, CutState>;
   /** The time at which each line's links were cut, or null if that event is no longer loaded. */
-  readonly since: readonly (VirtualMs | null)[];
+  readonly cutTimes: readonly (VirtualMs | null)[];
   /** The position of each line's caption, or null if there is no space for it. */
-  readonly notes: readonly (Point | null)[];
+  readonly captionPositions: readonly (Point | null)[];
 }
 
-const GATE = 30;
+const HEALED_LINK_GAP = 30;
 
 /** Draws the network cuts: long lines with draggable ends across groups of links, and short strokes across single links. */
-export const CutLines = memo(function CutLines({ picture, links, cut, since, notes }: CutLinesProps) {
+export const CutLines = memo(function CutLines({ picture, links, cut, cutTimes, captionPositions }: CutLinesProps) {
   const words = useWords().stage.cut;
   const byKey = new Map(links.map((link) => [link.key, link]));
   return (
@@ -44,17 +44,17 @@ export const CutLines = memo(function CutLines({ picture, links, cut, since, not
         const open = line.crosses.filter((key) => !cut.has(key)).flatMap((key) => byKey.get(key)?.line ?? []);
         const count = line.crosses.length - open.length;
         const links = words.links(count, line.crosses.length);
-        const time = since[i] ?? null;
-        const told = time === null ? [links] : [words.since(time), links];
-        const place = notes[i] ?? null;
+        const time = cutTimes[i] ?? null;
+        const caption = time === null ? [links] : [words.since(time), links];
+        const place = captionPositions[i] ?? null;
         return (
           <g key={line.crosses.join()}>
-            {splitAtOpenLinks(line, open, GATE).map((piece, j, all) => (
-              <Piece key={j} piece={piece} stopA={j > 0} stopB={j < all.length - 1} />
+            {splitAtOpenLinks(line, open, HEALED_LINK_GAP).map((piece, j, all) => (
+              <CutSegment key={j} piece={piece} stopA={j > 0} stopB={j < all.length - 1} />
             ))}
             <Handle line={line} end="a" index={i} />
             <Handle line={line} end="b" index={i} />
-            {place !== null && <Note at={place} lines={told} />}
+            {place !== null && <CutCaption at={place} lines={caption} />}
           </g>
         );
       })}
@@ -67,7 +67,7 @@ export const CutLines = memo(function CutLines({ picture, links, cut, since, not
 });
 
 /** Draws the caption at the end of a cut line: when it was cut, and how many links. */
-function Note({ at: { x, y }, lines }: { at: Point; lines: readonly string[] }) {
+function CutCaption({ at: { x, y }, lines }: { at: Point; lines: readonly string[] }) {
   return (
     <text className={styles.note}>
       {lines.map((words, i) => (
@@ -80,7 +80,7 @@ function Note({ at: { x, y }, lines }: { at: Point; lines: readonly string[] }) 
 }
 
 /** Draws one segment of a cut line. An end gets a crossbar where the line leaves a gap for a healed link. */
-function Piece({ piece: { a, b }, stopA, stopB }: { piece: Segment; stopA: boolean; stopB: boolean }) {
+function CutSegment({ piece: { a, b }, stopA, stopB }: { piece: Segment; stopA: boolean; stopB: boolean }) {
   const length = distance(a, b) || 1;
   const nx = (-(b.y - a.y) / length) * 5;
   const ny = ((b.x - a.x) / length) * 5;
@@ -119,7 +119,7 @@ function Stroke({ link: { a, b } }: { link: Segment }) {
 }
 
 /** Previews the cut line that the user is drawing, and highlights the links that it will cut on release. */
-export function SliceOverlay({ slice, geometry }: { slice: SliceDrag; geometry: StageGeometry }) {
+export function CutDragOverlay({ slice, geometry }: { slice: CutLineDrag; geometry: StageGeometry }) {
   const links = allLinks(geometry);
   const crossed = new Set(linksCrossedBy(slice, links));
   return (
@@ -152,13 +152,13 @@ export function MessageDragOverlay({ drag: { at, outcome, track } }: { drag: Mes
   );
 }
 
-const KEPT = 6;
+const MAX_REMEMBERED_LINES = 6;
 
 /**
  * Returns the links, their cut states, and the lines to draw for them. Lines that the user drew are remembered in coordinates
  * relative to the ring of nodes, so that they survive a resize.
  */
-export function useCuts(frame: Frame, events: readonly TraceEvent[], geometry: StageGeometry) {
+export function useCutLines(frame: Frame, events: readonly TraceEvent[], geometry: StageGeometry) {
   const [drawn, setDrawn] = useState<readonly Segment[]>([]);
   const { cuts, eventCount } = frame;
   const links = useMemo(() => allLinks(geometry), [geometry]);
@@ -168,23 +168,23 @@ export function useCuts(frame: Frame, events: readonly TraceEvent[], geometry: S
       layoutCuts(
         geometry,
         cut,
-        drawn.map((line) => mapped(line, (point) => fromRing(point, geometry))),
+        drawn.map((line) => mapSegment(line, (point) => fromRing(point, geometry))),
       ),
     [geometry, cut, drawn],
   );
-  const since = useSince(picture, events, eventCount, cuts);
+  const since = useCutTimes(picture, events, eventCount, cuts);
   /** Remembers a line that the user drew. `replaced` is the old line if an existing one was moved. */
-  const remember = (line: Segment, instead: Segment | null) =>
+  const remember = (line: Segment, replaced: Segment | null) =>
     setDrawn((old) => {
-      const gone = instead === null ? null : mapped(instead, (point) => toRing(point, geometry));
+      const gone = replaced === null ? null : mapSegment(replaced, (point) => toRing(point, geometry));
       const kept = old.filter((each) => gone === null || Math.hypot(each.a.x - gone.a.x, each.b.y - gone.b.y) > 1e-6);
-      return [...kept, mapped(line, (point) => toRing(point, geometry))].slice(-KEPT);
+      return [...kept, mapSegment(line, (point) => toRing(point, geometry))].slice(-MAX_REMEMBERED_LINES);
     });
   return { links, cut, picture, since, remember };
 }
 
 /** Returns the time at which each line was cut. The events are searched only when the cuts change. */
-function useSince(
+function useCutTimes(
   picture: CutDrawing,
   events: readonly TraceEvent[],
   eventCount: number,
@@ -192,13 +192,13 @@ function useSince(
 ): readonly (VirtualMs | null)[] {
   const known = useRef<{ picture: CutDrawing; cuts: Frame['cuts']; times: readonly (VirtualMs | null)[] } | null>(null);
   if (known.current?.picture !== picture || known.current.cuts !== cuts) {
-    const times = picture.lines.map((line) => cutSince(events, eventCount, new Set(line.crosses)));
+    const times = picture.lines.map((line) => findCutTime(events, eventCount, new Set(line.crosses)));
     known.current = { picture, cuts, times };
   }
   return known.current.times;
 }
 
-function mapped({ a, b }: Segment, map: (point: Point) => Point): Segment {
+function mapSegment({ a, b }: Segment, map: (point: Point) => Point): Segment {
   return { a: map(a), b: map(b) };
 }
 
@@ -211,7 +211,7 @@ function fromRing({ x, y }: Point, { centre, rx, ry }: StageGeometry): Point {
 }
 
 /** Returns the time of the latest partition, or cut of one of these links. Null if that event is no longer loaded. */
-function cutSince(events: readonly TraceEvent[], eventCount: number, links: ReadonlySet<string>): VirtualMs | null {
+function findCutTime(events: readonly TraceEvent[], eventCount: number, links: ReadonlySet<string>): VirtualMs | null {
   const first = events[0]?.id ?? 1;
   for (let i = Math.min(events.length, eventCount - first + 1) - 1; i >= 0; i -= 1) {
     const command = events[i]?.command;

@@ -47,7 +47,7 @@ export const Links = memo(function Links({ links, outside, cut, lines, gap, sele
 
 function LinkLine({ line, state, lines }: { line: Segment; state: CutState | null; lines: readonly Segment[] }) {
   if (state === null) return <Line line={line} className={styles.open} />;
-  const t = cutShare(line, lines);
+  const t = cutPositionOnLink(line, lines);
   const half = CUT_GAP / 2 / Math.max(CUT_GAP, distance(line.a, line.b));
   const first = { a: line.a, b: lerpPoint(line.a, line.b, Math.max(0, t - half)) };
   const second = { a: lerpPoint(line.a, line.b, Math.min(1, t + half)), b: line.b };
@@ -63,7 +63,7 @@ function LinkLine({ line, state, lines }: { line: Segment; state: CutState | nul
 }
 
 /** Returns where to draw a link's cut, as a fraction of its length: where a cut line crosses it, or else in the middle. */
-export function cutShare(link: Segment, lines: readonly Segment[]): number {
+export function cutPositionOnLink(link: Segment, lines: readonly Segment[]): number {
   for (const line of lines) {
     const found = segmentIntersection(link, line);
     if (found !== null) return found.t;
@@ -88,7 +88,7 @@ export function hatchFill(term: Term): string {
 }
 
 /** Defines two SVG hatch patterns per palette colour: a coarse one for nodes and a fine one for log entries. */
-export const Hatches = memo(function Hatches() {
+export const HatchPatterns = memo(function Hatches() {
   return (
     <defs>
       {[0, 1, 2, 3, 4, 5, 6, 7].map((slot) => (
@@ -127,8 +127,8 @@ export interface LinkTrack {
 export type LinkTracks = ReadonlyMap<string, LinkTrack>;
 
 /** Computes a track for each direction of each link, keyed by `from-to`. */
-export function linkTracksOf({ nodes, disc, centre }: StageGeometry): LinkTracks {
-  const ways = new Map<string, LinkTrack>();
+export function buildLinkTracks({ nodes, disc, centre }: StageGeometry): LinkTracks {
+  const tracks = new Map<string, LinkTrack>();
   for (const from of nodes) {
     for (const to of nodes) {
       if (from === to) continue;
@@ -137,31 +137,31 @@ export function linkTracksOf({ nodes, disc, centre }: StageGeometry): LinkTracks
       const my = (track.a.y + track.b.y) / 2 - centre.y;
       const dx = track.b.x - track.a.x;
       const dy = track.b.y - track.a.y;
-      ways.set(linkKey(from.id, to.id), { track, outward: -dy * mx + dx * my >= 0 ? 1 : -1 });
+      tracks.set(linkKey(from.id, to.id), { track, outward: -dy * mx + dx * my >= 0 ? 1 : -1 });
     }
   }
-  return ways;
+  return tracks;
 }
 
 /** Returns the track from a message's sender to its receiver, or null if either isn't on the stage. */
-export function linkTrackOf(ways: LinkTracks, { from, to }: { readonly from: NodeId; readonly to: NodeId }): LinkTrack | null {
-  return ways.get(linkKey(from, to)) ?? null;
+export function linkTrackOf(tracks: LinkTracks, { from, to }: { readonly from: NodeId; readonly to: NodeId }): LinkTrack | null {
+  return tracks.get(linkKey(from, to)) ?? null;
 }
 
 /**
  * Returns the fixed positions of the messages that have no arrival time, by message id, as fractions of their tracks. They queue
  * up around the middle of the track. With `all`, every message gets a fixed position, for reduced motion.
  */
-export function standingMessages(messages: readonly Envelope[], ways: LinkTracks, all: boolean): ReadonlyMap<number, number> {
-  const byWay = new Map<string, Envelope[]>();
+export function placeStationaryMessages(messages: readonly Envelope[], tracks: LinkTracks, all: boolean): ReadonlyMap<number, number> {
+  const byTrack = new Map<string, Envelope[]>();
   for (const envelope of messages) {
     if (!all && envelope.deliverAt !== null) continue;
     const key = linkKey(envelope.message.from, envelope.message.to);
-    byWay.set(key, [...(byWay.get(key) ?? []), envelope]);
+    byTrack.set(key, [...(byTrack.get(key) ?? []), envelope]);
   }
   const places = new Map<number, number>();
-  for (const [key, waiting] of byWay) {
-    const length = ways.get(key)?.track.length ?? 1;
+  for (const [key, waiting] of byTrack) {
+    const length = tracks.get(key)?.track.length ?? 1;
     // The oldest message is nearest to its receiver.
     waiting.forEach(({ id }, i) => places.set(id, waitingMessageProgress(waiting.length - 1 - i, waiting.length, length)));
   }

@@ -11,7 +11,7 @@ import { useMotion } from '../../state/motion.ts';
 import { chevronAheadPath, crossPath, messageGlyphRadius } from '../../viz/glyphPaths.ts';
 import { LOST_MESSAGE_PROGRESS, pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/ring.ts';
 import { type LinkTrack, linkTrackOf, type LinkTracks } from './Links.tsx';
-import { MessageGlyph, placeHead } from './MessageMark.tsx';
+import { MessageGlyph, positionOnTrack } from './MessageMark.tsx';
 import styles from './Message.module.css';
 
 /** Moves the end of a trail to `progress`, a fraction of the track. */
@@ -21,7 +21,7 @@ function placeTrail(trail: SVGLineElement | null, track: MessageTrack, progress:
   trail?.setAttribute('y2', y.toFixed(2));
 }
 
-interface Trailed {
+interface TrailGroup {
   readonly way: LinkTrack;
   readonly term: number;
   readonly messages: Envelope[];
@@ -31,11 +31,11 @@ interface Trailed {
  * Groups messages into trails, the lines drawn behind them. Messages with the same sender, receiver and term would draw over each
  * other, so they share one trail.
  */
-export function trailsOf(messages: readonly Envelope[], ways: LinkTracks): ReadonlyMap<string, Trailed> {
-  const trails = new Map<string, Trailed>();
+export function groupIntoTrails(messages: readonly Envelope[], tracks: LinkTracks): ReadonlyMap<string, TrailGroup> {
+  const trails = new Map<string, TrailGroup>();
   for (const envelope of messages) {
     const { message } = envelope;
-    const way = linkTrackOf(ways, message);
+    const way = linkTrackOf(tracks, message);
     if (way === null) continue;
     const term = senderTerm(message);
     const key = `${message.from}\n${message.to}\n${term}`;
@@ -47,26 +47,36 @@ export function trailsOf(messages: readonly Envelope[], ways: LinkTracks): Reado
 }
 
 /** Returns where a trail ends, as a fraction of its track: just behind the message that has travelled furthest. */
-export function trailEnd({ way, messages }: Trailed, standing: ReadonlyMap<number, number>, now: VirtualMs): number {
+export function trailEnd({ way, messages }: TrailGroup, stationary: ReadonlyMap<number, number>, now: VirtualMs): number {
   return Math.max(
     ...messages.map(
       (envelope) =>
-        (standing.get(envelope.id) ?? messageProgressAt(envelope, now)) - (messageGlyphRadius(envelope.message) + 3) / way.track.length,
+        (stationary.get(envelope.id) ?? messageProgressAt(envelope, now)) - (messageGlyphRadius(envelope.message) + 3) / way.track.length,
     ),
   );
 }
 
 /** Draws the line behind a group of messages, and extends it as the playback clock advances. */
-export function Trail({ trail, standing }: { trail: Trailed; standing: ReadonlyMap<number, number> }) {
+export function MessageTrail({ trail, stationary }: { trail: TrailGroup; stationary: ReadonlyMap<number, number> }) {
   const line = useRef<SVGLineElement>(null);
   const { track } = trail.way;
-  useMotion((now) => placeTrail(line.current, track, trailEnd(trail, standing, now)));
+  useMotion((now) => placeTrail(line.current, track, trailEnd(trail, stationary, now)));
   return <line ref={line} x1={track.a.x} y1={track.a.y} className={styles.trail} style={termColorVars(trail.term)} />;
 }
 
 /** Draws a message that never arrives. It travels to the point where it is lost, and then turns into a cross that fades out. */
-export const LostMark = memo(
-  function LostMark({ lost, track, holdMs, still }: { lost: LostMessage; track: MessageTrack; holdMs: number; still: boolean }) {
+export const LostMessageMark = memo(
+  function LostMark({
+    lost,
+    track,
+    holdMs,
+    reducedMotion,
+  }: {
+    lost: LostMessage;
+    track: MessageTrack;
+    holdMs: number;
+    reducedMotion: boolean;
+  }) {
     const words = useWords().stage.message;
     const { message } = lost.envelope;
     const reach = messageGlyphRadius(message);
@@ -74,13 +84,13 @@ export const LostMark = memo(
     const head = useRef<SVGGElement>(null);
     const trail = useRef<SVGLineElement>(null);
     useMotion((now) => {
-      const dead = still || now >= lost.diedAt;
-      const progress = dead ? lost.at : Math.min(lost.at, messageProgressAt(lost.envelope, now));
-      placeHead(head.current, track, progress);
+      const dead = reducedMotion || now >= lost.lostAt;
+      const progress = dead ? lost.progress : Math.min(lost.progress, messageProgressAt(lost.envelope, now));
+      positionOnTrack(head.current, track, progress);
       placeTrail(trail.current, track, progress - (dead ? 2 : reach + 3) / track.length);
       if (root.current === null) return;
       root.current.dataset['dead'] = String(dead);
-      root.current.style.opacity = dead ? ghostOpacity(now, lost.diedAt, holdMs).toFixed(2) : '';
+      root.current.style.opacity = dead ? lossCrossOpacity(now, lost.lostAt, holdMs).toFixed(2) : '';
     });
     return (
       <g ref={root} data-testid={`lost-${lost.id}`} className={styles.lost} style={termColorVars(senderTerm(message))}>
@@ -101,10 +111,10 @@ export const LostMark = memo(
   },
   (before, after) =>
     before.lost.id === after.lost.id &&
-    before.lost.diedAt === after.lost.diedAt &&
+    before.lost.lostAt === after.lost.lostAt &&
     before.track === after.track &&
     before.holdMs === after.holdMs &&
-    before.still === after.still,
+    before.reducedMotion === after.reducedMotion,
 );
 
 // A message that was lost recently or is about to be lost. The stage shows these so that no loss goes unnoticed.
@@ -113,45 +123,49 @@ export interface LostMessage {
   readonly id: MessageId;
   readonly envelope: Envelope;
   /** The point of the loss, as a fraction of the track (0 to 1). */
-  readonly at: number;
-  readonly diedAt: VirtualMs;
+  readonly progress: number;
+  readonly lostAt: VirtualMs;
 }
 
-const MOST = 40;
-const MOST_EVENTS = 600;
-const GHOST_MS = 600;
+const MAX_LOST_MESSAGES = 40;
+const MAX_SEARCHED_EVENTS = 600;
+const CROSS_REAL_MS = 600;
 /** The number of events for which a loss stays visible in a manual run, where time doesn't advance. */
-const GHOST_EVENTS = 4;
+const CROSS_MANUAL_EVENTS = 4;
 
 /**
  * Returns how long the cross of a lost message stays visible, in virtual ms. That is 600 ms of real time at the given speed,
  * limited to between 0.3 and 12 times the mean latency.
  */
-export function lostHoldMs(network: Frame['network'], speed: number): number {
+export function lossDisplayMs(network: Frame['network'], speed: number): number {
   const latency = Math.max(1, (network.latencyMs[0] + network.latencyMs[1]) / 2);
-  return Math.min(12 * latency, Math.max(0.3 * latency, GHOST_MS * speed));
+  return Math.min(12 * latency, Math.max(0.3 * latency, CROSS_REAL_MS * speed));
 }
 
 /**
  * Returns the lost messages to draw at the cursor, oldest first: those still travelling to the point of their loss, and those
  * lost within the last `holdMs`. Where crosses would cover each other, only the newest is returned.
  */
-export function lostMessages(events: readonly TraceEvent[], frame: Frame, holdMs: number): LostMessage[] {
+export function findRecentLosses(events: readonly TraceEvent[], frame: Frame, holdMs: number): LostMessage[] {
   const { time: now, eventCount } = frame;
   const found: LostMessage[] = [];
   const ended = new Set<string>();
   const last = eventCount - (events[0]?.id ?? 1);
   const longest = frame.network.latencyMs[1] * 2 + 50;
-  const oldest = frame.network.mode === 'manual' ? eventCount - GHOST_EVENTS + 1 : 0;
-  for (let i = Math.min(last, events.length - 1); i >= Math.max(0, last - MOST_EVENTS) && found.length < MOST; i -= 1) {
+  const oldest = frame.network.mode === 'manual' ? eventCount - CROSS_MANUAL_EVENTS + 1 : 0;
+  for (
+    let i = Math.min(last, events.length - 1);
+    i >= Math.max(0, last - MAX_SEARCHED_EVENTS) && found.length < MAX_LOST_MESSAGES;
+    i -= 1
+  ) {
     const event = events[i];
     if (event === undefined || event.id < oldest || event.time < now - holdMs - longest) break;
     for (const lost of lossesOf(event)) {
-      if (now > lost.diedAt + holdMs) continue;
+      if (now > lost.lostAt + holdMs) continue;
       const { from, to } = lost.envelope.message;
-      const way = `${from} ${to} ${lost.at.toFixed(1)}`;
-      if (now >= lost.diedAt && ended.has(way)) continue;
-      if (now >= lost.diedAt) ended.add(way);
+      const way = `${from} ${to} ${lost.progress.toFixed(1)}`;
+      if (now >= lost.lostAt && ended.has(way)) continue;
+      if (now >= lost.lostAt) ended.add(way);
       found.push(lost);
     }
   }
@@ -176,7 +190,7 @@ function lossesOf(event: TraceEvent): LostMessage[] {
 }
 
 /** Returns the opacity of a lost message's cross. It is opaque for the first half of `holdMs` and fades out during the second. */
-export function ghostOpacity(now: VirtualMs, diedAt: VirtualMs, holdMs: number): number {
-  const share = (now - diedAt) / holdMs;
+export function lossCrossOpacity(now: VirtualMs, lostAt: VirtualMs, holdMs: number): number {
+  const share = (now - lostAt) / holdMs;
   return Math.min(1, Math.max(0, 2 - 2 * share));
 }

@@ -16,10 +16,10 @@ import type { Box } from '../../viz/plane.ts';
 import { type Callout, placeCallouts, CALLOUT_SIZE } from '../../viz/labels/markNotes.ts';
 import styles from './MarkNames.module.css';
 
-type NamedMark = keyof OnDemandWords['help']['marks'];
+type HelpSymbol = keyof OnDemandWords['help']['marks'];
 
 /** For each symbol, most important first: the selector that finds it, and where the line ends, as a fraction of the element's width. */
-const marks: readonly (readonly [NamedMark, selector: string, across: number])[] = [
+const marks: readonly (readonly [HelpSymbol, selector: string, across: number])[] = [
   ['computer', '[data-mark=computer]', 1],
   ['term', '[data-mark=term]', 1],
   ['leader', '[data-form=leader] [data-mark=disc]', 0.85],
@@ -36,12 +36,12 @@ const marks: readonly (readonly [NamedMark, selector: string, across: number])[]
   ['cell', '[role=gridcell][data-index]', 0.9],
   ['time', '[data-mark=time]', 0.25],
 ];
-const MOST = 8;
+const MAX_CALLOUTS = 8;
 
-export function MarkNames({ onClose }: { onClose: () => void }) {
+export function SymbolHelpOverlay({ onClose }: { onClose: () => void }) {
   const { help } = useAskedWords();
   const [sheet, setSheet] = useState<HTMLElement | null>(null);
-  const notes = useNotes(sheet);
+  const callouts = useCallouts(sheet);
   const showKeys = () => openDialog('help');
   return (
     <Dialog.Root open onOpenChange={onClose}>
@@ -68,7 +68,7 @@ export function MarkNames({ onClose }: { onClose: () => void }) {
             </Button>
           </header>
           <svg className={styles.lines} aria-hidden>
-            {notes.map(({ mark, line: { a, b } }) => (
+            {callouts.map(({ mark, line: { a, b } }) => (
               <g key={mark}>
                 <line x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
                 <circle cx={a.x} cy={a.y} r={2.5} />
@@ -76,7 +76,7 @@ export function MarkNames({ onClose }: { onClose: () => void }) {
             ))}
           </svg>
           <ul>
-            {notes.map(({ mark, box: { left, top } }) => (
+            {callouts.map(({ mark, box: { left, top } }) => (
               <li key={mark} className={styles.note} style={{ left, top, width: CALLOUT_SIZE.width, minHeight: CALLOUT_SIZE.height }}>
                 <strong>{help.marks[mark][0]}</strong> {help.marks[mark][1]}
               </li>
@@ -89,21 +89,21 @@ export function MarkNames({ onClose }: { onClose: () => void }) {
 }
 
 /** Returns the positioned callouts. They are measured again when playback stops and when the window is resized. */
-function useNotes(sheet: HTMLElement | null): readonly Callout<NamedMark>[] {
-  const [notes, setNotes] = useState<readonly Callout<NamedMark>[]>([]);
+function useCallouts(sheet: HTMLElement | null): readonly Callout<HelpSymbol>[] {
+  const [callouts, setCallouts] = useState<readonly Callout<HelpSymbol>[]>([]);
   const frame = useClusterState((state) => state.frame);
   const playing = usePageState((state) => state.playing);
   useEffect(() => {
     if (sheet === null || playing || frame.nodes.length === 0) return;
     // Wait a frame, because the stage adapts to a new window size one frame later.
-    const observer = new ResizeObserver(() => afterFrame(() => setNotes(measured(sheet))));
+    const observer = new ResizeObserver(() => afterFrame(() => setCallouts(measureCallouts(sheet))));
     observer.observe(sheet);
     return () => observer.disconnect();
   }, [sheet, frame, playing]);
-  return notes;
+  return callouts;
 }
 
-function measured(sheet: HTMLElement): Callout<NamedMark>[] {
+function measureCallouts(sheet: HTMLElement): Callout<HelpSymbol>[] {
   const boxes = (selector: string): Box[] =>
     [...document.querySelectorAll(selector)].flatMap((element) => {
       const { left, top, right, bottom } = element.getBoundingClientRect();
@@ -119,7 +119,7 @@ function measured(sheet: HTMLElement): Callout<NamedMark>[] {
         .map(({ left, top, right, bottom }) => ({ x: left + across * (right - left), y: (top + bottom) / 2 })),
     }))
     .filter(({ at }) => at.length > 0);
-  return placeCallouts(found.slice(0, MOST), {
+  return placeCallouts(found.slice(0, MAX_CALLOUTS), {
     page: { left: 4, top: 48, right: sheet.clientWidth - 4, bottom: sheet.clientHeight - 4 },
     marks: boxes('[data-focus=node], [data-focus=message]'),
     rest: boxes('[data-link], [role=grid], [role=table], [data-mark=time], svg text, h2, h2 + p, button'),

@@ -8,15 +8,15 @@ import { pixelRatio } from '../../state/roomStore.ts';
 import { onThemeChange } from '../../viz/canvasPalette.ts';
 import { pointOnTrack, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';
-import { trailEnd, trailsOf } from './LostMark.tsx';
-import { MessageSprites, SPRITE_REACH } from './messageSprites.ts';
+import { trailEnd, groupIntoTrails } from './LostMark.tsx';
+import { MessageSpriteCache, MAX_SPRITE_RADIUS } from './messageSprites.ts';
 import styles from './MessageCanvas.module.css';
 
 export interface MessageCanvasProps {
   readonly geometry: StageGeometry;
   readonly messages: readonly Envelope[];
-  readonly ways: LinkTracks;
-  readonly standing: ReadonlyMap<number, number>;
+  readonly tracks: LinkTracks;
+  readonly stationary: ReadonlyMap<number, number>;
   /**
    * Whether the run is timed. If so, a message without an arrival time is drawn as held. In a manual run, no message has an
    * arrival time.
@@ -29,21 +29,21 @@ export interface MessageCanvasProps {
  * Draws messages and their trails on a canvas over the stage. The canvas ignores pointer events: `useStageActions` finds the
  * message under the pointer.
  */
-export function MessageCanvas({ geometry, messages, ways, standing, timed, playing }: MessageCanvasProps) {
+export function MessageCanvas({ geometry, messages, tracks, stationary, timed, playing }: MessageCanvasProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const cache = useRef<MessageSprites | null>(null);
+  const cache = useRef<MessageSpriteCache | null>(null);
   const zoom = pixelRatio();
   const ratio = geometry.scale * zoom;
-  const box = boxOf(ways, ratio);
-  const trails = [...trailsOf(messages, ways).values()];
+  const box = canvasBounds(tracks, ratio);
+  const trails = [...groupIntoTrails(messages, tracks).values()];
   const marks = messages.flatMap((envelope) => {
-    const way = linkTrackOf(ways, envelope.message);
+    const way = linkTrackOf(tracks, envelope.message);
     return way === null ? [] : [{ envelope, track: way.track }];
   });
   const draw = (now: number): void => {
     const context = canvas.current?.getContext('2d') ?? null;
     if (context === null) return;
-    if (cache.current?.ratio !== ratio) cache.current = new MessageSprites(context.canvas, ratio);
+    if (cache.current?.ratio !== ratio) cache.current = new MessageSpriteCache(context.canvas, ratio);
     const sprites = cache.current;
     context.resetTransform();
     context.clearRect(0, 0, box.width, box.height);
@@ -51,8 +51,8 @@ export function MessageCanvas({ geometry, messages, ways, standing, timed, playi
     context.lineWidth = 1.5;
     for (const trail of trails) {
       const { track } = trail.way;
-      const end = pointOnTrack(track, Math.max(0, trailEnd(trail, standing, now)));
-      context.strokeStyle = sprites.colour(termColors(trail.term).line);
+      const end = pointOnTrack(track, Math.max(0, trailEnd(trail, stationary, now)));
+      context.strokeStyle = sprites.resolveColor(termColors(trail.term).line);
       context.beginPath();
       context.moveTo(track.a.x, track.a.y);
       context.lineTo(end.x, end.y);
@@ -60,15 +60,15 @@ export function MessageCanvas({ geometry, messages, ways, standing, timed, playi
     }
     context.setTransform(1, 0, 0, 1, -box.left, -box.top);
     for (const { envelope, track } of marks) {
-      const at = pointOnTrack(track, standing.get(envelope.id) ?? messageProgressAt(envelope, now));
+      const at = pointOnTrack(track, stationary.get(envelope.id) ?? messageProgressAt(envelope, now));
       sprites.draw(context, envelope, track.angle, timed && envelope.deliverAt === null, at);
     }
   };
   const { clock } = usePage();
   const redraw = useEffectEvent(() => draw(clock.now()));
   // During playback, the clock's next tick draws new messages. Drawing them here too would draw twice in one frame.
-  const standingStill = playing ? null : messages;
-  useLayoutEffect(() => redraw(), [standingStill, ways, ratio]);
+  const messagesWhilePaused = playing ? null : messages;
+  useLayoutEffect(() => redraw(), [messagesWhilePaused, tracks, ratio]);
   useEffect(() => clock.subscribe(() => redraw()), [clock]);
   useEffect(
     () =>
@@ -96,12 +96,12 @@ export function MessageCanvas({ geometry, messages, ways, standing, timed, playi
  * Returns the part of the stage that messages can cover, in whole device px. The canvas is no larger than this, because the
  * browser composites all of it in every frame.
  */
-function boxOf(ways: LinkTracks, ratio: number): { left: number; top: number; width: number; height: number } {
-  const ends = [...ways.values()].flatMap(({ track }) => [track.a, track.b]);
+function canvasBounds(tracks: LinkTracks, ratio: number): { left: number; top: number; width: number; height: number } {
+  const ends = [...tracks.values()].flatMap(({ track }) => [track.a, track.b]);
   const span = (values: readonly number[]): [from: number, size: number] => {
     if (values.length === 0) return [0, 0];
-    const from = Math.floor((Math.min(...values) - SPRITE_REACH) * ratio);
-    return [from, Math.ceil((Math.max(...values) + SPRITE_REACH) * ratio) - from];
+    const from = Math.floor((Math.min(...values) - MAX_SPRITE_RADIUS) * ratio);
+    return [from, Math.ceil((Math.max(...values) + MAX_SPRITE_RADIUS) * ratio) - from];
   };
   const [left, width] = span(ends.map(({ x }) => x));
   const [top, height] = span(ends.map(({ y }) => y));

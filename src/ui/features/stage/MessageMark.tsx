@@ -26,13 +26,13 @@ export function MessageGlyph({ message }: { message: Message }): ReactNode {
   return (
     <>
       <MessageShape kind={kind} />
-      {(kind === 'snapshot' || kind === 'chunk') && <PageNumber message={message} x={kind === 'chunk' ? -0.5 : 3.5} />}
+      {(kind === 'snapshot' || kind === 'chunk') && <SnapshotIndex message={message} x={kind === 'chunk' ? -0.5 : 3.5} />}
     </>
   );
 }
 
 /** Draws the last index of the snapshot that a message carries. */
-function PageNumber({ message, x }: { message: Message; x: number }) {
+function SnapshotIndex({ message, x }: { message: Message; x: number }) {
   const index = glyphBadgeNumber(message) ?? 0;
   return (
     <text x={x} y={3.8} className={styles.pageNumber} style={{ fontSize: index > 999 ? 7 : index > 99 ? 8 : undefined }}>
@@ -77,7 +77,7 @@ export interface MessageMarkProps {
   readonly envelope: Envelope;
   readonly track: MessageTrack;
   /** The message's position as a fraction of its track if it doesn't move, because it is waiting or motion is reduced. Null if it moves. */
-  readonly fixed: number | null;
+  readonly fixedProgress: number | null;
   readonly held: boolean;
   readonly selected: boolean;
   readonly tabbable: boolean;
@@ -85,32 +85,32 @@ export interface MessageMarkProps {
   /** The side of the track that the label is on: 1 is to the right of the direction of travel, -1 to the left. */
   readonly side: 1 | -1;
   /** The current virtual time while playback is paused, otherwise null. The accessible name uses it to say when the message arrives. */
-  readonly stillAt: VirtualMs | null;
+  readonly pausedAt: VirtualMs | null;
 }
 
 /** Moves a message's SVG group to `progress`, a fraction of its track. */
-export function placeHead(head: SVGGElement | null, track: MessageTrack, progress: number): void {
+export function positionOnTrack(head: SVGGElement | null, track: MessageTrack, progress: number): void {
   const { x, y } = pointOnTrack(track, progress);
   head?.setAttribute('transform', `translate(${x.toFixed(2)} ${y.toFixed(2)})`);
 }
 
 /** Draws one message in flight. React renders it once, and the playback clock then moves it directly in the DOM. */
 export const MessageMark = memo(function MessageMark(props: MessageMarkProps) {
-  const { envelope, track, fixed, held, selected, tabbable, label, side, stillAt } = props;
+  const { envelope, track, fixedProgress, held, selected, tabbable, label, side, pausedAt } = props;
   const words = useWords().stage.message;
   const { message } = envelope;
   const kind = messageKind(message);
   const reach = messageGlyphRadius(message);
   const root = useRef<SVGGElement>(null);
   const head = useRef<SVGGElement>(null);
-  useMotion((now) => placeHead(head.current, track, fixed ?? messageProgressAt(envelope, now)));
-  useFocusGoesOn(root, message.to);
+  useMotion((now) => positionOnTrack(head.current, track, fixedProgress ?? messageProgressAt(envelope, now)));
+  useFocusHandoff(root, message.to);
   return (
     <g
       ref={root}
       role="button"
       tabIndex={tabbable ? 0 : -1}
-      aria-label={words.spoken(envelope, stillAt)}
+      aria-label={words.spoken(envelope, pausedAt)}
       aria-pressed={selected}
       data-testid={`message-${envelope.id}`}
       data-message={envelope.id}
@@ -142,14 +142,14 @@ function sameMark(before: MessageMarkProps, after: MessageMarkProps): boolean {
     before.envelope.deliverAt === after.envelope.deliverAt &&
     before.envelope.sentAt === after.envelope.sentAt &&
     before.track === after.track &&
-    before.fixed === after.fixed &&
+    before.fixedProgress === after.fixedProgress &&
     before.held === after.held &&
     before.selected === after.selected &&
     before.tabbable === after.tabbable &&
     before.side === after.side &&
     before.label?.text === after.label?.text &&
     before.label?.detail === after.label?.detail &&
-    before.stillAt === after.stillAt
+    before.pausedAt === after.pausedAt
   );
 }
 
@@ -169,7 +169,7 @@ function Label({ label, track, side }: { label: MessageLabel; track: MessageTrac
 }
 
 /** Moves the focus to the receiving node when a focused message disappears, so that keyboard users don't lose their place. */
-function useFocusGoesOn(root: React.RefObject<SVGGElement | null>, receiver: string): void {
+function useFocusHandoff(root: React.RefObject<SVGGElement | null>, receiver: string): void {
   useLayoutEffect(() => {
     const mark = root.current;
     return () => {
@@ -183,14 +183,14 @@ function useFocusGoesOn(root: React.RefObject<SVGGElement | null>, receiver: str
 type Sides = ReadonlyMap<number, 1 | -1>;
 
 /** Chooses the side of the track for each message's label, by message id. A label keeps its side until the layout of the nodes changes. */
-export function useMessageSides(
+export function useMessageLabelSides(
   messages: readonly Envelope[],
   labels: ReadonlyMap<number, MessageLabel>,
   ways: LinkTracks,
   taken: readonly Box[],
 ): Sides {
   const known = useRef<{ readonly ways: LinkTracks; readonly sides: Sides }>({ ways, sides: new Map() });
-  const worded = messages.flatMap(({ id, message, sentAt, deliverAt }) => {
+  const labelled = messages.flatMap(({ id, message, sentAt, deliverAt }) => {
     const label = labels.get(id);
     const way = linkTrackOf(ways, message);
     if (label === undefined || way === null) return [];
@@ -200,7 +200,7 @@ export function useMessageSides(
     ];
   });
   const decided: Sides = known.current.ways === ways ? known.current.sides : new Map();
-  const sides = chooseMessageLabelSides(worded, taken, decided);
+  const sides = chooseMessageLabelSides(labelled, taken, decided);
   known.current = { ways, sides };
   return sides;
 }

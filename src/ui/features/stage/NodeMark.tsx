@@ -79,10 +79,10 @@ function TimerArc({ radius, timer }: { radius: number; timer: NonNullable<NodeVi
     Math.max(setup.cluster.options.electionTimeoutMs[1], ...frame.nodes.map((node) => node.electionTimeoutMs)),
   );
   const arc = useRef<SVGCircleElement>(null);
-  const around = 2 * Math.PI * radius;
+  const circumference = 2 * Math.PI * radius;
   useMotion((now) => {
-    arc.current?.setAttribute('stroke-dasharray', `${(timerArcFraction(timer, now, circleMs) * around).toFixed(1)} 999`);
-  }, around / circleMs);
+    arc.current?.setAttribute('stroke-dasharray', `${(timerArcFraction(timer, now, circleMs) * circumference).toFixed(1)} 999`);
+  }, circumference / circleMs);
   return (
     <g className={styles.timer}>
       <circle r={radius} className={styles.timerTrack} data-mark="timer" />
@@ -125,7 +125,7 @@ export const NodeMark = memo(function NodeMark({ view, place, geometry, selected
         <circle r={Math.max(22, disc + 8)} className={styles.reach} />
         <NodeDisc view={view} radius={disc} />
         <MemberBadge membership={view.membership} radius={disc} />
-        <VotePips view={view} geometry={geometry} />
+        <VoteIndicators view={view} geometry={geometry} />
         <circle r={disc + 15} className={selected ? styles.selected : styles.unselected} />
         <circle r={disc + 18.5} className={styles.focus} />
         {view.form === 'crashed' && <RestartBadge radius={disc} />}
@@ -134,7 +134,7 @@ export const NodeMark = memo(function NodeMark({ view, place, geometry, selected
   );
 });
 
-const signs = { joining: 'M-3.6 0H3.6M0 -3.6V3.6', leaving: 'M-3.6 0H3.6' };
+const badgePaths = { joining: 'M-3.6 0H3.6M0 -3.6V3.6', leaving: 'M-3.6 0H3.6' };
 
 /** Draws a badge during a membership change: a plus on a joining node, and a minus on a leaving one. */
 function MemberBadge({ membership, radius }: { membership: MembershipStatus; radius: number }) {
@@ -144,34 +144,34 @@ function MemberBadge({ membership, radius }: { membership: MembershipStatus; rad
     <g transform={`translate(${-radius * 0.86} ${radius * 0.86})`}>
       <title>{words.half[membership]}</title>
       <circle r={8} className={styles.memberDisc} />
-      <path d={signs[membership]} className={styles.memberSign} />
+      <path d={badgePaths[membership]} className={styles.memberSign} />
     </g>
   );
 }
 
 /** Draws a candidate's votes around its disc, each facing the voter that it comes from. The candidate's own vote faces outwards. */
-function VotePips({ view, geometry }: { view: NodeView; geometry: StageGeometry }) {
+function VoteIndicators({ view, geometry }: { view: NodeView; geometry: StageGeometry }) {
   const words = useWords().stage.node;
   const self = geometry.nodes.find((node) => node.id === view.id);
   if (self === undefined) return null;
   // A granted pre-vote is only outlined, because it isn't a real vote.
-  const asked = view.form === 'preCandidate';
+  const isPreVote = view.form === 'preCandidate';
   const reach = geometry.disc + 10;
   return view.pips.map(({ voter, granted }) => {
     const other = geometry.nodes.find((node) => node.id === voter);
     if (other === undefined) return null;
-    const own = voter === view.id;
-    const dx = own ? self.x - geometry.centre.x : other.x - self.x;
-    const dy = own ? self.y - geometry.centre.y : other.y - self.y;
+    const isOwnVote = voter === view.id;
+    const dx = isOwnVote ? self.x - geometry.centre.x : other.x - self.x;
+    const dy = isOwnVote ? self.y - geometry.centre.y : other.y - self.y;
     const length = Math.hypot(dx, dy) || 1;
     return (
       <g key={voter} transform={`translate(${(dx / length) * reach} ${(dy / length) * reach})`}>
-        <title>{words.answer(voter, granted, asked)}</title>
+        <title>{words.answer(voter, granted, isPreVote)}</title>
         <circle
           r={granted === true ? 6 : 5}
-          className={granted === true ? (asked ? styles.pipNo : styles.pipYes) : granted === false ? styles.pipNo : styles.pip}
+          className={granted === true ? (isPreVote ? styles.pipNo : styles.pipYes) : granted === false ? styles.pipNo : styles.pip}
         />
-        {granted === true && <path d={checkMarkPath} className={asked ? styles.pipCross : styles.pipCheck} transform="scale(.85)" />}
+        {granted === true && <path d={checkMarkPath} className={isPreVote ? styles.pipCross : styles.pipCheck} transform="scale(.85)" />}
         {granted === false && <path d={crossPath(2)} className={styles.pipCross} />}
       </g>
     );
@@ -179,8 +179,8 @@ function VotePips({ view, geometry }: { view: NodeView; geometry: StageGeometry 
 }
 
 const GAP = 6;
-const ROLE = { size: 12, strong: true } as const;
-const DETAIL = { size: 11, strong: true } as const;
+const ROLE_FONT = { size: 12, strong: true } as const;
+const DETAIL_FONT = { size: 11, strong: true } as const;
 
 /**
  * Draws a node's name, role, activity and miniature log, as far as there is space. The role can be omitted, because the disc
@@ -201,17 +201,17 @@ function NodeLabel({ view, label, rows }: { view: NodeView; label: NodeLabelPlac
         <tspan className={rows === 1 ? styles.short : styles.name}>{name}</tspan>
         {rows > 1 && left > 40 && !roleless && (
           <tspan className={styles.role} data-leads={view.form === 'leader' || undefined} dx={GAP}>
-            {truncateToWidth(role, left, ROLE)}
+            {truncateToWidth(role, left, ROLE_FONT)}
           </tspan>
         )}
       </text>
-      {rows > 1 && <Detail doing={view.doing} label={label} />}
+      {rows > 1 && <ActivityText doing={view.doing} label={label} />}
       {rows === 3 && <MiniLog view={view} label={label} />}
     </g>
   );
 }
 
-function Detail({ doing, label }: { doing: NodeView['doing']; label: NodeLabelPlacement }) {
+function ActivityText({ doing, label }: { doing: NodeView['doing']; label: NodeLabelPlacement }) {
   const words = useWords().stage.node;
   const line = useRef<SVGTextElement>(null);
   const calm = useCalm();
@@ -221,23 +221,23 @@ function Detail({ doing, label }: { doing: NodeView['doing']; label: NodeLabelPl
     if (text === written.current || line.current === null) return;
     written.current = text;
     // Updating the text node is cheaper than replacing it.
-    (line.current.firstChild ?? line.current).textContent = truncateToWidth(text, label.room, DETAIL);
+    (line.current.firstChild ?? line.current).textContent = truncateToWidth(text, label.room, DETAIL_FONT);
   }, TEXT_PACE);
   const first = (doing.kind === 'timeout' && doing.first) || undefined;
   return <text ref={line} x={label.x} y={label.detailY} textAnchor={label.anchor} className={styles.detail} data-first={first} />;
 }
 
-const PITCH = 12;
-const DIGIT = 6.6;
+const SQUARE_PITCH = 12;
+const DIGIT_WIDTH = 6.6;
 /** A log of up to this many entries leaves space for a value of `MAX_VALUE_CHARS` characters. */
-const FEW = 3;
-const VALUE_MAX = 8;
+const SHORT_LOG_LENGTH = 3;
+const MAX_VALUE_CHARS = 8;
 
 /** Returns a text such as `x = 1` if the dict has exactly one key and the text is short enough, otherwise null. */
 function onlyValue(dict: NodeFrame['dict'] | undefined): string | null {
   const [pair] = dict?.size === 1 ? dict : [];
   const text = pair?.join(' = ') ?? null;
-  return text !== null && text.length <= VALUE_MAX ? text : null;
+  return text !== null && text.length <= MAX_VALUE_CHARS ? text : null;
 }
 
 /**
@@ -249,7 +249,7 @@ function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement })
   const { squares, compacted, lastIndex } = view;
   const before = compacted === null ? 0 : 1;
   const calm = useCalm();
-  const value = useClusterState(({ frame }) => (calm && lastIndex <= FEW ? onlyValue(findNode(frame, view.id)?.dict) : null));
+  const value = useClusterState(({ frame }) => (calm && lastIndex <= SHORT_LOG_LENGTH ? onlyValue(findNode(frame, view.id)?.dict) : null));
   if (lastIndex === 0) {
     if (calm) return null;
     return (
@@ -259,9 +259,9 @@ function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement })
     );
   }
   // The calm layout omits the index of a short log, because a beginner would mistake it for a value.
-  const after = value ?? (calm && lastIndex <= FEW ? '' : String(lastIndex));
-  const marks = (squares.length + before) * PITCH;
-  const width = marks + 3 + after.length * DIGIT;
+  const after = value ?? (calm && lastIndex <= SHORT_LOG_LENGTH ? '' : String(lastIndex));
+  const marks = (squares.length + before) * SQUARE_PITCH;
+  const width = marks + 3 + after.length * DIGIT_WIDTH;
   const left = label.anchor === 'start' ? label.x : label.x - (label.anchor === 'end' ? width : width / 2);
   return (
     <g transform={`translate(${left} ${label.stripY})`} className={styles.strip} data-mark="squares">
@@ -274,7 +274,7 @@ function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement })
       {squares.map(({ index, term, fate }, i) => (
         <rect
           key={index}
-          x={(i + before) * PITCH + 0.5}
+          x={(i + before) * SQUARE_PITCH + 0.5}
           y={-4.5}
           width={9}
           height={9}
@@ -292,7 +292,7 @@ function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement })
 }
 
 /** Draws a placeholder for a node that is being added, while its worker starts. */
-export function StartingMark({ id, geometry }: { id: string; geometry: StageGeometry }) {
+export function StartingNodeMark({ id, geometry }: { id: string; geometry: StageGeometry }) {
   const words = useWords().stage.node;
   const place = geometry.nodes.find((node) => node.id === id);
   if (place === undefined) return null;

@@ -27,62 +27,62 @@ import { useReducedMotion, useRoom } from '../../state/roomStore.ts';
 import { useUi } from '../../state/uiStore.ts';
 import type { Point } from '../../viz/plane.ts';
 import { type PlacedNode, messageSpeedOn, type StageGeometry, layoutStage } from '../../viz/ring.ts';
-import { useWordPlaces } from './Clients.tsx';
-import { isCrowd } from './crowd.ts';
-import { CutLines, MessageDragOverlay, SliceOverlay, useCuts } from './CutLines.tsx';
-import { Hatches, Links, linkTrackOf, linkTracksOf, standingMessages } from './Links.tsx';
-import { lostHoldMs, lostMessages } from './LostMark.tsx';
+import { useStageLabelLayout } from './Clients.tsx';
+import { shouldUseCanvas } from './crowd.ts';
+import { CutLines, MessageDragOverlay, CutDragOverlay, useCutLines } from './CutLines.tsx';
+import { HatchPatterns, Links, linkTrackOf, buildLinkTracks, placeStationaryMessages } from './Links.tsx';
+import { lossDisplayMs, findRecentLosses } from './LostMark.tsx';
 import type { StageMenu } from './menus.ts';
 import type { MessageCanvasProps } from './MessageCanvas.tsx';
-import { StartingMark } from './NodeMark.tsx';
+import { StartingNodeMark } from './NodeMark.tsx';
 import {
-  type GesturePort,
+  type StageGestureDelegate,
   type MessageDrag,
-  middleOf,
-  type SliceDrag,
+  elementCenter,
+  type CutLineDrag,
   StageGestures,
   type StageTarget,
-  targetOf,
+  stageTargetOf,
 } from './stageGestures.ts';
-import { ClientsLayer, LegendLayer, LostLayer, MessagesLayer, NodesLayer } from './StageLayers.tsx';
+import { ManualClientsLayer, LegendLayer, LostMessagesLayer, MessagesLayer, NodesLayer } from './StageLayers.tsx';
 import { useStageActions } from './useStageActions.ts';
 import styles from './Stage.module.css';
 
-const LASTS_MS = 240;
+const RELAYOUT_MS = 240;
 
 /**
  * Returns the geometry to draw. When a node is added or removed, the others glide to their new positions. A resize takes effect
  * at once.
  */
-function useRelayout(target: StageGeometry, calm: boolean): StageGeometry {
+function useRelayout(target: StageGeometry, reducedMotion: boolean): StageGeometry {
   const last = useRef(target);
   const [moving, setMoving] = useState<{ readonly to: StageGeometry; readonly shown: StageGeometry } | null>(null);
   useLayoutEffect(() => {
     const from = last.current;
     last.current = target;
     const resized = from.width !== target.width || from.height !== target.height;
-    if (calm || resized || from === target || from.nodes.length === 0 || from.nodes.length === target.nodes.length) return;
-    let takeBack = (): void => undefined;
+    if (reducedMotion || resized || from === target || from.nodes.length === 0 || from.nodes.length === target.nodes.length) return;
+    let cancelFrame = (): void => undefined;
     let began: number | null = null;
     const draw = (now: number): void => {
       began ??= now;
-      const t = (now - began) / LASTS_MS;
+      const t = (now - began) / RELAYOUT_MS;
       if (t >= 1) {
         setMoving(null);
         return;
       }
-      setMoving({ to: target, shown: blend(from, target, eased(t)) });
-      takeBack = frameLoop.onFrame('dom', draw);
+      setMoving({ to: target, shown: interpolateGeometry(from, target, easeInOut(t)) });
+      cancelFrame = frameLoop.onFrame('dom', draw);
     };
-    setMoving({ to: target, shown: blend(from, target, 0) });
-    takeBack = frameLoop.onFrame('dom', draw);
-    return () => takeBack();
-  }, [target, calm]);
+    setMoving({ to: target, shown: interpolateGeometry(from, target, 0) });
+    cancelFrame = frameLoop.onFrame('dom', draw);
+    return () => cancelFrame();
+  }, [target, reducedMotion]);
   return moving?.to === target ? moving.shown : target;
 }
 
 /** Loaded when the first automatic client appears. */
-const ActorsLayer = lazyComponent(async () => (await import('./ActorsLayer.tsx')).ActorsLayer);
+const AutoClientsLayer = lazyComponent(async () => (await import('./ActorsLayer.tsx')).AutoClientsLayer);
 
 const LessonLayer = lazyComponent(async () => (await import('./StageLessonLayer.tsx')).StageLessonLayer);
 
@@ -96,42 +96,42 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   const playing = usePageState((state) => state.playing);
   const speed = usePageState((state) => state.speed);
   const marks = useLessonMarks();
-  const still = useReducedMotion();
+  const reducedMotion = useReducedMotion();
   const gate = useMotionGate(frame);
   const { menu, openMenu, closeMenu } = useStageMenu();
   const svg = useRef<SVGSVGElement>(null);
 
-  const starting = useStarting(frame);
+  const starting = useStartingNode(frame);
   const names = [...frame.nodes.map((node) => node.id), ...(starting === null ? [] : [starting])].join('\n');
-  const squares = useSquares();
+  const squares = useShowsMiniLogs();
   const target = useMemo(
     () => layoutStage(widthPx, heightPx, names === '' ? [] : names.split('\n'), squares),
     [widthPx, heightPx, names, squares],
   );
-  const geometry = useRelayout(target, still);
-  const ways = useMemo(() => linkTracksOf(geometry), [geometry]);
+  const geometry = useRelayout(target, reducedMotion);
+  const tracks = useMemo(() => buildLinkTracks(geometry), [geometry]);
   const views = useNodeViews(frame, events);
-  const cuts = useCuts(frame, events, geometry);
-  const places = useWordPlaces(frame, geometry, cuts.picture);
-  const holdMs = lostHoldMs(frame.network, speed);
-  const lost = lostMessages(events, frame, holdMs);
-  const standing = standingMessages(frame.inFlight, ways, still);
+  const cuts = useCutLines(frame, events, geometry);
+  const places = useStageLabelLayout(frame, geometry, cuts.picture);
+  const holdMs = lossDisplayMs(frame.network, speed);
+  const lost = findRecentLosses(events, frame, holdMs);
+  const stationary = placeStationaryMessages(frame.inFlight, tracks, reducedMotion);
   const outside = views
     .filter(({ membership }) => membership === 'outside')
     .map(({ id }) => id)
     .join();
-  const Canvas = useCrowdCanvas(frame.inFlight.length, playing);
+  const Canvas = useMessageCanvas(frame.inFlight.length, playing);
   const onCanvas = Canvas !== null;
   // Messages move themselves on each clock tick. This empty subscription only lets the fastest one set the frame rate.
   const paces = [...frame.inFlight, ...lost.map(({ envelope }) => envelope)].map((envelope) => {
-    const way = linkTrackOf(ways, envelope.message);
-    return still || way === null ? 0 : messageSpeedOn(way.track, envelope);
+    const way = linkTrackOf(tracks, envelope.message);
+    return reducedMotion || way === null ? 0 : messageSpeedOn(way.track, envelope);
   });
   useMotion(() => undefined, geometry.scale * Math.max(0, ...paces));
 
   const free = useClusterState(isFreePlay);
   const explainsLinks = useCalm() && free;
-  const actions = useStageActions({ svg, geometry, ways, cuts, standing, onCanvas, tool, explainsLinks, openMenu });
+  const actions = useStageActions({ svg, geometry, tracks, cuts, stationary, onCanvas, tool, explainsLinks, openMenu });
   const { slice, drag, handlers } = useStageGestures(actions);
   if (frame.nodes.length === 0) return null;
   const inSvg = onCanvas ? selectedMessage(frame, selection) : frame.inFlight;
@@ -139,8 +139,8 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
     <Canvas
       geometry={geometry}
       messages={frame.inFlight.filter((envelope) => envelope !== inSvg[0])}
-      ways={ways}
-      standing={standing}
+      tracks={tracks}
+      stationary={stationary}
       playing={playing}
       timed={frame.network.mode === 'timed'}
     />
@@ -159,9 +159,9 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
         data-tool={tool}
         data-motion={gate.open}
         {...handlers}
-        onKeyDown={stageKeys(actions.click)}
+        onKeyDown={createKeyHandler(actions.onClick)}
       >
-        <Hatches />
+        <HatchPatterns />
         <Links
           links={cuts.links}
           outside={outside}
@@ -170,7 +170,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
           gap={geometry.disc + 8}
           selected={
             selection?.kind === 'link'
-              ? selectedLink(
+              ? selectedLinkKey(
                   selection.a,
                   selection.b,
                   geometry.nodes.map((node) => node.id),
@@ -184,23 +184,23 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
           geometry={geometry}
           taken={places.taken}
         />
-        <CutLines picture={cuts.picture} links={cuts.links} cut={cuts.cut} since={cuts.since} notes={places.notes} />
-        <LostLayer lost={lost} ways={ways} holdMs={holdMs} still={still} />
+        <CutLines picture={cuts.picture} links={cuts.links} cut={cuts.cut} cutTimes={cuts.since} captionPositions={places.cutCaptions} />
+        <LostMessagesLayer lost={lost} tracks={tracks} holdMs={holdMs} reducedMotion={reducedMotion} />
         {frame.clients.length > 0 && (
           <LazyBoundary>
-            <ActorsLayer frame={frame} geometry={geometry} places={places.actors} still={still} />
+            <AutoClientsLayer frame={frame} geometry={geometry} places={places.autoClients} reducedMotion={reducedMotion} />
           </LazyBoundary>
         )}
-        <ClientsLayer clients={places.clients} />
-        {starting !== null && <StartingMark id={starting} geometry={geometry} />}
+        <ManualClientsLayer clients={places.clients} />
+        {starting !== null && <StartingNodeMark id={starting} geometry={geometry} />}
         <NodesLayer views={views} geometry={geometry} selection={selection} />
         <MessagesLayer
           frame={frame}
           messages={inSvg}
-          ways={ways}
-          standing={standing}
+          tracks={tracks}
+          stationary={stationary}
           selection={selection}
-          still={!playing}
+          paused={!playing}
           taken={places.taken}
         />
         {marks !== null && (
@@ -208,7 +208,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
             <LessonLayer marks={marks} geometry={geometry} taken={places.taken} lines={cuts.picture.lines} />
           </LazyBoundary>
         )}
-        {slice !== null && <SliceOverlay slice={slice} geometry={geometry} />}
+        {slice !== null && <CutDragOverlay slice={slice} geometry={geometry} />}
         {drag !== null && <MessageDragOverlay drag={drag} />}
       </svg>
       {playing && canvas}
@@ -221,26 +221,26 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
  * Returns whether nodes show miniature logs. The calm layout avoids showing a fact twice, so there they appear only when the user
  * or a lesson has hidden the Logs panel.
  */
-function useSquares(): boolean {
+function useShowsMiniLogs(): boolean {
   const closed = useRoom((state) => state.calmLogs === false);
   const shown = useCalmPart('logs');
-  const told = useClusterState((state) => state.story !== null);
+  const inStory = useClusterState((state) => state.story !== null);
   const other = useUi(({ tabs }) => (tabs.right ?? 'logs') !== 'logs');
-  return !useCalm() || (shown ? told && other : closed || told);
+  return !useCalm() || (shown ? inStory && other : closed || inStory);
 }
 
 /**
  * Returns the canvas component while there are too many messages for SVG, otherwise null. Its code is loaded on first need, and
  * SVG stays in use until then or if loading fails.
  */
-function useCrowdCanvas(count: number, playing: boolean): ComponentType<MessageCanvasProps> | null {
+function useMessageCanvas(count: number, playing: boolean): ComponentType<MessageCanvasProps> | null {
   const [Canvas, setCanvas] = useState<ComponentType<MessageCanvasProps> | null>(null);
   const was = useRef(false);
-  const crowd = (was.current = isCrowd(count, playing, was.current));
+  const usesCanvas = (was.current = shouldUseCanvas(count, playing, was.current));
   useEffect(() => {
-    if (crowd) import('./MessageCanvas.tsx').then(({ MessageCanvas }) => setCanvas(() => MessageCanvas)).catch(() => undefined);
-  }, [crowd]);
-  return crowd ? Canvas : null;
+    if (usesCanvas) import('./MessageCanvas.tsx').then(({ MessageCanvas }) => setCanvas(() => MessageCanvas)).catch(() => undefined);
+  }, [usesCanvas]);
+  return usesCanvas ? Canvas : null;
 }
 
 /** Returns the selected message, if any, as a list. It stays in SVG, because the canvas can't highlight or label it. */
@@ -260,35 +260,35 @@ function useStageMenu() {
 }
 
 /** Returns the id of the node whose worker is starting, or null once that node is in the frame. */
-function useStarting(frame: Frame): string | null {
+function useStartingNode(frame: Frame): string | null {
   const starting = useUi((state) => state.starting);
   return starting === null || frame.nodes.some((node) => node.id === starting) ? null : starting;
 }
 
 /** Returns the key of the link between two nodes, which lists them in cluster order. */
-function selectedLink(a: string, b: string, ids: readonly string[]): string {
+function selectedLinkKey(a: string, b: string, ids: readonly string[]): string {
   return ids.indexOf(a) < ids.indexOf(b) ? `${a}-${b}` : `${b}-${a}`;
 }
 
 // The direction in which each arrow key moves the focus.
 
-const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+const FOCUS_STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /**
  * Returns the stage's key handler. The arrow keys move the focus among nodes or among messages, and Enter and Space act as a
  * click. It applies only to elements focused by keyboard, so after a mouse click these keys still control playback.
  */
-function stageKeys(press: (target: StageTarget, client: Point, alt: boolean) => void) {
+function createKeyHandler(press: (target: StageTarget, client: Point, alt: boolean) => void) {
   return (event: KeyboardEvent<SVGSVGElement>) => {
     const mark = event.target;
     if (!(mark instanceof SVGElement) || !mark.matches('[data-focus]') || !reachedByKeyboard(mark)) return;
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     if (event.key === 'Enter' || event.key === ' ') {
-      press(targetOf(mark), middleOf(mark), event.altKey);
+      press(stageTargetOf(mark), elementCenter(mark), event.altKey);
       event.preventDefault();
       return;
     }
-    const step = STEPS[event.key];
+    const step = FOCUS_STEPS[event.key];
     if (step === undefined || event.altKey) return;
     event.preventDefault();
     const all = [...event.currentTarget.querySelectorAll<SVGElement>(`[data-focus="${mark.dataset['focus']}"]`)];
@@ -296,47 +296,47 @@ function stageKeys(press: (target: StageTarget, client: Point, alt: boolean) => 
   };
 }
 
-interface InHand {
-  readonly slice: SliceDrag | null;
+interface DragState {
+  readonly slice: CutLineDrag | null;
   readonly drag: MessageDrag | null;
 }
 
 /** Returns the event handlers for the stage's SVG element, and the cut line or message being dragged. Esc cancels a drag. */
-function useStageGestures(port: GesturePort) {
-  const newest = useRef(port);
+function useStageGestures(delegate: StageGestureDelegate) {
+  const newest = useRef(delegate);
   useLayoutEffect(() => {
-    newest.current = port;
+    newest.current = delegate;
   });
-  const [inHand, setInHand] = useState<InHand>({ slice: null, drag: null });
+  const [dragState, setDragState] = useState<DragState>({ slice: null, drag: null });
   const gestures = useMemo(
     () =>
       new StageGestures(
         () => newest.current,
-        (slice, drag) => setInHand({ slice, drag }),
+        (slice, drag) => setDragState({ slice, drag }),
       ),
     [],
   );
-  const busy = inHand.slice !== null || inHand.drag !== null;
+  const busy = dragState.slice !== null || dragState.drag !== null;
   useEffect(() => {
     if (!busy) return;
-    const letGo = (event: globalThis.KeyboardEvent) => {
+    const cancelOnEscape = (event: globalThis.KeyboardEvent) => {
       if (event.key !== 'Escape') return;
       event.preventDefault();
       gestures.cancel();
     };
-    window.addEventListener('keydown', letGo, { capture: true });
-    return () => window.removeEventListener('keydown', letGo, { capture: true });
+    window.addEventListener('keydown', cancelOnEscape, { capture: true });
+    return () => window.removeEventListener('keydown', cancelOnEscape, { capture: true });
   }, [busy, gestures]);
   const handlers = {
     onMouseDown: gestures.mouseDown,
-    onPointerDown: gestures.down,
-    onPointerMove: gestures.move,
-    onPointerUp: gestures.up,
+    onPointerDown: gestures.pointerDown,
+    onPointerMove: gestures.pointerMove,
+    onPointerUp: gestures.pointerUp,
     onPointerCancel: gestures.cancel,
     onContextMenu: gestures.contextMenu,
     onClick: gestures.click,
   };
-  return { ...inHand, handlers };
+  return { ...dragState, handlers };
 }
 
 /** Returns each node's display data. An unchanged node keeps the same object, so that it isn't rendered again. */
@@ -344,7 +344,7 @@ function useNodeViews(frame: Frame, events: readonly TraceEvent[]): readonly Nod
   const known = useRef(new Map<NodeId, { text: string; view: NodeView }>());
   const pauses = useRef(new Map<NodeId, { node: NodeFrame; at: number }>());
   return frame.nodes.map((node) => {
-    const view = buildNodeView(frame, node, pauseOf(node, frame, events, pauses.current));
+    const view = buildNodeView(frame, node, frozenSince(node, frame, events, pauses.current));
     const text = JSON.stringify(view);
     const before = known.current.get(node.id);
     if (before?.text === text) return before.view;
@@ -354,7 +354,7 @@ function useNodeViews(frame: Frame, events: readonly TraceEvent[]): readonly Nod
 }
 
 /** Returns the time at which a node was frozen, or null if it isn't frozen. The events are searched only when the node has changed. */
-function pauseOf(
+function frozenSince(
   node: NodeFrame,
   frame: Frame,
   events: readonly TraceEvent[],
@@ -372,7 +372,7 @@ function pauseOf(
  * Interpolates between two stage layouts, from `from` at `t` = 0 to `to` at `t` = 1. A node that exists only in `to` is at its
  * final position throughout.
  */
-export function blend(from: StageGeometry, to: StageGeometry, t: number): StageGeometry {
+export function interpolateGeometry(from: StageGeometry, to: StageGeometry, t: number): StageGeometry {
   if (t >= 1) return to;
   const mix = (a: number, b: number): number => a + (b - a) * t;
   const places = new Map(from.nodes.map((node) => [node.id, node]));
@@ -382,11 +382,11 @@ export function blend(from: StageGeometry, to: StageGeometry, t: number): StageG
     rx: mix(from.rx, to.rx),
     ry: mix(from.ry, to.ry),
     disc: mix(from.disc, to.disc),
-    nodes: to.nodes.map((node) => blendPlace(places.get(node.id), node, mix)),
+    nodes: to.nodes.map((node) => interpolateNode(places.get(node.id), node, mix)),
   };
 }
 
-function blendPlace(from: PlacedNode | undefined, to: PlacedNode, mix: (a: number, b: number) => number): PlacedNode {
+function interpolateNode(from: PlacedNode | undefined, to: PlacedNode, mix: (a: number, b: number) => number): PlacedNode {
   if (from === undefined) return to;
   const { label } = to;
   const x = mix(from.x, to.x);
@@ -408,6 +408,6 @@ function blendPlace(from: PlacedNode | undefined, to: PlacedNode, mix: (a: numbe
 }
 
 /** Eases a progress value between 0 and 1, so that movement starts and ends slowly (smoothstep). */
-export function eased(t: number): number {
+export function easeInOut(t: number): number {
   return t * t * (3 - 2 * t);
 }

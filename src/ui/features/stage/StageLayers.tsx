@@ -22,16 +22,16 @@ import {
 } from '../../viz/glyphPaths.ts';
 import { type Box, boxesOverlap, type Point } from '../../viz/plane.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
-import { ClientMark, type WordPlaces } from './Clients.tsx';
+import { ManualClientMark, type StageLabelLayout } from './Clients.tsx';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';
-import { LostMark, type LostMessage, Trail, trailsOf } from './LostMark.tsx';
-import { MessageMark, useMessageSides } from './MessageMark.tsx';
+import { LostMessageMark, type LostMessage, MessageTrail, groupIntoTrails } from './LostMark.tsx';
+import { MessageMark, useMessageLabelSides } from './MessageMark.tsx';
 import { NodeMark } from './NodeMark.tsx';
 import styles from './StageLayers.module.css';
 
-const PITCH = 17.8;
-const COLUMN = 96;
-const ROWS = 8;
+const LEGEND_ROW_HEIGHT = 17.8;
+const LEGEND_COLUMN_WIDTH = 96;
+const MAX_LEGEND_ROWS = 8;
 
 /**
  * Returns the free positions for legend entries, column by column. Each column starts at the top, or at `bottom` if that is
@@ -39,10 +39,10 @@ const ROWS = 8;
  */
 function legendSlots(centre: Point, taken: readonly Box[], bottom: number | null): readonly Point[] {
   const slots: Point[] = [];
-  for (let x = 26; x + COLUMN < centre.x - 40; x += COLUMN) {
-    for (let row = 0; row < ROWS; row += 1) {
-      const y = bottom === null ? 11 + row * PITCH : bottom - 13 - row * PITCH;
-      if (taken.some((box) => boxesOverlap(box, { left: x - 10, top: y - 9, right: x + COLUMN - 14, bottom: y + 9 }))) break;
+  for (let x = 26; x + LEGEND_COLUMN_WIDTH < centre.x - 40; x += LEGEND_COLUMN_WIDTH) {
+    for (let row = 0; row < MAX_LEGEND_ROWS; row += 1) {
+      const y = bottom === null ? 11 + row * LEGEND_ROW_HEIGHT : bottom - 13 - row * LEGEND_ROW_HEIGHT;
+      if (taken.some((box) => boxesOverlap(box, { left: x - 10, top: y - 9, right: x + LEGEND_COLUMN_WIDTH - 14, bottom: y + 9 }))) break;
       slots.push({ x, y });
     }
   }
@@ -57,7 +57,7 @@ const Legend = memo(
       <g className={styles.legend} aria-hidden>
         {marks.map((mark, i) => (
           <g key={mark} transform={`translate(${slots[i]?.x ?? 0} ${slots[i]?.y ?? 0})`}>
-            <Mark mark={mark} />
+            <LegendSymbol mark={mark} />
             <text x={16} y={4}>
               {words[mark]}
             </text>
@@ -69,7 +69,7 @@ const Legend = memo(
   (before, after) => before.slots === after.slots && before.marks.join() === after.marks.join(),
 );
 
-function Mark({ mark }: { mark: LegendMark }): ReactNode {
+function LegendSymbol({ mark }: { mark: LegendMark }): ReactNode {
   switch (mark) {
     case 'request':
       return <path d={diamondPath(6)} className={styles.hollow} />;
@@ -172,41 +172,41 @@ export function NodesLayer({
 export function MessagesLayer({
   frame,
   messages,
-  ways,
-  standing,
+  tracks,
+  stationary,
   selection,
-  still,
+  paused,
   taken,
 }: {
   frame: Frame;
   messages: readonly Envelope[];
-  ways: LinkTracks;
-  standing: ReadonlyMap<number, number>;
+  tracks: LinkTracks;
+  stationary: ReadonlyMap<number, number>;
   selection: Selection | null;
-  still: boolean;
+  paused: boolean;
   taken: readonly Box[];
 }) {
   const words = useWords().stage;
   const selected = selection?.kind === 'message' ? selection.message : null;
   const tabbed = messages.some(({ id }) => id === selected) ? selected : messages[0]?.id;
   const timed = frame.network.mode === 'timed';
-  const calm = hasRoomForLabels(frame);
+  const hasRoom = hasRoomForLabels(frame);
   const labels = new Map(
     messages.flatMap(({ id, message }) => {
-      const told = messageLabelFacts(frame, message, id === selected, calm);
-      return told === null
+      const label = messageLabelFacts(frame, message, id === selected, hasRoom);
+      return label === null
         ? []
-        : [[id, { text: words.message.name(told.message), detail: told.detail === null ? null : words.message.detail(told.detail) }]];
+        : [[id, { text: words.message.name(label.message), detail: label.detail === null ? null : words.message.detail(label.detail) }]];
     }),
   );
-  const sides = useMessageSides(messages, labels, ways, taken);
+  const sides = useMessageLabelSides(messages, labels, tracks, taken);
   return (
     <g role="group" aria-label={words.messages}>
-      {[...trailsOf(messages, ways)].map(([key, trail]) => (
-        <Trail key={key} trail={trail} standing={standing} />
+      {[...groupIntoTrails(messages, tracks)].map(([key, trail]) => (
+        <MessageTrail key={key} trail={trail} stationary={stationary} />
       ))}
       {messages.map((envelope) => {
-        const way = linkTrackOf(ways, envelope.message);
+        const way = linkTrackOf(tracks, envelope.message);
         if (way === null) return null;
         return (
           <MessageMark
@@ -214,12 +214,12 @@ export function MessagesLayer({
             envelope={envelope}
             track={way.track}
             side={sides.get(envelope.id) ?? way.outward}
-            fixed={standing.get(envelope.id) ?? null}
+            fixedProgress={stationary.get(envelope.id) ?? null}
             held={timed && envelope.deliverAt === null}
             selected={envelope.id === selected}
             tabbable={envelope.id === tabbed}
             label={labels.get(envelope.id) ?? null}
-            stillAt={still ? frame.time : null}
+            pausedAt={paused ? frame.time : null}
           />
         );
       })}
@@ -228,26 +228,28 @@ export function MessagesLayer({
 }
 
 /** Draws all messages that were lost recently or are about to be lost. */
-export function LostLayer({
+export function LostMessagesLayer({
   lost,
-  ways,
+  tracks,
   holdMs,
-  still,
+  reducedMotion,
 }: {
   lost: readonly LostMessage[];
-  ways: LinkTracks;
+  tracks: LinkTracks;
   holdMs: number;
-  still: boolean;
+  reducedMotion: boolean;
 }) {
   return lost.map((each) => {
-    const way = linkTrackOf(ways, each.envelope.message);
-    return way === null ? null : <LostMark key={each.id} lost={each} track={way.track} holdMs={holdMs} still={still} />;
+    const way = linkTrackOf(tracks, each.envelope.message);
+    return way === null ? null : (
+      <LostMessageMark key={each.id} lost={each} track={way.track} holdMs={holdMs} reducedMotion={reducedMotion} />
+    );
   });
 }
 
 /** Draws the user's recent manual requests next to the nodes that received them. */
-export function ClientsLayer({ clients }: { clients: WordPlaces['clients'] }) {
-  return clients.map(({ node, lines, place }) => <ClientMark key={node} node={node} place={place} lines={lines} />);
+export function ManualClientsLayer({ clients }: { clients: StageLabelLayout['clients'] }) {
+  return clients.map(({ node, lines, place }) => <ManualClientMark key={node} node={node} place={place} lines={lines} />);
 }
 
 /**

@@ -11,12 +11,12 @@ import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
 import styles from './LessonLayer.module.css';
 
 /** How long a rule's number stays visible during playback, in real ms. */
-const HOLD_MS = 1500;
+const RULE_BADGE_MS = 1500;
 const LABEL = { size: 11, height: 14 };
 /** The gap between a node's disc and the ring that marks a goal. */
-const RING = 11;
+const GOAL_RING_GAP = 11;
 
-interface FreeRoom {
+interface LabelSpace {
   readonly geometry: StageGeometry;
   readonly taken: readonly Box[];
   /** The cut lines, which labels should avoid. */
@@ -27,13 +27,13 @@ interface FreeRoom {
  * Draws a ring around each node that a lesson's goal requires to be leader or down. Also shows a rule's number at the node where
  * that rule has just applied.
  */
-export function StageLessonLayer({ marks: { ghosts, rules }, ...room }: { marks: LessonMarks } & FreeRoom) {
+export function StageLessonLayer({ marks: { ghosts, rules }, ...room }: { marks: LessonMarks } & LabelSpace) {
   const { geometry } = room;
   const speed = usePageState((state) => (state.playing ? state.speed : null));
   const now = useClusterState(
     ({ frame, events }) =>
       keepMomentsThatOccurred(rules, events).filter(({ event, time }) =>
-        speed === null ? event === frame.eventCount : event <= frame.eventCount && frame.time - time <= HOLD_MS * speed,
+        speed === null ? event === frame.eventCount : event <= frame.eventCount && frame.time - time <= RULE_BADGE_MS * speed,
       ),
     'shallow',
   );
@@ -43,20 +43,20 @@ export function StageLessonLayer({ marks: { ghosts, rules }, ...room }: { marks:
       {ghosts.map((ghost) => {
         const place = 'node' in ghost ? placeOf(ghost.node) : undefined;
         if (place === undefined || (ghost.is !== 'leader' && ghost.is !== 'down')) return null;
-        return <WantedRole key={`${ghost.is} ${place.id}`} is={ghost.is} place={place} room={room} />;
+        return <GoalRing key={`${ghost.is} ${place.id}`} is={ghost.is} place={place} room={room} />;
       })}
       {now.map(({ number, node }) => {
         const place = placeOf(node);
-        return place === undefined ? null : <Moment key={number} number={number} place={place} disc={geometry.disc} />;
+        return place === undefined ? null : <RuleBadge key={number} number={number} place={place} disc={geometry.disc} />;
       })}
     </g>
   );
 }
 
-function WantedRole({ is, place, room }: { is: 'leader' | 'down'; place: PlacedNode; room: FreeRoom }) {
+function GoalRing({ is, place, room }: { is: 'leader' | 'down'; place: PlacedNode; room: LabelSpace }) {
   const { goal: words } = useLessonWords();
-  const ring = room.geometry.disc + RING;
-  const label = labelPlace(words[is], place, room);
+  const ring = room.geometry.disc + GOAL_RING_GAP;
+  const label = placeGoalLabel(words[is], place, room);
   return (
     <g data-testid="goal">
       <g transform={`translate(${place.x} ${place.y})`}>
@@ -73,10 +73,10 @@ function WantedRole({ is, place, room }: { is: 'leader' | 'down'; place: PlacedN
 }
 
 /** Returns a position next to the ring where the label covers nothing, or null if there is none. */
-function labelPlace(text: string, place: PlacedNode, { geometry: { disc, width, height }, taken, lines }: FreeRoom): Box | null {
+function placeGoalLabel(text: string, place: PlacedNode, { geometry: { disc, width, height }, taken, lines }: LabelSpace): Box | null {
   const { x, y } = place;
   const wide = estimateTextWidth(text, { size: LABEL.size }) + 4;
-  const ring = disc + RING;
+  const ring = disc + GOAL_RING_GAP;
   const spots = [0, -0.6, 0.6, -1, 1].flatMap((up, i) => {
     const beside = Math.sqrt(ring ** 2 - (up * disc) ** 2) + 6;
     const top = y + up * disc - LABEL.height / 2;
@@ -90,11 +90,11 @@ function labelPlace(text: string, place: PlacedNode, { geometry: { disc, width, 
   const costs = spots.map((spot) =>
     placementCost(spot, { stage: { left: 0, top: 0, right: width, bottom: height }, taken: others, lines }),
   );
-  const least = Math.min(...costs);
-  return least > 100 ? null : (spots[costs.indexOf(least)]?.box ?? null);
+  const minCost = Math.min(...costs);
+  return minCost > 100 ? null : (spots[costs.indexOf(minCost)]?.box ?? null);
 }
 
-function Moment({ number, place, disc }: { number: number; place: PlacedNode; disc: number }) {
+function RuleBadge({ number, place, disc }: { number: number; place: PlacedNode; disc: number }) {
   const away = (disc + 12) * Math.SQRT1_2;
   return (
     <g transform={`translate(${place.x - away} ${place.y - away})`} data-testid={`moment-at-${place.id}`} className={styles.moment}>

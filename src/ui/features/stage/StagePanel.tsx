@@ -8,7 +8,7 @@ import { Button } from '../../components/Button.tsx';
 import { useWords } from '../../state/language.tsx';
 import { usePage, usePageState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
-import { Caption, useAreaSize } from './Caption.tsx';
+import { StageHeadline, useElementSize } from './Caption.tsx';
 import { Stage } from './Stage.tsx';
 import styles from './StagePanel.module.css';
 import stageStyles from './Stage.module.css';
@@ -17,13 +17,13 @@ import stageStyles from './Stage.module.css';
  * Keeps a row from overflowing. Sets its `data-tight` attribute to the lowest level from 0 to `maxLevel` at which the content
  * fits; the style sheet decides what each level hides. The fit is measured, so it works with any font and language.
  */
-function useTight(most: number): RefObject<HTMLDivElement | null> {
+function useCompactToFit(maxLevel: number): RefObject<HTMLDivElement | null> {
   const row = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = row.current;
     if (element === null) return undefined;
     const fit = (): void => {
-      for (let tight = 0; tight <= most; tight += 1) {
+      for (let tight = 0; tight <= maxLevel; tight += 1) {
         element.dataset['tight'] = String(tight);
         if (element.scrollWidth <= element.clientWidth) return;
       }
@@ -37,7 +37,7 @@ function useTight(most: number): RefObject<HTMLDivElement | null> {
       observer.disconnect();
       soon.cancel();
     };
-  }, [most]);
+  }, [maxLevel]);
   return row;
 }
 
@@ -57,7 +57,7 @@ const tools: readonly { tool: StageTool; icon: ReactNode }[] = [
 ];
 
 /** The highest level of compaction. A label's `data-yields` attribute gives the level at which it is hidden. */
-const MOST_TIGHT = 6;
+const MAX_COMPACTION_LEVEL = 6;
 
 /** Renders the buttons that choose the pointer tool, followed by the layout's extra controls. */
 function Toolbar({ extras }: { extras: ReactNode }) {
@@ -69,7 +69,7 @@ function Toolbar({ extras }: { extras: ReactNode }) {
     // On a phone, the client bar is in the Logs tab.
     if (next === 'client') showTab('phone', 'logs');
   };
-  const row = useTight(MOST_TIGHT);
+  const row = useCompactToFit(MAX_COMPACTION_LEVEL);
   return (
     <div ref={row} className={styles.bar} role="toolbar" aria-label={words.toolbar}>
       {tools.map(({ tool: each, icon }) => (
@@ -95,15 +95,15 @@ function Toolbar({ extras }: { extras: ReactNode }) {
 export function StagePanel({
   underCaption,
   toolbarExtras,
-  away = false,
+  hideToolbar = false,
 }: {
   underCaption?: ReactNode;
   toolbarExtras?: ReactNode;
-  away?: boolean;
+  hideToolbar?: boolean;
 }) {
   const slicing = usePageState((state) => state.tool === 'slice');
   // A cut line drawn from top to bottom may start on the headline, so forward the press to the stage.
-  const handOver = (event: PointerEvent<HTMLElement>) => {
+  const forwardToStage = (event: PointerEvent<HTMLElement>) => {
     if (!(slicing || event.altKey) || (event.target as Element).closest('button') !== null) return;
     event.preventDefault();
     const stage = event.currentTarget.parentElement?.querySelector('svg[data-tool]');
@@ -111,20 +111,20 @@ export function StagePanel({
   };
   return (
     <div className={stageStyles.panel}>
-      <div data-slices={slicing || undefined} onPointerDown={handOver}>
-        <Caption />
+      <div data-slices={slicing || undefined} onPointerDown={forwardToStage}>
+        <StageHeadline />
         {underCaption}
       </div>
-      <StageField />
-      {!away && <Toolbar extras={toolbarExtras} />}
+      <AutoSizedStage />
+      {!hideToolbar && <Toolbar extras={toolbarExtras} />}
     </div>
   );
 }
 
 /** Renders the stage at the size of the available space. */
-export function StageField() {
+export function AutoSizedStage() {
   const field = useRef<HTMLDivElement>(null);
-  const size = useAreaSize(field);
+  const size = useElementSize(field);
   return (
     <div ref={field} className={stageStyles.field}>
       {size !== null && <Stage widthPx={size.width} heightPx={size.height} />}

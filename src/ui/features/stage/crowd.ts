@@ -5,11 +5,11 @@
  * During playback, switch to the canvas above `from` messages, and back to SVG at `until`. The gap prevents flicker when the
  * count hovers around one limit.
  */
-const PLAYING = { from: 24, until: 12 };
+const PLAYING_THRESHOLDS = { from: 24, until: 12 };
 /** While playback is paused nothing moves, so SVG is fast enough for up to this many messages. */
-const PAUSED = 300;
+const PAUSED_THRESHOLD = 300;
 
 /** Returns whether `count` messages should be drawn on the canvas. `usedCanvas` is the previous result. */
-export function isCrowd(count: number, playing: boolean, wasCrowd: boolean): boolean {
-  return count > (playing ? (wasCrowd ? PLAYING.until : PLAYING.from) : PAUSED);
+export function shouldUseCanvas(count: number, playing: boolean, usedCanvas: boolean): boolean {
+  return count > (playing ? (usedCanvas ? PLAYING_THRESHOLDS.until : PLAYING_THRESHOLDS.from) : PAUSED_THRESHOLD);
 }

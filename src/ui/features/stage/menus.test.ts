@@ -8,7 +8,7 @@ import { appendEntries, testEnvelope } from '../../../trace/event.testkit.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import type { NodePair } from '../../viz/cutLines.ts';
-import { linkMenu, messageMenu, nodeMenu, offeredIn } from './menus.ts';
+import { buildLinkMenu, buildMessageMenu, buildNodeMenu, commandLocations } from './menus.ts';
 
 const log = { entries: makeEntries([1, 1]), commitIndex: 2, leaderId: 'S1' };
 const nodes = [
@@ -26,10 +26,14 @@ function clickAll(entries: readonly MenuEntry[]): void {
 const menus = {
   nodeMenu: (cluster: Cluster) =>
     nodes.flatMap((node) =>
-      nodeMenu({} as Page, cluster, node, { words: englishWords, sendTo: () => undefined, openNext: (_, entries) => clickAll(entries) }),
+      buildNodeMenu({} as Page, cluster, node, {
+        words: englishWords,
+        sendTo: () => undefined,
+        openNext: (_, entries) => clickAll(entries),
+      }),
     ),
-  linkMenu: (cluster: Cluster) => linkMenu(cluster, englishWords.stage, { a: 'S1', b: 'S2' } as NodePair, 'ab'),
-  messageMenu: (cluster: Cluster) => messageMenu(cluster, englishWords.stage, testEnvelope(appendEntries())),
+  linkMenu: (cluster: Cluster) => buildLinkMenu(cluster, englishWords.stage, { a: 'S1', b: 'S2' } as NodePair, 'ab'),
+  messageMenu: (cluster: Cluster) => buildMessageMenu(cluster, englishWords.stage, testEnvelope(appendEntries())),
 };
 
 describe('the menus of the stage', () => {
@@ -44,7 +48,7 @@ describe('the menus of the stage', () => {
       select: () => undefined,
     };
     clickAll(menu(cluster as unknown as Cluster));
-    const wanted = Object.entries(offeredIn).flatMap(([kind, place]) => (place === name ? [kind] : []));
+    const wanted = Object.entries(commandLocations).flatMap(([kind, place]) => (place === name ? [kind] : []));
     expect(wanted.length).toBeGreaterThan(0);
     expect(wanted.filter((kind) => !given.includes(kind))).toEqual([]);
   });

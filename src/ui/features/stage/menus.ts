@@ -24,7 +24,7 @@ export interface StageMenu {
  * checks the three context menus against this table. `tools` means a button, a dialog or the client bar. `scenarios` means that
  * only scenario steps issue the command.
  */
-export const offeredIn: Readonly<Record<CommandType, 'nodeMenu' | 'linkMenu' | 'messageMenu' | 'tools' | 'scenarios'>> = {
+export const commandLocations: Readonly<Record<CommandType, 'nodeMenu' | 'linkMenu' | 'messageMenu' | 'tools' | 'scenarios'>> = {
   crash: 'nodeMenu',
   restart: 'nodeMenu',
   pause: 'nodeMenu',
@@ -58,29 +58,29 @@ export const offeredIn: Readonly<Record<CommandType, 'nodeMenu' | 'linkMenu' | '
   advance: 'scenarios',
 };
 
-const RATES: readonly number[] = [0.5, 1, 2];
+const CLOCK_RATES: readonly number[] = [0.5, 1, 2];
 const DELAY_MS = 50;
 
 /**
  * The texts and callbacks that a node's menu needs. `sendTo` opens the client bar for a node, and `openNext` replaces the menu
  * with a second one.
  */
-export interface MenuTools {
+export interface NodeMenuContext {
   readonly words: Pick<Words, 'stage' | 'memberActions'>;
   sendTo(node: NodeId): void;
   openNext(label: string, entries: readonly MenuEntry[]): void;
 }
 
 /** Returns the fields of a menu entry that sends one command. */
-function giving(cluster: Cluster, command: RunCommand): Pick<MenuAction, 'gives' | 'run'> {
+function commandAction(cluster: Cluster, command: RunCommand): Pick<MenuAction, 'gives' | 'run'> {
   return { gives: command.type, run: () => void cluster.command(command) };
 }
 
-export function nodeMenu(page: Page, cluster: Cluster, node: NodeFrame, tools: MenuTools): MenuEntry[] {
+export function buildNodeMenu(page: Page, cluster: Cluster, node: NodeFrame, tools: NodeMenuContext): MenuEntry[] {
   const { id, status, role } = node;
   const { menu, reasons } = tools.words.stage;
-  const give = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'campaign' | 'heartbeat') => giving(cluster, { type, node: id });
-  const asleep = status === 'up' ? null : reasons[status];
+  const give = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'campaign' | 'heartbeat') => commandAction(cluster, { type, node: id });
+  const notUpReason = status === 'up' ? null : reasons[status];
   const { nodes, cuts } = cluster.store.getState().frame;
   const links = nodes.filter((other) => other.id !== id).flatMap((other) => bothDirections(id, other.id));
   const isolated = links.length > 0 && links.every((link) => isCut(cuts, link));
@@ -92,19 +92,19 @@ export function nodeMenu(page: Page, cluster: Cluster, node: NodeFrame, tools: M
       ? { label: menu.resume, ...give('resume'), shortcut: 'P' }
       : { label: menu.pause, ...give('pause'), shortcut: 'P', disabledReason: status === 'down' ? reasons.down : null },
     role === 'leader' && status !== 'down'
-      ? { label: menu.heartbeat, ...give('heartbeat'), disabledReason: asleep }
+      ? { label: menu.heartbeat, ...give('heartbeat'), disabledReason: notUpReason }
       : {
           label: menu.campaign,
           ...give('campaign'),
           shortcut: 'T',
-          disabledReason: asleep ?? (role === 'learner' ? reasons.noVote : null),
+          disabledReason: notUpReason ?? (role === 'learner' ? reasons.noVote : null),
         },
     'separator',
     isolated
-      ? { label: menu.reconnect, ...giving(cluster, { type: 'heal', links }) }
+      ? { label: menu.reconnect, ...commandAction(cluster, { type: 'heal', links }) }
       : {
           label: menu.isolate,
-          ...giving(cluster, { type: 'cut', links: links.filter((link) => !isCut(cuts, link)) }),
+          ...commandAction(cluster, { type: 'cut', links: links.filter((link) => !isCut(cuts, link)) }),
           disabledReason: links.length === 0 ? reasons.alone : null,
         },
     { label: menu.send, gives: 'propose', run: () => tools.sendTo(id), shortcut: 'S' },
@@ -112,10 +112,10 @@ export function nodeMenu(page: Page, cluster: Cluster, node: NodeFrame, tools: M
     ...memberEntries(page, cluster, node, tools),
     'separator',
     { label: menu.slow, gives: 'slow', run: () => tools.openNext(menu.slowOf(id), slownessEntries(cluster, node, menu.slowKinds)) },
-    ...RATES.map((rate) => ({
+    ...CLOCK_RATES.map((rate) => ({
       label: menu.clock(rate),
       checked: node.clockRate === rate,
-      ...giving(cluster, { type: 'clockRate', node: id, rate }),
+      ...commandAction(cluster, { type: 'clockRate', node: id, rate }),
     })),
   ];
 }
@@ -135,12 +135,12 @@ function slownessEntries(cluster: Cluster, { id, slow }: NodeFrame, labels: Word
   return kinds.map(([label, settings]) => ({
     label,
     checked: JSON.stringify(slow?.settings ?? {}) === JSON.stringify(settings),
-    ...giving(cluster, { type: 'slow', node: id, settings }),
+    ...commandAction(cluster, { type: 'slow', node: id, settings }),
   }));
 }
 
 /** Returns the entries for membership, leadership transfer and snapshots. Unavailable entries are disabled with a reason. */
-function memberEntries(page: Page, cluster: Cluster, node: NodeFrame, tools: MenuTools): MenuEntry[] {
+function memberEntries(page: Page, cluster: Cluster, node: NodeFrame, tools: NodeMenuContext): MenuEntry[] {
   const { frame } = cluster.store.getState();
   const {
     stage: { menu, reasons },
@@ -172,19 +172,24 @@ function memberEntries(page: Page, cluster: Cluster, node: NodeFrame, tools: Men
   ];
 }
 
-export function messageMenu(cluster: Cluster, { menu, reasons }: Words['stage'], { id: message, deliverAt }: Envelope): MenuEntry[] {
+export function buildMessageMenu(cluster: Cluster, { menu, reasons }: Words['stage'], { id: message, deliverAt }: Envelope): MenuEntry[] {
   const waits = deliverAt === null ? reasons.waits : null;
   return [
-    { label: menu.deliver, ...giving(cluster, { type: 'deliver', message }) },
-    { label: menu.hold, ...giving(cluster, { type: 'hold', message }), disabledReason: waits },
-    { label: menu.delay(DELAY_MS), ...giving(cluster, { type: 'delay', message, byMs: DELAY_MS }), disabledReason: waits },
-    { label: menu.duplicate, ...giving(cluster, { type: 'duplicate', message }), shortcut: menu.altClick },
+    { label: menu.deliver, ...commandAction(cluster, { type: 'deliver', message }) },
+    { label: menu.hold, ...commandAction(cluster, { type: 'hold', message }), disabledReason: waits },
+    { label: menu.delay(DELAY_MS), ...commandAction(cluster, { type: 'delay', message, byMs: DELAY_MS }), disabledReason: waits },
+    { label: menu.duplicate, ...commandAction(cluster, { type: 'duplicate', message }), shortcut: menu.altClick },
     'separator',
-    { label: menu.drop, ...giving(cluster, { type: 'drop', message }), bad: true },
+    { label: menu.drop, ...commandAction(cluster, { type: 'drop', message }), bad: true },
   ];
 }
 
-export function linkMenu(cluster: Cluster, { menu, reasons }: Words['stage'], { a, b }: NodePair, state: CutState | null): MenuEntry[] {
+export function buildLinkMenu(
+  cluster: Cluster,
+  { menu, reasons }: Words['stage'],
+  { a, b }: NodePair,
+  state: CutState | null,
+): MenuEntry[] {
   const cut = (links: readonly LinkEnd[]) => () => void cluster.command({ type: 'cut', links });
   const ab = { from: a, to: b };
   const ba = { from: b, to: a };
@@ -198,18 +203,18 @@ export function linkMenu(cluster: Cluster, { menu, reasons }: Words['stage'], { 
     {
       label: menu.cutOnly(a, b),
       gives: 'cut',
-      run: onlyCut(cluster, ab, ba, state === 'ba' || state === 'both'),
+      run: cutOneDirection(cluster, ab, ba, state === 'ba' || state === 'both'),
       disabledReason: state === 'ab' ? reasons.cut : null,
     },
     {
       label: menu.cutOnly(b, a),
       gives: 'cut',
-      run: onlyCut(cluster, ba, ab, state === 'ab' || state === 'both'),
+      run: cutOneDirection(cluster, ba, ab, state === 'ab' || state === 'both'),
       disabledReason: state === 'ba' ? reasons.cut : null,
     },
     {
       label: menu.heal,
-      ...giving(cluster, { type: 'heal', links: [ab, ba] }),
+      ...commandAction(cluster, { type: 'heal', links: [ab, ba] }),
       disabledReason: state === null ? reasons.whole : null,
     },
     'separator',
@@ -218,7 +223,7 @@ export function linkMenu(cluster: Cluster, { menu, reasons }: Words['stage'], { 
 }
 
 /** Returns an action that leaves exactly one direction of a link cut, whatever its state was before. */
-function onlyCut(cluster: Cluster, cut: LinkEnd, open: LinkEnd, openIsCut: boolean): () => void {
+function cutOneDirection(cluster: Cluster, cut: LinkEnd, open: LinkEnd, openIsCut: boolean): () => void {
   return () => {
     if (openIsCut) void cluster.command({ type: 'heal', links: [open] });
     if (!isCut(cluster.store.getState().frame.cuts, cut)) void cluster.command({ type: 'cut', links: [cut] });

@@ -23,16 +23,16 @@ import type { Point } from '../../viz/plane.ts';
 /** The space around a symbol, in stage units, for the direction arrow, the tail of a duplicate, or the ring of a held message. */
 const MARGIN = 11;
 /** The furthest that any message sprite extends from its centre, in stage units. */
-export const SPRITE_REACH = 12.5 + MARGIN;
+export const MAX_SPRITE_RADIUS = 12.5 + MARGIN;
 /**
  * The number of sub-pixel offsets per axis for which a sprite is drawn. Sprites are copied to whole device px to stay sharp, and
  * these variants keep their movement smooth.
  */
 const SUBPIXELS = 3;
 /** The cache is cleared when it has more sprites than this. Terms, counts and directions keep changing in a long run. */
-const MOST_SPRITES = 2000;
+const MAX_SPRITES = 2000;
 
-const GROUND = 'var(--n-0)';
+const BACKGROUND = 'var(--n-0)';
 
 /** The fill and stroke of one path. Colours are CSS values. */
 interface Paint {
@@ -46,9 +46,9 @@ interface Paint {
 function paintsOf({ fill, line, on }: TermColors): Record<GlyphPartStyle, Paint> {
   return {
     stroke: { stroke: line, width: 1.5 },
-    hollow: { fill: GROUND, stroke: line, width: 1.75 },
+    hollow: { fill: BACKGROUND, stroke: line, width: 1.75 },
     solid: { fill, stroke: line, width: 0.5 },
-    unreal: { fill: GROUND, stroke: line, width: 1.75, dash: [3.2, 2.1] },
+    unreal: { fill: BACKGROUND, stroke: line, width: 1.75, dash: [3.2, 2.1] },
     spine: { stroke: on, width: 1, opacity: 0.75 },
     onSolid: { stroke: on, width: 1.75 },
   };
@@ -58,14 +58,14 @@ function paintsOf({ fill, line, on }: TermColors): Record<GlyphPartStyle, Paint>
  * Draws messages on one canvas from a cache of sprites. Create a new instance when the theme, the term colours or the resolution
  * change.
  */
-export class MessageSprites {
+export class MessageSpriteCache {
   /** Device px per stage unit. */
   readonly ratio: number;
   readonly #element: HTMLElement;
-  readonly #colours = new Map<string, string>();
+  readonly #resolvedColors = new Map<string, string>();
   /** The sprites for each distinct appearance of a message, indexed by sub-pixel offset. */
   readonly #sprites = new Map<string, HTMLCanvasElement[]>();
-  readonly #looks = new WeakMap<Message, string>();
+  readonly #appearanceKeys = new WeakMap<Message, string>();
   #count = 0;
   #subpixels = SUBPIXELS;
 
@@ -75,44 +75,44 @@ export class MessageSprites {
   }
 
   /** Resolves a CSS colour that may use custom properties to one that a canvas accepts. Respects forced colours. */
-  colour(css: string): string {
-    let colour = this.#colours.get(css);
-    if (colour === undefined) {
+  resolveColor(css: string): string {
+    let color = this.#resolvedColors.get(css);
+    if (color === undefined) {
       this.#element.style.color = css;
-      this.#colours.set(css, (colour = getComputedStyle(this.#element).color));
+      this.#resolvedColors.set(css, (color = getComputedStyle(this.#element).color));
     }
-    return colour;
+    return color;
   }
 
   /** Draws a message at the stage position `at`, heading in direction `angle` (degrees). The context's units must be device px. */
   draw(context: CanvasRenderingContext2D, envelope: Envelope, angle: number, held: boolean, at: Point): void {
-    if (this.#count > MOST_SPRITES) {
+    if (this.#count > MAX_SPRITES) {
       this.#sprites.clear();
       this.#count = 0;
       // A large cluster would refill the cache within a few frames, so drop the sub-pixel variants.
       this.#subpixels = 1;
     }
-    const key = `${this.#lookOf(envelope.message)} ${Math.round(angle)} ${held} ${envelope.copyOf !== null}`;
+    const key = `${this.#appearanceKey(envelope.message)} ${Math.round(angle)} ${held} ${envelope.copyOf !== null}`;
     let sprites = this.#sprites.get(key);
     if (sprites === undefined) this.#sprites.set(key, (sprites = []));
     const parts = this.#subpixels;
-    const [x, subX] = split(at.x * this.ratio, parts);
-    const [y, subY] = split(at.y * this.ratio, parts);
-    const sprite = (sprites[subY * parts + subX] ??= this.#sprite(envelope, angle, held, { x: subX / parts, y: subY / parts }));
+    const [x, subX] = splitPixel(at.x * this.ratio, parts);
+    const [y, subY] = splitPixel(at.y * this.ratio, parts);
+    const sprite = (sprites[subY * parts + subX] ??= this.#createSprite(envelope, angle, held, { x: subX / parts, y: subY / parts }));
     context.drawImage(sprite, x - sprite.width / 2, y - sprite.height / 2);
   }
 
   /** Returns a cache key that is equal for messages whose symbols look the same. */
-  #lookOf(message: Message): string {
-    let look = this.#looks.get(message);
+  #appearanceKey(message: Message): string {
+    let look = this.#appearanceKeys.get(message);
     if (look === undefined) {
       const terms = message.type === 'AppendEntries' ? entrySquaresOf(message.entries).map(({ term }) => term) : [];
-      this.#looks.set(message, (look = [messageKind(message), senderTerm(message), glyphBadgeNumber(message), ...terms].join()));
+      this.#appearanceKeys.set(message, (look = [messageKind(message), senderTerm(message), glyphBadgeNumber(message), ...terms].join()));
     }
     return look;
   }
 
-  #sprite({ message, copyOf }: Envelope, angle: number, held: boolean, offset: Point): HTMLCanvasElement {
+  #createSprite({ message, copyOf }: Envelope, angle: number, held: boolean, offset: Point): HTMLCanvasElement {
     this.#count += 1;
     const reach = messageGlyphRadius(message);
     const half = Math.ceil(Math.max(reach + MARGIN, held ? 16 : 0) * this.ratio);
@@ -122,19 +122,19 @@ export class MessageSprites {
     if (context === null) return sprite;
     context.setTransform(this.ratio, 0, 0, this.ratio, half + offset.x, half + offset.y);
     context.miterLimit = 4;
-    const colours = termColors(senderTerm(message));
+    const colors = termColors(senderTerm(message));
     context.save();
     context.rotate((angle * Math.PI) / 180);
     if (copyOf !== null) this.#paint(context, new Path2D(`M${-reach - 2.5} 0h-5`), { stroke: 'var(--n-6)', width: 1.5, dash: [2, 1] });
     context.translate(reach + 3.5, 0);
-    this.#paint(context, new Path2D(chevronPath), { stroke: colours.line, width: 1.5 });
+    this.#paint(context, new Path2D(chevronPath), { stroke: colors.line, width: 1.5 });
     context.restore();
-    this.#glyph(context, message, colours);
+    this.#drawGlyph(context, message, colors);
     if (held) this.#paint(context, new Path2D(heldMessageRingPath), { stroke: 'var(--n-8)', width: 1.5 });
     return sprite;
   }
 
-  #glyph(context: CanvasRenderingContext2D, message: Message, colours: TermColors): void {
+  #drawGlyph(context: CanvasRenderingContext2D, message: Message, colors: TermColors): void {
     const kind = messageKind(message);
     const number = glyphBadgeNumber(message);
     if (message.type === 'AppendEntries' && number !== null) {
@@ -143,45 +143,45 @@ export class MessageSprites {
         const { fill, line, on } = termColors(term);
         const square = new Path2D();
         square.roundRect(x - 5.5, -x - 5.5, 11, 11, 1.5);
-        this.#paint(context, square, { fill, stroke: stack.length === 1 ? line : GROUND, width: 1 });
-        if (i === stack.length - 1) this.#write(context, number, { x, y: 3.5 - x }, number > 9 ? 8 : 10, on);
+        this.#paint(context, square, { fill, stroke: stack.length === 1 ? line : BACKGROUND, width: 1 });
+        if (i === stack.length - 1) this.#drawNumber(context, number, { x, y: 3.5 - x }, number > 9 ? 8 : 10, on);
       }
       return;
     }
-    const paints = paintsOf(colours);
+    const paints = paintsOf(colors);
     for (const [look, shape] of messageGlyphParts[kind]) {
       const path = new Path2D(typeof shape === 'string' ? shape : undefined);
       if (typeof shape === 'number') path.arc(0, 0, shape, 0, 2 * Math.PI);
       this.#paint(context, path, paints[look]);
     }
     if (number === null) return;
-    this.#write(context, number, { x: kind === 'chunk' ? -0.5 : 3.5, y: 3.8 }, number > 999 ? 7 : number > 99 ? 8 : 10, colours.on);
+    this.#drawNumber(context, number, { x: kind === 'chunk' ? -0.5 : 3.5, y: 3.8 }, number > 999 ? 7 : number > 99 ? 8 : 10, colors.on);
   }
 
   #paint(context: CanvasRenderingContext2D, path: Path2D, { fill, stroke, width, dash = [], opacity = 1 }: Paint): void {
     context.globalAlpha = opacity;
     if (fill !== undefined) {
-      context.fillStyle = this.colour(fill);
+      context.fillStyle = this.resolveColor(fill);
       context.fill(path);
     }
-    context.strokeStyle = this.colour(stroke);
+    context.strokeStyle = this.resolveColor(stroke);
     context.lineWidth = width;
     context.setLineDash(dash);
     context.stroke(path);
     context.globalAlpha = 1;
   }
 
-  #write(context: CanvasRenderingContext2D, number: number, { x, y }: Point, size: number, colour: string): void {
+  #drawNumber(context: CanvasRenderingContext2D, number: number, { x, y }: Point, size: number, color: string): void {
     const token = (name: string): string => getComputedStyle(this.#element).getPropertyValue(name);
     context.font = `${token('--fw-strong')} ${size}px ${token('--font-data')}`;
     context.textAlign = 'center';
-    context.fillStyle = this.colour(colour);
+    context.fillStyle = this.resolveColor(color);
     context.fillText(String(number), x, y);
   }
 }
 
 /** Splits a position into a whole pixel and a sub-pixel offset from 0 to `parts` - 1. */
-function split(px: number, parts: number): [whole: number, subpixel: number] {
+function splitPixel(px: number, parts: number): [whole: number, subpixel: number] {
   const steps = Math.round(px * parts);
   const whole = Math.floor(steps / parts);
   return [whole, steps - whole * parts];

@@ -15,8 +15,8 @@ import { distance, type Point, type Segment } from '../../viz/plane.ts';
 import { messageDragOutcome, type MessageDragOutcome, type MessageTrack } from '../../viz/ring.ts';
 
 const LONG_PRESS_MS = 500;
-const MOVED_PX = 5;
-const SHORTEST_SLICE = 12;
+const DRAG_THRESHOLD_PX = 5;
+const MIN_CUT_LENGTH = 12;
 
 /** A message that the user is dragging. `outcome` is what releasing it at `at` would do. */
 export interface MessageDrag {
@@ -27,12 +27,12 @@ export interface MessageDrag {
 }
 
 /** A cut line that the user is drawing. `line` is the index of the existing line whose end is being moved, or null for a new line. */
-export interface SliceDrag extends Segment {
+export interface CutLineDrag extends Segment {
   readonly line: number | null;
 }
 
 /** The queries that `StageGestures` makes about the stage, and the callbacks through which it reports gestures. */
-export interface GesturePort {
+export interface StageGestureDelegate {
   readonly tool: StageTool;
   /** Converts a point from window px to stage units. */
   toStage(client: Point): Point;
@@ -40,13 +40,13 @@ export interface GesturePort {
   cutLine(index: number): Segment | null;
   /** Returns the message that the canvas draws at a point, or null if there is none. */
   messageAt(point: Point): MessageId | null;
-  grasp(message: MessageId): { readonly envelope: Envelope; readonly track: MessageTrack } | null;
-  click(target: StageTarget, client: Point, alt: boolean): void;
-  menu(target: StageTarget, client: Point): void;
-  slice(slice: SliceDrag): void;
+  findDraggable(message: MessageId): { readonly envelope: Envelope; readonly track: MessageTrack } | null;
+  onClick(target: StageTarget, client: Point, alt: boolean): void;
+  onContextMenu(target: StageTarget, client: Point): void;
+  onCutDrawn(slice: CutLineDrag): void;
   /** Called when the user starts to drag a message. Playback must pause during the drag. */
-  dragStarts(): void;
-  dragEnds(drag: MessageDrag | null): void;
+  onDragStart(): void;
+  onDragEnd(drag: MessageDrag | null): void;
 }
 
 interface Press {
@@ -66,75 +66,75 @@ type StageMouse = MouseEvent<SVGSVGElement>;
  * `showDrag`, so that the stage can draw a preview.
  */
 export class StageGestures {
-  readonly #port: () => GesturePort;
-  readonly #show: (slice: SliceDrag | null, drag: MessageDrag | null) => void;
+  readonly #delegate: () => StageGestureDelegate;
+  readonly #showDrag: (slice: CutLineDrag | null, drag: MessageDrag | null) => void;
   #press: Press | null = null;
-  #slice: SliceDrag | null = null;
+  #slice: CutLineDrag | null = null;
   #drag: MessageDrag | null = null;
 
   /** Takes a function that returns the current delegate, because the stage can render again during a drag. */
-  constructor(port: () => GesturePort, show: (slice: SliceDrag | null, drag: MessageDrag | null) => void) {
-    this.#port = port;
-    this.#show = show;
+  constructor(delegate: () => StageGestureDelegate, showDrag: (slice: CutLineDrag | null, drag: MessageDrag | null) => void) {
+    this.#delegate = delegate;
+    this.#showDrag = showDrag;
   }
 
-  readonly down = (event: StagePointer): void => {
+  readonly pointerDown = (event: StagePointer): void => {
     if (event.button !== 0 || this.#press !== null) return;
-    const target = this.#find(event);
+    const target = this.#findTarget(event);
     const client = clientPoint(event);
     const timer = event.pointerType === 'mouse' ? null : window.setTimeout(() => this.#longPress(), LONG_PRESS_MS);
     this.#press = { pointer: event.pointerId, target, client, alt: event.altKey, timer, moved: false };
-    if (target.kind !== 'node' || this.#port().tool === 'slice') event.currentTarget.setPointerCapture(event.pointerId);
+    if (target.kind !== 'node' || this.#delegate().tool === 'slice') event.currentTarget.setPointerCapture(event.pointerId);
   };
 
-  readonly move = (event: StagePointer): void => {
+  readonly pointerMove = (event: StagePointer): void => {
     const press = this.#press;
     if (press === null || press.pointer !== event.pointerId) return;
     const client = clientPoint(event);
-    const at = this.#port().toStage(client);
+    const at = this.#delegate().toStage(client);
     if (!press.moved) {
-      if (distance(press.client, client) < MOVED_PX) return;
+      if (distance(press.client, client) < DRAG_THRESHOLD_PX) return;
       press.moved = true;
       stopTimer(press);
-      this.#begin(press, at);
+      this.#beginDrag(press, at);
     }
-    if (this.#slice !== null) this.#hold({ ...this.#slice, b: at }, null);
+    if (this.#slice !== null) this.#setDrag({ ...this.#slice, b: at }, null);
     else if (this.#drag !== null) {
       const { envelope, track } = this.#drag;
-      this.#hold(null, { envelope, track, at, outcome: messageDragOutcome(envelope, track, at, this.#port().now()) });
+      this.#setDrag(null, { envelope, track, at, outcome: messageDragOutcome(envelope, track, at, this.#delegate().now()) });
     }
   };
 
-  readonly up = (event: StagePointer): void => {
+  readonly pointerUp = (event: StagePointer): void => {
     const press = this.#press;
     if (press === null || press.pointer !== event.pointerId) return;
     const slice = this.#slice;
     const drag = this.#drag;
     this.#release();
     if (slice !== null) {
-      if (distance(slice.a, slice.b) >= SHORTEST_SLICE) this.#port().slice(slice);
-    } else if (drag !== null) this.#port().dragEnds(drag);
-    else if (!press.moved) this.#port().click(press.target, press.client, press.alt);
+      if (distance(slice.a, slice.b) >= MIN_CUT_LENGTH) this.#delegate().onCutDrawn(slice);
+    } else if (drag !== null) this.#delegate().onDragEnd(drag);
+    else if (!press.moved) this.#delegate().onClick(press.target, press.client, press.alt);
   };
 
   readonly cancel = (): void => {
     const dragged = this.#drag !== null;
     this.#release();
-    if (dragged) this.#port().dragEnds(null);
+    if (dragged) this.#delegate().onDragEnd(null);
   };
 
   readonly contextMenu = (event: StageMouse): void => {
     event.preventDefault();
     this.cancel();
-    const target = this.#find(event);
+    const target = this.#findTarget(event);
     // When opened by keyboard (Menu key or Shift+F10), the menu appears at the focused element.
-    const at = event.button === 2 || event.clientX !== 0 ? clientPoint(event) : middleOf(event.target);
-    if (target.kind !== 'empty') this.#port().menu(target, at);
+    const at = event.button === 2 || event.clientX !== 0 ? clientPoint(event) : elementCenter(event.target);
+    if (target.kind !== 'empty') this.#delegate().onContextMenu(target, at);
   };
 
   /** Handles the clicks of screen readers, which come without pointer events. */
   readonly click = (event: StageMouse): void => {
-    if (event.detail === 0) this.#port().click(targetOf(event.target), middleOf(event.target), event.altKey);
+    if (event.detail === 0) this.#delegate().onClick(stageTargetOf(event.target), elementCenter(event.target), event.altKey);
   };
 
   /** Keeps a mouse click from focusing an element of the stage, so that the page's keyboard shortcuts still work afterwards. */
@@ -148,48 +148,48 @@ export class StageGestures {
     const press = this.#press;
     if (press === null || press.moved) return;
     this.#release();
-    this.#port().menu(press.target, press.client);
+    this.#delegate().onContextMenu(press.target, press.client);
   }
 
   /** Starts a drag, once the pointer has moved too far for a click. */
-  #begin(press: Press, at: Point): void {
+  #beginDrag(press: Press, at: Point): void {
     this.#slice = this.#startOfSlice(press);
     if (this.#slice !== null || press.target.kind !== 'message') return;
-    const grasped = this.#port().grasp(press.target.message);
-    if (grasped === null) return;
-    this.#port().dragStarts();
-    this.#drag = { ...grasped, at, outcome: { kind: 'none' } };
+    const draggable = this.#delegate().findDraggable(press.target.message);
+    if (draggable === null) return;
+    this.#delegate().onDragStart();
+    this.#drag = { ...draggable, at, outcome: { kind: 'none' } };
   }
 
-  #startOfSlice({ target, client, alt }: Press): SliceDrag | null {
-    const port = this.#port();
-    const at = port.toStage(client);
+  #startOfSlice({ target, client, alt }: Press): CutLineDrag | null {
+    const delegate = this.#delegate();
+    const at = delegate.toStage(client);
     if (target.kind === 'handle') {
-      const line = port.cutLine(target.line);
+      const line = delegate.cutLine(target.line);
       return line === null ? null : { a: target.end === 'a' ? line.b : line.a, b: at, line: target.line };
     }
-    const knife = port.tool === 'slice' || (alt && target.kind !== 'message' && target.kind !== 'node');
-    return knife ? { a: at, b: at, line: null } : null;
+    const isCutting = delegate.tool === 'slice' || (alt && target.kind !== 'message' && target.kind !== 'node');
+    return isCutting ? { a: at, b: at, line: null } : null;
   }
 
-  #find(event: StageMouse): StageTarget {
-    const target = targetOf(event.target);
+  #findTarget(event: StageMouse): StageTarget {
+    const target = stageTargetOf(event.target);
     if (target.kind !== 'empty' && target.kind !== 'link') return target;
-    const port = this.#port();
-    const message = port.messageAt(port.toStage(clientPoint(event)));
+    const delegate = this.#delegate();
+    const message = delegate.messageAt(delegate.toStage(clientPoint(event)));
     return message === null ? target : { kind: 'message', message };
   }
 
-  #hold(slice: SliceDrag | null, drag: MessageDrag | null): void {
+  #setDrag(slice: CutLineDrag | null, drag: MessageDrag | null): void {
     this.#slice = slice;
     this.#drag = drag;
-    this.#show(slice, drag);
+    this.#showDrag(slice, drag);
   }
 
   #release(): void {
     if (this.#press !== null) stopTimer(this.#press);
     this.#press = null;
-    if (this.#slice !== null || this.#drag !== null) this.#hold(null, null);
+    if (this.#slice !== null || this.#drag !== null) this.#setDrag(null, null);
   }
 }
 
@@ -202,7 +202,7 @@ function clientPoint({ clientX, clientY }: { clientX: number; clientY: number })
 }
 
 /** Returns the centre of an element in window coordinates. */
-export function middleOf(target: EventTarget | null): Point {
+export function elementCenter(target: EventTarget | null): Point {
   if (!(target instanceof Element)) return { x: 0, y: 0 };
   const { left, top, width, height } = target.getBoundingClientRect();
   return { x: left + width / 2, y: top + height / 2 };
@@ -223,7 +223,7 @@ export type StageTarget =
   | { readonly kind: 'empty' };
 
 /** Identifies the element of the stage that a DOM element belongs to, from the data attributes of it and its ancestors. */
-export function targetOf(element: EventTarget | null): StageTarget {
+export function stageTargetOf(element: EventTarget | null): StageTarget {
   if (!(element instanceof Element)) return { kind: 'empty' };
   if (element.closest('[data-requests]') !== null) return { kind: 'requests' };
   const marked = element.closest<SVGElement>('[data-message],[data-node],[data-handle],[data-link],[data-client]');

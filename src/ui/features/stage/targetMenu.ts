@@ -10,19 +10,19 @@ import { showHistory } from '../../state/clusterActs.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { bothDirections } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/plane.ts';
-import type { useCuts } from './CutLines.tsx';
-import { linkMenu, type MenuTools, messageMenu, nodeMenu, type StageMenu } from './menus.ts';
+import type { useCutLines } from './CutLines.tsx';
+import { buildLinkMenu, type NodeMenuContext, buildMessageMenu, buildNodeMenu, type StageMenu } from './menus.ts';
 import type { StageTarget } from './stageGestures.ts';
 
 interface MenuScene {
-  readonly cuts: ReturnType<typeof useCuts>;
+  readonly cuts: ReturnType<typeof useCutLines>;
   openMenu(menu: StageMenu): void;
 }
 
 interface MenuContext {
   readonly page: Page;
   readonly cluster: Cluster;
-  readonly words: MenuTools['words'];
+  readonly words: NodeMenuContext['words'];
   readonly scene: MenuScene;
 }
 
@@ -30,27 +30,33 @@ interface MenuContext {
  * Opens the context menu for a node, client, message, link or cut line at a point of the window. Does nothing for a target
  * without a menu.
  */
-export function openTargetMenu({ page, cluster, words, scene }: MenuContext, target: StageTarget, at: Point): void {
+export function openStageContextMenu({ page, cluster, words, scene }: MenuContext, target: StageTarget, at: Point): void {
   // Open a follow-up menu one frame later, after the first has closed and restored the focus.
-  const openNext: MenuTools['openNext'] = (label, entries) => frameLoop.onFrame('dom', () => scene.openMenu({ at, label, entries }));
+  const openNext: NodeMenuContext['openNext'] = (label, entries) => frameLoop.onFrame('dom', () => scene.openMenu({ at, label, entries }));
   const menu = menuFor(page, cluster, target, scene, { words, openNext, sendTo: (node) => sendTo(page, cluster, node) });
   if (menu !== null) scene.openMenu({ at, ...menu });
 }
 
-function menuFor(page: Page, cluster: Cluster, target: StageTarget, { cuts }: MenuScene, tools: MenuTools): Omit<StageMenu, 'at'> | null {
+function menuFor(
+  page: Page,
+  cluster: Cluster,
+  target: StageTarget,
+  { cuts }: MenuScene,
+  tools: NodeMenuContext,
+): Omit<StageMenu, 'at'> | null {
   const { frame } = cluster.store.getState();
   const { stage } = tools.words;
   const { menu, reasons } = stage;
   switch (target.kind) {
     case 'node': {
       const node = frame.nodes.find(({ id }) => id === target.node);
-      return node === undefined ? null : { label: menu.ofNode(node.id), entries: nodeMenu(page, cluster, node, tools) };
+      return node === undefined ? null : { label: menu.ofNode(node.id), entries: buildNodeMenu(page, cluster, node, tools) };
     }
     case 'client': {
-      const acting = frame.clients.some(({ id, phase }) => id === target.client && phase !== 'stopped');
+      const isActive = frame.clients.some(({ id, phase }) => id === target.client && phase !== 'stopped');
       const stop = {
         label: menu.stop,
-        disabledReason: acting ? null : reasons.stopped,
+        disabledReason: isActive ? null : reasons.stopped,
         run: () => void cluster.command({ type: 'stopClient', client: target.client }),
       };
       return {
@@ -60,13 +66,13 @@ function menuFor(page: Page, cluster: Cluster, target: StageTarget, { cuts }: Me
     }
     case 'message': {
       const envelope = frame.inFlight.find(({ id }) => id === target.message);
-      return envelope === undefined ? null : { label: menu.ofMessage, entries: messageMenu(cluster, stage, envelope) };
+      return envelope === undefined ? null : { label: menu.ofMessage, entries: buildMessageMenu(cluster, stage, envelope) };
     }
     case 'link': {
       const link = cuts.links.find(({ key }) => key === target.key);
       return link === undefined
         ? null
-        : { label: menu.ofLink(link.a, link.b), entries: linkMenu(cluster, stage, link, cuts.cut.get(link.key) ?? null) };
+        : { label: menu.ofLink(link.a, link.b), entries: buildLinkMenu(cluster, stage, link, cuts.cut.get(link.key) ?? null) };
     }
     case 'handle':
       return {

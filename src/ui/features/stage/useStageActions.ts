@@ -13,21 +13,21 @@ import { hurry } from '../../state/storyWalk.ts';
 import { bothDirections, linksCrossedBy, type CutState, type NodePair } from '../../viz/cutLines.ts';
 import { findNearestWithin, type Point } from '../../viz/plane.ts';
 import { pointOnTrack, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
-import type { useCuts } from './CutLines.tsx';
+import type { useCutLines } from './CutLines.tsx';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';
 import type { StageMenu } from './menus.ts';
-import type { GesturePort, MessageDrag, SliceDrag, StageTarget } from './stageGestures.ts';
+import type { StageGestureDelegate, MessageDrag, CutLineDrag, StageTarget } from './stageGestures.ts';
 
 /** The hit radius of a message on the canvas, for a mouse and for touch. Matches the SVG values in Message.module.css. */
-const CANVAS_REACH = { fine: 12, coarse: 22 };
+const CANVAS_HIT_RADIUS = { fine: 12, coarse: 22 };
 
 /** The current layout and state of the stage, as needed to interpret a gesture. */
 export interface StageScene {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly geometry: StageGeometry;
-  readonly ways: LinkTracks;
-  readonly cuts: ReturnType<typeof useCuts>;
-  readonly standing: ReadonlyMap<number, number>;
+  readonly tracks: LinkTracks;
+  readonly cuts: ReturnType<typeof useCutLines>;
+  readonly stationary: ReadonlyMap<number, number>;
   readonly onCanvas: boolean;
   /** If set, a click on a working link selects it for the inspector instead of opening its menu. The menu then needs a right-click. */
   readonly explainsLinks: boolean;
@@ -36,12 +36,12 @@ export interface StageScene {
 }
 
 /** Returns the delegate that carries out the gestures recognised by `StageGestures`. */
-export function useStageActions(scene: StageScene): GesturePort {
+export function useStageActions(scene: StageScene): StageGestureDelegate {
   const page = usePage();
   const cluster = useCluster();
   const words = useWords();
   const resume = useRef(false);
-  const { geometry, ways, cuts, tool } = scene;
+  const { geometry, tracks, cuts, tool } = scene;
   const inFlight = (id: MessageId) => cluster.store.getState().frame.inFlight.find((envelope) => envelope.id === id);
 
   const toStage = ({ x, y }: Point): Point => {
@@ -54,20 +54,22 @@ export function useStageActions(scene: StageScene): GesturePort {
     if (!scene.onCanvas) return null;
     const now = page.clock.now();
     const marks = cluster.store.getState().frame.inFlight.flatMap((envelope) => {
-      const way = linkTrackOf(ways, envelope.message);
-      return way === null
+      const linkTrack = linkTrackOf(tracks, envelope.message);
+      return linkTrack === null
         ? []
-        : [[envelope.id, pointOnTrack(way.track, scene.standing.get(envelope.id) ?? messageProgressAt(envelope, now))] as const];
+        : [[envelope.id, pointOnTrack(linkTrack.track, scene.stationary.get(envelope.id) ?? messageProgressAt(envelope, now))] as const];
     });
-    return findNearestWithin(point, marks, matchMedia('(pointer: coarse)').matches ? CANVAS_REACH.coarse : CANVAS_REACH.fine);
+    return findNearestWithin(point, marks, matchMedia('(pointer: coarse)').matches ? CANVAS_HIT_RADIUS.coarse : CANVAS_HIT_RADIUS.fine);
   };
 
   const menu = (target: StageTarget, at: Point) =>
-    void import('./targetMenu.ts').then(({ openTargetMenu }) => openTargetMenu({ page, cluster, words, scene }, target, at));
+    void import('./targetMenu.ts').then(({ openStageContextMenu: openTargetMenu }) =>
+      openTargetMenu({ page, cluster, words, scene }, target, at),
+    );
 
-  const slice = (drawn: SliceDrag) => {
+  const slice = (drawn: CutLineDrag) => {
     const before = drawn.line === null ? null : (cuts.picture.lines[drawn.line] ?? null);
-    const commands = sliceCommands(cuts.links, cuts.cut, linksCrossedBy(drawn, cuts.links), before?.crosses ?? []);
+    const commands = commandsForCutLine(cuts.links, cuts.cut, linksCrossedBy(drawn, cuts.links), before?.crosses ?? []);
     if (commands.length > 0 || before !== null) cuts.remember({ a: drawn.a, b: drawn.b }, before);
     for (const command of commands) void cluster.command(command);
     if (tool === 'slice') page.setTool('select');
@@ -79,28 +81,28 @@ export function useStageActions(scene: StageScene): GesturePort {
     now: () => page.clock.now(),
     cutLine: (index) => cuts.picture.lines[index] ?? null,
     messageAt,
-    grasp: (id) => {
+    findDraggable: (id) => {
       const envelope = inFlight(id);
-      const way = envelope === undefined ? null : linkTrackOf(ways, envelope.message);
-      return envelope === undefined || way === null ? null : { envelope, track: way.track };
+      const linkTrack = envelope === undefined ? null : linkTrackOf(tracks, envelope.message);
+      return envelope === undefined || linkTrack === null ? null : { envelope, track: linkTrack.track };
     },
-    click: (target, at, alt) => {
-      if (!hurry(page)) clicked(cluster, target, alt, scene, () => menu(target, at));
+    onClick: (target, at, alt) => {
+      if (!hurry(page)) handleClick(cluster, target, alt, scene, () => menu(target, at));
     },
-    menu,
-    slice,
-    dragStarts: () => {
+    onContextMenu: menu,
+    onCutDrawn: slice,
+    onDragStart: () => {
       resume.current = page.store.getState().playing;
       page.pause();
     },
-    dragEnds: (drag) => {
-      letGo(cluster, drag);
+    onDragEnd: (drag) => {
+      finishMessageDrag(cluster, drag);
       if (resume.current) page.play();
     },
   };
 }
 
-function clicked(
+function handleClick(
   cluster: Cluster,
   target: StageTarget,
   alt: boolean,
@@ -138,7 +140,7 @@ function clicked(
   }
 }
 
-function letGo(cluster: Cluster, drag: MessageDrag | null): void {
+function finishMessageDrag(cluster: Cluster, drag: MessageDrag | null): void {
   if (drag === null) return;
   const { envelope, outcome } = drag;
   if (outcome.kind === 'drop') void cluster.command({ type: 'drop', message: envelope.id });
@@ -149,7 +151,7 @@ function letGo(cluster: Cluster, drag: MessageDrag | null): void {
  * Returns the commands for a cut line that the user has drawn or moved. Newly crossed links are cut in both directions. Links in
  * `before`, which the line crossed before it was moved, are healed if it no longer crosses them.
  */
-export function sliceCommands(
+export function commandsForCutLine(
   links: readonly NodePair[],
   cut: ReadonlyMap<string, CutState>,
   crossed: readonly string[],

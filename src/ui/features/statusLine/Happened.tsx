@@ -23,12 +23,12 @@ import { showTab, violationHere } from '../../state/uiStore.ts';
 import styles from './StatusLine.module.css';
 
 /** How long playback must run without an event before skipping is offered, in real ms. */
-const WAITED_MS = 3000;
+const IDLE_BEFORE_SKIP_MS = 3000;
 /** Skipping is offered only if the next event is still at least this far away, in real ms. */
-const WORTH_MS = 1500;
+const MIN_SKIPPED_MS = 1500;
 
 /** Renders a button that skips to the next event. It appears only during playback, when nothing has happened for a while. */
-export function SkipWait() {
+export function SkipWaitButton() {
   const page = usePage();
   const { store } = useCluster();
   const words = useWords().statusLine.skip;
@@ -46,12 +46,12 @@ export function SkipWait() {
 }
 
 function isLongWait({ playing, speed }: PageState, { frame: { time, nextEventAt } }: ClusterState, now: VirtualMs): boolean {
-  return playing && nextEventAt !== null && (now - time) / speed >= WAITED_MS && (nextEventAt - now) / speed >= WORTH_MS;
+  return playing && nextEventAt !== null && (now - time) / speed >= IDLE_BEFORE_SKIP_MS && (nextEventAt - now) / speed >= MIN_SKIPPED_MS;
 }
 
-const QUIET_MS = 1000;
+const ANNOUNCE_INTERVAL_MS = 1000;
 
-function atPlayhead({ events, frame }: ClusterState): TraceEvent | null {
+function eventAtPlayhead({ events, frame }: ClusterState): TraceEvent | null {
   return eventAt(events, frame.eventCount);
 }
 
@@ -59,10 +59,10 @@ function atPlayhead({ events, frame }: ClusterState): TraceEvent | null {
  * Describes the event at the playhead in a sentence, with the rule that decided it, its cause, and a button that opens it in the
  * inspector. `touch` selects the compact form for phones.
  */
-export function Happened({ touch }: { touch: boolean }) {
+export function CurrentEventSummary({ touch }: { touch: boolean }) {
   const cluster = useCluster();
   const words = useAllWords();
-  const event = useClusterState(atPlayhead);
+  const event = useClusterState(eventAtPlayhead);
   const asked = useClusterState(isLessonQuestionOpen);
   const playing = usePageState((state) => state.playing);
   const why = (id: EventId) => () => {
@@ -71,12 +71,12 @@ export function Happened({ touch }: { touch: boolean }) {
   };
   if (event === null || asked) {
     return touch ? (
-      <SkipWait />
+      <SkipWaitButton />
     ) : (
       <div className={styles.line} role="group" aria-label={words.statusLine.label}>
         <span className={`${styles.sentence} clip`}>{asked ? words.statusLine.asked : words.statusLine.nothingYet}</span>
         <span className={styles.space} />
-        <SkipWait />
+        <SkipWaitButton />
       </div>
     );
   }
@@ -86,7 +86,7 @@ export function Happened({ touch }: { touch: boolean }) {
     sections,
   } = words.why.format(explainEvent([], event));
   // During playback, screen readers announce the headline instead.
-  const spoken = playing ? null : <LiveAnnouncement text={plainText(answer)} minIntervalMs={QUIET_MS} />;
+  const spoken = playing ? null : <LiveAnnouncement text={plainText(answer)} minIntervalMs={ANNOUNCE_INTERVAL_MS} />;
   if (touch) {
     return (
       <div className={styles.strip}>
@@ -105,21 +105,21 @@ export function Happened({ touch }: { touch: boolean }) {
             {words.app.why} <ChevronRight size={14} aria-hidden />
           </span>
         </button>
-        <SkipWait />
+        <SkipWaitButton />
         {spoken}
       </div>
     );
   }
   return (
     <div className={styles.line} role="group" aria-label={words.statusLine.label}>
-      <Actor event={event} />
+      <ActingNodeIcon event={event} />
       <FoldedViolation />
       <span className={`${styles.sentence} clip`} title={plainText(answer)}>
         <RichTextView text={answer} />
       </span>
       <PaperSectionTag sections={sections} />
       <span className={styles.space} />
-      <SkipWait />
+      <SkipWaitButton />
       <Cause event={event} />
       <Button look="quiet" title={words.statusLine.whyTitle} onClick={why(event.id)}>
         {words.app.why} <Kbd>W</Kbd>
@@ -130,7 +130,7 @@ export function Happened({ touch }: { touch: boolean }) {
 }
 
 /** Renders the current role icon of the node at which the event happened. */
-function Actor({ event: { node: id } }: { event: TraceEvent }) {
+function ActingNodeIcon({ event: { node: id } }: { event: TraceEvent }) {
   const node = useClusterState(({ frame }) => (id === null ? null : findNode(frame, id)));
   const old = useClusterState(({ frame }) => node !== null && isStaleLeader(node, frame));
   return node === null ? null : <RoleIcon node={node} oldLeader={old} />;

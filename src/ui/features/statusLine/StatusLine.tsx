@@ -16,29 +16,29 @@ import styles from './StatusLine.module.css';
 
 // One of the three ways to start that a first-time visitor is offered.
 
-type InvitationWay = keyof FirstWords['statusLine']['invitation']['ways'];
-const ways: readonly InvitationWay[] = ['election', 'oldLeader', 'breakIt'];
+type InvitationChoice = keyof FirstWords['statusLine']['invitation']['ways'];
+const invitationChoices: readonly InvitationChoice[] = ['election', 'oldLeader', 'breakIt'];
 
-async function takeWay(page: Page, words: FirstWords, way: InvitationWay): Promise<void> {
+async function startWith(page: Page, words: FirstWords, way: InvitationChoice): Promise<void> {
   if (way === 'oldLeader') {
     endInvitation();
     await openOffered(page, words, { scenario: 'old-leader-returns' });
     return;
   }
-  await atBeginning(page);
+  await ensureFreshRun(page);
   endInvitation();
   // For "break it", skip ahead to the first election, because there is nothing to break without a leader.
   if (way === 'election' || (await page.stepTo('election'))) page.play();
 }
 
 /** Starts a new run, unless the current one is free play in which nothing has happened yet. */
-async function atBeginning(page: Page): Promise<void> {
+async function ensureFreshRun(page: Page): Promise<void> {
   const { story, frame } = page.first.store.getState();
   if (story !== null || frame.endEvents > 0) await page.newRun(firstVisitSetup);
 }
 
 /** Offers a first-time visitor three ways to start: watch an election, see an old leader return, or break the cluster. */
-export function Invitation() {
+export function FirstVisitInvitation() {
   const page = usePage();
   const all = useWords();
   const words = all.statusLine.invitation;
@@ -47,11 +47,11 @@ export function Invitation() {
       <p className={styles.head}>
         <strong>{words.label}</strong> <span>{words.or}</span>
       </p>
-      {ways.map((way) => {
+      {invitationChoices.map((way) => {
         const { name, sentence, length } = words.ways[way];
         return (
-          <button key={way} type="button" className={styles.way} onClick={() => void takeWay(page, all, way)}>
-            <WayPicture way={way} />
+          <button key={way} type="button" className={styles.way} onClick={() => void startWith(page, all, way)}>
+            <ChoiceIllustration way={way} />
             <span className={styles.text}>
               <strong className="clip">{name}</strong>
               <span className={`${styles.invitationSentence} clip`}>{sentence}</span>
@@ -82,7 +82,7 @@ function Disc({ x, y, is, term }: { x: number; y: number; is: 'leader' | 'candid
 const grey = { fill: 'none', stroke: 'var(--n-5)', strokeWidth: 1.25 };
 const links = 'M36 11 12 38M36 11 60 38M20 38H52';
 
-const pictures: Record<InvitationWay, ReactNode> = {
+const pictures: Record<InvitationChoice, ReactNode> = {
   election: (
     <>
       <path d={links} stroke="var(--n-3)" />
@@ -118,7 +118,7 @@ const pictures: Record<InvitationWay, ReactNode> = {
 };
 
 /** Draws the 72 × 48 px illustration for one way to start, using the stage's symbols. */
-function WayPicture({ way }: { way: InvitationWay }) {
+function ChoiceIllustration({ way }: { way: InvitationChoice }) {
   return (
     <svg className={styles.picture} width="72" height="48" viewBox="0 0 72 48" aria-hidden>
       {pictures[way]}
@@ -128,9 +128,9 @@ function WayPicture({ way }: { way: InvitationWay }) {
 
 // The first paint has no event to describe, so these components are in a later chunk. It is requested at once, to be ready for
 // the first event.
-const happened = import('./Happened.tsx');
+const currentEventModule = import('./Happened.tsx');
 const violationBar = import('./Happened.tsx');
-const Happened = lazyComponent(async () => (await happened).Happened);
+const CurrentEventSummary = lazyComponent(async () => (await currentEventModule).CurrentEventSummary);
 const ViolationBar = lazyComponent(async () => (await violationBar).ViolationBar);
 
 /** Returns what the status line shows for this cluster: the first-visit invitation, a violation, or the current event. */
@@ -147,18 +147,24 @@ export function useStatusKind(): StatusKind {
  */
 export function StatusLine({ place = 'row' }: { place?: 'row' | 'half' | 'phone' }) {
   const kind = useStatusKind();
-  useBegun();
+  useDismissInvitation();
   return (
     <div className={styles.status} data-slot={kind} data-place={place}>
       <Suspense fallback={<LoadingFallback />}>
-        {kind === 'invitation' ? <Invitation /> : kind === 'violation' ? <ViolationBar /> : <Happened touch={place === 'phone'} />}
+        {kind === 'invitation' ? (
+          <FirstVisitInvitation />
+        ) : kind === 'violation' ? (
+          <ViolationBar />
+        ) : (
+          <CurrentEventSummary touch={place === 'phone'} />
+        )}
       </Suspense>
     </div>
   );
 }
 
 /** Dismisses the first-visit invitation as soon as the user has started in any other way. */
-function useBegun(): void {
+function useDismissInvitation(): void {
   const playing = usePageState((state) => state.playing);
   const begun = useClusterState(({ story, frame }) => story !== null || frame.eventCount > 0);
   useEffect(() => {

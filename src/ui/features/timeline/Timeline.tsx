@@ -17,13 +17,13 @@ import { timelineOf, useNodesFrame } from '../../state/timelineStore.ts';
 import { useBox } from '../../state/useBox.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
 import { type LaneLayout, layoutLanes } from '../../viz/lanePicture.ts';
-import { paint } from './paintTimeline.ts';
+import { paintTimeline } from './paintTimeline.ts';
 import { TimelineController } from './timelineController.ts';
-import { SceneMaker, spansInView, type TimelineView, viewAt } from './timelineScene.ts';
+import { TimelineSceneBuilder, visibleTimelineRanges, type TimelineView, createTimelineView } from './timelineScene.ts';
 import styles from './Timeline.module.css';
 
 /** Renders each node's name and current role icon at the left end of its lane. */
-function LaneHeads({ layout }: { layout: LaneLayout }) {
+function LaneLabels({ layout }: { layout: LaneLayout }) {
   const cluster = useCluster();
   const words = useAllWords().timeline;
   const frame = useNodesFrame();
@@ -73,11 +73,11 @@ function Summary({ id }: { id: string }) {
   );
 }
 
-const STEP = 1.5;
+const ZOOM_STEP = 1.5;
 
 // TimelinePicture.tsx gets the parts that it needs from this module. Importing them separately would split this chunk.
 
-export { LaneHeads };
+export { LaneLabels as LaneHeads };
 
 /** Renders the timeline: each node's roles and terms over time, and the messages between the nodes. */
 export function Timeline() {
@@ -85,7 +85,7 @@ export function Timeline() {
   const cluster = useCluster();
   const words = useAllWords();
   const lanes = useClusterState(() => timelineOf(cluster).lanes.length);
-  const told = useClusterState(({ story }) => story !== null && !story.changed && story.chapters.length > 0);
+  const hasChapters = useClusterState(({ story }) => story !== null && !story.changed && story.chapters.length > 0);
   const root = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const surface = useRef<HTMLDivElement>(null);
@@ -95,7 +95,7 @@ export function Timeline() {
   const controller = useRef<TimelineController | null>(null);
   const described = useId();
   const box = useBox(root);
-  const layout = useMemo(() => (box === null ? null : layoutLanes(box.width, box.height, lanes, told)), [box, lanes, told]);
+  const layout = useMemo(() => (box === null ? null : layoutLanes(box.width, box.height, lanes, hasChapters)), [box, lanes, hasChapters]);
   const ready = layout !== null;
 
   useEffect(() => {
@@ -130,8 +130,8 @@ export function Timeline() {
 
   const onKey = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    if (event.key === '+' || event.key === '=') controller.current?.zoomBy(STEP);
-    else if (event.key === '-') controller.current?.zoomBy(1 / STEP);
+    if (event.key === '+' || event.key === '=') controller.current?.zoomBy(ZOOM_STEP);
+    else if (event.key === '-') controller.current?.zoomBy(1 / ZOOM_STEP);
     else if (event.key === '0') controller.current?.fit();
     else return;
     event.preventDefault();
@@ -163,7 +163,7 @@ export function Timeline() {
             aria-valuenow={0}
           />
         </div>
-        {ready && <LaneHeads layout={layout} />}
+        {ready && <LaneLabels layout={layout} />}
         <ZoomButtons zoomBy={(factor) => controller.current?.zoomBy(factor)} />
         <div ref={tip} className={styles.tip} hidden aria-hidden>
           <span className={styles.when} />
@@ -182,10 +182,10 @@ function ZoomButtons({ zoomBy }: { zoomBy: (factor: number) => void }) {
   const words = useAllWords().timeline;
   return (
     <div className={styles.zoom}>
-      <button type="button" aria-label={words.zoomOut} title={words.zoomOutTitle} onClick={() => zoomBy(1 / STEP)}>
+      <button type="button" aria-label={words.zoomOut} title={words.zoomOutTitle} onClick={() => zoomBy(1 / ZOOM_STEP)}>
         <Minus size={13} />
       </button>
-      <button type="button" aria-label={words.zoomIn} title={words.zoomInTitle} onClick={() => zoomBy(STEP)}>
+      <button type="button" aria-label={words.zoomIn} title={words.zoomInTitle} onClick={() => zoomBy(ZOOM_STEP)}>
         <Plus size={13} />
       </button>
     </div>
@@ -196,10 +196,10 @@ function ZoomButtons({ zoomBy }: { zoomBy: (factor: number) => void }) {
  * An exported image covers at least this fraction of the range shown on the page, so that a run that has just begun isn't
  * stretched across the whole width.
  */
-const LEAST = 0.3;
+const MIN_EXPORTED_FRACTION = 0.3;
 
 /** Returns the lane layout for an exported image of the timeline with the given size in px. */
-export function pictureLayout(cluster: Cluster, width: number, height: number): LaneLayout {
+export function timelineImageLayout(cluster: Cluster, width: number, height: number): LaneLayout {
   const { story } = cluster.store.getState();
   return layoutLanes(width, height, timelineOf(cluster).lanes.length, story !== null && !story.changed && story.chapters.length > 0);
 }
@@ -208,8 +208,8 @@ export function pictureLayout(cluster: Cluster, width: number, height: number): 
  * Draws the timeline once into any drawing context, for export as an image. Covers the range that the page is showing, or the
  * whole run if the page shows no timeline.
  */
-export function drawOn(
-  pen: DrawingContext,
+export function drawTimelineImage(
+  ctx: DrawingContext,
   palette: CanvasPalette,
   cluster: Cluster,
   layout: LaneLayout,
@@ -218,21 +218,21 @@ export function drawOn(
 ): void {
   const cursor = cursorAxisPosition(cluster.store.getState(), now);
   const widthOf = (label: string): number => {
-    pen.font = `11px ${palette.fontUi}`;
-    return pen.measureText(label).width;
+    ctx.font = `11px ${palette.fontUi}`;
+    return ctx.measureText(label).width;
   };
-  paint(
-    { ctx: pen, palette, seen: new Set(), words },
-    new SceneMaker(cluster, words).make(layout, viewOf(cluster, layout, cursor), cursor, widthOf),
+  paintTimeline(
+    { ctx, palette, seen: new Set(), words },
+    new TimelineSceneBuilder(cluster, words).build(layout, imageViewOf(cluster, layout, cursor), cursor, widthOf),
   );
 }
 
 /** Returns the range for an exported image. Most of the empty space after the end of the run is cut off. */
-function viewOf(cluster: Cluster, layout: LaneLayout, cursor: number): TimelineView {
+function imageViewOf(cluster: Cluster, layout: LaneLayout, cursor: number): TimelineView {
   const end = Math.max(recordedEndPosition(cluster.store.getState()), cursor);
   const start = timelineOf(cluster).start;
-  const [from, latest] = spansInView.get(cluster) ?? [start, Math.max(end, start + 1)];
-  const to = Math.min(latest, from + Math.max(LEAST * (latest - from), 1.04 * (end - from)));
+  const [from, latest] = visibleTimelineRanges.get(cluster) ?? [start, Math.max(end, start + 1)];
+  const to = Math.min(latest, from + Math.max(MIN_EXPORTED_FRACTION * (latest - from), 1.04 * (end - from)));
   const k = (layout.right - layout.left) / (to - from);
-  return viewAt(k, layout.left - from * k);
+  return createTimelineView(k, layout.left - from * k);
 }

@@ -14,52 +14,52 @@ import {
   ELECTION_MARK_OFFSET,
 } from '../../viz/lanePicture.ts';
 import {
-  fitLabel,
-  inSight,
-  LABEL_GAP,
+  truncateFlagLabel,
+  isInView,
+  FLAG_LABEL_GAP,
   laneY,
   type PlacedFlag,
-  type TimelineBrush,
+  type TimelinePaintContext,
   type TimelineScene,
-  violationAt,
+  violationPosition,
 } from './timelineScene.ts';
 
-const COMMIT_ROOM = 3;
+const COMMIT_GAP = 3;
 
 /** Paints all marks on the timeline's lanes: commits, milestones, crashes and restarts, elections and violations. */
-export function paintMarks(brush: TimelineBrush, scene: TimelineScene): void {
-  paintCommits(brush, scene);
-  paintMilestones(brush, scene);
-  paintStatus(brush, scene);
-  paintElections(brush, scene);
-  paintViolations(brush, scene);
+export function paintMarks(paintContext: TimelinePaintContext, scene: TimelineScene): void {
+  paintCommits(paintContext, scene);
+  paintMilestones(paintContext, scene);
+  paintStatus(paintContext, scene);
+  paintElections(paintContext, scene);
+  paintViolations(paintContext, scene);
 }
 
 /** Returns the label for an advance of the commit index from `from` to `to`: `18` for one entry, or `16–18` for several. */
-export function commitLabel(from: number, to: number): string {
+export function formatCommitRange(from: number, to: number): string {
   return to - from > 1 ? `${from + 1}–${to}` : String(to);
 }
 
 /** Returns half the width of the box around a commit label, in px. */
-export function commitHalf(label: string): number {
+export function commitBoxHalfWidth(label: string): number {
   return label.length * 3.1 + 2.5;
 }
 
-function paintCommits({ ctx, palette, seen }: TimelineBrush, scene: TimelineScene): void {
+function paintCommits({ ctx, palette, seen }: TimelinePaintContext, scene: TimelineScene): void {
   const ends = new Map<number, number>();
   const half = Math.min(7, scene.layout.pitch / 2 - 0.5);
   ctx.font = `600 10px ${palette.fontData}`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   for (const commit of scene.timeline.commits) {
-    const label = commitLabel(commit.from, commit.to);
-    const wide = commitHalf(label);
+    const label = formatCommitRange(commit.from, commit.to);
+    const wide = commitBoxHalfWidth(label);
     const px = scene.view.applyX(commit.at);
     // Skip a box that would overlap the previous one. Decide this before checking visibility, so that panning doesn't change
     // which boxes are shown.
-    if (px - wide < (ends.get(commit.lane) ?? -Infinity) + COMMIT_ROOM) continue;
+    if (px - wide < (ends.get(commit.lane) ?? -Infinity) + COMMIT_GAP) continue;
     ends.set(commit.lane, px + wide);
-    if (!inSight(scene, commit.at, wide)) continue;
+    if (!isInView(scene, commit.at, wide)) continue;
     seen.add('commit');
     const { fill, on } = canvasColorsOf(palette, commit.term);
     const y = laneY(scene, commit.lane);
@@ -72,16 +72,16 @@ function paintCommits({ ctx, palette, seen }: TimelineBrush, scene: TimelineScen
   }
 }
 
-function paintStatus({ ctx, palette, seen }: TimelineBrush, scene: TimelineScene): void {
+function paintStatus({ ctx, palette, seen }: TimelinePaintContext, scene: TimelineScene): void {
   for (const mark of scene.timeline.status) {
-    if (!inSight(scene, mark.at)) continue;
+    if (!isInView(scene, mark.at)) continue;
     paintStatusMark({ ctx, palette }, mark.kind, scene.view.applyX(mark.at), laneY(scene, mark.lane));
     if (mark.kind === 'crash' || mark.kind === 'stopped') seen.add('crash');
     if (mark.kind === 'restart') seen.add('restart');
   }
 }
 
-function paintElections({ ctx, palette, seen, words }: TimelineBrush, scene: TimelineScene): void {
+function paintElections({ ctx, palette, seen, words }: TimelinePaintContext, scene: TimelineScene): void {
   const { elections } = scene.timeline;
   const ends = new Map<number, number>();
   ctx.font = `600 11px ${palette.fontUi}`;
@@ -94,9 +94,9 @@ function paintElections({ ctx, palette, seen, words }: TimelineBrush, scene: Tim
     // In the first lane there is space to the right of the triangle. In the others, the vote requests fan out there.
     const onRight = lane === 0 || (at - scene.timeline.start) * scene.view.k < width + 10;
     const from = onRight ? px + 8 : px - 7 - width;
-    const labelled = from > (ends.get(lane) ?? -Infinity) + 4 && !(onRight && nextTriangle(scene, i, from + width + 7));
+    const labelled = from > (ends.get(lane) ?? -Infinity) + 4 && !(onRight && hasElectionBefore(scene, i, from + width + 7));
     ends.set(lane, labelled && onRight ? from + width : px + 5);
-    if (!inSight(scene, at, width + 10)) continue;
+    if (!isInView(scene, at, width + 10)) continue;
     seen.add('election');
     const top = laneY(scene, lane) - ELECTION_MARK_OFFSET;
     paintElectionMark({ ctx, palette }, px, top, palette.foreground);
@@ -107,17 +107,17 @@ function paintElections({ ctx, palette, seen, words }: TimelineBrush, scene: Tim
 }
 
 /** Returns whether the lane of election `i` has another election triangle before `px`. A label reaching that far would overlap it. */
-function nextTriangle({ timeline: { elections }, view }: TimelineScene, i: number, px: number): boolean {
+function hasElectionBefore({ timeline: { elections }, view }: TimelineScene, i: number, px: number): boolean {
   for (let k = i + 1; view.applyX(elections[k]?.at ?? Infinity) < px; k += 1) {
     if (elections[k]?.lane === elections[i]?.lane) return true;
   }
   return false;
 }
 
-function paintViolations({ ctx, palette, seen }: TimelineBrush, scene: TimelineScene): void {
+function paintViolations({ ctx, palette, seen }: TimelinePaintContext, scene: TimelineScene): void {
   for (const violation of scene.violations) {
-    const at = violationAt(scene, violation);
-    if (!inSight(scene, at)) continue;
+    const at = violationPosition(scene, violation);
+    if (!isInView(scene, at)) continue;
     seen.add('violation');
     paintViolation({ ctx, palette }, scene.layout, scene.view.applyX(at));
   }
@@ -125,13 +125,13 @@ function paintViolations({ ctx, palette, seen }: TimelineBrush, scene: TimelineS
 }
 
 /** Paints the violations that the run will reach after the playhead, as a hollow triangle with a dotted line. */
-function paintViolationsAhead({ ctx, palette }: Pick<TimelineBrush, 'ctx' | 'palette'>, scene: TimelineScene): void {
+function paintViolationsAhead({ ctx, palette }: Pick<TimelinePaintContext, 'ctx' | 'palette'>, scene: TimelineScene): void {
   const { lanesTop, lanesBottom } = scene.layout;
   ctx.strokeStyle = palette.error;
   ctx.lineWidth = 1.25;
   for (const violation of scene.violationsAhead) {
-    const at = violationAt(scene, violation);
-    if (!inSight(scene, at)) continue;
+    const at = violationPosition(scene, violation);
+    if (!isInView(scene, at)) continue;
     const px = Math.round(scene.view.applyX(at)) + 0.5;
     ctx.beginPath();
     ctx.moveTo(px - 4.5, lanesTop + 0.5);
@@ -149,10 +149,10 @@ function paintViolationsAhead({ ctx, palette }: Pick<TimelineBrush, 'ctx' | 'pal
 }
 
 /** The distance from a lane to the centre of a mark above it, in px. */
-const ABOVE = 8;
-const ROOM = 3;
+const MARK_OFFSET = 8;
+const MILESTONE_GAP = 3;
 
-const keyOf: Record<MilestoneMark['kind'], MarkKind> = {
+const legendKinds: Record<MilestoneMark['kind'], MarkKind> = {
   preVote: 'preVote',
   snapshot: 'snapshot',
   installed: 'snapshot',
@@ -165,37 +165,37 @@ const keyOf: Record<MilestoneMark['kind'], MarkKind> = {
  * Returns how far above its lane a milestone mark is drawn, in px. Pre-votes and leadership transfers are above the lane, and the
  * others on it.
  */
-export function milestoneUp(kind: MilestoneMark['kind']): number {
-  return kind === 'preVote' || kind === 'handover' ? ABOVE : 0;
+export function milestoneOffset(kind: MilestoneMark['kind']): number {
+  return kind === 'preVote' || kind === 'handover' ? MARK_OFFSET : 0;
 }
 
 /**
  * Paints snapshots, configuration changes, pre-votes and leadership transfers. A mark that would overlap the previous one on its
  * lane is skipped.
  */
-function paintMilestones(brush: TimelineBrush, scene: TimelineScene): void {
+function paintMilestones(paintContext: TimelinePaintContext, scene: TimelineScene): void {
   const ends = new Map<number, number>();
   for (const mark of scene.timeline.milestones) {
     const px = scene.view.applyX(mark.at);
-    if (px - 5 < (ends.get(mark.lane) ?? -Infinity) + ROOM) continue;
+    if (px - 5 < (ends.get(mark.lane) ?? -Infinity) + MILESTONE_GAP) continue;
     ends.set(mark.lane, px + 5);
-    if (!inSight(scene, mark.at)) continue;
-    brush.seen.add(keyOf[mark.kind]);
-    paintMilestone(brush, mark, px, laneY(scene, mark.lane) - milestoneUp(mark.kind));
+    if (!isInView(scene, mark.at)) continue;
+    paintContext.seen.add(legendKinds[mark.kind]);
+    paintMilestone(paintContext, mark, px, laneY(scene, mark.lane) - milestoneOffset(mark.kind));
   }
 }
 
 /** The height in px of the tick that marks a manual step, such as delivering one message. */
-export const TOUCH = 4;
+export const MANUAL_TICK_HEIGHT = 4;
 
 /** Paints a dotted vertical line from each command's flag down through the lanes. */
-export function paintDropLines({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
+export function paintCommandLines({ ctx, palette }: TimelinePaintContext, scene: TimelineScene): void {
   ctx.strokeStyle = palette.guideLine;
   ctx.lineWidth = 1;
   ctx.setLineDash([1, 3]);
   ctx.beginPath();
   for (const { flag, row } of scene.flags) {
-    if (!inSight(scene, flag.at)) continue;
+    if (!isInView(scene, flag.at)) continue;
     const px = Math.round(scene.view.applyX(flag.at)) + 0.5;
     ctx.moveTo(px, (scene.layout.flagRows[row] ?? 9) + 5);
     ctx.lineTo(px, scene.layout.lanesBottom);
@@ -205,20 +205,20 @@ export function paintDropLines({ ctx, palette }: TimelineBrush, scene: TimelineS
 }
 
 /** Paints a labelled flag above the lanes for each command, such as a crash or a partition. */
-export function paintFlags(brush: TimelineBrush, scene: TimelineScene): void {
-  const { ctx } = brush;
+export function paintCommandFlags(paintContext: TimelinePaintContext, scene: TimelineScene): void {
+  const { ctx } = paintContext;
   ctx.save();
   ctx.beginPath();
   ctx.rect(scene.layout.left - 2, 0, scene.layout.width - scene.layout.left + 2, scene.layout.height);
   ctx.clip();
   for (const placed of scene.flags) {
-    if (inSight(scene, placed.flag.at, placed.labelWidth + LABEL_GAP)) paintFlag(brush, scene, placed);
+    if (isInView(scene, placed.flag.at, placed.labelWidth + FLAG_LABEL_GAP)) paintFlag(paintContext, scene, placed);
   }
   ctx.restore();
   ctx.globalAlpha = 1;
 }
 
-function paintFlag({ ctx, palette }: TimelineBrush, scene: TimelineScene, placed: PlacedFlag): void {
+function paintFlag({ ctx, palette }: TimelinePaintContext, scene: TimelineScene, placed: PlacedFlag): void {
   const { flag, row } = placed;
   const x = Math.round(scene.view.applyX(flag.at));
   const y = scene.layout.flagRows[row] ?? 9;
@@ -234,23 +234,23 @@ function paintFlag({ ctx, palette }: TimelineBrush, scene: TimelineScene, placed
   ctx.lineTo(x + 1.5, y + 5.5);
   ctx.lineTo(x - 0.25, y + 5.5);
   ctx.fill();
-  const label = fitLabel(placed);
+  const label = truncateFlagLabel(placed);
   if (label === '') return;
   ctx.font = `${chosen ? 600 : 400} 11px ${palette.fontUi}`;
   ctx.textAlign = 'left';
   ctx.textBaseline = 'middle';
   ctx.fillStyle = chosen ? palette.foreground : palette.textSecondary;
-  ctx.fillText(label, x + LABEL_GAP, y + 0.5);
+  ctx.fillText(label, x + FLAG_LABEL_GAP, y + 0.5);
 }
 
 /** Paints a short tick above the lanes for each manual step. There are too many to label. Dropped messages are red. */
-export function paintTouches({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
+export function paintManualSteps({ ctx, palette }: TimelinePaintContext, scene: TimelineScene): void {
   const { lanesTop } = scene.layout;
   for (const { at, command } of scene.timeline.manualSteps) {
-    if (!inSight(scene, at)) continue;
+    if (!isInView(scene, at)) continue;
     ctx.globalAlpha = at > scene.cursor ? 0.4 : 1;
     ctx.fillStyle = command.type === 'drop' ? palette.error : palette.guideLine;
-    ctx.fillRect(Math.round(scene.view.applyX(at)), lanesTop - TOUCH, 1, TOUCH);
+    ctx.fillRect(Math.round(scene.view.applyX(at)), lanesTop - MANUAL_TICK_HEIGHT, 1, MANUAL_TICK_HEIGHT);
   }
   ctx.globalAlpha = 1;
 }

@@ -20,12 +20,12 @@ import {
   type PositionedAxisTick,
   ELECTION_MARK_OFFSET,
 } from '../../viz/lanePicture.ts';
-import { paintDropLines, paintFlags, paintMarks, paintTouches } from './paintMarks.ts';
-import { DISC, inSight, laneY, type PlacedChapter, type TimelineBrush, type TimelineScene } from './timelineScene.ts';
+import { paintCommandLines, paintCommandFlags, paintMarks, paintManualSteps } from './paintMarks.ts';
+import { CHAPTER_DISC_SIZE, isInView, laneY, type PlacedChapter, type TimelinePaintContext, type TimelineScene } from './timelineScene.ts';
 
 /** Clears the canvas and paints a timeline scene, back to front. */
-export function paint(brush: TimelineBrush, scene: TimelineScene): void {
-  const { ctx } = brush;
+export function paintTimeline(paintContext: TimelinePaintContext, scene: TimelineScene): void {
+  const { ctx } = paintContext;
   const { layout } = scene;
   ctx.clearRect(0, 0, layout.width, layout.height);
   const places = axisTicks(scene);
@@ -38,42 +38,42 @@ export function paint(brush: TimelineBrush, scene: TimelineScene): void {
   ctx.beginPath();
   ctx.rect(layout.left, 0, layout.right - layout.left, layout.lanesBottom + 1);
   ctx.clip();
-  paintSunk(brush, scene, 1);
-  paintGrid(brush, layout, places);
-  paintSelectedLane(brush, scene);
-  paintDropLines(brush, scene);
-  paintMessages(brush, scene);
+  shadeFuture(paintContext, scene, 1);
+  paintGrid(paintContext, layout, places);
+  paintSelectedLane(paintContext, scene);
+  paintCommandLines(paintContext, scene);
+  paintMessages(paintContext, scene);
   ctx.restore();
-  paintLanes(brush, scene);
-  paintMarks(brush, scene);
+  paintLanes(paintContext, scene);
+  paintMarks(paintContext, scene);
   // Shade the future a second time, translucently, so that its recorded events are visible but faint.
-  paintSunk(brush, scene, 0.64);
-  paintForgotten(brush, scene);
-  paintArmed(brush, scene);
+  shadeFuture(paintContext, scene, 0.64);
+  paintEarlierEventsHint(paintContext, scene);
+  paintInitialTimers(paintContext, scene);
   ctx.restore();
-  paintChapters(brush, scene);
-  paintTouches(brush, scene);
-  paintFlags(brush, scene);
-  paintPlayhead(brush, layout, playheadOf(scene));
+  paintChapters(paintContext, scene);
+  paintManualSteps(paintContext, scene);
+  paintCommandFlags(paintContext, scene);
+  paintPlayhead(paintContext, layout, playheadOf(scene));
   ctx.save();
   ctx.beginPath();
   ctx.rect(layout.left - 5, 0, layout.width - layout.left + 5, layout.lanesBottom + 1);
   ctx.clip();
-  paintPath(brush, scene);
-  paintRuled(brush, scene);
-  paintNumbered(brush, scene);
+  paintCausePath(paintContext, scene);
+  paintRuleEvents(paintContext, scene);
+  paintNumberedEvents(paintContext, scene);
   ctx.restore();
-  paintAxis(brush, layout, places, playheadOf(scene));
+  paintAxis(paintContext, layout, places, playheadOf(scene));
 }
 
-function paintLanes(brush: TimelineBrush, scene: TimelineScene): void {
+function paintLanes(paintContext: TimelinePaintContext, scene: TimelineScene): void {
   const { layout, view, timeline } = scene;
   for (const segments of timeline.segments) {
     for (const { role, old, paused, term, from, to, lane } of segments) {
       const form = role === 'leader' && old ? 'oldLeader' : role;
-      brush.ctx.globalAlpha = paused ? 0.35 : 1;
+      paintContext.ctx.globalAlpha = paused ? 0.35 : 1;
       if (
-        !paintRoleStretch(brush, layout, {
+        !paintRoleStretch(paintContext, layout, {
           form,
           term,
           from: view.applyX(from),
@@ -82,14 +82,14 @@ function paintLanes(brush: TimelineBrush, scene: TimelineScene): void {
         })
       )
         continue;
-      if (paused) brush.seen.add('paused');
-      if (form !== null) brush.seen.add(form);
+      if (paused) paintContext.seen.add('paused');
+      if (form !== null) paintContext.seen.add(form);
     }
   }
-  brush.ctx.globalAlpha = 1;
+  paintContext.ctx.globalAlpha = 1;
 }
 
-function paintSelectedLane({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
+function paintSelectedLane({ ctx, palette }: TimelinePaintContext, scene: TimelineScene): void {
   if (scene.selectedLane === null) return;
   const { left, right, pitch } = scene.layout;
   const y = laneY(scene, scene.selectedLane);
@@ -99,33 +99,33 @@ function paintSelectedLane({ ctx, palette }: TimelineBrush, scene: TimelineScene
 
 // The size of the bar that marks an event decided by the highlighted rule. It matches the bar in the list of rules.
 
-const WIDE = 3;
-const HIGH = 12;
+const RULE_BAR_WIDTH = 3;
+const RULE_BAR_HEIGHT = 12;
 /** Bars closer together than this many px are drawn as one. */
-const APART = 2;
+const MIN_RULE_BAR_GAP = 2;
 
-function paintRuled({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
+function paintRuleEvents({ ctx, palette }: TimelinePaintContext, scene: TimelineScene): void {
   const last = new Map<number, number>();
-  for (const { at, lane } of scene.ruled) {
+  for (const { at, lane } of scene.ruleEvents) {
     const px = scene.view.applyX(at);
-    if (!inSight(scene, at) || px - (last.get(lane) ?? -Infinity) < APART) continue;
+    if (!isInView(scene, at) || px - (last.get(lane) ?? -Infinity) < MIN_RULE_BAR_GAP) continue;
     last.set(lane, px);
     const y = laneY(scene, lane);
     ctx.fillStyle = palette.background;
-    fillRoundedRect(ctx, px - WIDE / 2 - 1, y - HIGH / 2 - 1, WIDE + 2, HIGH + 2, 2);
+    fillRoundedRect(ctx, px - RULE_BAR_WIDTH / 2 - 1, y - RULE_BAR_HEIGHT / 2 - 1, RULE_BAR_WIDTH + 2, RULE_BAR_HEIGHT + 2, 2);
     ctx.fillStyle = palette.foreground;
-    fillRoundedRect(ctx, px - WIDE / 2, y - HIGH / 2, WIDE, HIGH, 1);
+    fillRoundedRect(ctx, px - RULE_BAR_WIDTH / 2, y - RULE_BAR_HEIGHT / 2, RULE_BAR_WIDTH, RULE_BAR_HEIGHT, 1);
   }
 }
 
 const NUMBER_RADIUS = 8;
 
-function paintNumbered({ ctx, palette }: TimelineBrush, scene: TimelineScene): void {
+function paintNumberedEvents({ ctx, palette }: TimelinePaintContext, scene: TimelineScene): void {
   ctx.font = `600 11px ${palette.fontUi}`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   scene.numbered.forEach(({ at, lane }, i) => {
-    if (lane < 0 || !inSight(scene, at)) return;
+    if (lane < 0 || !isInView(scene, at)) return;
     const [x, y] = [scene.view.applyX(at), laneY(scene, lane)];
     for (const [fill, radius] of [
       [palette.background, NUMBER_RADIUS + 1.5],
@@ -141,11 +141,11 @@ function paintNumbered({ ctx, palette }: TimelineBrush, scene: TimelineScene): v
 
 // Paints when each node's election timer will fire, before the first event. These are the timers as set, and not predictions.
 
-function paintArmed(brush: TimelineBrush, scene: TimelineScene): void {
-  const { ctx, palette, words } = brush;
+function paintInitialTimers(paintContext: TimelinePaintContext, scene: TimelineScene): void {
+  const { ctx, palette, words } = paintContext;
   const { left } = scene.layout;
   const from = Math.max(left, scene.view.applyX(scene.cursor));
-  for (const timer of scene.armed) {
+  for (const timer of scene.initialTimers) {
     const x = scene.view.applyX(timer.at);
     const y = laneY(scene, timer.lane);
     ctx.strokeStyle = palette.guideLine;
@@ -156,35 +156,46 @@ function paintArmed(brush: TimelineBrush, scene: TimelineScene): void {
     ctx.lineTo(x, y);
     ctx.stroke();
     ctx.setLineDash([]);
-    paintElectionMark(brush, x, y + ELECTION_MARK_OFFSET / 4, timer.first ? palette.foreground : palette.textMuted, timer.first ? 2 : 1.25);
+    paintElectionMark(
+      paintContext,
+      x,
+      y + ELECTION_MARK_OFFSET / 4,
+      timer.first ? palette.foreground : palette.textMuted,
+      timer.first ? 2 : 1.25,
+    );
     if (!timer.first) continue;
-    brush.seen.add('election');
+    paintContext.seen.add('election');
     ctx.font = `11px ${palette.fontUi}`;
     ctx.textAlign = 'left';
     ctx.textBaseline = 'middle';
-    paintOutlinedText(brush, words.firstTimer(scene.timeline.lanes[timer.lane] ?? '', timer.at), x + 11, y, palette.foreground);
+    paintOutlinedText(paintContext, words.firstTimer(scene.timeline.lanes[timer.lane] ?? '', timer.at), x + 11, y, palette.foreground);
   }
 }
 
 // Paints the row of a story's chapters: each one's letter and name, and a line under its range.
 
-function paintChapters(brush: TimelineBrush, scene: TimelineScene): void {
+function paintChapters(paintContext: TimelinePaintContext, scene: TimelineScene): void {
   const y = scene.layout.chapters;
   if (y === null) return;
-  for (const placed of scene.chapters) paintChapter(brush, scene, placed, y);
-  brush.ctx.globalAlpha = 1;
+  for (const placed of scene.chapters) paintChapter(paintContext, scene, placed, y);
+  paintContext.ctx.globalAlpha = 1;
 }
 
-function paintChapter({ ctx, palette }: TimelineBrush, scene: TimelineScene, { chapter, x, to, label }: PlacedChapter, y: number): void {
+function paintChapter(
+  { ctx, palette }: TimelinePaintContext,
+  scene: TimelineScene,
+  { chapter, x, to, label }: PlacedChapter,
+  y: number,
+): void {
   const { current, from, letter } = chapter;
   const ahead = !current && from >= scene.cursor;
   ctx.fillStyle = current ? palette.foreground : palette.guideLine;
   ctx.globalAlpha = current ? 1 : 0.6;
   ctx.fillRect(x, y + 10, Math.max(2, to - x - 3), current ? 2 : 1);
   ctx.globalAlpha = 1;
-  const middle = x + DISC / 2;
+  const middle = x + CHAPTER_DISC_SIZE / 2;
   ctx.beginPath();
-  ctx.arc(middle, y, DISC / 2 - 0.5, 0, 2 * Math.PI);
+  ctx.arc(middle, y, CHAPTER_DISC_SIZE / 2 - 0.5, 0, 2 * Math.PI);
   ctx.fillStyle = current ? palette.foreground : palette.background;
   ctx.fill();
   ctx.strokeStyle = current ? palette.foreground : palette.guideLine;
@@ -198,35 +209,35 @@ function paintChapter({ ctx, palette }: TimelineBrush, scene: TimelineScene, { c
   ctx.textAlign = 'left';
   ctx.font = `${current ? 600 : 400} 11px ${palette.fontUi}`;
   ctx.fillStyle = current ? palette.foreground : ahead ? palette.textMuted : palette.textSecondary;
-  ctx.fillText(label, x + DISC + 5, y + 0.5);
+  ctx.fillText(label, x + CHAPTER_DISC_SIZE + 5, y + 0.5);
 }
 
 // The radius of a point on the path of causes. The path is painted over everything else, and dotted after the playhead.
 
-const NODE = 3.75;
+const CAUSE_POINT_RADIUS = 3.75;
 
-function paintPath(brush: TimelineBrush, scene: TimelineScene): void {
+function paintCausePath(paintContext: TimelinePaintContext, scene: TimelineScene): void {
   const { edges, points } = scene.path;
   if (edges.length === 0 && points.length === 0) return;
-  const { ctx, palette, seen } = brush;
-  for (const edge of edges) paintEdge(brush, scene, edge);
+  const { ctx, palette, seen } = paintContext;
+  for (const edge of edges) paintEdge(paintContext, scene, edge);
   ctx.setLineDash([]);
   ctx.strokeStyle = palette.error;
   ctx.lineWidth = 2;
   ctx.beginPath();
   for (const edge of edges) {
-    const end = endOf(edge, edge.share);
+    const end = pointOnEdge(edge, edge.share);
     if (edge.share === 1 || end.at > scene.cursor) continue;
     seen.add('lost');
     addCrossToPath(ctx, scene.view.applyX(end.at), yOf(scene, end.lane), 3.5);
   }
   ctx.stroke();
-  for (const point of points) paintPoint(brush, scene, point);
+  for (const point of points) paintPoint(paintContext, scene, point);
   ctx.setLineDash([]);
 }
 
 /** Returns the point at a fraction of an edge. Its lane number can be fractional. */
-function endOf(edge: CauseEdge, share: number): { at: number; lane: number } {
+function pointOnEdge(edge: CauseEdge, share: number): { at: number; lane: number } {
   return {
     at: edge.fromAt + (edge.toAt - edge.fromAt) * share,
     lane: edge.fromLane + (edge.toLane - edge.fromLane) * share,
@@ -239,15 +250,15 @@ function yOf(scene: TimelineScene, lane: number): number {
   );
 }
 
-function paintEdge({ ctx, palette }: TimelineBrush, scene: TimelineScene, edge: CauseEdge): void {
+function paintEdge({ ctx, palette }: TimelinePaintContext, scene: TimelineScene, edge: CauseEdge): void {
   const way = edge.toAt - edge.fromAt;
   const past = way === 0 ? 1 : Math.min(1, Math.max(0, (scene.cursor - edge.fromAt) / way));
   ctx.strokeStyle = palette.foreground;
   ctx.lineWidth = edge.selected ? 2.5 : 2;
   const part = (from: number, to: number, dash: number[]): void => {
     if (to <= from) return;
-    const a = endOf(edge, from);
-    const b = endOf(edge, to);
+    const a = pointOnEdge(edge, from);
+    const b = pointOnEdge(edge, to);
     ctx.setLineDash(dash);
     ctx.beginPath();
     ctx.moveTo(scene.view.applyX(a.at), yOf(scene, a.lane));
@@ -258,8 +269,8 @@ function paintEdge({ ctx, palette }: TimelineBrush, scene: TimelineScene, edge: 
   part(Math.min(past, edge.share), edge.share, [1.5, 3.5]);
 }
 
-function paintPoint({ ctx, palette }: TimelineBrush, scene: TimelineScene, point: CausePoint): void {
-  if (!inSight(scene, point.at)) return;
+function paintPoint({ ctx, palette }: TimelinePaintContext, scene: TimelineScene, point: CausePoint): void {
+  if (!isInView(scene, point.at)) return;
   const x = scene.view.applyX(point.at);
   const y = laneY(scene, point.lane);
   const ahead = point.at > scene.cursor || point.event === null;
@@ -268,7 +279,7 @@ function paintPoint({ ctx, palette }: TimelineBrush, scene: TimelineScene, point
   ctx.lineWidth = 1.5;
   ctx.fillStyle = point.selected && !ahead ? palette.foreground : palette.background;
   ctx.beginPath();
-  ctx.arc(x, y, NODE, 0, 2 * Math.PI);
+  ctx.arc(x, y, CAUSE_POINT_RADIUS, 0, 2 * Math.PI);
   ctx.fill();
   ctx.stroke();
   if (!ahead || !point.selected || scene.ahead === null) return;
@@ -282,14 +293,14 @@ function paintPoint({ ctx, palette }: TimelineBrush, scene: TimelineScene, point
 }
 
 /** The minimum distance between two labels of the axis, in px. */
-const TICK_ROOM = 78;
+const MIN_TICK_SPACING = 78;
 
 /** Returns the ticks of the axis, at round values within the visible range. */
 function axisTicks(scene: TimelineScene): PositionedAxisTick[] {
   const { layout, view, timeline } = scene;
   const from = Math.max(0, view.invertX(layout.left));
   const to = view.invertX(layout.right);
-  const count = Math.max(2, Math.floor((layout.right - layout.left) / TICK_ROOM));
+  const count = Math.max(2, Math.floor((layout.right - layout.left) / MIN_TICK_SPACING));
   const places = ticks(from, to, count);
   const step = (places[1] ?? 1) - (places[0] ?? 0);
   const strong = (at: number): boolean => Math.abs(at / (step * 5) - Math.round(at / (step * 5))) < 1e-6;
@@ -301,7 +312,7 @@ function axisTicks(scene: TimelineScene): PositionedAxisTick[] {
 }
 
 /** Shades the area to the right of the playhead, which hasn't happened yet. */
-function paintSunk({ ctx, palette }: TimelineBrush, scene: TimelineScene, strength: number): void {
+function shadeFuture({ ctx, palette }: TimelinePaintContext, scene: TimelineScene, strength: number): void {
   const { layout, view, cursor } = scene;
   const from = Math.max(layout.left, view.applyX(cursor));
   if (from >= layout.right) return;
@@ -313,7 +324,7 @@ function paintSunk({ ctx, palette }: TimelineBrush, scene: TimelineScene, streng
 }
 
 /** Paints a hint on how to reach earlier events, in the area before the first event that the page has loaded. */
-function paintForgotten({ ctx, palette, words }: TimelineBrush, scene: TimelineScene): void {
+function paintEarlierEventsHint({ ctx, palette, words }: TimelinePaintContext, scene: TimelineScene): void {
   const { layout, view, timeline } = scene;
   const edge = view.applyX(timeline.start);
   if (timeline.start === 0 || edge <= layout.left + 8) return;
@@ -334,14 +345,14 @@ export function playheadOf({ timeline, view, cursor }: TimelineScene): AxisPlayh
 // tell apart, overlapping lines are painted only once.
 
 /** With more visible lines than this, lines that nearly coincide are merged. */
-const MANY = 1200;
+const MERGE_THRESHOLD = 1200;
 const MERGE_PX = 2;
 /** With more visible lines than this, they are painted more faintly. */
-const FEW = 350;
+const FADE_THRESHOLD = 350;
 const CROSS = 2.75;
 
 /** Returns whether the timeline draws a message under the given filter. */
-export function isShown(message: TimelineMessage, filter: ShownMessages): boolean {
+export function isMessageVisible(message: TimelineMessage, filter: ShownMessages): boolean {
   return filter !== 'noHeartbeats' || (message.category !== 'heartbeat' && message.category !== 'heartbeatAck');
 }
 
@@ -349,7 +360,7 @@ export function isShown(message: TimelineMessage, filter: ShownMessages): boolea
  * Returns whether a message is drawn at full opacity. Under the `causes` filter only votes are; under the other filters, all
  * messages are.
  */
-export function isStrong(message: TimelineMessage, filter: ShownMessages): boolean {
+export function isMessageEmphasized(message: TimelineMessage, filter: ShownMessages): boolean {
   return filter !== 'causes' || message.category === 'vote';
 }
 
@@ -357,7 +368,7 @@ export function isStrong(message: TimelineMessage, filter: ShownMessages): boole
  * Returns whether a lost message gets a red cross. Under the `causes` filter, heartbeats and their replies don't, because they
  * would fill the timeline with red.
  */
-export function showsCross(message: TimelineMessage, filter: ShownMessages): boolean {
+export function showsLossCross(message: TimelineMessage, filter: ShownMessages): boolean {
   const routine = message.category === 'heartbeat' || message.category === 'heartbeatAck';
   return filter !== 'causes' || !routine;
 }
@@ -367,11 +378,11 @@ export function showsCross(message: TimelineMessage, filter: ShownMessages): boo
  * ends at the point of the loss.
  */
 export interface MessageStroke extends MessageLine {
-  readonly lostHere: boolean;
+  readonly endsInLoss: boolean;
 }
 
 /** Returns the line to draw for a message, or null if it is outside the visible range. */
-export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageStroke | null {
+export function messageStrokeOf(scene: TimelineScene, message: TimelineMessage): MessageStroke | null {
   const { view, layout, cursor, knownEnd } = scene;
   const x0 = view.applyX(message.from);
   if (x0 > layout.right) return null;
@@ -379,7 +390,7 @@ export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageS
   const y1 = laneY(scene, message.toLane);
   if (message.to === null) {
     // The message is waiting for manual delivery, so draw only a stub.
-    return x0 < layout.left - 20 ? null : { term: message.term, x0, y0, x1: x0 + 12, y1: y0 + (y1 - y0) * 0.3, lostHere: false };
+    return x0 < layout.left - 20 ? null : { term: message.term, x0, y0, x1: x0 + 12, y1: y0 + (y1 - y0) * 0.3, endsInLoss: false };
   }
   const gone = drawnMessageFraction(message);
   const now = Math.max(cursor, knownEnd);
@@ -388,27 +399,27 @@ export function lineOf(scene: TimelineScene, message: TimelineMessage): MessageS
   const share = Math.max(0, Math.min(gone, known));
   const x1 = view.applyX(message.from + way * share);
   if (x1 < layout.left) return null;
-  return { term: message.term, x0, y0, x1, y1: y0 + (y1 - y0) * share, lostHere: share === gone && isLoss(message) };
+  return { term: message.term, x0, y0, x1, y1: y0 + (y1 - y0) * share, endsInLoss: share === gone && isMessageLost(message) };
 }
 
 /** Returns whether a message was lost in transit, lost on arrival or dropped by the user. */
-export function isLoss({ end }: TimelineMessage): boolean {
+export function isMessageLost({ end }: TimelineMessage): boolean {
   return end === 'lost' || end === 'lostOnArrival' || end === 'dropped';
 }
 
-function paintMessages(brush: TimelineBrush, scene: TimelineScene): void {
-  const { ctx, palette, seen } = brush;
-  const found = inView(scene);
-  const merged = found.length > MANY ? withoutRepeats(scene, found) : found;
+function paintMessages(paintContext: TimelinePaintContext, scene: TimelineScene): void {
+  const { ctx, palette, seen } = paintContext;
+  const found = visibleMessages(scene);
+  const merged = found.length > MERGE_THRESHOLD ? mergeOverlapping(scene, found) : found;
   const [strong, faint, crosses]: [MessageStroke[], MessageStroke[], MessageStroke[]] = [[], [], []];
   for (const { message, line } of merged) {
-    (isStrong(message, scene.filter) ? strong : faint).push(line);
-    if (line.lostHere && showsCross(message, scene.filter)) crosses.push(line);
+    (isMessageEmphasized(message, scene.filter) ? strong : faint).push(line);
+    if (line.endsInLoss && showsLossCross(message, scene.filter)) crosses.push(line);
   }
-  ctx.globalAlpha = thinned(palette.faintOpacity, found.length);
-  paintMessageLines(brush, faint, 1);
-  ctx.globalAlpha = thinned(0.85, strong.length);
-  paintMessageLines(brush, strong, 1.25);
+  ctx.globalAlpha = fadedOpacity(palette.faintOpacity, found.length);
+  paintMessageLines(paintContext, faint, 1);
+  ctx.globalAlpha = fadedOpacity(0.85, strong.length);
+  paintMessageLines(paintContext, strong, 1.25);
   ctx.globalAlpha = 1;
   if (crosses.length === 0) return;
   seen.add('lost');
@@ -420,8 +431,8 @@ function paintMessages(brush: TimelineBrush, scene: TimelineScene): void {
 }
 
 /** Returns a reduced opacity when many lines are visible, so that they don't obscure the lanes. */
-function thinned(strength: number, count: number): number {
-  return count <= FEW ? strength : Math.max(0.07, strength * Math.sqrt(FEW / count));
+function fadedOpacity(strength: number, count: number): number {
+  return count <= FADE_THRESHOLD ? strength : Math.max(0.07, strength * Math.sqrt(FADE_THRESHOLD / count));
 }
 
 interface MessageInView {
@@ -429,20 +440,20 @@ interface MessageInView {
   readonly line: MessageStroke;
 }
 
-function inView(scene: TimelineScene): MessageInView[] {
+function visibleMessages(scene: TimelineScene): MessageInView[] {
   const from = scene.view.invertX(scene.layout.left);
   const found: MessageInView[] = [];
   for (const message of scene.timeline.messages) {
     if (message.to !== null && message.to < from) continue;
-    if (!isShown(message, scene.filter)) continue;
-    const line = lineOf(scene, message);
+    if (!isMessageVisible(message, scene.filter)) continue;
+    const line = messageStrokeOf(scene, message);
     if (line !== null) found.push({ message, line });
   }
   return found;
 }
 
 /** Keeps only one of the lines that connect the same two lanes and start at nearly the same x. */
-function withoutRepeats(scene: TimelineScene, found: readonly MessageInView[]): MessageInView[] {
+function mergeOverlapping(scene: TimelineScene, found: readonly MessageInView[]): MessageInView[] {
   const lanes = scene.timeline.lanes.length;
   const columns = Math.ceil((scene.layout.right - scene.layout.left) / MERGE_PX) + 2;
   const taken = new Uint8Array(lanes * lanes * columns);

@@ -18,24 +18,24 @@ import { pixelRatio } from '../../state/roomStore.ts';
 import { type MarkKind, showMarks, timelineStore } from '../../state/timelineStore.ts';
 import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { type LaneLayout, playheadLabelSpan } from '../../viz/lanePicture.ts';
-import { attachGestures, commandOf, type Gestures, hitTest } from './timelineGestures.ts';
-import { paint, playheadOf } from './paintTimeline.ts';
+import { attachTimelineGestures, playheadKeyAction, type TimelineGestures, hitTest } from './timelineGestures.ts';
+import { paintTimeline, playheadOf } from './paintTimeline.ts';
 import {
-  bounded,
-  fitted,
-  follow,
-  opened,
-  placed,
-  reveal,
+  clampView,
+  viewForRange,
+  followPlayhead,
+  initialView,
+  panToCursor,
+  revealCursor,
   scaleLimits,
-  SceneMaker,
-  spansInView,
-  storyScale,
+  TimelineSceneBuilder,
+  visibleTimelineRanges,
+  scaleToFitStory,
   type TimelineScene,
   type TimelineView,
-  usualScale,
-  viewAt,
-  zoomed,
+  defaultTimelineScale,
+  createTimelineView,
+  zoomView,
 } from './timelineScene.ts';
 
 /** The DOM elements that `TimelineController` draws on and listens to. */
@@ -55,10 +55,10 @@ export class TimelineController {
   readonly #cluster: Cluster;
   readonly #words: Words;
   readonly #el: TimelineElements;
-  readonly #scenes: SceneMaker;
-  readonly #gestures: Gestures;
+  readonly #scenes: TimelineSceneBuilder;
+  readonly #gestures: TimelineGestures;
   readonly #stop = new AbortController();
-  readonly #undo: (() => void)[] = [];
+  readonly #unsubscribers: (() => void)[] = [];
   readonly #draw = oncePerFrame<null>(frameLoop, 'paint', () => this.#drawNow());
   readonly #seek = oncePerFrame<number>(frameLoop, 'move', (at) => this.#goTo(at));
   readonly #widths = new Map<string, number>();
@@ -67,14 +67,14 @@ export class TimelineController {
   #view: TimelineView | null = null;
   #scene: TimelineScene | null = null;
   /** Identifies the run being shown. When it changes, the view is reset. */
-  #setup: unknown = null;
+  #openedRun: unknown = null;
   #following = true;
   #userScale = false;
-  #busy = false;
+  #inGesture = false;
   /** The pointer's position on the axis while the user scrubs, otherwise null. The engine reaches it a little later. */
-  #wanted: number | null = null;
+  #scrubPosition: number | null = null;
   #lastCursor = NaN;
-  #place = '';
+  #viewStyle = '';
 
   constructor(page: Page, cluster: Cluster, words: Words, el: TimelineElements, layout: LaneLayout) {
     this.#page = page;
@@ -83,17 +83,17 @@ export class TimelineController {
     this.#el = el;
     this.#layout = layout;
     this.#palette = readCanvasPalette(el.canvas);
-    this.#scenes = new SceneMaker(cluster, words.timeline);
-    this.#gestures = attachGestures(el, {
-      view: () => this.#view ?? viewAt(1, 0),
+    this.#scenes = new TimelineSceneBuilder(cluster, words.timeline);
+    this.#gestures = attachTimelineGestures(el, {
+      view: () => this.#view ?? createTimelineView(1, 0),
       limits: () => this.#limits(),
       onView: (view) => this.#userMoved(view),
       onBusy: (busy) => {
-        this.#busy = busy;
+        this.#inGesture = busy;
       },
       onScrub: (px) => this.#scrub(px),
       onScrubEnd: () => {
-        this.#wanted = null;
+        this.#scrubPosition = null;
         this.#draw(null);
       },
       onHover: (point) => this.#hover(point),
@@ -113,12 +113,15 @@ export class TimelineController {
     canvas.width = Math.round(layout.width * ratio);
     canvas.height = Math.round(layout.height * ratio);
     // Keep the right edge fixed, because that is where new events appear.
-    if (this.#view !== null && !this.#fitStretch()) {
+    if (this.#view !== null && !this.#fitRequestedRange()) {
       if (this.#userScale || this.#cluster.store.getState().story === null)
-        this.#set(viewAt(this.#view.k, this.#view.x + layout.right - before.right));
-      else this.#set(opened(this.#usualScale(this.#page.store.getState().speed), layout, this.#scene?.timeline.start ?? 0, this.#cursor()));
+        this.#setView(createTimelineView(this.#view.k, this.#view.x + layout.right - before.right));
+      else
+        this.#setView(
+          initialView(this.#defaultScale(this.#page.store.getState().speed), layout, this.#scene?.timeline.start ?? 0, this.#cursor()),
+        );
     }
-    this.#gestures.limit();
+    this.#gestures.applyLimits();
     this.#drawNow();
   }
 
@@ -128,7 +131,7 @@ export class TimelineController {
     const { left, right } = this.#layout;
     const px = this.#view.applyX(this.#cursor());
     this.#userScale = true;
-    this.#set(zoomed(this.#view, factor, px >= left && px <= right ? px : (left + right) / 2, this.#limits()));
+    this.#setView(zoomView(this.#view, factor, px >= left && px <= right ? px : (left + right) / 2, this.#limits()));
     this.#draw(null);
   }
 
@@ -137,22 +140,22 @@ export class TimelineController {
     this.#userScale = true;
     const state = this.#cluster.store.getState();
     const start = this.#scene?.timeline.start ?? 0;
-    this.#set(fitted(this.#layout, start, Math.max(recordedEndPosition(state), this.#cursor()), this.#limits()));
+    this.#setView(viewForRange(this.#layout, start, Math.max(recordedEndPosition(state), this.#cursor()), this.#limits()));
     this.#draw(null);
   }
 
   /** Zooms to the range that the timeline store requests. Returns false if it requests none. */
-  #fitStretch(): boolean {
+  #fitRequestedRange(): boolean {
     const { stretch } = timelineStore.getState();
     if (stretch === null) return false;
     this.#userScale = true;
-    this.#set(fitted(this.#layout, ...stretch, this.#limits()));
+    this.#setView(viewForRange(this.#layout, ...stretch, this.#limits()));
     return true;
   }
 
   destroy(): void {
     this.#stop.abort();
-    for (const undo of this.#undo) undo();
+    for (const unsubscribe of this.#unsubscribers) unsubscribe();
     this.#gestures.destroy();
     this.#draw.cancel();
     this.#seek.cancel();
@@ -160,7 +163,7 @@ export class TimelineController {
 
   #listen(): void {
     const { clock, store } = this.#page;
-    this.#undo.push(
+    this.#unsubscribers.push(
       clock.subscribe(
         () => this.#draw(null),
         () => this.#view?.k,
@@ -179,7 +182,7 @@ export class TimelineController {
         numbered !== before.numbered && numbered.length > 0 ? this.fit() : this.#draw(null),
       ),
     );
-    this.#undo.push(
+    this.#unsubscribers.push(
       onThemeChange(() => {
         this.#palette = readCanvasPalette(this.#el.canvas);
         this.#draw(null);
@@ -199,19 +202,19 @@ export class TimelineController {
 
   #cursor(): number {
     const state = this.#cluster.store.getState();
-    return this.#wanted ?? cursorAxisPosition(state, this.#page.clock.now());
+    return this.#scrubPosition ?? cursorAxisPosition(state, this.#page.clock.now());
   }
 
-  #set(view: TimelineView): void {
+  #setView(view: TimelineView): void {
     const knownEnd = Math.max(recordedEndPosition(this.#cluster.store.getState()), this.#cursor());
-    this.#view = bounded(view, this.#layout, knownEnd);
-    this.#gestures.moved(this.#view);
+    this.#view = clampView(view, this.#layout, knownEnd);
+    this.#gestures.syncView(this.#view);
   }
 
   #userMoved(view: TimelineView): void {
     if (this.#view !== null && Math.abs(view.k - this.#view.k) > 1e-9 * view.k) this.#userScale = true;
     const knownEnd = Math.max(recordedEndPosition(this.#cluster.store.getState()), this.#cursor());
-    this.#view = bounded(view, this.#layout, knownEnd);
+    this.#view = clampView(view, this.#layout, knownEnd);
     const px = this.#view.applyX(this.#cursor());
     this.#following = px >= this.#layout.left && px <= this.#layout.right;
     this.#hover(null);
@@ -220,22 +223,22 @@ export class TimelineController {
 
   #rescale(speed: number): void {
     if (this.#userScale || this.#view === null) return;
-    const k = this.#usualScale(speed);
+    const k = this.#defaultScale(speed);
     const start = this.#scene?.timeline.start ?? 0;
-    if (this.#following) this.#set(opened(k, this.#layout, start, this.#cursor()));
-    else this.#set(zoomed(this.#view, k / this.#view.k, this.#view.applyX(this.#cursor()), this.#limits()));
+    if (this.#following) this.#setView(initialView(k, this.#layout, start, this.#cursor()));
+    else this.#setView(zoomView(this.#view, k / this.#view.k, this.#view.applyX(this.#cursor()), this.#limits()));
   }
 
-  #usualScale(speed: number): number {
+  #defaultScale(speed: number): number {
     const { setup, story, frame } = this.#cluster.store.getState();
     const axis = axisOf({ setup });
     // A short test ends long before its timers fire, so the election timeout says nothing about its length.
     if (story?.passing === true && story.speed !== null) {
-      return storyScale(axis, usualScale(axis, this.#layout, speed, 0), this.#layout, frame.endTime * 1.2);
+      return scaleToFitStory(axis, defaultTimelineScale(axis, this.#layout, speed, 0), this.#layout, frame.endTime * 1.2);
     }
-    const usual = usualScale(axis, this.#layout, speed, setup.cluster.options.electionTimeoutMs[1]);
+    const usual = defaultTimelineScale(axis, this.#layout, speed, setup.cluster.options.electionTimeoutMs[1]);
     if (story === null || story.changed) return usual;
-    return storyScale(axis, usual, this.#layout, axisPositionOf(axis, { id: story.end.event, time: story.end.time }));
+    return scaleToFitStory(axis, usual, this.#layout, axisPositionOf(axis, { id: story.end.event, time: story.end.time }));
   }
 
   /**
@@ -246,26 +249,26 @@ export class TimelineController {
     const state = this.#cluster.store.getState();
     const { playing, speed } = this.#page.store.getState();
     const start = this.#scene?.timeline.start ?? 0;
-    if (this.#view === null || this.#setup !== state.openedAs) {
-      this.#setup = state.openedAs;
+    if (this.#view === null || this.#openedRun !== state.openedAs) {
+      this.#openedRun = state.openedAs;
       this.#following = true;
       this.#userScale = false;
-      const k = this.#usualScale(speed);
-      this.#gestures.limit();
-      if (!this.#fitStretch()) this.#set(opened(k, this.#layout, Math.min(start, cursor), cursor));
-    } else if (cursor !== this.#lastCursor && this.#wanted === null && !this.#busy) {
-      if (playing && this.#following) this.#set(follow(this.#view, this.#layout, cursor));
-      else if (!playing) this.#revealed(cursor, recordedEndPosition(state));
+      const k = this.#defaultScale(speed);
+      this.#gestures.applyLimits();
+      if (!this.#fitRequestedRange()) this.#setView(initialView(k, this.#layout, Math.min(start, cursor), cursor));
+    } else if (cursor !== this.#lastCursor && this.#scrubPosition === null && !this.#inGesture) {
+      if (playing && this.#following) this.#setView(followPlayhead(this.#view, this.#layout, cursor));
+      else if (!playing) this.#revealCursor(cursor, recordedEndPosition(state));
     }
     this.#lastCursor = cursor;
-    return this.#view ?? viewAt(1, 0);
+    return this.#view ?? createTimelineView(1, 0);
   }
 
   /** Brings the playhead into view after a seek or a step while paused. */
-  #revealed(cursor: number, knownEnd: number): void {
+  #revealCursor(cursor: number, knownEnd: number): void {
     if (this.#view === null) return;
-    const next = reveal(this.#view, this.#layout, cursor);
-    if (next !== this.#view) this.#set(cursor >= knownEnd ? placed(next, this.#layout, cursor) : next);
+    const next = revealCursor(this.#view, this.#layout, cursor);
+    if (next !== this.#view) this.#setView(cursor >= knownEnd ? panToCursor(next, this.#layout, cursor) : next);
   }
 
   #drawNow(): void {
@@ -275,16 +278,16 @@ export class TimelineController {
     if (ctx === null || this.#layout.width < 100) return;
     const cursor = this.#cursor();
     const view = this.#moveView(cursor);
-    spansInView.set(this.#cluster, [view.invertX(this.#layout.left), view.invertX(this.#layout.right)]);
-    const scene = this.#scenes.make(this.#layout, view, cursor, (label) => this.#widthOf(ctx, label));
+    visibleTimelineRanges.set(this.#cluster, [view.invertX(this.#layout.left), view.invertX(this.#layout.right)]);
+    const scene = this.#scenes.build(this.#layout, view, cursor, (label) => this.#widthOf(ctx, label));
     this.#scene = scene;
     const ratio = canvas.width / this.#layout.width;
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
     const seen = new Set<MarkKind>();
-    paint({ ctx, palette: this.#palette, seen, words: this.#words.timeline }, scene);
+    paintTimeline({ ctx, palette: this.#palette, seen, words: this.#words.timeline }, scene);
     // Publish the view as CSS variables, so that elements which other features put on the timeline move with it.
     const place = `--k:${view.k};--x:${view.x}`;
-    if (place !== this.#place) this.#el.picture.style.cssText = this.#place = place;
+    if (place !== this.#viewStyle) this.#el.picture.style.cssText = this.#viewStyle = place;
     this.#placeHandle(scene);
     showMarks(seen);
   }
@@ -313,8 +316,8 @@ export class TimelineController {
     const state = this.#cluster.store.getState();
     const { left, right } = this.#layout;
     const at = this.#view.invertX(Math.min(right, Math.max(left, px)));
-    this.#wanted = Math.min(recordedEndPosition(state), Math.max(0, at));
-    this.#seek(this.#wanted);
+    this.#scrubPosition = Math.min(recordedEndPosition(state), Math.max(0, at));
+    this.#seek(this.#scrubPosition);
     this.#draw(null);
   }
 
@@ -336,7 +339,7 @@ export class TimelineController {
   }
 
   #key(event: KeyboardEvent): void {
-    const command = commandOf(event);
+    const command = playheadKeyAction(event);
     if (command === null) return;
     event.preventDefault();
     event.stopPropagation();
@@ -351,10 +354,10 @@ export class TimelineController {
       hit === null || point === null || scene === null
         ? null
         : tooltipFacts(scene.timeline, this.#cluster.store.getState().events, hit, scene.view.invertX(point.x));
-    this.#tell(facts, point);
+    this.#showTooltip(facts, point);
   }
 
-  #tell(facts: TooltipFacts | null, point: { readonly x: number; readonly y: number } | null): void {
+  #showTooltip(facts: TooltipFacts | null, point: { readonly x: number; readonly y: number } | null): void {
     const { tip } = this.#el;
     tip.hidden = facts === null;
     if (facts === null || point === null) return;

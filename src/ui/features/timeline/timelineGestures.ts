@@ -9,13 +9,13 @@ import { pointIn } from '../../state/pointing.ts';
 import { roomStore } from '../../state/roomStore.ts';
 import { stepBack, stepOn } from '../../state/stepping.ts';
 import { ELECTION_MARK_OFFSET } from '../../viz/lanePicture.ts';
-import { commitHalf, commitLabel, milestoneUp, TOUCH } from './paintMarks.ts';
-import { isShown, lineOf } from './paintTimeline.ts';
-import { LABEL_GAP, laneY, type TimelineScene, type TimelineView, viewAt, violationAt } from './timelineScene.ts';
+import { commitBoxHalfWidth, formatCommitRange, milestoneOffset, MANUAL_TICK_HEIGHT } from './paintMarks.ts';
+import { isMessageVisible, messageStrokeOf } from './paintTimeline.ts';
+import { FLAG_LABEL_GAP, laneY, type TimelineScene, type TimelineView, createTimelineView, violationPosition } from './timelineScene.ts';
 
 // The elements of the timeline that receive pointer input.
 
-export interface GestureTargets {
+export interface TimelineGestureTargets {
   /** Receives wheel, drag, double-click, hover and click events. Covers the whole timeline. */
   readonly surface: HTMLElement;
   /** The axis with the playhead's handle, which receives scrubbing. */
@@ -23,7 +23,7 @@ export interface GestureTargets {
 }
 
 /** The callbacks through which the timeline's gestures read the current view and report the user's input. */
-export interface GestureHandlers {
+export interface TimelineGestureHandlers {
   view(): TimelineView;
   limits(): readonly [number, number];
   /** Called when the user has zoomed or panned. `onBusy` reports the start and end of such a gesture. */
@@ -36,11 +36,11 @@ export interface GestureHandlers {
 }
 
 /** The handle returned by `attachTimelineGestures`, for keeping d3-zoom in step with the timeline and for removing the listeners. */
-export interface Gestures {
+export interface TimelineGestures {
   /** Reports a change of the view that didn't come from a gesture, so that the next gesture starts from it. */
-  moved(view: TimelineView): void;
+  syncView(view: TimelineView): void;
   /** Reads the zoom limits again and applies them. */
-  limit(): void;
+  applyLimits(): void;
   destroy(): void;
 }
 
@@ -48,12 +48,12 @@ export interface Gestures {
  * Adds the listeners for zooming, panning, scrubbing, hovering and clicking to the timeline's elements. d3-zoom recognises the
  * zoom and pan gestures.
  */
-export function attachGestures({ surface, axis }: GestureTargets, on: GestureHandlers): Gestures {
+export function attachTimelineGestures({ surface, axis }: TimelineGestureTargets, on: TimelineGestureHandlers): TimelineGestures {
   const stop = new AbortController();
-  const behaviour = zooming(surface, on);
+  const behaviour = createZoomBehavior(surface, on);
   select(surface).call(behaviour);
   const options = { signal: stop.signal };
-  surface.addEventListener('wheel', (event) => panByWheel(event, on, moved), { ...options, passive: false });
+  surface.addEventListener('wheel', (event) => panByWheel(event, on, syncView), { ...options, passive: false });
   surface.addEventListener(
     'pointermove',
     (event) => {
@@ -71,18 +71,18 @@ export function attachGestures({ surface, axis }: GestureTargets, on: GestureHan
     },
     options,
   );
-  scrubbing(axis, surface, on, options);
+  attachScrubbing(axis, surface, on, options);
 
-  function moved(view: TimelineView): void {
+  function syncView(view: TimelineView): void {
     // d3 stores its transform on the element, and starts the next gesture from it.
-    const s = scale();
-    select(surface).property('__zoom', viewAt(view.k * s, view.x * s));
+    const s = pageZoom();
+    select(surface).property('__zoom', createTimelineView(view.k * s, view.x * s));
   }
   return {
-    moved,
-    limit: () => {
+    syncView,
+    applyLimits: () => {
       const [low, high] = on.limits();
-      behaviour.scaleExtent([low * scale(), high * scale()]);
+      behaviour.scaleExtent([low * pageZoom(), high * pageZoom()]);
     },
     destroy: () => {
       stop.abort();
@@ -92,14 +92,14 @@ export function attachGestures({ surface, axis }: GestureTargets, on: GestureHan
 }
 
 /** Returns the page's zoom factor. d3 measures pointers in window px, which differ from the page's px when larger text is switched on. */
-const scale = (): number => roomStore.getState().scale;
+const pageZoom = (): number => roomStore.getState().scale;
 
-function zooming(surface: HTMLElement, on: GestureHandlers): ZoomBehavior<HTMLElement, unknown> {
+function createZoomBehavior(surface: HTMLElement, on: TimelineGestureHandlers): ZoomBehavior<HTMLElement, unknown> {
   return (
     zoom<HTMLElement, unknown>()
       .extent(() => [
         [0, 0],
-        [surface.clientWidth * scale(), surface.clientHeight * scale()],
+        [surface.clientWidth * pageZoom(), surface.clientHeight * pageZoom()],
       ])
       .clickDistance(4)
       // Horizontal scrolling is handled by panByWheel, and the right button opens a context menu.
@@ -107,7 +107,7 @@ function zooming(surface: HTMLElement, on: GestureHandlers): ZoomBehavior<HTMLEl
       .on('start', () => on.onBusy(true))
       .on('end', () => on.onBusy(false))
       .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
-        if (sourceEvent !== null) on.onView(viewAt(transform.k / scale(), transform.x / scale()));
+        if (sourceEvent !== null) on.onView(createTimelineView(transform.k / pageZoom(), transform.x / pageZoom()));
       })
   );
 }
@@ -116,17 +116,17 @@ function isSideways(event: Event): boolean {
   return event instanceof WheelEvent && (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY));
 }
 
-function panByWheel(event: WheelEvent, on: GestureHandlers, moved: (view: TimelineView) => void): void {
+function panByWheel(event: WheelEvent, on: TimelineGestureHandlers, syncView: (view: TimelineView) => void): void {
   if (!isSideways(event)) return;
   event.preventDefault();
   const by = Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.deltaY;
   const { k, x } = on.view();
-  on.onView(viewAt(k, x - by));
-  moved(on.view());
+  on.onView(createTimelineView(k, x - by));
+  syncView(on.view());
 }
 
 /** Adds the listeners for scrubbing. Written without d3-drag, which would have to be loaded just for this. */
-function scrubbing(axis: HTMLElement, surface: HTMLElement, on: GestureHandlers, options: { signal: AbortSignal }): void {
+function attachScrubbing(axis: HTMLElement, surface: HTMLElement, on: TimelineGestureHandlers, options: { signal: AbortSignal }): void {
   let held: number | null = null;
   axis.addEventListener(
     'pointerdown',
@@ -157,10 +157,10 @@ function scrubbing(axis: HTMLElement, surface: HTMLElement, on: GestureHandlers,
 
 // The hit radius of a mark, in px.
 
-const NEAR = 6;
+const MARK_HIT_RADIUS = 6;
 /** Within this many px of a lane's centre, the lane takes priority over a message that ends there. */
-const ON_LANE = 4;
-const NEAR_LINE = 4;
+const LANE_HIT_RADIUS = 4;
+const LINE_HIT_RADIUS = 4;
 
 /**
  * Returns the topmost item of the timeline at a point, or null if there is none. The point is in px from the timeline's top left
@@ -168,15 +168,15 @@ const NEAR_LINE = 4;
  */
 export function hitTest(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   const { layout } = scene;
-  if (x < layout.left - NEAR || x > layout.width || y > layout.lanesBottom) return null;
+  if (x < layout.left - MARK_HIT_RADIUS || x > layout.width || y > layout.lanesBottom) return null;
   const chapter = hitChapter(scene, x, y);
   if (chapter !== null) return chapter;
-  if (y < layout.lanesTop) return hitFlag(scene, x, y) ?? hitTouch(scene, x, y);
+  if (y < layout.lanesTop) return hitFlag(scene, x, y) ?? hitManualStep(scene, x, y);
   return (
     hitPath(scene, x, y) ??
     hitMark(scene, x, y) ??
     hitViolation(scene, x) ??
-    hitLane(scene, x, y, ON_LANE) ??
+    hitLane(scene, x, y, LANE_HIT_RADIUS) ??
     hitMessage(scene, x, y) ??
     hitLane(scene, x, y, layout.pitch / 2)
   );
@@ -191,22 +191,22 @@ function hitChapter({ layout, chapters }: TimelineScene, x: number, y: number): 
 function hitFlag(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   for (const { flag, row, room } of scene.flags) {
     const px = scene.view.applyX(flag.at);
-    const to = px + Math.max(8, LABEL_GAP + room);
+    const to = px + Math.max(8, FLAG_LABEL_GAP + room);
     const middle = scene.layout.flagRows[row] ?? 9;
     if (x >= px - 4 && x <= to + 2 && Math.abs(y - middle) <= 8) return { kind: 'event', event: flag.event };
   }
   return null;
 }
 
-function hitTouch(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
-  if (y < scene.layout.lanesTop - 2 * TOUCH) return null;
+function hitManualStep(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
+  if (y < scene.layout.lanesTop - 2 * MANUAL_TICK_HEIGHT) return null;
   const near = scene.timeline.manualSteps.find(({ at }) => Math.abs(scene.view.applyX(at) - x) <= 3);
   return near === undefined ? null : { kind: 'event', event: near.event };
 }
 
 function hitPath(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   const point = scene.path.points.find(
-    ({ at, lane, event }) => event !== null && Math.hypot(scene.view.applyX(at) - x, laneY(scene, lane) - y) <= NEAR,
+    ({ at, lane, event }) => event !== null && Math.hypot(scene.view.applyX(at) - x, laneY(scene, lane) - y) <= MARK_HIT_RADIUS,
   );
   return point === undefined || point.event === null ? null : { kind: 'event', event: point.event };
 }
@@ -214,41 +214,41 @@ function hitPath(scene: TimelineScene, x: number, y: number): TimelineHoverTarge
 function hitMark(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   const { commits, elections, milestones, status } = scene.timeline;
   const near = (at: number, lane: number, up: number, reach: number): boolean =>
-    Math.abs(scene.view.applyX(at) - x) <= reach && Math.abs(laneY(scene, lane) - up - y) <= NEAR;
-  const commit = commits.findLast(({ at, lane, from, to }) => near(at, lane, 0, commitHalf(commitLabel(from, to)) + 1));
-  const election = elections.findLast(({ at, lane }) => near(at, lane, ELECTION_MARK_OFFSET, NEAR));
-  const change = status.findLast(({ at, lane }) => near(at, lane, 0, NEAR));
-  const own = milestones.findLast(({ at, lane, kind }) => near(at, lane, milestoneUp(kind), NEAR));
-  const found = change ?? election ?? own ?? commit;
+    Math.abs(scene.view.applyX(at) - x) <= reach && Math.abs(laneY(scene, lane) - up - y) <= MARK_HIT_RADIUS;
+  const commit = commits.findLast(({ at, lane, from, to }) => near(at, lane, 0, commitBoxHalfWidth(formatCommitRange(from, to)) + 1));
+  const election = elections.findLast(({ at, lane }) => near(at, lane, ELECTION_MARK_OFFSET, MARK_HIT_RADIUS));
+  const change = status.findLast(({ at, lane }) => near(at, lane, 0, MARK_HIT_RADIUS));
+  const milestone = milestones.findLast(({ at, lane, kind }) => near(at, lane, milestoneOffset(kind), MARK_HIT_RADIUS));
+  const found = change ?? election ?? milestone ?? commit;
   return found === undefined ? null : { kind: 'event', event: found.event };
 }
 
 function hitViolation(scene: TimelineScene, x: number): TimelineHoverTarget | null {
   const violation = [...scene.violations, ...scene.violationsAhead].find(
-    (each) => Math.abs(scene.view.applyX(violationAt(scene, each)) - x) <= 4,
+    (each) => Math.abs(scene.view.applyX(violationPosition(scene, each)) - x) <= 4,
   );
   return violation === undefined ? null : { kind: 'violation', violation };
 }
 
 function hitMessage(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   let best: TimelineMessage | null = null;
-  let least = NEAR_LINE;
-  const from = scene.view.invertX(x - NEAR_LINE);
+  let minDistance = LINE_HIT_RADIUS;
+  const from = scene.view.invertX(x - LINE_HIT_RADIUS);
   for (const message of scene.timeline.messages) {
-    if ((message.to !== null && message.to < from) || scene.view.applyX(message.from) > x + NEAR_LINE) continue;
-    if (!isShown(message, scene.filter)) continue;
-    const line = lineOf(scene, message);
+    if ((message.to !== null && message.to < from) || scene.view.applyX(message.from) > x + LINE_HIT_RADIUS) continue;
+    if (!isMessageVisible(message, scene.filter)) continue;
+    const line = messageStrokeOf(scene, message);
     if (line === null) continue;
-    const distance = toSegment(x, y, line.x0, line.y0, line.x1, line.y1);
-    if (distance > least) continue;
-    least = distance;
+    const distance = distanceToSegment(x, y, line.x0, line.y0, line.x1, line.y1);
+    if (distance > minDistance) continue;
+    minDistance = distance;
     best = message;
   }
   return best === null ? null : { kind: 'message', message: best };
 }
 
 /** Returns the distance from the point (x, y) to the line segment from (x0, y0) to (x1, y1). */
-export function toSegment(x: number, y: number, x0: number, y0: number, x1: number, y1: number): number {
+export function distanceToSegment(x: number, y: number, x0: number, y0: number, x1: number, y1: number): number {
   const dx = x1 - x0;
   const dy = y1 - y0;
   const length = dx * dx + dy * dy;
@@ -268,7 +268,7 @@ function hitLane(scene: TimelineScene, x: number, y: number, reach: number): Tim
 
 // The keys of the playhead's slider handle. They do the same as the page's global shortcuts.
 
-const commands: Readonly<Record<string, (page: Page) => void>> = {
+const keyActions: Readonly<Record<string, (page: Page) => void>> = {
   ArrowLeft: (page) => stepBack(page),
   ArrowDown: (page) => stepBack(page),
   ArrowRight: (page) => stepOn(page),
@@ -279,7 +279,7 @@ const commands: Readonly<Record<string, (page: Page) => void>> = {
 };
 
 /** Returns the playback action for a key pressed on the playhead's handle, or null if the key has none. */
-export function commandOf(event: Pick<KeyboardEvent, 'key' | 'altKey' | 'ctrlKey' | 'metaKey'>): ((page: Page) => void) | null {
+export function playheadKeyAction(event: Pick<KeyboardEvent, 'key' | 'altKey' | 'ctrlKey' | 'metaKey'>): ((page: Page) => void) | null {
   if (event.altKey || event.ctrlKey || event.metaKey) return null;
-  return commands[event.key] ?? null;
+  return keyActions[event.key] ?? null;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ChapterSpan } from '../../../session/facts/story/chapterSpans.ts';
 import { layoutLanes } from '../../viz/lanePicture.ts';
-import { DISC, opened, placeChapters, storyScale } from './timelineScene.ts';
+import { CHAPTER_DISC_SIZE, initialView, placeChapters, scaleToFitStory } from './timelineScene.ts';
 
 const layout = layoutLanes(1064, 184, 5, true);
 const chapter = (letter: string, from: number, to: number): ChapterSpan => ({
@@ -13,19 +13,20 @@ const chapter = (letter: string, from: number, to: number): ChapterSpan => ({
   current: false,
 });
 const widthOf = (label: string) => label.length * 6;
-const place = (spans: readonly ChapterSpan[], k: number, cursor = 0) => placeChapters(spans, opened(k, layout, 0, cursor), layout, widthOf);
+const place = (spans: readonly ChapterSpan[], k: number, cursor = 0) =>
+  placeChapters(spans, initialView(k, layout, 0, cursor), layout, widthOf);
 
 describe('a story’s chapters on the timeline', () => {
   it('stand where they begin, with their names cut to their room', () => {
     const [a, b] = place([chapter('a', 0, 300), chapter('b', 300, 400)], 1);
     expect([a?.x, a?.to, a?.label]).toEqual([layout.left, layout.left + 300, 'The chapter that is called a']);
     expect(b?.label).toMatch(/^The chap.*…$/);
-    expect(widthOf(b?.label ?? '')).toBeLessThan(100 - DISC);
+    expect(widthOf(b?.label ?? '')).toBeLessThan(100 - CHAPTER_DISC_SIZE);
   });
 
   it('stand beside each other when they end in the same moment', () => {
     const places = place([chapter('a', 0, 1), chapter('b', 1, 1), chapter('c', 1, 500)], 1);
-    for (const [i, each] of places.slice(1).entries()) expect(each.x).toBeGreaterThanOrEqual((places[i]?.x ?? 0) + DISC);
+    for (const [i, each] of places.slice(1).entries()) expect(each.x).toBeGreaterThanOrEqual((places[i]?.x ?? 0) + CHAPTER_DISC_SIZE);
   });
 
   it('keep their names in view when their beginning has left it', () => {
@@ -35,9 +36,9 @@ describe('a story’s chapters on the timeline', () => {
 
   it('are all in view at first, unless the run is so long that nothing could be read', () => {
     const width = layout.right - layout.left;
-    expect(storyScale('events', 22, layout, 356) * 356).toBeLessThan(width);
-    expect(storyScale('events', 22, layout, 10)).toBe(22);
-    expect(storyScale('events', 22, layout, 100_000)).toBe(22);
-    expect(storyScale('time', 0.1, layout, 4200) * 4200).toBeGreaterThan(0.9 * width);
+    expect(scaleToFitStory('events', 22, layout, 356) * 356).toBeLessThan(width);
+    expect(scaleToFitStory('events', 22, layout, 10)).toBe(22);
+    expect(scaleToFitStory('events', 22, layout, 100_000)).toBe(22);
+    expect(scaleToFitStory('time', 0.1, layout, 4200) * 4200).toBeGreaterThan(0.9 * width);
   });
 });

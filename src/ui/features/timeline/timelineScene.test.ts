@@ -1,7 +1,19 @@
 import { describe, expect, it, test } from 'vitest';
 import type { CommandMark } from '../../../session/facts/timeline/timelineData.ts';
 import { layoutLanes } from '../../viz/lanePicture.ts';
-import { bounded, fitLabel, fitted, follow, opened, placeFlags, reveal, scaleLimits, usualScale, viewAt, zoomed } from './timelineScene.ts';
+import {
+  clampView,
+  truncateFlagLabel,
+  viewForRange,
+  followPlayhead,
+  initialView,
+  placeFlags,
+  revealCursor,
+  scaleLimits,
+  defaultTimelineScale,
+  createTimelineView,
+  zoomView,
+} from './timelineScene.ts';
 
 const flag = (at: number): CommandMark => ({
   at,
@@ -39,9 +51,9 @@ test('no label covers the next flag of its row', () => {
     inRow.forEach((each, i) => {
       const next = inRow[i + 1];
       if (next !== undefined)
-        expect(each.flag.at + 10 + (fitLabel(each) === each.label ? each.label.length * 6 : Math.max(0, each.room))).toBeLessThanOrEqual(
-          next.flag.at,
-        );
+        expect(
+          each.flag.at + 10 + (truncateFlagLabel(each) === each.label ? each.label.length * 6 : Math.max(0, each.room)),
+        ).toBeLessThanOrEqual(next.flag.at);
     });
   }
 });
@@ -49,9 +61,9 @@ test('no label covers the next flag of its row', () => {
 test('flags at one place are counted, and a cut label says so', () => {
   const placed = place([flag(0), flag(1), flag(2), flag(3)]);
   expect(placed.map(({ more }) => more).reduce((a, b) => a + b)).toBe(2);
-  expect(placed.map(fitLabel).filter((label) => label.includes('+')).length).toBeGreaterThan(0);
+  expect(placed.map(truncateFlagLabel).filter((label) => label.includes('+')).length).toBeGreaterThan(0);
   const [cut] = place([flag(0), flag(30), flag(50)]);
-  expect(cut && fitLabel(cut)).toBe('ten…');
+  expect(cut && truncateFlagLabel(cut)).toBe('ten…');
 });
 
 test('zooming in gives labels their room', () => {
@@ -65,43 +77,43 @@ const playhead = layout.left + 0.92 * (layout.right - layout.left);
 
 describe('following the playhead', () => {
   it('lets it run to its place, then slides the picture', () => {
-    const view = opened(1, layout, 0, 0);
-    expect(follow(view, layout, 500)).toBe(view);
-    expect(follow(view, layout, 5000).applyX(5000)).toBeCloseTo(playhead);
+    const view = initialView(1, layout, 0, 0);
+    expect(followPlayhead(view, layout, 500)).toBe(view);
+    expect(followPlayhead(view, layout, 5000).applyX(5000)).toBeCloseTo(playhead);
   });
 
   it('fetches it from wherever a jump has put it', () => {
-    const view = opened(1, layout, 0, 0);
-    expect(reveal(view, layout, 9000).applyX(9000)).toBeLessThan(layout.right);
-    expect(reveal(opened(1, layout, 0, 9000), layout, 10).applyX(10)).toBeGreaterThan(layout.left);
-    expect(reveal(view, layout, 100)).toBe(view);
+    const view = initialView(1, layout, 0, 0);
+    expect(revealCursor(view, layout, 9000).applyX(9000)).toBeLessThan(layout.right);
+    expect(revealCursor(initialView(1, layout, 0, 9000), layout, 10).applyX(10)).toBeGreaterThan(layout.left);
+    expect(revealCursor(view, layout, 100)).toBe(view);
   });
 });
 
 describe('zoom', () => {
   it('keeps what is under the pointer, within the limits', () => {
-    const view = viewAt(0.5, 30);
+    const view = createTimelineView(0.5, 30);
     const limits = scaleLimits('time', layout);
-    const near = zoomed(view, 3, 700, limits);
+    const near = zoomView(view, 3, 700, limits);
     expect(near.invertX(700)).toBeCloseTo(view.invertX(700));
-    expect(zoomed(view, 1e9, 700, limits).k).toBe(limits[1]);
-    expect(zoomed(view, 1e-9, 700, limits).k).toBe(limits[0]);
+    expect(zoomView(view, 1e9, 700, limits).k).toBe(limits[1]);
+    expect(zoomView(view, 1e-9, 700, limits).k).toBe(limits[0]);
   });
 
   it('can show a whole run, and never loses it', () => {
     const limits = scaleLimits('time', layout);
-    const all = fitted(layout, 0, 40_000, limits);
+    const all = viewForRange(layout, 0, 40_000, limits);
     expect(all.applyX(0)).toBeGreaterThanOrEqual(layout.left);
     expect(all.applyX(40_000)).toBeLessThanOrEqual(layout.right);
-    expect(bounded(viewAt(1, -1e9), layout, 1000).applyX(1000)).toBeGreaterThan(layout.left);
-    expect(bounded(viewAt(1, 1e9), layout, 1000).applyX(0)).toBeLessThan(layout.right);
+    expect(clampView(createTimelineView(1, -1e9), layout, 1000).applyX(1000)).toBeGreaterThan(layout.left);
+    expect(clampView(createTimelineView(1, 1e9), layout, 1000).applyX(0)).toBeLessThan(layout.right);
   });
 
   it('suits the speed', () => {
-    const slow = usualScale('time', layout, 1 / 20, 300);
+    const slow = defaultTimelineScale('time', layout, 1 / 20, 300);
     expect((layout.right - layout.left) / slow).toBeCloseTo(1200);
-    expect(usualScale('time', layout, 10, 300)).toBeLessThan(slow);
-    expect(usualScale('time', layout, Infinity, 300)).toBeGreaterThan(0);
+    expect(defaultTimelineScale('time', layout, 10, 300)).toBeLessThan(slow);
+    expect(defaultTimelineScale('time', layout, Infinity, 300)).toBeGreaterThan(0);
   });
 });
 

@@ -48,17 +48,17 @@ export interface TimelineScene {
   readonly violationsAhead: readonly Violation[];
   readonly chapters: readonly PlacedChapter[];
   /** The times at which the election timers will fire. Shown only before the first event. */
-  readonly armed: readonly InitialElectionTimer[];
+  readonly initialTimers: readonly InitialElectionTimer[];
   /** The key events of a fuzzer's counterexample, in order. They are drawn as numbered discs. */
   readonly numbered: readonly { readonly at: number; readonly lane: number }[];
   /** The events that were decided by the rule that the user has highlighted. */
-  readonly ruled: readonly { readonly at: number; readonly lane: number }[];
+  readonly ruleEvents: readonly { readonly at: number; readonly lane: number }[];
   /** The lane of the selected node, or null if no node is selected. */
   readonly selectedLane: number | null;
 }
 
 /** The drawing context, colours and texts that the timeline's paint functions share. */
-export interface TimelineBrush extends LanePaintContext {
+export interface TimelinePaintContext extends LanePaintContext {
   readonly words: Words['timeline'];
   /** Collects the kinds of mark that were painted, for the legend. */
   readonly seen: Set<MarkKind>;
@@ -70,13 +70,13 @@ export function laneY(scene: TimelineScene, lane: number): number {
 }
 
 /** Returns whether a position on the axis is visible, or within `marginPx` of the visible range. */
-export function inSight(scene: TimelineScene, at: number, reach = 8): boolean {
+export function isInView(scene: TimelineScene, at: number, marginPx = 8): boolean {
   const px = scene.view.applyX(at);
-  return px >= scene.layout.left - reach && px <= scene.layout.right + reach;
+  return px >= scene.layout.left - marginPx && px <= scene.layout.right + marginPx;
 }
 
 /** Returns a violation's position on the axis: its time, or its event number in a manual run. */
-export function violationAt(scene: Pick<TimelineScene, 'timeline'>, violation: Violation): number {
+export function violationPosition(scene: Pick<TimelineScene, 'timeline'>, violation: Violation): number {
   return scene.timeline.axis === 'time' ? violation.time : violation.event;
 }
 
@@ -95,12 +95,12 @@ export interface PlacedFlag {
 }
 
 /** The distance from a flag's pole to the start of its label, in px. */
-export const LABEL_GAP = 10;
+export const FLAG_LABEL_GAP = 10;
 const FLAG_GAP = 10;
 /** Flags closer together than this many px are merged. */
-const SAME = 9;
+const FLAG_MERGE_PX = 9;
 /** The narrowest space in which a flag's label is still worth showing, in px. */
-export const FLAG_LEAST_ROOM = 22;
+export const MIN_FLAG_LABEL_WIDTH = 22;
 
 /**
  * Assigns the flags of commands to rows so that their labels don't overlap. In time order, each flag takes the first free row. If
@@ -119,17 +119,17 @@ export function placeFlags(
   for (const flag of flags) {
     const px = flag.at * k;
     const poleOf = (row: number): number => (last[row]?.flag.at ?? -Infinity) * k;
-    const endOf = (row: number): number => poleOf(row) + LABEL_GAP + (last[row]?.room ?? 0) + FLAG_GAP;
+    const endOf = (row: number): number => poleOf(row) + FLAG_LABEL_GAP + (last[row]?.room ?? 0) + FLAG_GAP;
     const all = last.map((_, row) => row);
     const row = all.find((each) => px >= endOf(each)) ?? all.reduce((a, b) => (poleOf(b) < poleOf(a) ? b : a));
     const before = last[row];
-    if (before !== undefined && px < poleOf(row) + SAME) {
+    if (before !== undefined && px < poleOf(row) + FLAG_MERGE_PX) {
       before.more += 1;
       before.label = `${labelOf(before.flag)} +${before.more}`;
       before.room = before.labelWidth = widthOf(before.label);
       continue;
     }
-    if (before !== undefined) before.room = Math.min(before.room, px - poleOf(row) - LABEL_GAP - FLAG_GAP);
+    if (before !== undefined) before.room = Math.min(before.room, px - poleOf(row) - FLAG_LABEL_GAP - FLAG_GAP);
     const label = labelOf(flag);
     const labelWidth = widthOf(label);
     const made: PlacedFlag = { flag, label, row, room: labelWidth, labelWidth, more: 0 };
@@ -140,9 +140,9 @@ export function placeFlags(
 }
 
 /** Returns a flag's label, shortened with an ellipsis to fit its space. Returns an empty string if there is hardly any space. */
-export function fitLabel({ label, room, labelWidth }: PlacedFlag): string {
+export function truncateFlagLabel({ label, room, labelWidth }: PlacedFlag): string {
   if (room >= labelWidth) return label;
-  if (room < FLAG_LEAST_ROOM) return '';
+  if (room < MIN_FLAG_LABEL_WIDTH) return '';
   const letters = Math.floor((label.length * room) / labelWidth) - 1;
   return `${label.slice(0, Math.max(1, letters)).trimEnd()}…`;
 }
@@ -152,15 +152,15 @@ export function fitLabel({ label, room, labelWidth }: PlacedFlag): string {
 export type TimelineView = ZoomTransform;
 
 /** Creates a timeline view with a scale of `k` px per unit of the axis, and with position 0 at `x` px. */
-export function viewAt(k: number, x: number): TimelineView {
+export function createTimelineView(k: number, x: number): TimelineView {
   return new ZoomTransform(k, x, 0);
 }
 
 /** The range of the axis that each cluster's timeline is showing, so that an exported image can show the same range. */
-export const spansInView = new WeakMap<Cluster, readonly [from: number, to: number]>();
+export const visibleTimelineRanges = new WeakMap<Cluster, readonly [from: number, to: number]>();
 
 /** The playhead's position during playback, as a fraction of the timeline's width. */
-const PLAYHEAD = 0.92;
+const PLAYHEAD_FRACTION = 0.92;
 
 /** Returns the minimum and maximum zoom, in px per unit of the axis. */
 export function scaleLimits(axis: TimelineAxis, layout: LaneLayout): [number, number] {
@@ -172,7 +172,7 @@ export function scaleLimits(axis: TimelineAxis, layout: LaneLayout): [number, nu
  * Returns the default zoom for a playback speed, in px per unit of the axis. A time axis spans four election timeouts or four
  * real seconds of playback, whichever is longer, up to two virtual minutes.
  */
-export function usualScale(axis: TimelineAxis, layout: LaneLayout, speed: number, electionTimeoutMs: number): number {
+export function defaultTimelineScale(axis: TimelineAxis, layout: LaneLayout, speed: number, electionTimeoutMs: number): number {
   if (axis === 'events') return 22;
   const passing = Number.isFinite(speed) ? speed * 4000 : 20_000;
   const span = Math.min(120_000, Math.max(4 * electionTimeoutMs, passing));
@@ -183,58 +183,58 @@ export function usualScale(axis: TimelineAxis, layout: LaneLayout, speed: number
  * Returns the zoom at which a whole story fits the width, or `baseScale` if the story is too long to be readable that way. A
  * short story is magnified at most eightfold, and not at all on an axis of events.
  */
-export function storyScale(axis: TimelineAxis, usual: number, layout: LaneLayout, end: number): number {
+export function scaleToFitStory(axis: TimelineAxis, baseScale: number, layout: LaneLayout, end: number): number {
   const whole = (0.97 * (layout.right - layout.left)) / Math.max(1e-6, end);
-  if (whole < usual / 16) return usual;
-  return Math.min(axis === 'events' ? usual : 8 * usual, whole);
+  if (whole < baseScale / 16) return baseScale;
+  return Math.min(axis === 'events' ? baseScale : 8 * baseScale, whole);
 }
 
 /** Pans the view so that `cursor` is at the given fraction of the timeline's width. */
-export function placed(view: TimelineView, layout: LaneLayout, cursor: number, share = PLAYHEAD): TimelineView {
+export function panToCursor(view: TimelineView, layout: LaneLayout, cursor: number, share = PLAYHEAD_FRACTION): TimelineView {
   const px = layout.left + share * (layout.right - layout.left);
-  return viewAt(view.k, px - cursor * view.k);
+  return createTimelineView(view.k, px - cursor * view.k);
 }
 
 /** Returns the view for a newly opened run. The run's start is at the left edge, unless the view has to pan to show the cursor. */
-export function opened(k: number, layout: LaneLayout, start: number, cursor: number): TimelineView {
-  const atStart = viewAt(k, layout.left - start * k);
-  return follow(atStart, layout, cursor);
+export function initialView(k: number, layout: LaneLayout, start: number, cursor: number): TimelineView {
+  const atStart = createTimelineView(k, layout.left - start * k);
+  return followPlayhead(atStart, layout, cursor);
 }
 
 /** Pans the view, if necessary, so that the playhead is visible and no further right than its playback position. */
-export function follow(view: TimelineView, layout: LaneLayout, cursor: number): TimelineView {
+export function followPlayhead(view: TimelineView, layout: LaneLayout, cursor: number): TimelineView {
   const px = view.applyX(cursor);
-  const most = layout.left + PLAYHEAD * (layout.right - layout.left);
-  return px > most || px < layout.left ? placed(view, layout, cursor) : view;
+  const maxX = layout.left + PLAYHEAD_FRACTION * (layout.right - layout.left);
+  return px > maxX || px < layout.left ? panToCursor(view, layout, cursor) : view;
 }
 
 /** Pans the view if the cursor has jumped out of sight, leaving some space beyond it in the direction of the jump. */
-export function reveal(view: TimelineView, layout: LaneLayout, cursor: number): TimelineView {
+export function revealCursor(view: TimelineView, layout: LaneLayout, cursor: number): TimelineView {
   const px = view.applyX(cursor);
-  if (px > layout.right) return placed(view, layout, cursor, 0.8);
-  if (px < layout.left) return placed(view, layout, cursor, 0.2);
+  if (px > layout.right) return panToCursor(view, layout, cursor, 0.8);
+  if (px < layout.left) return panToCursor(view, layout, cursor, 0.2);
   return view;
 }
 
 /** Limits panning, so that the end of the recorded run can't leave the view on the left and no blank space appears before its start. */
-export function bounded(view: TimelineView, layout: LaneLayout, knownEnd: number): TimelineView {
+export function clampView(view: TimelineView, layout: LaneLayout, knownEnd: number): TimelineView {
   const width = layout.right - layout.left;
-  const most = layout.left;
-  const least = layout.left + 0.08 * width - knownEnd * view.k;
-  return viewAt(view.k, Math.min(most, Math.max(Math.min(least, most), view.x)));
+  const maxX = layout.left;
+  const minX = layout.left + 0.08 * width - knownEnd * view.k;
+  return createTimelineView(view.k, Math.min(maxX, Math.max(Math.min(minX, maxX), view.x)));
 }
 
 /** Returns a view that shows everything from `start` to `end`, as far as the zoom limits allow. */
-export function fitted(layout: LaneLayout, start: number, end: number, limits: readonly [number, number]): TimelineView {
+export function viewForRange(layout: LaneLayout, start: number, end: number, limits: readonly [number, number]): TimelineView {
   const width = 0.94 * (layout.right - layout.left);
   const k = Math.min(limits[1], Math.max(limits[0], width / Math.max(1e-6, end - start)));
-  return viewAt(k, layout.left - start * k + 0.02 * width);
+  return createTimelineView(k, layout.left - start * k + 0.02 * width);
 }
 
 /** Zooms a view by `factor` within the given limits, keeping the point at `px` fixed. */
-export function zoomed(view: TimelineView, factor: number, px: number, [low, high]: readonly [number, number]): TimelineView {
+export function zoomView(view: TimelineView, factor: number, px: number, [low, high]: readonly [number, number]): TimelineView {
   const k = Math.min(high, Math.max(low, view.k * factor));
-  return viewAt(k, px - view.invertX(px) * k);
+  return createTimelineView(k, px - view.invertX(px) * k);
 }
 
 // A story's chapter, positioned in the timeline's row of chapters. It is drawn as a disc with its letter, followed by its name.
@@ -249,13 +249,13 @@ export interface PlacedChapter {
   readonly label: string;
 }
 
-export const DISC = 15;
+export const CHAPTER_DISC_SIZE = 15;
 const GAP = 5;
 const CHAPTER_GAP = 6;
 /** The current chapter's name is bold, which makes it wider than measured by this factor. */
-const BOLD = 1.09;
+const BOLD_WIDTH_FACTOR = 1.09;
 /** The narrowest space in which a chapter's name is still worth showing, in px. */
-const CHAPTER_LEAST_ROOM = 26;
+const MIN_CHAPTER_LABEL_WIDTH = 26;
 
 /**
  * Positions the visible chapters of a story. A chapter that began before the visible range is labelled at the left edge. Discs
@@ -267,37 +267,47 @@ export function placeChapters(
   layout: LaneLayout,
   widthOf: (label: string) => number,
 ): PlacedChapter[] {
-  const inView = chapters.filter(({ from, to }) => view.applyX(to) >= layout.left && view.applyX(from) <= layout.right - DISC);
+  const inView = chapters.filter(({ from, to }) => view.applyX(to) >= layout.left && view.applyX(from) <= layout.right - CHAPTER_DISC_SIZE);
   let free = layout.left;
   const starts = inView.map(({ from }) => {
     const x = Math.max(free, view.applyX(from));
-    free = x + DISC + 2;
+    free = x + CHAPTER_DISC_SIZE + 2;
     return x;
   });
   return inView.map((chapter, i) => {
     const x = starts[i] ?? layout.left;
-    const to = Math.min(starts[i + 1] ?? Math.max(view.applyX(chapter.to), x + DISC), layout.right);
-    return { chapter, x, to, label: fittedName(chapter.name, (to - CHAPTER_GAP - x - DISC - GAP) / (chapter.current ? BOLD : 1), widthOf) };
+    const to = Math.min(starts[i + 1] ?? Math.max(view.applyX(chapter.to), x + CHAPTER_DISC_SIZE), layout.right);
+    return {
+      chapter,
+      x,
+      to,
+      label: fittedName(
+        chapter.name,
+        (to - CHAPTER_GAP - x - CHAPTER_DISC_SIZE - GAP) / (chapter.current ? BOLD_WIDTH_FACTOR : 1),
+        widthOf,
+      ),
+    };
   });
 }
 
 function fittedName(name: string, room: number, widthOf: (label: string) => number): string {
   const width = widthOf(name);
   if (width <= room) return name;
-  if (room < CHAPTER_LEAST_ROOM) return '';
+  if (room < MIN_CHAPTER_LABEL_WIDTH) return '';
   return `${name.slice(0, Math.max(1, Math.floor((name.length * room) / width) - 1)).trimEnd()}…`;
 }
 
 /** Caches one value, and recomputes it when any of its dependencies changes. */
 class Memo<T> {
-  #reasons: readonly unknown[] = [];
+  #dependencies: readonly unknown[] = [];
   #value: T | null = null;
 
-  get(reasons: readonly unknown[], make: () => T): T {
-    const same = reasons.length === this.#reasons.length && reasons.every((each, i) => Object.is(each, this.#reasons[i]));
+  get(dependencies: readonly unknown[], make: () => T): T {
+    const same =
+      dependencies.length === this.#dependencies.length && dependencies.every((each, i) => Object.is(each, this.#dependencies[i]));
     if (this.#value === null || !same) {
       this.#value = make();
-      this.#reasons = reasons;
+      this.#dependencies = dependencies;
     }
     return this.#value;
   }
@@ -307,13 +317,13 @@ class Memo<T> {
  * Builds the `TimelineScene` for each repaint of one cluster's timeline. Caches the expensive parts, such as the layout of flags,
  * between frames.
  */
-export class SceneMaker {
+export class TimelineSceneBuilder {
   readonly #cluster: Cluster;
   readonly #words: Words['timeline'];
   readonly #flags = new Memo<readonly PlacedFlag[]>();
   readonly #path = new Memo<{ path: CausePath; ahead: string | null }>();
   readonly #violations = new Memo<readonly Violation[]>();
-  readonly #ruled = new Memo<TimelineScene['ruled']>();
+  readonly #ruleEvents = new Memo<TimelineScene['ruleEvents']>();
   readonly #chapters = new Memo<readonly ChapterSpan[]>();
 
   constructor(cluster: Cluster, words: Words['timeline']) {
@@ -321,7 +331,7 @@ export class SceneMaker {
     this.#words = words;
   }
 
-  make(layout: LaneLayout, view: TimelineView, cursor: number, widthOf: (label: string) => number): TimelineScene {
+  build(layout: LaneLayout, view: TimelineView, cursor: number, widthOf: (label: string) => number): TimelineScene {
     const state = this.#cluster.store.getState();
     const timeline = timelineOf(this.#cluster);
     const { filter, stretch, rule, numbered } = timelineStore.getState();
@@ -354,8 +364,8 @@ export class SceneMaker {
       violationsAhead:
         story !== null && isOnStoryBranch(story, frame) ? story.violations.filter(({ event }) => event > frame.eventCount) : [],
       chapters: placeChapters(chapters, view, layout, widthOf),
-      armed: initialElectionTimers(state),
-      ruled: this.#ruled.get([timeline, state.events, rule], () =>
+      initialTimers: initialElectionTimers(state),
+      ruleEvents: this.#ruleEvents.get([timeline, state.events, rule], () =>
         rule === null
           ? []
           : state.events

@@ -9,28 +9,28 @@ import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
 import styles from './GrainControl.module.css';
 
-const STAYS_MS = 4000;
+const AUTO_DISMISS_MS = 4000;
 
 /**
  * Tells the user that a step found no matching event, and closes after a few seconds. If the cluster has a healthy leader, the
  * notice gives that as the reason and may offer to crash it. Otherwise it shows `searched`, which says how far the step looked.
  */
-export function NoneAhead({ notice, grain, searched }: { notice: number; grain: StepUnit; searched: string }) {
+export function NothingAheadNotice({ notice, stepUnit, searched }: { notice: number; stepUnit: StepUnit; searched: string }) {
   const page = usePage();
   const words = useWords();
-  const [held, setHeld] = useState(false);
+  const [hovered, setHovered] = useState(false);
   const leader = useClusterState(({ frame }) => {
     const { network, cuts, nodes, hidesConclusions } = frame;
     const id = computeLeadership(frame).leader?.id ?? null;
-    const heard = cuts.length === 0 && nodes.every((node) => isUp(node) && (node.id === id || node.leaderId === id));
-    return heard && network.mode === 'timed' && hidesConclusions !== true ? id : null;
+    const allFollowLeader = cuts.length === 0 && nodes.every((node) => isUp(node) && (node.id === id || node.leaderId === id));
+    return allFollowLeader && network.mode === 'timed' && hidesConclusions !== true ? id : null;
   });
   const free = useClusterState(({ story }) => story === null);
   useEffect(() => {
-    if (held) return;
-    const timer = setTimeout(() => page.dismissNotice(notice), STAYS_MS);
+    if (hovered) return;
+    const timer = setTimeout(() => page.dismissNotice(notice), AUTO_DISMISS_MS);
     return () => clearTimeout(timer);
-  }, [page, notice, held]);
+  }, [page, notice, hovered]);
   const close = () => page.dismissNotice(notice);
   const crash = () => {
     close();
@@ -42,11 +42,11 @@ export function NoneAhead({ notice, grain, searched }: { notice: number; grain: 
       role="alert"
       className={styles.noneAhead}
       onClose={close}
-      onPointerEnter={() => setHeld(true)}
-      onPointerLeave={() => setHeld(false)}
+      onPointerEnter={() => setHovered(true)}
+      onPointerLeave={() => setHovered(false)}
     >
-      <p>{leader === null || grain === 'violation' ? searched : words.transport.grain.noneAhead(grain, leader)}</p>
-      {leader !== null && free && grain !== 'commit' && <Button onClick={crash}>{words.faults.crashLeader(leader)}</Button>}
+      <p>{leader === null || stepUnit === 'violation' ? searched : words.transport.grain.noneAhead(stepUnit, leader)}</p>
+      {leader !== null && free && stepUnit !== 'commit' && <Button onClick={crash}>{words.faults.crashLeader(leader)}</Button>}
     </AnchoredPopover>
   );
 }

@@ -9,7 +9,7 @@ import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { setGrain, stepBack, stepOn, useGrain } from '../../state/stepping.ts';
 import { toggleOrAgain } from '../../state/storyWalk.ts';
-import { usePlaying } from './usePlaying.ts';
+import { usePlayButtonAction } from './usePlaying.ts';
 import styles from './PlayButtons.module.css';
 import grainControlStyles from './GrainControl.module.css';
 
@@ -17,19 +17,19 @@ import grainControlStyles from './GrainControl.module.css';
  * The props of the playback buttons. Set `hideShortcuts` where the page doesn't handle keyboard shortcuts, so that tooltips don't
  * mention them.
  */
-export interface StepProps {
-  readonly keyless?: boolean;
+export interface PlaybackButtonProps {
+  readonly hideShortcuts?: boolean;
 }
 
-export function StepBackButton({ keyless = false }: StepProps) {
+export function StepBackButton({ hideShortcuts = false }: PlaybackButtonProps) {
   const page = usePage();
   const words = useWords().transport;
-  const grain = useGrain();
+  const stepUnit = useGrain();
   const atStart = useClusterState((state) => state.frame.eventCount === 0);
   return (
     <IconButton
-      label={words.previous(grain)}
-      {...(keyless ? {} : { shortcut: '←' })}
+      label={words.previous(stepUnit)}
+      {...(hideShortcuts ? {} : { shortcut: '←' })}
       disabledReason={atStart ? words.atStart : null}
       onClick={() => stepBack(page)}
     >
@@ -38,71 +38,71 @@ export function StepBackButton({ keyless = false }: StepProps) {
   );
 }
 
-export function StepOnButton({ keyless = false }: StepProps) {
+export function StepForwardButton({ hideShortcuts = false }: PlaybackButtonProps) {
   const page = usePage();
   const words = useWords().transport;
-  const grain = useGrain();
+  const stepUnit = useGrain();
   return (
-    <IconButton data-anchor="step" label={words.next(grain)} {...(keyless ? {} : { shortcut: '→' })} onClick={() => stepOn(page)}>
+    <IconButton data-anchor="step" label={words.next(stepUnit)} {...(hideShortcuts ? {} : { shortcut: '→' })} onClick={() => stepOn(page)}>
       <SkipForward size={16} fill="currentColor" />
     </IconButton>
   );
 }
 
 /** Renders the buttons for stepping back, playing or pausing, and stepping forward. */
-export function PlayButtons({ keyless = false }: StepProps) {
+export function PlayButtons({ hideShortcuts = false }: PlaybackButtonProps) {
   const page = usePage();
   const words = useWords().transport;
-  const does = usePlaying();
-  const label = does === 'again' ? words.again : does === 'pause' ? words.pause : words.play;
+  const action = usePlayButtonAction();
+  const label = action === 'again' ? words.again : action === 'pause' ? words.pause : words.play;
   return (
     <div className={styles.buttons}>
-      <StepBackButton keyless={keyless} />
+      <StepBackButton hideShortcuts={hideShortcuts} />
       <button
         type="button"
         className={styles.play}
         aria-label={label}
-        aria-disabled={does === 'off' || undefined}
-        title={does === 'off' ? words.atEnd : does === 'again' || keyless ? label : words.playTitle(does === 'pause')}
+        aria-disabled={action === 'off' || undefined}
+        title={action === 'off' ? words.atEnd : action === 'again' || hideShortcuts ? label : words.playTitle(action === 'pause')}
         onClick={() => {
-          if (does !== 'off') toggleOrAgain(page);
+          if (action !== 'off') toggleOrAgain(page);
         }}
       >
-        {does === 'again' ? (
+        {action === 'again' ? (
           <RotateCcw size={15} />
-        ) : does === 'pause' ? (
+        ) : action === 'pause' ? (
           <Pause size={16} fill="currentColor" strokeWidth={1} />
         ) : (
           <Play size={16} fill="currentColor" />
         )}
       </button>
-      <StepOnButton keyless={keyless} />
+      <StepForwardButton hideShortcuts={hideShortcuts} />
     </div>
   );
 }
 
 /** Returns a function that says why a step unit is unavailable in this run, or null if it is available. */
-function useReasons(): (grain: StepUnit) => string | null {
+function useStepUnitDisabledReason(): (stepUnit: StepUnit) => string | null {
   const words = useWords().transport.grain;
-  const sound = useClusterState(
+  const cannotViolate = useClusterState(
     ({ setup, frame }) =>
       frame.hidesConclusions !== true &&
       setup.cluster.bugs.length === 0 &&
       frame.invariants.every(({ violation, undecided }) => violation === null && !undecided),
   );
-  return (grain) => (grain === 'violation' && sound ? words.noViolation : null);
+  return (stepUnit) => (stepUnit === 'violation' && cannotViolate ? words.noViolation : null);
 }
 
 /** Renders the choice of step unit: as a row of buttons if there is space, and otherwise as a menu. */
-export function GrainControl() {
+export function StepUnitControl() {
   const words = useWords().transport.grain;
-  const grain = useGrain();
-  const reason = useReasons();
+  const stepUnit = useGrain();
+  const reason = useStepUnitDisabledReason();
   return (
     <div className={grainControlStyles.grain}>
       <div className={grainControlStyles.all}>
         <span className={grainControlStyles.label}>{words.label}</span>
-        <GrainButtons />
+        <StepUnitButtons />
       </div>
       <div className={grainControlStyles.menu}>
         <Menu
@@ -110,13 +110,13 @@ export function GrainControl() {
           align="start"
           entries={stepUnits.map((each) => ({
             label: words.names[each],
-            checked: each === grain,
+            checked: each === stepUnit,
             disabledReason: reason(each),
             run: () => setGrain(each),
           }))}
           trigger={
-            <Button title={words.title} aria-label={`${words.label} ${words.names[grain]}`}>
-              {words.by(grain)}
+            <Button title={words.title} aria-label={`${words.label} ${words.names[stepUnit]}`}>
+              {words.by(stepUnit)}
             </Button>
           }
         />
@@ -126,33 +126,33 @@ export function GrainControl() {
 }
 
 /** Renders the choice of step unit as a labelled row of buttons, for use inside a popover. */
-export function GrainChoice() {
+export function StepUnitField() {
   const { grain: words } = useWords().transport;
   return (
     <div className={grainControlStyles.choice}>
       <span className={grainControlStyles.label}>{words.label}</span>
-      <GrainButtons />
+      <StepUnitButtons />
     </div>
   );
 }
 
-function GrainButtons() {
+function StepUnitButtons() {
   const words = useWords().transport.grain;
-  const grain = useGrain();
-  const reason = useReasons();
+  const stepUnit = useGrain();
+  const reason = useStepUnitDisabledReason();
   return (
     <div className={grainControlStyles.row} role="group" aria-label={words.label}>
       {stepUnits.map((each) => {
-        const off = reason(each);
+        const disabledReason = reason(each);
         return (
           <button
             key={each}
             type="button"
-            aria-pressed={each === grain}
-            aria-disabled={off !== null || undefined}
-            title={off ?? words.titles[each]}
+            aria-pressed={each === stepUnit}
+            aria-disabled={disabledReason !== null || undefined}
+            title={disabledReason ?? words.titles[each]}
             onClick={() => {
-              if (off === null) setGrain(each);
+              if (disabledReason === null) setGrain(each);
             }}
           >
             {words.names[each]}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Timeline } from '../../../session/facts/timeline/timelineData.ts';
-import { bands, stripAt, stripPx, stripSpan } from './Strip.tsx';
+import { layOutTermBands, miniTimelineXToAxis, axisToMiniTimelineX, miniTimelineRange } from './Strip.tsx';
 
 const box = { left: 16, right: 374 };
 const timelineOf = (terms: Timeline['terms'], start = 0): Timeline => ({
@@ -22,15 +22,15 @@ const timelineOf = (terms: Timeline['terms'], start = 0): Timeline => ({
 
 test('place and px go back and forth; a finger beyond the ends stays within', () => {
   const span = [1000, 3000] as const;
-  expect(stripPx(box, span, 2000)).toBe(195);
-  expect(stripAt(box, span, 195)).toBe(2000);
-  expect(stripAt(box, span, -50)).toBe(1000);
-  expect(stripAt(box, span, 5000)).toBe(3000);
+  expect(axisToMiniTimelineX(box, span, 2000)).toBe(195);
+  expect(miniTimelineXToAxis(box, span, 195)).toBe(2000);
+  expect(miniTimelineXToAxis(box, span, -50)).toBe(1000);
+  expect(miniTimelineXToAxis(box, span, 5000)).toBe(3000);
 });
 
 test('the strip is never without length', () => {
-  expect(stripSpan(timelineOf([]), 0, 0)).toEqual([0, 1]);
-  expect(stripSpan(timelineOf([], 500), 900, 700)).toEqual([500, 900]);
+  expect(miniTimelineRange(timelineOf([]), 0, 0)).toEqual([0, 1]);
+  expect(miniTimelineRange(timelineOf([], 500), 900, 700)).toEqual([500, 900]);
 });
 
 test('each term is a band up to the next; labels without room are left out', () => {
@@ -41,7 +41,7 @@ test('each term is a band up to the next; labels without room are left out', () 
     { at: 605, term: 4 },
     { at: 800, term: 5 },
   ]);
-  const found = bands(timeline, box, [0, 1000], (term) => `term ${term}`);
+  const found = layOutTermBands(timeline, box, [0, 1000], (term) => `term ${term}`);
   expect(found.map(({ term, label }) => [term, label])).toEqual([
     [0, null],
     [2, 'term 2'],

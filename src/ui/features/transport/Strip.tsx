@@ -30,7 +30,7 @@ function cursorNow(page: Page, cluster: Cluster): number {
 }
 
 /** Paints the mini timeline whenever the time, the events or the theme change. Returns a function that stops this. */
-function attachStrip(
+function attachMiniTimeline(
   page: Page,
   cluster: Cluster,
   canvas: HTMLCanvasElement,
@@ -50,14 +50,14 @@ function attachStrip(
     const state = cluster.store.getState();
     const timeline = timelineOf(cluster);
     const cursor = cursorNow(page, cluster);
-    const span = stripSpan(timeline, recordedEndPosition(state), cursor);
+    const span = miniTimelineRange(timeline, recordedEndPosition(state), cursor);
     // Report the fastest movement, which sets the frame rate. At the end of the run the knob stays put while the bar is
     // compressed under it, and then the start of the newest term's band moves fastest.
     const fastest = cursor < span[1] ? span[1] : (timeline.terms.at(-1)?.at ?? 0);
     pace = (box.width * (fastest - span[0])) / (span[1] - span[0]) ** 2;
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
     ctx.clearRect(0, 0, box.width, box.height);
-    paintStrip(
+    paintMiniTimeline(
       ctx,
       palette,
       timeline,
@@ -95,7 +95,7 @@ function attachStrip(
 }
 
 /** Renders the whole run as one bar that can be scrubbed. `bare` omits the term labels, chapter letters and flags. */
-export function Strip({ bare = false }: { bare?: boolean }) {
+export function MiniTimeline({ bare = false }: { bare?: boolean }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useWords();
@@ -104,13 +104,13 @@ export function Strip({ bare = false }: { bare?: boolean }) {
   const box = useBox(slider);
   useEffect(() => {
     if (box === null || canvas.current === null || slider.current === null) return undefined;
-    return attachStrip(page, cluster, canvas.current, slider.current, box, words, bare);
+    return attachMiniTimeline(page, cluster, canvas.current, slider.current, box, words, bare);
   }, [page, cluster, box, words, bare]);
 
   const scrub = (px: number): void => {
     if (box === null) return;
-    const span = stripSpan(timelineOf(cluster), recordedEndPosition(cluster.store.getState()), cursorNow(page, cluster));
-    goTo(page, cluster, stripAt({ left: PADDING, right: box.width - PADDING }, span, px));
+    const span = miniTimelineRange(timelineOf(cluster), recordedEndPosition(cluster.store.getState()), cursorNow(page, cluster));
+    goTo(page, cluster, miniTimelineXToAxis({ left: PADDING, right: box.width - PADDING }, span, px));
   };
 
   return (
@@ -122,13 +122,13 @@ export function Strip({ bare = false }: { bare?: boolean }) {
 
 // The left and right ends of the mini timeline's bar, in px.
 
-export interface StripBox {
+export interface MiniTimelineBounds {
   readonly left: number;
   readonly right: number;
 }
 
 /** One term's section of the mini timeline, from `from` to `to` in px. */
-export interface Band {
+export interface TermBand {
   readonly from: number;
   readonly to: number;
   readonly term: Term;
@@ -137,47 +137,52 @@ export interface Band {
 }
 
 /** Returns the range of the axis that the mini timeline covers: from the first loaded event to the end of the run. */
-export function stripSpan(timeline: Timeline, knownEnd: number, cursor: number): [from: number, to: number] {
+export function miniTimelineRange(timeline: Timeline, knownEnd: number, cursor: number): [from: number, to: number] {
   const from = Math.min(timeline.start, cursor);
   return [from, Math.max(knownEnd, cursor, from + 1)];
 }
 
 /** Converts a position on the run's axis to an x coordinate on the mini timeline. */
-export function stripPx(box: StripBox, [from, to]: readonly [number, number], at: number): number {
+export function axisToMiniTimelineX(box: MiniTimelineBounds, [from, to]: readonly [number, number], at: number): number {
   return box.left + ((at - from) / (to - from)) * (box.right - box.left);
 }
 
 /** Converts an x coordinate on the mini timeline to a position on the run's axis, clamped to the range shown. */
-export function stripAt(box: StripBox, [from, to]: readonly [number, number], px: number): number {
+export function miniTimelineXToAxis(box: MiniTimelineBounds, [from, to]: readonly [number, number], px: number): number {
   const share = Math.min(1, Math.max(0, (px - box.left) / (box.right - box.left)));
   return from + share * (to - from);
 }
 
 /** Lays out the mini timeline's coloured bands. Each shows the leader's term, or the highest term while there is no leader. */
-export function bands(timeline: Timeline, box: StripBox, span: readonly [number, number], termText: (term: Term) => string): Band[] {
-  let told = -Infinity;
+export function layOutTermBands(
+  timeline: Timeline,
+  box: MiniTimelineBounds,
+  span: readonly [number, number],
+  termText: (term: Term) => string,
+): TermBand[] {
+  let lastLabelEnd = -Infinity;
   return timeline.terms.map(({ at, term }, i) => {
-    const from = Math.max(box.left, stripPx(box, span, at));
-    const to = Math.max(from, stripPx(box, span, timeline.terms[i + 1]?.at ?? span[1]));
-    const text = told === -Infinity ? termText(term) : String(term);
+    const from = Math.max(box.left, axisToMiniTimelineX(box, span, at));
+    const to = Math.max(from, axisToMiniTimelineX(box, span, timeline.terms[i + 1]?.at ?? span[1]));
+    const text = lastLabelEnd === -Infinity ? termText(term) : String(term);
     const width = text.length * 6.2;
-    const fits = term > 0 && from > told + 6 && from + width <= box.right && to - from > Math.min(12, width);
-    if (fits) told = from + width;
+    const fits = term > 0 && from > lastLabelEnd + 6 && from + width <= box.right && to - from > Math.min(12, width);
+    if (fits) lastLabelEnd = from + width;
     return { from, to, term, label: fits ? text : null };
   });
 }
 
 // The y of the bar's top edge, in px.
 
-const BAR = 17;
+const BAR_TOP = 17;
 const BAR_HEIGHT = 6;
-const LABELS = 32;
+const LABELS_Y = 32;
 
-function paintStrip(
+function paintMiniTimeline(
   ctx: CanvasRenderingContext2D,
   palette: CanvasPalette,
   timeline: Timeline,
-  box: StripBox,
+  box: MiniTimelineBounds,
   span: readonly [number, number],
   cursor: number,
   /** Formats the label of the first band that has space for one. The others show only their number. */
@@ -185,28 +190,28 @@ function paintStrip(
   /** The story's chapters. Null paints the bar without labels, letters or flags. */
   chapters: readonly ChapterSpan[] | null,
 ): void {
-  const px = stripPx(box, span, cursor);
+  const px = axisToMiniTimelineX(box, span, cursor);
   ctx.textBaseline = 'middle';
   ctx.textAlign = 'left';
   ctx.font = `11px ${palette.fontUi}`;
-  for (const { from, to, term, label } of bands(timeline, box, span, termText)) {
+  for (const { from, to, term, label } of layOutTermBands(timeline, box, span, termText)) {
     ctx.fillStyle = canvasColorsOf(palette, term).fill;
-    ctx.fillRect(from, BAR, to - from, BAR_HEIGHT);
+    ctx.fillRect(from, BAR_TOP, to - from, BAR_HEIGHT);
     if (label === null || chapters === null) continue;
     ctx.fillStyle = palette.textMuted;
-    ctx.fillText(label, from + 2, LABELS);
+    ctx.fillText(label, from + 2, LABELS_Y);
   }
   // Fade the part of the run after the cursor.
   ctx.globalAlpha = 0.7;
   ctx.fillStyle = palette.background;
-  ctx.fillRect(px, BAR, box.right - px, BAR_HEIGHT);
+  ctx.fillRect(px, BAR_TOP, box.right - px, BAR_HEIGHT);
   ctx.globalAlpha = 1;
   if (chapters?.length === 0) paintFlags(ctx, palette, timeline, box, span);
-  else if (chapters !== null) paintLetters(ctx, palette, chapters, box, span);
+  else if (chapters !== null) paintChapterLetters(ctx, palette, chapters, box, span);
   ctx.fillStyle = palette.foreground;
-  ctx.fillRect(px - 1, BAR - 8, 2, BAR_HEIGHT + 16);
+  ctx.fillRect(px - 1, BAR_TOP - 8, 2, BAR_HEIGHT + 16);
   ctx.beginPath();
-  ctx.arc(px, BAR + BAR_HEIGHT / 2, 6.5, 0, 2 * Math.PI);
+  ctx.arc(px, BAR_TOP + BAR_HEIGHT / 2, 6.5, 0, 2 * Math.PI);
   ctx.fillStyle = palette.background;
   ctx.fill();
   ctx.strokeStyle = palette.foreground;
@@ -215,16 +220,16 @@ function paintStrip(
 }
 
 /** Paints each chapter's letter at the point where it begins. */
-function paintLetters(
+function paintChapterLetters(
   ctx: CanvasRenderingContext2D,
   palette: CanvasPalette,
   chapters: readonly ChapterSpan[],
-  box: StripBox,
+  box: MiniTimelineBounds,
   span: readonly [number, number],
 ): void {
   let free = box.left;
   for (const { from, letter, current } of chapters) {
-    const x = Math.max(free, stripPx(box, span, from));
+    const x = Math.max(free, axisToMiniTimelineX(box, span, from));
     free = x + 12;
     ctx.font = `${current ? 700 : 400} 11px ${palette.fontUi}`;
     ctx.fillStyle = current ? palette.foreground : palette.textMuted;
@@ -236,13 +241,13 @@ function paintFlags(
   ctx: CanvasRenderingContext2D,
   palette: CanvasPalette,
   timeline: Timeline,
-  box: StripBox,
+  box: MiniTimelineBounds,
   span: readonly [number, number],
 ): void {
   ctx.fillStyle = palette.foreground;
   let last = -Infinity;
   for (const { at } of timeline.flags) {
-    const x = stripPx(box, span, at);
+    const x = axisToMiniTimelineX(box, span, at);
     if (x < last + 7) continue;
     last = x;
     ctx.fillRect(x - 0.75, 5, 1.5, 9);

@@ -2,7 +2,14 @@ import { expect, test } from 'vitest';
 import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { playbackWords } from '../../../i18n/en/transportWords.ts';
-import { branchEntries, presets, SLIDER_MAX, SLIDER_MIN, sliderOf, speedAt } from './Transport.tsx';
+import {
+  branchMenuEntries,
+  speedPresets,
+  SPEED_SLIDER_MAX,
+  SPEED_SLIDER_MIN,
+  speedToSliderPosition,
+  sliderPositionToSpeed,
+} from './Transport.tsx';
 
 const branch = (id: number, begunBy: BranchInfo['begunBy'], partedAt: number, endTime: number): BranchInfo => ({
   id,
@@ -16,7 +23,7 @@ const crash = { type: 'crash', node: 'S1' } as const;
 const branches = [branch(0, null, 0, 12_480), branch(1, crash, 11_200, 13_000), branch(2, crash, 11_200, 13_000)];
 
 test('the branch that is shown is ticked, and equal ones are told apart', () => {
-  const entries = branchEntries({} as Page, playbackWords, branches, 1);
+  const entries = branchMenuEntries({} as Page, playbackWords, branches, 1);
   expect(entries.map(({ label, checked }) => [label, checked])).toEqual([
     ['main, until 12.480 s', false],
     ['crash S1 at 11.200 s, until 13.000 s', true],
@@ -37,7 +44,7 @@ test('going to a branch can be undone, back to where the cursor stood', () => {
       undo = action.run;
     },
   } as unknown as Page;
-  const entries = branchEntries(page, playbackWords, branches, 1);
+  const entries = branchMenuEntries(page, playbackWords, branches, 1);
   entries[1]?.run();
   expect(calls).toEqual([]);
   entries[0]?.run();
@@ -46,14 +53,15 @@ test('going to a branch can be undone, back to where the cursor stood', () => {
 });
 
 test('the slider goes from the slowest to the fastest and has a last notch of its own', () => {
-  expect(speedAt(SLIDER_MIN)).toBe(1 / 1000);
-  expect(speedAt(SLIDER_MAX)).toBe(Infinity);
-  expect(speedAt(sliderOf(100))).toBe(100);
-  expect(sliderOf(Infinity)).toBe(SLIDER_MAX);
+  expect(sliderPositionToSpeed(SPEED_SLIDER_MIN)).toBe(1 / 1000);
+  expect(sliderPositionToSpeed(SPEED_SLIDER_MAX)).toBe(Infinity);
+  expect(sliderPositionToSpeed(speedToSliderPosition(100))).toBe(100);
+  expect(speedToSliderPosition(Infinity)).toBe(SPEED_SLIDER_MAX);
   // Every preset is a place of the slider, so choosing one doesn't move when touched.
-  for (const speed of presets) expect(speedAt(sliderOf(speed))).toBeCloseTo(speed, 9);
+  for (const speed of speedPresets) expect(sliderPositionToSpeed(speedToSliderPosition(speed))).toBeCloseTo(speed, 9);
 });
 
 test('each step of the slider is faster than the one before', () => {
-  for (let at = SLIDER_MIN + 1; at <= SLIDER_MAX; at += 1) expect(speedAt(at)).toBeGreaterThanOrEqual(speedAt(at - 1));
+  for (let at = SPEED_SLIDER_MIN + 1; at <= SPEED_SLIDER_MAX; at += 1)
+    expect(sliderPositionToSpeed(at)).toBeGreaterThanOrEqual(sliderPositionToSpeed(at - 1));
 });

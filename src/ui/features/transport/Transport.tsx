@@ -16,13 +16,13 @@ import { Slider } from '../../components/Slider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { TEXT_PACE, useMotion } from '../../state/motion.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { GrainChoice, GrainControl, PlayButtons } from './PlayButtons.tsx';
-import { Strip } from './Strip.tsx';
+import { StepUnitField, StepUnitControl, PlayButtons } from './PlayButtons.tsx';
+import { MiniTimeline } from './Strip.tsx';
 import styles from './Transport.module.css';
 import mobileTransportStyles from './MobileTransport.module.css';
 
 /** Renders a button that jumps to the newest moment of the run. It appears only while playback is paused in the past. */
-export function NewestButton() {
+export function BackToNowButton() {
   const page = usePage();
   const words = useWords().transport;
   const playing = usePageState((state) => state.playing);
@@ -58,7 +58,7 @@ export function BranchMenu() {
     <Menu
       label={words.branches}
       align="start"
-      entries={branchEntries(page, words, branches, current)}
+      entries={branchMenuEntries(page, words, branches, current)}
       trigger={
         <Button
           look="quiet"
@@ -75,15 +75,15 @@ export function BranchMenu() {
 }
 
 /** Shows the virtual time at the cursor, to the millisecond. In a manual run, where time doesn't advance, it shows the number of events. */
-export function Clock() {
+export function VirtualTimeDisplay() {
   const { store } = useCluster();
   const { clock } = usePage();
   const words = useWords().transport;
-  const figures = useRef<HTMLSpanElement>(null);
+  const digits = useRef<HTMLSpanElement>(null);
   const manual = useClusterState((state) => axisOf(state) === 'events');
   const count = useClusterState((state) => (axisOf(state) === 'events' ? state.frame.eventCount : 0));
   useMotion((now) => {
-    const place = figures.current;
+    const place = digits.current;
     if (place === null || axisOf(store.getState()) === 'events') return;
     const text = formatMsAsSeconds(now);
     const { firstChild } = place;
@@ -100,7 +100,7 @@ export function Clock() {
   }
   return (
     <span className={styles.clock} data-testid="clock" title={words.clockTitle}>
-      <span ref={figures} className={styles.figures} style={{ width: widthOf(formatMsAsSeconds(clock.now())) }}>
+      <span ref={digits} className={styles.figures} style={{ width: widthOf(formatMsAsSeconds(clock.now())) }}>
         {formatMsAsSeconds(clock.now())}
       </span>
       <span className={styles.unit}> s</span>
@@ -146,14 +146,14 @@ export function SpeedControl({ more, inWords = false }: { more?: ReactNode; inWo
       <div className={styles.panel}>
         <Slider
           label={words.speed}
-          min={SLIDER_MIN}
-          max={SLIDER_MAX}
-          value={sliderOf(speed)}
-          format={(at) => words.speedSentence(speedAt(at), latency)}
-          onChange={(at) => page.setSpeed(speedAt(at))}
+          min={SPEED_SLIDER_MIN}
+          max={SPEED_SLIDER_MAX}
+          value={speedToSliderPosition(speed)}
+          format={(at) => words.speedSentence(sliderPositionToSpeed(at), latency)}
+          onChange={(at) => page.setSpeed(sliderPositionToSpeed(at))}
         />
         <div className={styles.ends} aria-hidden>
-          <span>{words.speedText(speedAt(SLIDER_MIN))}</span>
+          <span>{words.speedText(sliderPositionToSpeed(SPEED_SLIDER_MIN))}</span>
           <span>{words.fastest}</span>
         </div>
         <p className={styles.sentence}>
@@ -161,7 +161,7 @@ export function SpeedControl({ more, inWords = false }: { more?: ReactNode; inWo
           {reached !== null && ` ${slower.long(words.speedText(reached))}`}
         </p>
         <div className={styles.presets}>
-          {presets.map((preset) => (
+          {speedPresets.map((preset) => (
             <button
               key={preset}
               type="button"
@@ -180,14 +180,14 @@ export function SpeedControl({ more, inWords = false }: { more?: ReactNode; inWo
 }
 
 /** Renders the playback bar above the timeline: buttons, clock, step unit, speed, branches, message filter and legend. */
-export function Transport() {
+export function PlaybackBar() {
   return (
     <div className={styles.transport}>
       <PlayButtons />
-      <Clock />
-      <GrainControl />
+      <VirtualTimeDisplay />
+      <StepUnitControl />
       <SpeedControl />
-      <NewestButton />
+      <BackToNowButton />
       <BranchMenu />
       <div className={styles.filter}>
         <MessageFilterControl />
@@ -198,16 +198,16 @@ export function Transport() {
 }
 
 /** Renders the playback bar for phones: the mini timeline, with the clock and buttons under it. */
-export function MobileTransport() {
+export function MobilePlaybackBar() {
   return (
     <div className={mobileTransportStyles.transport}>
-      <Strip />
+      <MiniTimeline />
       <div className={mobileTransportStyles.row}>
-        <Clock />
+        <VirtualTimeDisplay />
         <PlayButtons />
         <div className={mobileTransportStyles.end}>
           <BranchMenu />
-          <SpeedControl more={<GrainChoice />} />
+          <SpeedControl more={<StepUnitField />} />
         </div>
       </div>
     </div>
@@ -218,7 +218,7 @@ export function MobileTransport() {
  * Returns one menu entry per branch, with the current one checked. Switching shows a notice whose Undo returns to the previous
  * branch and position.
  */
-export function branchEntries(page: Page, words: Words['transport'], branches: readonly BranchInfo[], current: number): MenuAction[] {
+export function branchMenuEntries(page: Page, words: Words['transport'], branches: readonly BranchInfo[], current: number): MenuAction[] {
   const seen = new Map<string, number>();
   return branches.map((branch) => {
     const label = words.branchLine(branch, 1);
@@ -252,23 +252,23 @@ function switchTo(page: Page, branch: BranchInfo): void {
 
 /** The speed slider is logarithmic, with this many steps for each factor of ten. */
 const STEPS_PER_DECADE = 20;
-export const SLIDER_MIN = Math.round(Math.log10(MIN_PLAYBACK_SPEED) * STEPS_PER_DECADE);
+export const SPEED_SLIDER_MIN = Math.round(Math.log10(MIN_PLAYBACK_SPEED) * STEPS_PER_DECADE);
 /** The speed slider's last position, which means "as fast as possible". It is set a little apart from 100×. */
-export const SLIDER_MAX = Math.round(Math.log10(MAX_PLAYBACK_SPEED) * STEPS_PER_DECADE) + 3;
+export const SPEED_SLIDER_MAX = Math.round(Math.log10(MAX_PLAYBACK_SPEED) * STEPS_PER_DECADE) + 3;
 
 /** The playback speeds that have their own buttons, as ratios of virtual time to real time. */
-export const presets: readonly number[] = [1 / 1000, 1 / 100, 1 / 20, 1 / 10, 1 / 2, 1, 10, 100, Infinity];
+export const speedPresets: readonly number[] = [1 / 1000, 1 / 100, 1 / 20, 1 / 10, 1 / 2, 1, 10, 100, Infinity];
 
 /** Converts a playback speed to a position on the logarithmic speed slider. */
-export function sliderOf(speed: number): number {
-  if (speed === Infinity) return SLIDER_MAX;
+export function speedToSliderPosition(speed: number): number {
+  if (speed === Infinity) return SPEED_SLIDER_MAX;
   const at = Math.round(Math.log10(speed) * STEPS_PER_DECADE);
-  return Math.min(SLIDER_MAX - 3, Math.max(SLIDER_MIN, at));
+  return Math.min(SPEED_SLIDER_MAX - 3, Math.max(SPEED_SLIDER_MIN, at));
 }
 
 /** Converts a position on the speed slider to a playback speed, rounded to two significant digits. The last positions give Infinity. */
-export function speedAt(slider: number): number {
-  if (slider > SLIDER_MAX - 2) return Infinity;
-  const speed = 10 ** (Math.min(slider, SLIDER_MAX - 3) / STEPS_PER_DECADE);
+export function sliderPositionToSpeed(slider: number): number {
+  if (slider > SPEED_SLIDER_MAX - 2) return Infinity;
+  const speed = 10 ** (Math.min(slider, SPEED_SLIDER_MAX - 3) / STEPS_PER_DECADE);
   return speed < 1 ? 1 / roundToSignificantDigits(1 / speed) : roundToSignificantDigits(speed);
 }

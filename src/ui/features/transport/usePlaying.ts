@@ -7,14 +7,14 @@ import { isToldToEnd } from '../../state/storyWalk.ts';
  * Returns what the play button would do: `pause`, `play`, `again` to replay a story that has ended, or `off` if there is nothing
  * left to play.
  */
-export function usePlaying(): 'pause' | 'play' | 'again' | 'off' {
+export function usePlayButtonAction(): 'pause' | 'play' | 'again' | 'off' {
   const page = usePage();
   const playing = usePageState((state) => state.playing);
   const second = usePageState((state) => state.second);
   const more = useClusterState(canPlay);
   const moreInSecond = useStateOf(second ?? page.first, canPlay);
-  const told = useClusterState(isToldToEnd) && second === null;
+  const storyEnded = useClusterState(isToldToEnd) && second === null;
   if (playing) return 'pause';
-  if (told) return 'again';
+  if (storyEnded) return 'again';
   return more || moreInSecond ? 'play' : 'off';
 }
