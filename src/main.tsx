@@ -11,8 +11,8 @@ import { frameLoop } from './session/page/frameLoop.ts';
 import { App } from './ui/app/App.tsx';
 import { ErrorPanel } from './ui/app/ErrorBoundary.tsx';
 import { preloadFirstLayout } from './ui/app/layouts.ts';
-import { address, newAddress } from './ui/state/address/historyEntry.ts';
-import { loadTranslation, loadWords, nameMissingParts, pageLanguage } from './ui/state/language.tsx';
+import { openFromUrl, openFromUrlOnFirstVisit } from './ui/state/address/historyEntry.ts';
+import { loadTranslation, loadWords, tagChunkLoadErrors, pageLanguage } from './ui/state/language.tsx';
 import { failureWords } from './i18n/en/failure.ts';
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
@@ -22,7 +22,7 @@ if (rootElement === null) throw new Error('index.html has no #root');
 // Used by the benchmarks, and handy in the browser console.
 Object.assign(window, { frameTimings: () => frameLoop.timings });
 document.documentElement.lang = pageLanguage().tag;
-nameMissingParts();
+tagChunkLoadErrors();
 void start(rootElement);
 
 /**
@@ -47,7 +47,7 @@ async function start(container: HTMLElement): Promise<void> {
     const notes = new URLSearchParams(location.search).get('notes');
     if (notes !== null) return await (await import('./ui/features/notes/NotesPage.tsx')).startSpeakerNotes(root, notes);
     // Create the page first, so that its workers start while the texts are loading.
-    const page = createPageWithRun([newAddress, openLastRun, address]);
+    const page = createPageWithRun([openFromUrlOnFirstVisit, openLastRun, openFromUrl]);
     exposeDriver(page);
     const [words] = await Promise.all([loadWords('first'), preloadFirstLayout()]);
     root.render(<App page={page} words={words} />);

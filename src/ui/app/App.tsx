@@ -15,9 +15,9 @@ import { ForbiddenCommands } from '../components/forbidden.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
 import { useTermColors } from '../components/termInk.ts';
 import { useWords, WordsProvider } from '../state/language.tsx';
-import { PageProvider, useClusterState, usePage, usePageState, useStateOf } from '../state/PageProvider.tsx';
-import { useMediaQuery, useRoom, watchWindow } from '../state/roomStore.ts';
-import { useUi } from '../state/uiStore.ts';
+import { PageProvider, useClusterState, usePage, usePageState, useStateOfCluster } from '../state/PageProvider.tsx';
+import { useMediaQuery, useLayoutState, watchWindowSize } from '../state/roomStore.ts';
+import { useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary, ErrorPanel } from './ErrorBoundary.tsx';
 import { Shell } from './Shell.tsx';
 import styles from './App.module.css';
@@ -26,7 +26,7 @@ import styles from './App.module.css';
 function BootSkeleton() {
   const { app: words } = useWords();
   // The first screen of the calm page has no dividing lines, so its skeleton has none either.
-  const bare = useRoom(({ everything, layout }) => !everything && layout !== 'mobile');
+  const bare = useLayoutState(({ everything, layout }) => !everything && layout !== 'mobile');
   return (
     <main className={styles.page} aria-busy="true" data-bare={bare || undefined}>
       <h1 className="spoken">{words.name}</h1>
@@ -74,7 +74,7 @@ function useTheme(): void {
  */
 function DocumentEffects() {
   useTheme();
-  useLayoutEffect(watchWindow, []);
+  useLayoutEffect(watchWindowSize, []);
   return (
     <>
       <Title />
@@ -98,10 +98,10 @@ function Title(): null {
 function TermColors(): null {
   const { first } = usePage();
   const second = usePageState((state) => state.second);
-  const ofFirst = useStateOf(first, ({ frame }) => frame.termsByColor ?? []);
-  const ofSecond = useStateOf(second ?? first, ({ frame }) => frame.termsByColor ?? []);
+  const ofFirst = useStateOfCluster(first, ({ frame }) => frame.termsByColor ?? []);
+  const ofSecond = useStateOfCluster(second ?? first, ({ frame }) => frame.termsByColor ?? []);
   // Imported logs have their own terms and assign the colours themselves.
-  const foreign = useUi((state) => state.over === 'foreign');
+  const foreign = useUiState((state) => state.overlayPage === 'foreign');
   useTermColors(foreign ? null : mergeTermColorSlots(ofFirst, ofSecond));
   return null;
 }

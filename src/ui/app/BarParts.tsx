@@ -8,7 +8,7 @@ import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
 import { useAccidentalClickGuard } from '../components/useFresh.ts';
 import { useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
-import { useRoom } from '../state/roomStore.ts';
+import { useLayoutState } from '../state/roomStore.ts';
 import { toggleFullLayout } from './partKeys.ts';
 import styles from './BarParts.module.css';
 
@@ -57,7 +57,7 @@ export function BugChip() {
  */
 export function FullLayoutSwitch() {
   const { everything: words } = useWords().calm;
-  const on = useRoom((state) => state.everything);
+  const on = useLayoutState((state) => state.everything);
   const { ignoresClicks, guardClick } = useAccidentalClickGuard(String(on));
   return (
     <button

@@ -3,16 +3,16 @@ import { Button } from '../components/Button.tsx';
 import { daysAgo } from '../features/library/librarySteps.ts';
 import { TimelineThumbnail } from '../features/library/LibraryCard.tsx';
 import { useSavedRuns } from '../features/library/Recent.tsx';
-import { useAllWords, useAskedWords, useLibraryWords, useNoticeWords } from '../state/language.tsx';
+import { useAllWords, useOnDemandWords, useLibraryWords, useNoticeWords } from '../state/language.tsx';
 import { useClusterState, usePage } from '../state/PageProvider.tsx';
-import { openDialog, showOverRun } from '../state/uiStore.ts';
+import { openDialog, showOverlayPage } from '../state/uiStore.ts';
 import styles from './BeforeEntries.module.css';
 
 const MAX_RECENT_RUNS = 4;
 
 /** Shows the current run's settings and the most recent saved runs. */
 export function EmptyLogsPlaceholder() {
-  const { emptyLogs: words, fields } = useAskedWords().run;
+  const { emptyLogs: words, fields } = useOnDemandWords().run;
   const { logs } = useAllWords();
   const { seed, cluster } = useClusterState((state) => state.setup);
   const { size, network, fsyncMs } = useClusterState(
@@ -69,7 +69,7 @@ function RecentRuns() {
       <header>
         <h2>{recent.title}</h2>
         {others.length > 0 && (
-          <Button look="quiet" onClick={() => showOverRun('library')}>
+          <Button look="quiet" onClick={() => showOverlayPage('library')}>
             {library.filter.all}
           </Button>
         )}

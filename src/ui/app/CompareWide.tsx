@@ -14,9 +14,9 @@ import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { PlayButtons } from '../features/transport/PlayButtons.tsx';
 import { BranchMenu, VirtualTimeDisplay, BackToNowButton, SpeedControl } from '../features/transport/Transport.tsx';
 import { useWords } from '../state/language.tsx';
-import { ClusterProvider, usePage, usePageState, useStateOf } from '../state/PageProvider.tsx';
+import { ClusterProvider, usePage, usePageState, useStateOfCluster } from '../state/PageProvider.tsx';
 import type { LayoutName } from '../state/roomStore.ts';
-import { openDialog, showCompareSide, useUi } from '../state/uiStore.ts';
+import { openDialog, showCompareSide, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { OverlayPanel } from './OverPanel.tsx';
 import { panelsInDock, isPanelAvailable, type Panel, phoneTabPanels, phonePanelLabels } from './panel.ts';
@@ -50,7 +50,7 @@ export function ComparisonLayout({ second, layout, panels }: CompareProps) {
   const { first } = usePage();
   const { app: words } = useWords();
   // Only one cluster has a selection at a time, and the inspector shows that cluster.
-  const inB = useStateOf(second, (state) => panelsInDock(panels, 'over').some((panel) => isPanelAvailable(panel, state)));
+  const inB = useStateOfCluster(second, (state) => panelsInDock(panels, 'over').some((panel) => isPanelAvailable(panel, state)));
   return (
     <>
       <main className={styles.main} data-layout={layout}>
@@ -113,7 +113,7 @@ function ClusterSide({ side, title, panels }: { side: 'A' | 'B'; title: string; 
 /** Lets a phone user switch between the two clusters and the panels that compare them. */
 export function ComparisonSideSwitch({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
   const words = useWords();
-  const side = useUi((state) => state.compareSide);
+  const side = useUiState((state) => state.compareSide);
   const { a, b } = useComparisonLabels(second);
   return (
     <div className={styles.switch}>

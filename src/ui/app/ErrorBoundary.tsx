@@ -4,8 +4,8 @@ import { Component, type ErrorInfo, type ReactNode, useState } from 'react';
 import { formatErrorWithStack } from '../../base/assert.ts';
 import type { Words } from '../../i18n/catalogue.ts';
 import { Button } from '../components/Button.tsx';
-import { toClipboard } from '../state/files.ts';
-import { isMissingPart, useWords } from '../state/language.tsx';
+import { copyToClipboard } from '../state/files.ts';
+import { isChunkLoadError, useWords } from '../state/language.tsx';
 import styles from './ErrorBoundary.module.css';
 
 export interface ErrorPanelProps {
@@ -23,7 +23,7 @@ export function ErrorPanel({ what, sentence, details, words, onRetry }: ErrorPan
   const [copied, setCopied] = useState<'copied' | 'refused' | null>(null);
   const copy = () => {
     const report = `${words.report(what)}\n${details ?? sentence}\n${navigator.userAgent}`;
-    toClipboard(report).then(
+    copyToClipboard(report).then(
       () => setCopied('copied'),
       () => setCopied('refused'),
     );
@@ -89,7 +89,7 @@ export class ErrorBoundary extends Component<Props, BoundaryState> {
 function CaughtError({ error, stack, part, onRetry }: { error: {}; stack: string; part: string | null; onRetry: () => void }) {
   const { failure: words } = useWords();
   const message = error instanceof Error ? error.message : String(error);
-  const isMissing = isMissingPart(error);
+  const isMissing = isChunkLoadError(error);
   const shared = { sentence: isMissing ? words.missing : message, details: `${formatErrorWithStack(error)}\n${stack}`, words };
   const what = part === null ? words.page : words.part(part);
   // The browser doesn't fetch a failed chunk again until the page is reloaded, so a retry wouldn't help.

@@ -6,8 +6,8 @@ import { termsWithLeader } from '../../session/importedLogs/logs.ts';
 import { useTermColors } from '../components/termInk.ts';
 import { ImportedLogsView } from '../features/importedLogs/ForeignView.tsx';
 import { ReplayedElections, SimulatedRunHeader } from '../features/importedLogs/PlayedRun.tsx';
-import { useForeign, useLogs } from '../state/importedLogs/foreignStore.ts';
-import { useForeignWords, useWords } from '../state/language.tsx';
+import { useImportedLogsState, useOpenLogs } from '../state/importedLogs/foreignStore.ts';
+import { useImportedLogWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
@@ -27,10 +27,10 @@ export interface RunPreviewProps {
 /** Renders the playground's run, with its stage and playback controls, beside the imported logs. */
 function RunBesideLogs({ panels, pill, transport }: RunPreviewProps) {
   const { parts } = useWords().app;
-  const words = useForeignWords().played;
+  const words = useImportedLogWords().played;
   useEffect(() => {
-    uiStore.setState({ inSight: true });
-    return () => uiStore.setState({ inSight: false });
+    uiStore.setState({ showsRunBeside: true });
+    return () => uiStore.setState({ showsRunBeside: false });
   }, []);
   return (
     <section className={styles.run} aria-label={words.run} tabIndex={-1} data-run>
@@ -68,11 +68,11 @@ export function ImportedLogsPage(run: RunPreviewProps) {
  * while some are unused. The run beside the logs gets the remaining colours.
  */
 function ImportedTermColors(): null {
-  const logs = useLogs();
+  const logs = useOpenLogs();
   const led = useMemo(() => termsWithLeader(logs.read.trace, logs.read.terms), [logs]);
-  const next = useForeign(({ place }) => logs.adjacentEvent(place, 1)) ?? Infinity;
+  const next = useImportedLogsState(({ selectedLine }) => logs.adjacentEvent(selectedLine, 1)) ?? Infinity;
   const ofRun = useClusterState(({ frame }) => frame.termsByColor ?? [], 'shallow');
-  const beside = useForeign((state) => state.beside);
+  const beside = useImportedLogsState((state) => state.showsRun);
   const known = led.filter(({ event }, i) => i < TERM_COLOR_COUNT || event < next).map(({ term }) => term);
   useTermColors(mergeTermColorSlots(colorTermsInOrder(known).terms, beside ? ofRun : []));
   return null;

@@ -3,10 +3,10 @@ import { useStore } from 'zustand';
 import { offlineStatusStore } from '../../session/offline/keptSite.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Dialog } from '../components/Dialog.tsx';
-import { useAskedWords, useNoticeWords, useWords } from '../state/language.tsx';
-import { openNewer } from '../state/newerVersion.ts';
+import { useOnDemandWords, useNoticeWords, useWords } from '../state/language.tsx';
+import { switchToNewerVersion } from '../state/newerVersion.ts';
 import { usePage } from '../state/PageProvider.tsx';
-import { invite } from '../state/uiStore.ts';
+import { showInvitation } from '../state/uiStore.ts';
 import { type ActionGroup, actions, shortcutLabel } from './actions.ts';
 import styles from './HelpDialog.module.css';
 
@@ -15,7 +15,7 @@ const groups: readonly ActionGroup[] = ['time', 'nodes', 'network', 'page'];
 /** Explains the keyboard shortcuts, the pointer gestures and how to read the stage. */
 export function HelpDialog({ onClose }: { onClose: () => void }) {
   const { actions: words } = useWords();
-  const { help } = useAskedWords();
+  const { help } = useOnDemandWords();
   return (
     <Dialog
       title={help.title}
@@ -27,7 +27,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
         <Button
           onClick={() => {
             onClose();
-            invite();
+            showInvitation();
           }}
         >
           {words.names.waysIn}
@@ -80,7 +80,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
 function OfflineSection({ className }: { className: string | undefined }) {
   const page = usePage();
   const notices = useNoticeWords();
-  const { help } = useAskedWords();
+  const { help } = useOnDemandWords();
   const { worksOffline, hasUpdate } = useStore(offlineStatusStore);
   if (!worksOffline) return null;
   return (
@@ -90,7 +90,7 @@ function OfflineSection({ className }: { className: string | undefined }) {
       {hasUpdate && (
         <p>
           {notices.text({ kind: 'newerVersion' })}{' '}
-          <Button onClick={() => openNewer(page)}>{notices.actionLabel({ kind: 'takeNewer' })}</Button>
+          <Button onClick={() => switchToNewerVersion(page)}>{notices.actionLabel({ kind: 'takeNewer' })}</Button>
         </p>
       )}
     </section>

@@ -4,7 +4,7 @@ import { lastLogIndex } from '../../session/facts/clusterFacts.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
 import { DictPanel } from '../features/dict/DictPanel.tsx';
 import { LogsPanel } from '../features/logs/LogsPanel.tsx';
-import { useRoom } from '../state/roomStore.ts';
+import { useLayoutState } from '../state/roomStore.ts';
 import { useClusterState, usePageState } from '../state/PageProvider.tsx';
 
 // These re-exports serve views that draw the logs at their own size: exported images, embedded pages and the presenter. As a
@@ -29,7 +29,7 @@ const BeforeEntries = lazyComponent(async () => (await import('./BeforeEntries.t
  * blank.
  */
 function useShowsPlaceholder(): boolean {
-  const whole = useRoom(({ everything, layout, presenting }) => everything && layout !== 'mobile' && !presenting);
+  const whole = useLayoutState(({ everything, layout, presenting }) => everything && layout !== 'mobile' && !presenting);
   const alone = usePageState(({ second }) => second === null);
   const empty = useClusterState(({ story, frame }) => story === null && frame.nodes.every((node) => lastLogIndex(node) === 0));
   // Keep showing the logs when the user has only rewound to before the first entry.

@@ -6,7 +6,7 @@ import { LazyBoundary } from '../components/lazyPart.tsx';
 import { MobilePlaybackBar } from '../features/transport/Transport.tsx';
 import { useWords } from '../state/language.tsx';
 import { ClusterProvider, useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { showTab, useUi } from '../state/uiStore.ts';
+import { showTab, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { ComparisonSideSwitch, GuidedLayout } from './lazyParts.ts';
 import { findPanelOrFirst, type Panel, type PhonePanel, phoneTabPanels, phonePanelLabels } from './panel.ts';
@@ -74,11 +74,11 @@ export function MobileLayout({ panels = all, chip, foot }: { panels?: readonly P
   const { app: words } = useWords();
   const { first } = usePage();
   const second = usePageState((state) => state.second);
-  const side = useUi((state) => state.compareSide);
+  const side = useUiState((state) => state.compareSide);
   const tabs = phoneTabPanels(panels);
   const tab = findPanelOrFirst(
     tabs,
-    useUi((state) => state.tabs.phone),
+    useUiState((state) => state.tabs.phone),
   );
   const ofBoth = second === null ? undefined : phoneTabPanels(panels, 'comparison').find(({ id }) => id === side);
   const shown = side === 'b' ? (second ?? first) : first;

@@ -9,10 +9,10 @@ import { ExperimentResultPanel } from '../features/experiments/AnswerPanel.tsx';
 import { TrialProgress, ModelLimitations, ExperimentFields, ExperimentHeader } from '../features/experiments/QuestionRail.tsx';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { PlaybackBar } from '../features/transport/Transport.tsx';
-import { useNumbersWords, useWords } from '../state/language.tsx';
+import { useExperimentWords, useWords } from '../state/language.tsx';
 import { attachExperimentPage, openTrialOnStage, useExperiment } from '../state/experiments/askStore.ts';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { useLayout } from '../state/roomStore.ts';
+import { useLayoutName } from '../state/roomStore.ts';
 import { useTimelineState } from '../state/timelineStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { RunPreviewProps } from './ForeignPage.tsx';
@@ -24,8 +24,8 @@ import styles from './NumbersPage.module.css';
 
 export function ExperimentsPage({ onFile, ...run }: RunPreviewProps & { readonly onFile: () => void }) {
   const page = usePage();
-  const words = useNumbersWords();
-  const isPhone = useLayout() === 'mobile';
+  const words = useExperimentWords();
+  const isPhone = useLayoutName() === 'mobile';
   const hasRun = useExperiment(({ played }) => played !== null);
   const lanes = useExperiment(({ plan }) => Math.min(TIMELINE_SIZE.lanes, Math.max(...plan.columns.map(({ settings }) => settings.nodes))));
   useEffect(() => attachExperimentPage(page), [page]);
@@ -80,7 +80,7 @@ export function ExperimentsPage({ onFile, ...run }: RunPreviewProps & { readonly
 const TIMELINE_SIZE = { frame: 118, lane: 22, lanes: 7 };
 
 function TrialRunView({ panels, transport, lanes, isPhone }: RunPreviewProps & { readonly lanes: number; readonly isPhone: boolean }) {
-  const words = useNumbersWords();
+  const words = useExperimentWords();
   const { parts } = useWords().app;
   const plan = useExperiment((state) => state.plan);
   const played = useExperiment((state) => state.played);
@@ -111,7 +111,7 @@ function TrialRunView({ panels, transport, lanes, isPhone }: RunPreviewProps & {
 /** Explains the selected trial's result. While the user steps through its run, describes the current event instead. */
 function TrialExplanation({ played, isPhone }: { played: ReplayableTrial; isPhone: boolean }) {
   const tools = useActionContext();
-  const words = useNumbersWords();
+  const words = useExperimentWords();
   const { why } = useWords().app;
   const plan = useExperiment((state) => state.plan);
   const playing = usePageState((state) => state.playing);
@@ -147,7 +147,7 @@ function TrialExplanation({ played, isPhone }: { played: ReplayableTrial; isPhon
 
 /** Highlights the intervals of the timeline that add up to the trial's measured value. */
 function MeasuredSpans({ played }: { played: ReplayableTrial }) {
-  const words = useNumbersWords().run;
+  const words = useExperimentWords().run;
   const plan = useExperiment((state) => state.plan);
   const picture = useTimelineState((state) => state.picture);
   if (picture === null) return null;

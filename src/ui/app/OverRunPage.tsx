@@ -7,12 +7,12 @@ import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { MobilePlaybackBar } from '../features/transport/Transport.tsx';
-import type { OverRun } from '../state/address/historyEntry.ts';
-import { focusUnseen } from '../state/focus.ts';
+import type { OverlayPageName } from '../state/address/historyEntry.ts';
+import { focusWithoutRing } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
-import { useLayout } from '../state/roomStore.ts';
-import { showOverRun, uiStore } from '../state/uiStore.ts';
+import { useLayoutName } from '../state/roomStore.ts';
+import { showOverlayPage, uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { RunPreviewProps } from './ForeignPage.tsx';
 import type { Panel } from './panel.ts';
@@ -23,20 +23,23 @@ import styles from './OverRunPage.module.css';
  * Renders one of `overlayPages` and pauses the run behind it. Opening another run or starting a comparison closes the overlay
  * page, unless it shows the run beside its own content.
  */
-export function OverlayPage({ shows, panels }: { shows: OverRun; panels: readonly Panel[] }) {
+export function OverlayPage({ shows, panels }: { shows: OverlayPageName; panels: readonly Panel[] }) {
   const page = usePage();
-  const layout = useLayout();
+  const layout = useLayoutName();
   const words = useWords();
   const files = useRunFiles();
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // The button that opened this page is hidden with the run, so take the focus, unless the page's content already has.
-    if (root.current?.contains(document.activeElement) === false) focusUnseen(root.current);
+    if (root.current?.contains(document.activeElement) === false) focusWithoutRing(root.current);
     page.pause();
     const stops = [
-      page.first.store.subscribe((now, before) => now.setup !== before.setup && !uiStore.getState().inSight && showOverRun(null)),
+      page.first.store.subscribe(
+        (now, before) => now.setup !== before.setup && !uiStore.getState().showsRunBeside && showOverlayPage(null),
+      ),
       page.store.subscribe(
-        (now, before) => now.second !== before.second && (now.second !== null || !uiStore.getState().inSight) && showOverRun(null),
+        (now, before) =>
+          now.second !== before.second && (now.second !== null || !uiStore.getState().showsRunBeside) && showOverlayPage(null),
       ),
     ];
     return () => stops.forEach((stop) => stop());
@@ -54,7 +57,7 @@ export function OverlayPage({ shows, panels }: { shows: OverRun; panels: readonl
         <header className={styles.header}>
           <h1 className={bar === null ? styles.name : 'spoken'}>{words.app.over[shows]}</h1>
           {bar}
-          <Button look="quiet" onClick={() => showOverRun(null)}>
+          <Button look="quiet" onClick={() => showOverlayPage(null)}>
             {words.app.bar.back}
           </Button>
         </header>
@@ -95,7 +98,7 @@ interface OverlayPageEntry {
 // Each page is loaded on demand, together with its runs and texts.
 const loadImportedLogsPage = () => import('./ForeignPage.tsx');
 
-const overlayPages: Readonly<Record<OverRun, OverlayPageEntry>> = {
+const overlayPages: Readonly<Record<OverlayPageName, OverlayPageEntry>> = {
   library: { View: lazyComponent(async () => (await import('../features/library/Library.tsx')).LibraryPage) },
   course: { View: lazyComponent(async () => (await import('../features/course/Course.tsx')).CoursePage) },
   homework: { View: lazyComponent(async () => (await import('./homeworkParts.ts')).homeworkLoaders.page()) },

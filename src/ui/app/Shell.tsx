@@ -9,11 +9,11 @@ import { LoadingFallback, LazyBoundary, lazyComponent, MountWhenIdle } from '../
 import { type RunFileActions, useRunFiles } from '../features/run/useRunFiles.ts';
 import { StageHeadline } from '../features/stage/Caption.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
-import { isMissingPart, useWords } from '../state/language.tsx';
+import { isChunkLoadError, useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { useLayout, useRoom } from '../state/roomStore.ts';
-import { keepBookmarks } from '../state/storyWalk.ts';
-import { type DialogName, openDialog, useUi } from '../state/uiStore.ts';
+import { useLayoutName, useLayoutState } from '../state/roomStore.ts';
+import { trackBookmarks } from '../state/storyWalk.ts';
+import { type DialogName, openDialog, useUiState } from '../state/uiStore.ts';
 import { CalmLayout } from './calm/CalmLayout.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { MobileLayout, WideLayout } from './layouts.ts';
@@ -94,7 +94,7 @@ const pausingDialogs: readonly (DialogName | null)[] = ['partition', 'members', 
 
 /** Renders the open dialog, if any. */
 function Dialogs() {
-  const name = useUi((state) => state.dialog);
+  const name = useUiState((state) => state.dialog);
   const page = usePage();
   useEffect(() => {
     if (!pausingDialogs.includes(name) || !page.store.getState().playing) return;
@@ -140,7 +140,9 @@ function useCliFiles(files: RunFileActions): void {
   const { notHanded } = useWords().files;
   useEffect(() => {
     if (!new URLSearchParams(location.search).has('handed')) return;
-    import('../state/handed.ts').then(({ openHanded }) => openHanded(page, files.openFiles)).catch(() => page.notify('bad', notHanded));
+    import('../state/handed.ts')
+      .then(({ openCliFiles: openHanded }) => openHanded(page, files.openFiles))
+      .catch(() => page.notify('bad', notHanded));
   }, [files, page, notHanded]);
 }
 
@@ -203,17 +205,17 @@ function DeferredParts() {
 /** Renders the current layout, overlay page or presentation, with dialogs and notices above it. */
 export function Shell() {
   const page = usePage();
-  const layout = useLayout();
-  const over = useUi((state) => state.over);
-  const presenting = useRoom((state) => state.presenting);
+  const layout = useLayoutName();
+  const over = useUiState((state) => state.overlayPage);
+  const presenting = useLayoutState((state) => state.presenting);
   // A comparison always uses the full layout.
   const compared = usePageState((state) => state.second !== null);
-  const calm = useRoom((state) => !state.everything) && !compared;
+  const calm = useLayoutState((state) => !state.everything) && !compared;
   const hasCode = useClusterState(({ setup }) => setup.cluster.code !== undefined);
   const words = useWords();
   useKeyboardShortcuts();
   useUncaughtErrors();
-  useEffect(() => keepBookmarks(page), [page]);
+  useEffect(() => trackBookmarks(page), [page]);
   return (
     <DropZone>
       <Suspense fallback={<LoadingFallback />}>{over !== null && <OverlayPage shows={over} panels={panels} />}</Suspense>
@@ -256,7 +258,7 @@ function useUncaughtErrors(): void {
   useEffect(() => {
     const reported = new Set<string>();
     const report = (thrown: unknown) => {
-      if (isMissingPart(thrown)) {
+      if (isChunkLoadError(thrown)) {
         page.notify('bad', words.missing, { label: words.reload, run: () => location.reload() });
         return;
       }

@@ -1,7 +1,7 @@
 /** The draggable divider that resizes the stage, the inspector or the timeline. */
 import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
-import { pointIn } from '../state/pointing.ts';
-import { bounds, setSize, useRoom, type PanelSize } from '../state/roomStore.ts';
+import { pointerPositionIn } from '../state/pointing.ts';
+import { panelSizeLimits, setPanelSize, useLayoutState, type ResizablePanel } from '../state/roomStore.ts';
 import { useWords } from '../state/language.tsx';
 import styles from './SplitHandle.module.css';
 
@@ -15,7 +15,7 @@ interface HandleKind {
   readonly ariaScale: number;
 }
 
-const kinds: Record<PanelSize, HandleKind> = {
+const kinds: Record<ResizablePanel, HandleKind> = {
   stageShare: { across: 'x', before: true, step: 0.02, ariaScale: 100 },
   inspector: { across: 'x', before: false, step: 16, ariaScale: 1 },
   timeline: { across: 'y', before: false, step: 16, ariaScale: 1 },
@@ -25,9 +25,9 @@ const kinds: Record<PanelSize, HandleKind> = {
  * Renders a divider between two panels of its parent element. Dragging or the arrow keys resize the panel `of`; a double click
  * restores its default size.
  */
-export function SplitHandle({ of, usual }: { of: PanelSize; usual: number }) {
+export function SplitHandle({ of, usual }: { of: ResizablePanel; usual: number }) {
   const words = useWords().app.split[of];
-  const size = useRoom((state) => state[of]) ?? usual;
+  const size = useLayoutState((state) => state[of]) ?? usual;
   const { across, before, step, ariaScale } = kinds[of];
   const held = useRef(false);
   const grip = (event: PointerEvent<HTMLDivElement>) => {
@@ -39,17 +39,17 @@ export function SplitHandle({ of, usual }: { of: PanelSize; usual: number }) {
     const around = event.currentTarget.parentElement;
     if (!held.current || around === null) return;
     const all = across === 'x' ? around.clientWidth : around.clientHeight;
-    const at = pointIn(around, event)[across];
+    const at = pointerPositionIn(around, event)[across];
     const px = before ? at : all - at;
-    setSize(of, of === 'stageShare' ? px / all : px);
+    setPanelSize(of, of === 'stageShare' ? px / all : px);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const [less, more] = across === 'x' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
     if (event.key !== less && event.key !== more) return;
     event.preventDefault();
-    setSize(of, size + ((event.key === more) === before ? step : -step));
+    setPanelSize(of, size + ((event.key === more) === before ? step : -step));
   };
-  const [min, max] = bounds[of];
+  const [min, max] = panelSizeLimits[of];
   return (
     <div
       className={styles.handle}
@@ -65,7 +65,7 @@ export function SplitHandle({ of, usual }: { of: PanelSize; usual: number }) {
       onPointerDown={grip}
       onPointerMove={drag}
       onLostPointerCapture={() => (held.current = false)}
-      onDoubleClick={() => setSize(of, null)}
+      onDoubleClick={() => setPanelSize(of, null)}
       onKeyDown={onKeyDown}
     />
   );

@@ -12,11 +12,11 @@ import type { MenuEntry } from '../components/menuEntry.ts';
 import { TermNumber } from '../components/NodeMarks.tsx';
 import { termColors } from '../components/termInk.ts';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
-import type { OverRun } from '../state/address/historyEntry.ts';
+import type { OverlayPageName } from '../state/address/historyEntry.ts';
 import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { setRoom, textSizes, useRoom } from '../state/roomStore.ts';
-import { openDialog, showOverRun, showTab } from '../state/uiStore.ts';
+import { setLayoutPreferences, textSizes, useLayoutState } from '../state/roomStore.ts';
+import { openDialog, showOverlayPage, showTab } from '../state/uiStore.ts';
 import { BugChip, FullLayoutSwitch, Logo } from './BarParts.tsx';
 import { type PhonePanel, phonePanelLabels } from './panel.ts';
 import { useActionMenu } from './useActionMenu.ts';
@@ -144,7 +144,7 @@ export function TopBar({
   children,
 }: {
   compact: boolean;
-  over?: OverRun | null;
+  over?: OverlayPageName | null;
   chip?: ReactNode;
   children?: ReactNode;
 }) {
@@ -170,7 +170,7 @@ export function TopBar({
       {alone && <ClusterStatusSummary />}
       {alone && <InvariantsPill />}
       {over !== null && (
-        <Button onClick={() => showOverRun(null)}>
+        <Button onClick={() => showOverlayPage(null)}>
           {words.app.bar.back} <Kbd>Esc</Kbd>
         </Button>
       )}
@@ -193,7 +193,7 @@ export function TopBar({
 /** Lets the user enlarge the text, for example for a projector. */
 function TextSizeMenu() {
   const { textSize: words } = useWords().app;
-  const size = useRoom((state) => state.textSize);
+  const size = useLayoutState((state) => state.textSize);
   return (
     <IconMenu
       label={words.label}
@@ -201,7 +201,7 @@ function TextSizeMenu() {
       entries={textSizes.map((choice) => ({
         label: words.choices[choice],
         checked: choice === size,
-        run: () => setRoom({ textSize: choice }),
+        run: () => setLayoutPreferences({ textSize: choice }),
       }))}
     />
   );
@@ -212,7 +212,7 @@ export function MobileMoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhoneP
   const page = usePage();
   const theme = usePageState((state) => state.theme);
   const comparing = usePageState((state) => state.second !== null);
-  const textSize = useRoom((state) => state.textSize);
+  const textSize = useLayoutState((state) => state.textSize);
   const menu = useActionMenu('phone');
   const all = useWords();
   const { app: words } = all;
@@ -241,7 +241,7 @@ export function MobileMoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhoneP
         ...textSizes.map((choice) => ({
           label: words.textSize.named[choice],
           checked: textSize === choice,
-          run: () => setRoom({ textSize: choice }),
+          run: () => setLayoutPreferences({ textSize: choice }),
         })),
       ]}
     />

@@ -13,8 +13,8 @@ import { MiniTimeline } from '../features/transport/Strip.tsx';
 import { PlaybackBar } from '../features/transport/Transport.tsx';
 import { useWords } from '../state/language.tsx';
 import { usePageState } from '../state/PageProvider.tsx';
-import { type LayoutName, setRoom, useRoom } from '../state/roomStore.ts';
-import { showTab, type StatusKind, useUi } from '../state/uiStore.ts';
+import { type LayoutName, setLayoutPreferences, useLayoutState } from '../state/roomStore.ts';
+import { showTab, type StatusLineKind, useUiState } from '../state/uiStore.ts';
 import { usePublishTimelineHeight } from './calm/CalmFrame.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { ComparisonLayout, OverlayPanel } from './lazyParts.ts';
@@ -45,9 +45,9 @@ export function PanelColumn({ side, panels, beside, status, children }: ColumnPr
   const present = useAvailablePanels(panelsInDock(panels, side));
   const shown = findPanelOrFirst(
     present,
-    useUi((state) => state.tabs[side]),
+    useUiState((state) => state.tabs[side]),
   );
-  const folded = useRoom((state) => side === 'right' && state.rightFolded);
+  const folded = useLayoutState((state) => side === 'right' && state.rightFolded);
   if (shown === null) return null;
   if (folded) return <CollapsedColumn panels={present} />;
   if (side === 'left' && present.length === 1) {
@@ -79,7 +79,7 @@ export function PanelColumn({ side, panels, beside, status, children }: ColumnPr
                 label={words.app.fold.right}
                 className={styles.fold}
                 // The inspector's close button has the same position, so ignore the second click of a double click.
-                onClick={({ detail }) => detail < 2 && setRoom({ rightFolded: true })}
+                onClick={({ detail }) => detail < 2 && setLayoutPreferences({ rightFolded: true })}
               >
                 <PanelRightClose size={15} />
               </IconButton>
@@ -103,7 +103,7 @@ function CollapsedColumn({ panels }: { panels: readonly Panel[] }) {
   const words = useWords();
   return (
     <section className={styles.rail} data-region="right" data-folded aria-label={words.app.regions.right}>
-      <IconButton label={words.app.fold.rightBack} onClick={() => setRoom({ rightFolded: false })}>
+      <IconButton label={words.app.fold.rightBack} onClick={() => setLayoutPreferences({ rightFolded: false })}>
         <PanelRightOpen size={15} />
       </IconButton>
       {panels.map((panel) => (
@@ -119,7 +119,7 @@ function CollapsedColumn({ panels }: { panels: readonly Panel[] }) {
 const HEIGHTS = { tablet: 180, wide: 224, folded: 78 } as const;
 
 /** Height of the status line in px, by its content. In a short window it is capped at the height for a violation. */
-const STATUS_LINE_HEIGHTS: Record<StatusKind, number> = { invitation: 80, violation: 44, happened: 36 };
+const STATUS_LINE_HEIGHTS: Record<StatusLineKind, number> = { invitation: 80, violation: 44, happened: 36 };
 
 /**
  * Renders the status line, the playback controls and the timeline. The timeline shrinks to a strip in a short window, or when the
@@ -127,11 +127,11 @@ const STATUS_LINE_HEIGHTS: Record<StatusKind, number> = { invitation: 80, violat
  */
 export function TimelineRegion({ panels, tight = false }: { panels: readonly Panel[]; tight?: boolean }) {
   const { app: words } = useWords();
-  const usual = useRoom((state) => (tight || state.layout === 'tablet' ? HEIGHTS.tablet : HEIGHTS.wide));
-  const folded = useRoom((state) => state.timelineFolded ?? state.short);
-  const height = useRoom((state) => state.timeline) ?? usual;
+  const usual = useLayoutState((state) => (tight || state.layout === 'tablet' ? HEIGHTS.tablet : HEIGHTS.wide));
+  const folded = useLayoutState((state) => state.timelineFolded ?? state.short);
+  const height = useLayoutState((state) => state.timeline) ?? usual;
   const line = STATUS_LINE_HEIGHTS[useStatusKind()];
-  const low = useRoom((state) => state.short);
+  const low = useLayoutState((state) => state.short);
   const top = low ? Math.min(line, STATUS_LINE_HEIGHTS.violation) : line;
   usePublishTimelineHeight(top + (folded ? HEIGHTS.folded : height));
   return (
@@ -147,7 +147,7 @@ export function TimelineRegion({ panels, tight = false }: { panels: readonly Pan
             label={folded ? words.fold.timelineBack : words.fold.timeline}
             className={styles.regionFold}
             aria-expanded={!folded}
-            onClick={() => setRoom({ timelineFolded: !folded })}
+            onClick={() => setLayoutPreferences({ timelineFolded: !folded })}
           >
             {folded ? <ChevronUp size={16} /> : <ChevronDown size={16} />}
           </IconButton>
@@ -198,10 +198,10 @@ export function WideLayout({ layout, panels = all }: { layout: WideProps['layout
 /** Renders the stage, the right column with the inspector, and the timeline region. */
 function OneCluster({ layout, panels }: WideProps) {
   const words = useWords();
-  const share = useRoom((state) => state.stageShare) ?? DEFAULT_STAGE_SHARE;
-  const inspector = useRoom((state) => state.inspector) ?? DEFAULT_INSPECTOR_WIDTH;
+  const share = useLayoutState((state) => state.stageShare) ?? DEFAULT_STAGE_SHARE;
+  const inspector = useLayoutState((state) => state.inspector) ?? DEFAULT_INSPECTOR_WIDTH;
   const noColumn = useAvailablePanels(panelsInDock(panels, 'right')).length === 0;
-  const folded = useRoom((state) => state.rightFolded) || noColumn;
+  const folded = useLayoutState((state) => state.rightFolded) || noColumn;
   const stacked = layout === 'tablet';
   return (
     <>

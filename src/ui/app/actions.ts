@@ -12,11 +12,11 @@ import { crashLeader } from '../../session/page/pageActs.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
 import type { RunFileActions } from '../features/run/useRunFiles.ts';
-import { addNode, commandAndTell, stopClients } from '../state/clusterActs.ts';
-import { present } from '../state/roomStore.ts';
-import { changeGrain, nextSpeed, stepBack, stepOn } from '../state/stepping.ts';
-import { hurry, nextInStory, previousInStory, toggleOrAgain } from '../state/storyWalk.ts';
-import { type DialogName, foldStatusLine, invite, showOverRun, showTab, uiStore } from '../state/uiStore.ts';
+import { addNode, sendCommandAndNotify, stopClients } from '../state/clusterActs.ts';
+import { setPresenting } from '../state/roomStore.ts';
+import { shiftStepUnit, nextSpeed, stepBack, stepForward } from '../state/stepping.ts';
+import { skipToOutcome, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyWalk.ts';
+import { type DialogName, collapseStatusLine, showInvitation, showOverlayPage, showTab, uiStore } from '../state/uiStore.ts';
 import { toggleFullLayout, toggleLogsPanel, toggleTimeline } from './partKeys.ts';
 
 /** Returns the selected node, or the node of the selected entry or event. Null if a message, a link or nothing is selected. */
@@ -113,10 +113,10 @@ function selectByNumber({ page, cluster, words }: ActionContext, key: string): v
 }
 
 function handleEscape(page: Page, cluster: Cluster): void {
-  if (uiStore.getState().over !== null) showOverRun(null);
+  if (uiStore.getState().overlayPage !== null) showOverlayPage(null);
   else if (page.store.getState().tool !== 'select') page.setTool('select');
   else if (cluster.store.getState().selection !== null) cluster.select(null);
-  else foldStatusLine(cluster.store.getState());
+  else collapseStatusLine(cluster.store.getState());
 }
 
 function stepSpeed(page: Page, direction: -1 | 1): void {
@@ -124,8 +124,8 @@ function stepSpeed(page: Page, direction: -1 | 1): void {
 }
 
 const timeActions: readonly PageAction[] = [
-  { id: 'toggle', group: 'time', keys: ['Space'], run: ({ page }) => void (hurry(page) || toggleOrAgain(page)) },
-  { id: 'stepForward', group: 'time', keys: ['ArrowRight'], keysLabel: '→', run: ({ page }) => stepOn(page) },
+  { id: 'toggle', group: 'time', keys: ['Space'], run: ({ page }) => void (skipToOutcome(page) || togglePlayOrRestart(page)) },
+  { id: 'stepForward', group: 'time', keys: ['ArrowRight'], keysLabel: '→', run: ({ page }) => stepForward(page) },
   { id: 'stepBack', group: 'time', keys: ['ArrowLeft'], keysLabel: '←', run: ({ page }) => stepBack(page) },
   {
     id: 'nodeForward',
@@ -141,13 +141,20 @@ const timeActions: readonly PageAction[] = [
     keysLabel: 'Shift ←',
     run: (tools) => withNode(tools, 'follow', (node) => tools.page.stepBack(node)),
   },
-  { id: 'finer', group: 'time', keys: [','], run: () => changeGrain(-1) },
-  { id: 'coarser', group: 'time', keys: ['.'], run: () => changeGrain(1) },
+  { id: 'finer', group: 'time', keys: [','], run: () => shiftStepUnit(-1) },
+  { id: 'coarser', group: 'time', keys: ['.'], run: () => shiftStepUnit(1) },
   { id: 'skipWait', group: 'time', keys: ['j'], run: ({ page }) => page.skipWait() },
   { id: 'end', group: 'time', keys: ['End'], run: ({ page }) => page.seekEnd() },
   { id: 'start', group: 'time', keys: ['Home'], run: ({ page }) => page.seekStart() },
-  { id: 'nextChapter', group: 'time', keys: ['PageDown'], keysLabel: 'PgDn', when: showsStory, run: ({ page }) => nextInStory(page) },
-  { id: 'previousChapter', group: 'time', keys: ['PageUp'], keysLabel: 'PgUp', when: showsStory, run: ({ page }) => previousInStory(page) },
+  { id: 'nextChapter', group: 'time', keys: ['PageDown'], keysLabel: 'PgDn', when: showsStory, run: ({ page }) => goToNextChapter(page) },
+  {
+    id: 'previousChapter',
+    group: 'time',
+    keys: ['PageUp'],
+    keysLabel: 'PgUp',
+    when: showsStory,
+    run: ({ page }) => goToPreviousChapter(page),
+  },
   { id: 'undo', group: 'time', keys: ['Mod+z'], keysLabel: 'Ctrl Z', run: ({ page }) => page.undo() },
   { id: 'redo', group: 'time', keys: ['Mod+Shift+z', 'Mod+y'], keysLabel: 'Ctrl Shift Z', run: ({ page }) => page.redo() },
   { id: 'slower', group: 'time', keys: ['['], run: ({ page }) => stepSpeed(page, -1) },
@@ -168,7 +175,7 @@ function membershipAction(id: MemberAction['id'], keys: readonly string[]): Page
     withNode(tools, 'member', (node) => {
       const made = commandFor(tools, node, id);
       if (typeof made === 'string') tools.page.notify('info', { kind: 'notNow', node, reason: made });
-      else void commandAndTell(tools.page, tools.cluster, made);
+      else void sendCommandAndNotify(tools.page, tools.cluster, made);
     });
   return { id: `node.${id}`, group: 'nodes', keys, run };
 }
@@ -256,7 +263,7 @@ const pageActions: readonly PageAction[] = [
     keys: ['u'],
     menu: 'runs',
     icon: { Icon: GraduationCap, px: 16 },
-    run: () => showOverRun('course'),
+    run: () => showOverlayPage('course'),
   },
   {
     id: 'open',
@@ -264,7 +271,7 @@ const pageActions: readonly PageAction[] = [
     keys: ['o'],
     menu: 'runs',
     icon: { Icon: FolderOpen, px: 15 },
-    run: () => showOverRun('library'),
+    run: () => showOverlayPage('library'),
   },
   {
     id: 'write',
@@ -273,9 +280,9 @@ const pageActions: readonly PageAction[] = [
     keysLabel: 'Shift W',
     menu: 'runs',
     icon: { Icon: Code, px: 15, alone: true },
-    run: ({ page }) => void import('../state/editor/openWrite.ts').then(({ openWrite }) => openWrite(page)),
+    run: ({ page }) => void import('../state/editor/openWrite.ts').then(({ openEditor: openWrite }) => openWrite(page)),
   },
-  { id: 'numbers', group: 'page', keys: ['Shift+n'], keysLabel: 'Shift N', menu: 'runs', run: () => showOverRun('numbers') },
+  { id: 'numbers', group: 'page', keys: ['Shift+n'], keysLabel: 'Shift N', menu: 'runs', run: () => showOverlayPage('numbers') },
   { id: 'lesson', group: 'page', keys: ['q'], when: showsLesson, run: (tools) => tools.focusLesson() },
   {
     id: 'compare',
@@ -289,7 +296,7 @@ const pageActions: readonly PageAction[] = [
   { id: 'everything', group: 'page', keys: ['Shift+e'], keysLabel: 'Shift E', run: () => toggleFullLayout() },
   { id: 'logs', group: 'page', keys: ['Shift+l'], keysLabel: 'Shift L', run: () => toggleLogsPanel() },
   { id: 'timeline', group: 'page', keys: ['Shift+t'], keysLabel: 'Shift T', run: () => toggleTimeline() },
-  { id: 'present', group: 'page', keys: ['Shift+p'], keysLabel: 'Shift P', run: () => present(true) },
+  { id: 'present', group: 'page', keys: ['Shift+p'], keysLabel: 'Shift P', run: () => setPresenting(true) },
   {
     id: 'share',
     group: 'page',
@@ -303,7 +310,7 @@ const pageActions: readonly PageAction[] = [
   { id: 'copy', group: 'page', keys: [], menu: 'export', only: 'wide', run: ({ files }) => files.copy() },
   { id: 'copyTest', group: 'page', keys: [], menu: 'export', only: 'wide', run: ({ files }) => files.copyTest() },
   { id: 'schedule', group: 'page', keys: [], menu: 'export', run: ({ downloadSchedule }) => downloadSchedule(null) },
-  { id: 'homework', group: 'page', keys: [], menu: 'export', run: () => showOverRun('homework') },
+  { id: 'homework', group: 'page', keys: [], menu: 'export', run: () => showOverlayPage('homework') },
   { id: 'clear', group: 'page', keys: ['Escape'], keysLabel: 'Esc', run: ({ page, cluster }) => handleEscape(page, cluster) },
   {
     id: 'palette',
@@ -314,8 +321,8 @@ const pageActions: readonly PageAction[] = [
     only: 'phone',
     run: (tools) => tools.openDialog('palette'),
   },
-  { id: 'waysIn', group: 'page', keys: [], run: () => invite() },
-  { id: 'marks', group: 'page', keys: ['?'], run: (tools) => tools.openDialog(uiStore.getState().over === null ? 'marks' : 'help') },
+  { id: 'waysIn', group: 'page', keys: [], run: () => showInvitation() },
+  { id: 'marks', group: 'page', keys: ['?'], run: (tools) => tools.openDialog(uiStore.getState().overlayPage === null ? 'marks' : 'help') },
   { id: 'help', group: 'page', keys: [], run: (tools) => tools.openDialog('help') },
   { id: 'themeSystem', group: 'page', keys: [], run: ({ page }) => page.setTheme('system') },
   { id: 'themeLight', group: 'page', keys: [], run: ({ page }) => page.setTheme('light') },

@@ -1,6 +1,6 @@
 /** Loads the full layout and the phone layout lazily, because the calm page that a new visitor sees needs neither. */
 import { lazyComponent } from '../components/lazyPart.tsx';
-import { roomStore } from '../state/roomStore.ts';
+import { layoutStore } from '../state/roomStore.ts';
 
 export const WideLayout = lazyComponent(async () => (await import('./WideLayout.tsx')).WideLayout);
 export const MobileLayout = lazyComponent(async () => (await import('./MobileLayout.tsx')).MobileLayout);
@@ -14,7 +14,7 @@ export async function preloadLayouts(): Promise<void> {
 
 /** Loads the layout that this browser shows first, according to its saved preference and window size. */
 export async function preloadFirstLayout(): Promise<void> {
-  const { everything, layout } = roomStore.getState();
+  const { everything, layout } = layoutStore.getState();
   // Start these downloads now, so that they overlap with the workers' start. A failure is reported when the panel is rendered.
   if (everything) Promise.all([import('./LogsView.tsx'), import('../features/timeline/Timeline.tsx')]).catch(() => undefined);
   if (everything || layout === 'mobile') await preloadLayouts();

@@ -10,11 +10,11 @@ import { partitionShapes, planPartition } from '../../session/facts/partitionSha
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
-import { bringPart, choosePart } from '../state/calmParts.ts';
-import { commandAndTell } from '../state/clusterActs.ts';
-import { roomStore, setRoom, textSizes } from '../state/roomStore.ts';
-import { speeds } from '../state/stepping.ts';
-import { showOverRun, showTab } from '../state/uiStore.ts';
+import { autoOpenCalmPart, setCalmPartPreference } from '../state/calmParts.ts';
+import { sendCommandAndNotify } from '../state/clusterActs.ts';
+import { layoutStore, setLayoutPreferences, textSizes } from '../state/roomStore.ts';
+import { playbackSpeeds } from '../state/stepping.ts';
+import { showOverlayPage, showTab } from '../state/uiStore.ts';
 import { type PageAction, type ActionId, actions, type ActionContext, shortcutLabel } from './actions.ts';
 import type { Panel } from './panel.ts';
 import { panels } from './panels.ts';
@@ -112,7 +112,7 @@ export function defaultPaletteItems(tools: PaletteContext): PaletteItemGroup[] {
   const sizes = textSizes.map((textSize) => ({
     id: `size ${textSize}`,
     label: tools.words.app.textSize.named[textSize],
-    run: () => setRoom({ textSize }),
+    run: () => setLayoutPreferences({ textSize }),
   }));
   const rest = all.filter((item) => !first.some(({ offers }) => offers.includes(item)));
   return [...first, { title: groups.more, offers: [...rest, ...sizes, { id: 'file', ...file, run: () => tools.files.open() }] }];
@@ -124,7 +124,7 @@ export function searchOnlyPaletteItems(tools: PaletteContext, frame: Frame, expl
   return [
     ...frame.nodes.flatMap((node) => nodeItems(tools, frame, node)),
     ...partitionItems(tools, frame),
-    ...speeds.map((speed) => speedItem(tools, speed)),
+    ...playbackSpeeds.map((speed) => speedItem(tools, speed)),
     ...Object.entries(glossary.terms).map(([word, { name, forms = [], sentence }]): PaletteItem => ({
       id: `word ${word}`,
       label: find.meaning(name),
@@ -173,7 +173,7 @@ function panelItems({ cluster, asked: { find } }: PaletteContext): PaletteItem[]
 function spoilerItems(tools: PaletteContext): PaletteItem[] {
   const { knows, properties } = tools.asked.find;
   const showKnows = (): void => {
-    choosePart('knows', true);
+    setCalmPartPreference('knows', true);
     panels.filter(({ id }) => id === 'logs').forEach(reveal);
   };
   return [
@@ -184,11 +184,11 @@ function spoilerItems(tools: PaletteContext): PaletteItem[] {
 
 /** Opens a panel in whichever layout is active. A panel that is already open stays open. */
 function reveal({ id, dock, phone }: Panel): void {
-  const { layout, everything } = roomStore.getState();
-  showOverRun(null);
+  const { layout, everything } = layoutStore.getState();
+  showOverlayPage(null);
   if (layout === 'mobile') return showTab('phone', phone !== null && 'under' in phone ? phone.under : id);
-  if (!everything) choosePart(dock === 'time' ? 'timeline' : 'logs', true);
-  if (dock === 'time') setRoom({ timelineFolded: false });
+  if (!everything) setCalmPartPreference(dock === 'time' ? 'timeline' : 'logs', true);
+  if (dock === 'time') setLayoutPreferences({ timelineFolded: false });
   else showTab('right', id);
 }
 
@@ -234,8 +234,8 @@ function commandItem({ page, cluster, asked }: PaletteContext, command: RunComma
     id: JSON.stringify(command),
     label: asked.find.command(command),
     run: () => {
-      if (command.type === 'propose') bringPart('logs');
-      void commandAndTell(page, cluster, command);
+      if (command.type === 'propose') autoOpenCalmPart('logs');
+      void sendCommandAndNotify(page, cluster, command);
     },
   };
 }

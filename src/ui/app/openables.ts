@@ -4,8 +4,8 @@
  */
 import type { LibraryWords } from '../../i18n/catalogue.ts';
 import { buildLibrarySections } from '../features/library/librarySteps.ts';
-import { lessonsOfKind, openLesson } from '../state/lessons/walk.ts';
-import { openOffered } from '../state/offered.ts';
+import { lessonsByKind, openLesson } from '../state/lessons/walk.ts';
+import { openBuiltInRun } from '../state/offered.ts';
 import type { PaletteContext, PaletteItem } from './offers.ts';
 
 export function libraryPaletteItems({ page, asked: { find } }: Pick<PaletteContext, 'page' | 'asked'>, words: LibraryWords): PaletteItem[] {
@@ -16,9 +16,9 @@ export function libraryPaletteItems({ page, asked: { find } }: Pick<PaletteConte
         id: key,
         label: find.open(title),
         also: searchTexts.slice(1),
-        run: () => void openOffered(page, words, offered),
+        run: () => void openBuiltInRun(page, words, offered),
       })),
-    ...Object.values(lessonsOfKind)
+    ...Object.values(lessonsByKind)
       .flat()
       .map(({ id, name, question }) => ({
         id: `lesson/${id}`,

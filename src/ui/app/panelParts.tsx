@@ -12,8 +12,8 @@ import { StagePanel } from '../features/stage/StagePanel.tsx';
 import { StatusLine, useStatusKind } from '../features/statusLine/StatusLine.tsx';
 import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { useLayout } from '../state/roomStore.ts';
-import { useUi } from '../state/uiStore.ts';
+import { useLayoutName } from '../state/roomStore.ts';
+import { useUiState } from '../state/uiStore.ts';
 import { useActionMenu } from './useActionMenu.ts';
 import styles from './MobileLayout.module.css';
 
@@ -26,7 +26,7 @@ export function MoreToolsMenu() {
   const { app, stage, faults } = useWords();
   const full = useClusterState((state) => state.frame.nodes.length >= NODES_MAX);
   const pace = usePageState((state) => state.autopilot);
-  const starting = useUi((state) => state.starting);
+  const starting = useUiState((state) => state.startingNode);
   const disabledReason = starting !== null ? app.noNodeAdded.starting(starting) : full ? app.noNodeAdded.full(NODES_MAX) : null;
   return (
     <IconMenu
@@ -66,7 +66,7 @@ export interface PanelProps {
 }
 
 export function StageView() {
-  const phone = useLayout() === 'mobile';
+  const phone = useLayoutName() === 'mobile';
   const invited = useStatusKind() === 'invitation';
   const hasStory = useClusterState(showsStory);
   // A phone has no space for the toolbar beside the invitation or a story. Its menu and a long press offer the same tools.

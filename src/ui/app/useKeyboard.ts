@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { reachedByKeyboard, watchFocus } from '../state/focus.ts';
-import { typeAhead, uiStore } from '../state/uiStore.ts';
+import { handleTypeAhead, uiStore } from '../state/uiStore.ts';
 import { type PageAction, actions } from './actions.ts';
 import { useActionContext } from './usePageTools.ts';
 
@@ -37,15 +37,15 @@ export function useKeyboardShortcuts(): void {
       const focus = describeFocus(event.target);
       if (uiStore.getState().dialog !== null && !focus.inWindow) {
         event.preventDefault();
-        typeAhead(event);
+        handleTypeAhead(event);
         return;
       }
       const action = matchAction(event);
       if (action?.when?.(tools.page.first.store.getState()) === false) return;
       if (action === null || !isShortcutAllowed(keyName(event), focus)) return;
       // An overlay page hides the run, so ignore actions on the run.
-      const { over, inSight } = uiStore.getState();
-      if (over !== null && !inSight && action.group !== 'page') return;
+      const { overlayPage, showsRunBeside } = uiStore.getState();
+      if (overlayPage !== null && !showsRunBeside && action.group !== 'page') return;
       event.preventDefault();
       action.run(tools, event.key);
     };

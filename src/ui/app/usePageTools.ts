@@ -6,10 +6,10 @@ import type { Page } from '../../session/contract/page.ts';
 import { afterFrame } from '../../session/page/frameLoop.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
-import { useSchedule } from '../state/files.ts';
+import { useDownloadSchedule } from '../state/files.ts';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
-import { roomStore, setRoom } from '../state/roomStore.ts';
+import { layoutStore, setLayoutPreferences } from '../state/roomStore.ts';
 import { openDialog, showTab } from '../state/uiStore.ts';
 import type { ActionContext } from './actions.ts';
 
@@ -28,7 +28,7 @@ export function useActionContext(): ActionContext {
   const page = usePage();
   const words = useWords();
   const files = useRunFiles();
-  const schedule = useSchedule();
+  const schedule = useDownloadSchedule();
   return useMemo(
     () => ({
       page,
@@ -41,8 +41,8 @@ export function useActionContext(): ActionContext {
       schedule,
       focusClient: () => {
         showTab('phone', 'logs');
-        const { everything, layout } = roomStore.getState();
-        if (everything || layout === 'mobile') setRoom({ rightFolded: false });
+        const { everything, layout } = layoutStore.getState();
+        if (everything || layout === 'mobile') setLayoutPreferences({ rightFolded: false });
         else page.setTool('client');
         focusIn('client', 'input, textarea');
       },

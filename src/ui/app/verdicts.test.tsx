@@ -37,12 +37,18 @@ import { StepUnitField } from '../features/transport/PlayButtons.tsx';
 import { CourseStepRail } from '../features/editor/CourseRail.tsx';
 import { RuleRail, RuleVerdictView } from '../features/editor/RuleRail.tsx';
 import { addressBar } from '../state/address/runHistory.ts';
-import { deskStore } from '../state/editor/desk.ts';
+import { editorStore } from '../state/editor/desk.ts';
 import * as files from '../state/files.ts';
 import { WordsProvider } from '../state/language.tsx';
 import { PageProvider } from '../state/PageProvider.tsx';
-import { openPlace, showAnswer, showSolution } from '../state/editor/openPlace.ts';
-import { coursePlaceOf, keepPlace, progressAt, type RulePlace, rulePlaces } from '../state/editor/writePlaces.ts';
+import { openExercise, showRuleAnswer, showSolution } from '../state/editor/openPlace.ts';
+import {
+  findCourseExercise,
+  saveExerciseProgress,
+  exerciseProgressOf,
+  type RuleExerciseRef,
+  ruleExerciseIds,
+} from '../state/editor/writePlaces.ts';
 import { CoursePresentation } from './editor/CourseParts.tsx';
 
 // The editor's stores keep their subscribers for good, so this file shares its modules with no other.
@@ -184,7 +190,7 @@ describe('a hunt without a find', () => {
 
 describe('Write Raft', () => {
   beforeEach(() => {
-    vi.spyOn(addressBar, 'rename').mockReturnValue();
+    vi.spyOn(addressBar, 'replaceHash').mockReturnValue();
     vi.spyOn(jobs, 'startJob').mockImplementation((job, input) =>
       Promise.resolve({ is: 'done', result: runToCompletion((jobTable[job] as SandboxJob)(input as never, () => 0)) as never }),
     );
@@ -192,25 +198,25 @@ describe('Write Raft', () => {
   afterEach(() => until(() => expect(page.store.getState().pending).toBe(0)));
 
   const type = (change: (text: string) => string): void =>
-    deskStore.getState().open?.kept.replace(change(deskStore.getState().text), 'version');
+    editorStore.getState().open?.kept.replace(change(editorStore.getState().text), 'version');
   const doneStages = async (rail: ReactNode): Promise<number> => (await html(rail)).match(/aria-label="[^"]*, done"/g)?.length ?? 0;
 
   it('a step is passed, in the bar of stages and in the presenter, only while the editor has the text that passed', async () => {
-    const place = coursePlaceOf('terms') ?? expect.unreachable();
+    const place = findCourseExercise('terms') ?? expect.unreachable();
     const presented = async (): Promise<string> => /<div[^>]*test_.*/.exec(await html(<CoursePresentation />))?.[0] ?? expect.unreachable();
     const expectFailure = () => until(async () => expect(await presented()).toContain('data-is="notYet"'));
     const GOOD = /data-is="passed"|All \d+ tests pass/;
-    keepPlace('vote', { done: true });
-    expect(await openPlace(page, place.id)).toBe(true);
+    saveExerciseProgress('vote', { done: true });
+    expect(await openExercise(page, place.id)).toBe(true);
     await expectFailure();
-    expect([await doneStages(<CourseStepRail />), progressAt(place.id)?.done]).toEqual([0, false]);
+    expect([await doneStages(<CourseStepRail />), exerciseProgressOf(place.id)?.done]).toEqual([0, false]);
 
     showSolution(place);
     await until(async () => expect(await presented()).toMatch(GOOD));
     expect(await doneStages(<CourseStepRail />)).toBe(1);
-    keepPlace('vote', { done: false });
+    saveExerciseProgress('vote', { done: false });
     expect(await doneStages(<CourseStepRail />)).toBe(0);
-    keepPlace('vote', { done: true });
+    saveExerciseProgress('vote', { done: true });
 
     type((text) => text.replace('isFree && isUpToDate', 'true'));
     const [now, stages] = await Promise.all([presented(), doneStages(<CourseStepRail />)]);
@@ -220,10 +226,10 @@ describe('Write Raft', () => {
   });
 
   it('a solved rule says that every property holds only while that is so on the stage', async () => {
-    const place = coursePlaceOf('rule/quorumSize') as RulePlace;
+    const place = findCourseExercise('rule/quorumSize') as RuleExerciseRef;
     const ruling = (): Promise<string> => html(<RuleVerdictView place={place} />);
-    for (const id of rulePlaces) keepPlace(id, { done: id !== place.id });
-    await openPlace(page, place.id);
+    for (const id of ruleExerciseIds) saveExerciseProgress(id, { done: id !== place.id });
+    await openExercise(page, place.id);
     showSolution(place);
     await until(async () =>
       expect([await ruling(), page.store.getState().pending]).toEqual([expect.stringContaining(writeRaftWords.rule.clean), 0]),
@@ -237,7 +243,7 @@ describe('Write Raft', () => {
     }
 
     const GOOD = new RegExp(`${CHECK_MARK}|${writeRaftWords.rule.headlines.right}|${writeRaftWords.rule.clean}`);
-    showAnswer(place, place.exercise.temptingMistake);
+    showRuleAnswer(place, place.exercise.temptingMistake);
     const [presented, stages] = await Promise.all([html(<CoursePresentation />), doneStages(<RuleRail />)]);
     expect([presented, stages]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
     await until(async () => expect(await ruling()).toContain('data-verdict="wrong"'));
@@ -262,7 +268,7 @@ it('code homework counts as passed only the graded answers that are no duplicate
   const read = parseCodeBatch(`name,link\n${handed.map(([name, hash]) => `${name},${hash}`).join('\n')}`, null) ?? expect.unreachable();
   const rows = read.rows.map((row, i) => ({ ...row, verdict: handed[i]?.[2] ?? expect.unreachable() }));
   const drawButton = vi.spyOn(buttons, 'Button');
-  const save = vi.spyOn(files, 'saveText').mockReturnValue();
+  const save = vi.spyOn(files, 'downloadTextFile').mockReturnValue();
   const markup = await html(<CodeSubmissionsTable batch={{ ...read, rows, terms: { seed: 1, version: '1' } }} />);
 
   const totals = [...markup.matchAll(/<strong>([^<]+)<\/strong> ([^<]*)/g)].map(([, count, what]) => `${count} ${what}`);

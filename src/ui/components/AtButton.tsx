@@ -4,8 +4,8 @@
  */
 import { Popover as Radix } from 'radix-ui';
 import { type ReactNode, useMemo } from 'react';
-import { leaveFocus } from '../state/focus.ts';
-import { useLayout } from '../state/roomStore.ts';
+import { preventAutoFocus } from '../state/focus.ts';
+import { useLayoutName } from '../state/roomStore.ts';
 import { Dialog } from './Dialog.tsx';
 import styles from './AtButton.module.css';
 
@@ -57,7 +57,7 @@ export function AnchoredPopover({
             event.preventDefault();
             if (modal && event.currentTarget instanceof HTMLElement) event.currentTarget.focus();
           }}
-          onCloseAutoFocus={leaveFocus}
+          onCloseAutoFocus={preventAutoFocus}
           {...content}
         />
       </Radix.Portal>
@@ -73,7 +73,7 @@ interface TopBarPopoverProps extends Pick<AnchoredPopoverProps, 'anchor' | 'cove
 
 /** Renders a modal popover at a button of the top bar. On a phone it is a bottom sheet instead. */
 export function TopBarPopover({ title, width, children, ...at }: TopBarPopoverProps) {
-  return useLayout() === 'mobile' ? (
+  return useLayoutName() === 'mobile' ? (
     <Dialog title={title} width={767} onClose={at.onClose}>
       {children}
     </Dialog>

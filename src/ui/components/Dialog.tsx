@@ -3,7 +3,7 @@ import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { useWords } from '../state/language.tsx';
-import { leaveFocus } from '../state/focus.ts';
+import { preventAutoFocus } from '../state/focus.ts';
 import { IconButton } from './Controls.tsx';
 import styles from './Dialog.module.css';
 
@@ -53,7 +53,7 @@ export function Dialog({ title, detail, onClose, children, footer, width = 520, 
             event.preventDefault();
             if (event.currentTarget instanceof HTMLElement) event.currentTarget.focus();
           }}
-          onCloseAutoFocus={leaveFocus}
+          onCloseAutoFocus={preventAutoFocus}
           {...(detail === undefined ? { 'aria-describedby': undefined } : {})}
         >
           <header className={styles.head}>

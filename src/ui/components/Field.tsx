@@ -3,8 +3,8 @@
 import { Switch as Radix } from 'radix-ui';
 import { type ReactNode, useId } from 'react';
 import type { OptionDescriptor } from '../../session/facts/optionBook.ts';
-import type { FormRemark, TextRange } from '../state/formDrafts.ts';
-import { useAskedWords, useWords } from '../state/language.tsx';
+import type { FormFieldError, RangeInput } from '../state/formDrafts.ts';
+import { useOnDemandWords, useWords } from '../state/language.tsx';
 import { SegmentedControl } from './Controls.tsx';
 import { PaperSectionTag } from './NodeMarks.tsx';
 import styles from './Field.module.css';
@@ -52,8 +52,8 @@ export function Switch({
 
 /** The validation errors and warnings to show under a form field. */
 export interface ValidationMessages {
-  readonly errors: readonly FormRemark[];
-  readonly warnings: readonly FormRemark[];
+  readonly errors: readonly FormFieldError[];
+  readonly warnings: readonly FormFieldError[];
 }
 
 function ValidationMessageList({ id, remarks }: { id: string; remarks: ValidationMessages }) {
@@ -167,8 +167,8 @@ export function RangeField({
   onChange,
   ...frame
 }: FieldProps & {
-  value: TextRange;
-  onChange: (value: TextRange) => void;
+  value: RangeInput;
+  onChange: (value: RangeInput) => void;
 }) {
   const words = useWords().forms;
   const id = useId();
@@ -214,10 +214,10 @@ export function ClusterOptionField({
 }: {
   entry: OptionDescriptor;
   value: boolean | string;
-  errors: readonly FormRemark[];
+  errors: readonly FormFieldError[];
   onChange: (value: boolean | string) => void;
 }) {
-  const { options: words } = useAskedWords();
+  const { options: words } = useOnDemandWords();
   const { key, section } = entry;
   const { label } = words.table[key];
   const sentence = (

@@ -3,7 +3,7 @@
 import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { reachedByKeyboard } from '../state/focus.ts';
-import { useAskedWords } from '../state/language.tsx';
+import { useOnDemandWords } from '../state/language.tsx';
 import { LazyBoundary, lazyComponent } from './lazyPart.tsx';
 import { Popover } from './Menu.tsx';
 import styles from './Explained.module.css';
@@ -90,7 +90,7 @@ export function GlossaryText({ text }: { text: string }) {
 }
 
 function GlossarySegments({ text }: { text: string }) {
-  const { terms } = useAskedWords().glossary;
+  const { terms } = useOnDemandWords().glossary;
   const parts = useMemo(() => splitByGlossaryWords(text, terms), [text, terms]);
   return parts.map(({ text: part, entry }, i) =>
     entry === null ? (

@@ -2,10 +2,10 @@
 
 import { Check, Copy, Send } from 'lucide-react';
 import { type RefObject, useEffect, useRef, useState } from 'react';
-import { toClipboard } from '../state/files.ts';
-import { useAskedWords, useWords } from '../state/language.tsx';
+import { copyToClipboard } from '../state/files.ts';
+import { useOnDemandWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
-import { useLayout } from '../state/roomStore.ts';
+import { useLayoutName } from '../state/roomStore.ts';
 import { Button } from './Button.tsx';
 import styles from './LinkField.module.css';
 
@@ -15,11 +15,11 @@ import styles from './LinkField.module.css';
  * keyboard.
  */
 export function useCopyToClipboard(text: string, field: RefObject<HTMLInputElement | HTMLTextAreaElement | null>) {
-  const { share: words } = useAskedWords();
+  const { share: words } = useOnDemandWords();
   const [last, setLast] = useState<{ readonly text: string; readonly copied: boolean } | null>(null);
   const copy = async (): Promise<void> => {
     try {
-      await toClipboard(text);
+      await copyToClipboard(text);
       setLast({ text, copied: true });
     } catch {
       setLast({ text, copied: false });
@@ -37,9 +37,9 @@ export function useCopyToClipboard(text: string, field: RefObject<HTMLInputEleme
  */
 export function LinkField({ link }: { link: string }) {
   const { app } = useWords();
-  const { share: words } = useAskedWords();
+  const { share: words } = useOnDemandWords();
   const title = useClusterState((state) => state.title);
-  const onPhone = useLayout() === 'mobile';
+  const onPhone = useLayoutName() === 'mobile';
   const field = useRef<HTMLInputElement>(null);
   const { copied, copy, buttonLabel } = useCopyToClipboard(link, field);
   useEffect(() => {

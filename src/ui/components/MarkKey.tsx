@@ -2,14 +2,14 @@
 
 import type { ReactNode } from 'react';
 import { useWords } from '../state/language.tsx';
-import { type MarkKind, messageFilters, setMessageFilter, useTimelineState } from '../state/timelineStore.ts';
+import { type TimelineMarkKind, messageFilters, setMessageFilter, useTimelineState } from '../state/timelineStore.ts';
 import { boltPath } from '../viz/glyphPaths.ts';
 import { SegmentedControl } from './Controls.tsx';
 import { GlossaryWord } from './Glossed.tsx';
 import styles from './MarkKey.module.css';
 
 interface LegendEntry {
-  readonly kinds: readonly MarkKind[];
+  readonly kinds: readonly TimelineMarkKind[];
   readonly glyph: ReactNode;
 }
 

@@ -3,7 +3,7 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu, Popover as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
-import { leaveFocus } from '../state/focus.ts';
+import { preventAutoFocus } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import type { Point } from '../viz/plane.ts';
 import { useForbiddenReason } from './forbidden.ts';
@@ -49,7 +49,7 @@ function MenuSurface({ label, entries, align }: Required<Omit<MenuProps, 'trigge
         align={align}
         sideOffset={6}
         collisionPadding={8}
-        onCloseAutoFocus={leaveFocus}
+        onCloseAutoFocus={preventAutoFocus}
       >
         <MenuItems entries={entries} />
       </DropdownMenu.Content>
@@ -117,8 +117,8 @@ export function PopoverImpl(props: PopoverProps & { defaultOpen: boolean }) {
           align={align}
           sideOffset={6}
           collisionPadding={8}
-          onCloseAutoFocus={leaveFocus}
-          {...(leavesFocus ? { onOpenAutoFocus: leaveFocus } : {})}
+          onCloseAutoFocus={preventAutoFocus}
+          {...(leavesFocus ? { onOpenAutoFocus: preventAutoFocus } : {})}
         >
           {children}
         </Radix.Content>

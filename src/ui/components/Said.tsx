@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { TextReference, ReferencePart, RichText, TextPart } from '../../i18n/text.ts';
 import { useCluster } from '../state/PageProvider.tsx';
-import { placeOf, useGoTo, usePointOut } from '../state/pointing.ts';
+import { selectionForMention, useSelectMention, useHighlightOnHover } from '../state/pointing.ts';
 import { termColors } from './termInk.ts';
 import styles from './Said.module.css';
 
@@ -32,9 +32,9 @@ function RichTextPartView({ part, noLinks }: { part: TextPart; noLinks: boolean 
  * can be reached elsewhere on the page. It is a span because a line could break between a button element and the comma after it.
  */
 function Link({ part, names }: { part: ReferencePart; names: Exclude<TextReference, { term: number }> }) {
-  const goTo = useGoTo();
+  const goTo = useSelectMention();
   const { store } = useCluster();
-  const highlightHandlers = usePointOut(() => placeOf(store.getState().frame, names));
+  const highlightHandlers = useHighlightOnHover(() => selectionForMention(store.getState().frame, names));
   return (
     <span role="button" className={styles.link} tabIndex={-1} onClick={() => goTo(names)} {...highlightHandlers}>
       {part.text}

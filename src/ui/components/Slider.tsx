@@ -2,8 +2,8 @@
 import type { ComponentProps, KeyboardEvent, PointerEvent } from 'react';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
-import { pointIn } from '../state/pointing.ts';
-import { stepBack, stepOn } from '../state/stepping.ts';
+import { pointerPositionIn } from '../state/pointing.ts';
+import { stepBack, stepForward } from '../state/stepping.ts';
 import { LazyBoundary, lazyComponent } from './lazyPart.tsx';
 import styles from './Slider.module.css';
 import type { SliderTrackProps } from './SliderTrack.tsx';
@@ -75,11 +75,11 @@ export function RangeSlider({
 export function PlayheadSlider({ onScrub, ...rest }: ComponentProps<'div'> & { onScrub: (px: number) => void }) {
   const page = usePage();
   const scrub = (event: PointerEvent<HTMLDivElement>): void => {
-    if (event.currentTarget.hasPointerCapture(event.pointerId)) onScrub(pointIn(event.currentTarget, event).x);
+    if (event.currentTarget.hasPointerCapture(event.pointerId)) onScrub(pointerPositionIn(event.currentTarget, event).x);
   };
   const onKey = (event: KeyboardEvent): void => {
     if (event.key === 'ArrowLeft' || event.key === 'ArrowDown') stepBack(page);
-    else if (event.key === 'ArrowRight' || event.key === 'ArrowUp') stepOn(page);
+    else if (event.key === 'ArrowRight' || event.key === 'ArrowUp') stepForward(page);
     else if (event.key === 'Home') page.seekStart();
     else if (event.key === 'End') page.seekEnd();
     else return;

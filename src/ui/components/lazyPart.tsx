@@ -14,7 +14,7 @@ import {
 } from 'react';
 import { changePendingCount } from '../../session/page/busy.ts';
 import { whenBrowserIdle, DEFERRED_LOAD_MS } from '../../session/page/idle.ts';
-import { isMissingPart } from '../state/language.tsx';
+import { isChunkLoadError } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 
 interface LazyComponent<P> extends FunctionComponent<P> {
@@ -80,14 +80,14 @@ export class LazyBoundary extends Component<{ fallback?: ReactNode; children: Re
   }
 
   override componentDidCatch(error: Error): void {
-    if (isMissingPart(error)) reportError(error);
+    if (isChunkLoadError(error)) reportError(error);
   }
 
   override render(): ReactNode {
     const { error } = this.state;
     if (error === null)
       return <Suspense fallback={<LoadingFallback>{this.props.fallback}</LoadingFallback>}>{this.props.children}</Suspense>;
-    if (isMissingPart(error)) return null;
+    if (isChunkLoadError(error)) return null;
     throw error;
   }
 }

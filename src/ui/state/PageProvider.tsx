@@ -54,6 +54,6 @@ export function useClusterState<T>(selector: (state: ClusterState) => T, compare
 }
 
 /** Selects a value from the store of the given cluster, and compares it one level deep. */
-export function useStateOf<T>(cluster: Cluster, selector: (state: ClusterState) => T): T {
+export function useStateOfCluster<T>(cluster: Cluster, selector: (state: ClusterState) => T): T {
   return useStore(cluster.store, useShallow(selector));
 }

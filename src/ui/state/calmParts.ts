@@ -6,40 +6,40 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { roomStore, setRoom } from './roomStore.ts';
+import { layoutStore, setLayoutPreferences } from './roomStore.ts';
 
 /**
  * An optional part of the calm page. Besides `logs` and `timeline`, `knows` is the leader's view of the followers' logs, and
  * `ways` is the invitation with ways to get started.
  */
 export type CalmPart = RememberedPart | 'ways';
-type RememberedPart = keyof typeof choiceOf;
+type RememberedPart = keyof typeof preferenceKeys;
 
-const choiceOf = { logs: 'calmLogs', timeline: 'calmTimeline', knows: 'calmKnows' } as const;
+const preferenceKeys = { logs: 'calmLogs', timeline: 'calmTimeline', knows: 'calmKnows' } as const;
 
 const partsStore = createStore<Readonly<Record<CalmPart, boolean>>>(() => ({
   logs: false,
-  timeline: roomStore.getState().calmTimeline === true,
-  knows: roomStore.getState().calmKnows === true,
+  timeline: layoutStore.getState().calmTimeline === true,
+  knows: layoutStore.getState().calmKnows === true,
   ways: false,
 }));
 
-export function useCalmPart(part: CalmPart): boolean {
+export function useIsCalmPartShown(part: CalmPart): boolean {
   return useStore(partsStore, (shown) => shown[part]);
 }
 
-export function isPartShown(part: CalmPart): boolean {
+export function isCalmPartShown(part: CalmPart): boolean {
   return partsStore.getState()[part];
 }
 
 /** Opens or closes a part at the user's request, and saves that as their preference. */
-export function choosePart(part: RememberedPart, shown: boolean): void {
+export function setCalmPartPreference(part: RememberedPart, shown: boolean): void {
   partsStore.setState({ [part]: shown });
-  setRoom({ [choiceOf[part]]: shown });
+  setLayoutPreferences({ [preferenceKeys[part]]: shown });
 }
 
 /** Opens or closes a part without changing the user's saved preference. */
-export function showPart(part: CalmPart, shown = true): void {
+export function showCalmPart(part: CalmPart, shown = true): void {
   partsStore.setState({ [part]: shown });
 }
 
@@ -47,27 +47,27 @@ export function showPart(part: CalmPart, shown = true): void {
  * Opens a part because the user has just done something that it helps with, such as a write for the logs. Does nothing in the
  * full layout, or if the user has closed that part before.
  */
-export function bringPart(part: RememberedPart): void {
-  const room = roomStore.getState();
-  if (!room.everything && room[choiceOf[part]] !== false && !isPartShown(part)) choosePart(part, true);
+export function autoOpenCalmPart(part: RememberedPart): void {
+  const layout = layoutStore.getState();
+  if (!layout.everything && layout[preferenceKeys[part]] !== false && !isCalmPartShown(part)) setCalmPartPreference(part, true);
 }
 
 /** Resets the visibility of the logs whenever another run is opened. Returns a function that unsubscribes. */
-export function followParts({ first: { store } }: Page): () => void {
-  if (!isPartShown('logs')) beginLogs(store.getState());
+export function resetLogsOnNewRun({ first: { store } }: Page): () => void {
+  if (!isCalmPartShown('logs')) resetLogsVisibility(store.getState());
   return store.subscribe((now, before) => {
-    if (now.setup !== before.setup) beginLogs(now);
+    if (now.setup !== before.setup) resetLogsVisibility(now);
   });
 }
 
 /** Shows the logs only if the user wants them and the run already has a request, so that they never open empty. */
-function beginLogs({ frame }: ClusterState): void {
-  showPart('logs', roomStore.getState().calmLogs === true && frame.requests.length > 0);
+function resetLogsVisibility({ frame }: ClusterState): void {
+  showCalmPart('logs', layoutStore.getState().calmLogs === true && frame.requests.length > 0);
 }
 
 /** True for components inside the calm page, which then show fewer marks and numbers, and use plainer words. */
-export const CalmPage = createContext(false);
+export const CalmPageContext = createContext(false);
 
-export function useCalm(): boolean {
-  return useContext(CalmPage);
+export function useIsCalmPage(): boolean {
+  return useContext(CalmPageContext);
 }

@@ -8,7 +8,7 @@ import type { Page } from '../../session/contract/page.ts';
 import { memberChangeCommand, clusterConfig, membershipStatus, nextNodeName } from '../../session/facts/members/memberFacts.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
-import { openDialog, showOperation, showTab, uiStore } from './uiStore.ts';
+import { openDialog, selectClientOperation, showTab, uiStore } from './uiStore.ts';
 
 /** Stops all automatic clients, or shows a notice if none is running. */
 export function stopClients(page: Page, cluster: Cluster): void {
@@ -21,17 +21,17 @@ export function stopClients(page: Page, cluster: Cluster): void {
  * Opens the Clients panel at the current operation of client `id`, or at the user's manual requests if `id` is null. On a phone
  * that panel is below the timeline.
  */
-export function showHistory(cluster: Cluster, id: ClientId | null): void {
+export function showClientHistory(cluster: Cluster, id: ClientId | null): void {
   const { clients, operations } = cluster.store.getState().frame;
   const at = clients.find((client) => client.id === id)?.operation ?? null;
   const operation = at === null ? undefined : operations.list[at - operations.first];
-  showOperation(operation === undefined ? null : { client: operation.client, number: operation.number });
+  selectClientOperation(operation === undefined ? null : { client: operation.client, number: operation.number });
   showTab('right', 'clients');
   showTab('phone', 'timeline');
 }
 
 /** Resolves to the command's request once it is no longer pending, or to null if the user rewinds to before the command. */
-export function answerTo(cluster: Cluster, { event, request }: CommandResult): Promise<RequestRecord | null> {
+export function waitForReply(cluster: Cluster, { event, request }: CommandResult): Promise<RequestRecord | null> {
   return new Promise((answer) => {
     const look = (): void => {
       const { frame } = cluster.store.getState();
@@ -49,10 +49,10 @@ export function answerTo(cluster: Cluster, { event, request }: CommandResult): P
  * Sends a command. For a membership change or leadership transfer, also waits for the reply and shows a notice if it is refused
  * or its outcome is unknown.
  */
-export async function commandAndTell(page: Page, cluster: Cluster, command: RunCommand): Promise<void> {
+export async function sendCommandAndNotify(page: Page, cluster: Cluster, command: RunCommand): Promise<void> {
   const result = await cluster.command(command);
   if (result === null || (command.type !== 'change' && command.type !== 'transfer')) return;
-  const answer = await answerTo(cluster, result);
+  const answer = await waitForReply(cluster, result);
   if (answer?.status === 'refused') {
     const { describeRequestRefusal: refusalOf } = await import('../../session/facts/members/requestRefusal.ts');
     page.notify('info', { kind: 'requestRefused', ...refusalOf(answer, cluster.store.getState().events) });
@@ -65,18 +65,18 @@ export async function commandAndTell(page: Page, cluster: Cluster, command: RunC
  */
 export async function addNode(page: Page, cluster: Cluster): Promise<void> {
   const id = nextNodeName(cluster.store.getState().frame.nodes);
-  uiStore.setState({ starting: id });
+  uiStore.setState({ startingNode: id });
   const result = await cluster.command({ type: 'addNode', node: id });
-  uiStore.setState({ starting: null });
-  if (result !== null) sayWhatNow(page, cluster);
+  uiStore.setState({ startingNode: null });
+  if (result !== null) suggestMembership(page, cluster);
 }
 
 /**
  * Shows one notice for all nodes outside the configuration, with a button to add them. The notice is dismissed as soon as that
  * set of nodes changes.
  */
-function sayWhatNow(page: Page, cluster: Cluster): void {
-  const outside = outsideOf(cluster);
+function suggestMembership(page: Page, cluster: Cluster): void {
+  const outside = nonMembersOf(cluster);
   const [first, ...more] = outside;
   if (first === undefined) return;
   page.notify(
@@ -89,14 +89,14 @@ function sayWhatNow(page: Page, cluster: Cluster): void {
   const hint = page.store.getState().notices.at(-1)?.id ?? 0;
   const look = (): void => {
     const shown = page.store.getState().notices.some(({ id }) => id === hint);
-    if (shown && outsideOf(cluster).join() === outside.join()) return;
+    if (shown && nonMembersOf(cluster).join() === outside.join()) return;
     for (const stop of stops) stop();
     if (shown) page.dismissNotice(hint);
   };
   const stops = [page.store.subscribe(look), cluster.store.subscribe(look)];
 }
 
-function outsideOf(cluster: Cluster): NodeId[] {
+function nonMembersOf(cluster: Cluster): NodeId[] {
   const { frame } = cluster.store.getState();
   const { config } = clusterConfig(frame);
   return frame.nodes.map(({ id }) => id).filter((id) => membershipStatus(config, id) === 'outside');
@@ -105,5 +105,5 @@ function outsideOf(cluster: Cluster): NodeId[] {
 function makeLearner(page: Page, cluster: Cluster, id: NodeId): void {
   const change = memberChangeCommand(cluster.store.getState().frame, id, 'learner');
   if (typeof change === 'string') page.notify('info', { kind: 'notNow', node: id, reason: change });
-  else void commandAndTell(page, cluster, change);
+  else void sendCommandAndNotify(page, cluster, change);
 }

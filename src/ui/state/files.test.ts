@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { toClipboard } from './files.ts';
+import { copyToClipboard } from './files.ts';
 
 /** What the clipboard has; a browser like WebKit, which takes nothing after the turn of the click. */
 let has: string | null;
@@ -40,20 +40,20 @@ afterEach(() => {
 });
 
 it('copies what is there, and what an engine has yet to tell', async () => {
-  await click(() => toClipboard('a link'));
+  await click(() => copyToClipboard('a link'));
   expect(has).toBe('a link');
   let tell = (_text: string): void => undefined;
-  const done = click(() => toClipboard(new Promise((resolve) => (tell = resolve))));
+  const done = click(() => copyToClipboard(new Promise((resolve) => (tell = resolve))));
   tell('a scenario');
   await done;
   expect(has).toBe('text/plain: a scenario');
 });
 
 it('rejects where nothing can be copied: refused, without a clipboard, or with nothing made', async () => {
-  await expect(toClipboard('a link')).rejects.toThrow('not allowed');
-  await expect(click(() => toClipboard(Promise.reject(new Error('cancelled'))))).rejects.toThrow('cancelled');
+  await expect(copyToClipboard('a link')).rejects.toThrow('not allowed');
+  await expect(click(() => copyToClipboard(Promise.reject(new Error('cancelled'))))).rejects.toThrow('cancelled');
   vi.stubGlobal('navigator', {});
-  await expect(toClipboard('a link')).rejects.toThrow(TypeError);
-  await expect(toClipboard(Promise.reject(new Error('cancelled')))).rejects.toThrow(TypeError);
+  await expect(copyToClipboard('a link')).rejects.toThrow(TypeError);
+  await expect(copyToClipboard(Promise.reject(new Error('cancelled')))).rejects.toThrow(TypeError);
   expect(has).toBeNull();
 });

@@ -22,11 +22,14 @@ export function chooseFiles(take: (files: readonly File[]) => void): void {
  * Copies text or an image to the clipboard. WebKit allows this only synchronously within a click or key press, so content that
  * isn't ready yet must be passed as a promise. Rejects if the browser refuses or that promise rejects.
  */
-export async function toClipboard(made: string | Promise<string | Blob>, type: 'text/plain' | 'image/png' = 'text/plain'): Promise<void> {
+export async function copyToClipboard(
+  content: string | Promise<string | Blob>,
+  type: 'text/plain' | 'image/png' = 'text/plain',
+): Promise<void> {
   // oxlint-disable-next-line no-restricted-properties -- this is where all copying goes through
   const { clipboard } = navigator;
-  if (typeof made === 'string') return clipboard.writeText(made);
-  const item = made.then((whole) => new Blob([whole], { type }));
+  if (typeof content === 'string') return clipboard.writeText(content);
+  const item = content.then((whole) => new Blob([whole], { type }));
   // A browser that refuses at once never awaits `item`, so avoid an unhandled rejection.
   item.catch(() => undefined);
   if (!('ClipboardItem' in globalThis)) return clipboard.writeText(await (await item).text());
@@ -37,7 +40,7 @@ export async function toClipboard(made: string | Promise<string | Blob>, type: '
  * Returns a function that downloads the run up to the cursor as a manual schedule: a scenario with one step for each delivery.
  * Given an event, it exports only the steps that led to that event.
  */
-export function useSchedule(): (event: EventId | null) => void {
+export function useDownloadSchedule(): (event: EventId | null) => void {
   const page = usePage();
   const cluster = useCluster();
   const words = useWords().schedule;
@@ -46,7 +49,7 @@ export function useSchedule(): (event: EventId | null) => void {
       const { title, setup } = cluster.store.getState();
       const name = scenarioFileName(words.fileTitle(title, setup.seed, event), setup.seed);
       cluster.exportSchedule(event).then(
-        (text) => saveScenario(text, name),
+        (text) => downloadScenario(text, name),
         (error: unknown) => page.notify('bad', words.failed(errorToFailure(error))),
       );
     },
@@ -63,25 +66,25 @@ export function scenarioFileName(title: string | null, seed: number): string {
 }
 
 /** Returns a file name like `scenarioFileName`, with another extension. */
-export function runFileName(title: string | null, seed: number, ending: string): string {
+export function runFileName(title: string | null, seed: number, extension: string): string {
   const words = (title ?? '')
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, '-')
     .replace(/^-+|-+$/g, '')
     .slice(0, 60);
-  return `${words === '' ? `run-seed-${seed}` : words}.raft.${ending}`;
+  return `${words === '' ? `run-seed-${seed}` : words}.raft.${extension}`;
 }
 
 /** Downloads a scenario's JSON text as a file called `name`. */
-export function saveScenario(text: string, name: string): void {
-  saveText(text, name, 'application/json');
+export function downloadScenario(text: string, name: string): void {
+  downloadTextFile(text, name, 'application/json');
 }
 
-export function saveText(text: string, name: string, type: string): void {
-  saveFile(new Blob([text], { type }), name);
+export function downloadTextFile(text: string, name: string, type: string): void {
+  downloadBlob(new Blob([text], { type }), name);
 }
 
-export function saveFile(content: Blob, name: string): void {
+export function downloadBlob(content: Blob, name: string): void {
   const url = URL.createObjectURL(content);
   const link = document.createElement('a');
   link.href = url;

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { isBookmark } from './storyWalk.ts';
-import { isProgress } from './lessons/walk.ts';
-import { areVotes } from './presenting/hands.ts';
-import { readChoices } from './roomStore.ts';
-import { readRules } from './rulesSeen.ts';
-import { type Entries, entriesIn } from './shared.ts';
+import { isLessonProgress } from './lessons/walk.ts';
+import { isPollList } from './presenting/hands.ts';
+import { parseLayoutPreferences } from './roomStore.ts';
+import { parseRulesSeen } from './rulesSeen.ts';
+import { type EntriesByKey, validEntriesOf } from './shared.ts';
 
 const { local } = JSON.parse(readFileSync(new URL('../../session/page/storage/testFirstStore.json', import.meta.url), 'utf8')) as {
   readonly local: Readonly<Record<string, string>>;
@@ -14,11 +14,11 @@ const { local } = JSON.parse(readFileSync(new URL('../../session/page/storage/te
 const kept = (name: string): unknown => JSON.parse(local[`raft-playground.${name}`] ?? 'null');
 
 const readers: Readonly<Record<string, (all: unknown) => unknown>> = {
-  lessons: (all) => entriesIn(all, isProgress),
-  hands: (all) => entriesIn(all, areVotes),
-  stories: (all): Entries<unknown> => entriesIn(all, isBookmark),
-  rules: (all) => [...readRules(all)],
-  room: readChoices,
+  lessons: (all) => validEntriesOf(all, isLessonProgress),
+  hands: (all) => validEntriesOf(all, isPollList),
+  stories: (all): EntriesByKey<unknown> => validEntriesOf(all, isBookmark),
+  rules: (all) => [...parseRulesSeen(all)],
+  room: parseLayoutPreferences,
 };
 
 it.each(Object.entries(readers))('%s', (name, read) => {

@@ -15,21 +15,23 @@ interface FocusTarget {
 }
 
 /** Popups. Their contents aren't recorded in the focus history. */
-const SURFACES = '[role=dialog],[role=menu],[role=listbox]';
-const TYPED = 'input,textarea,select';
-const KEPT = 20;
+const POPUP_SELECTOR = '[role=dialog],[role=menu],[role=listbox]';
+const FIELD_SELECTOR = 'input,textarea,select';
+const MAX_HISTORY = 20;
 
 /** Recently focused elements, newest last. Null marks a point at which nothing had the focus. */
-let trail: (FocusTarget | null)[] = [];
-let now: FocusTarget | null = null;
+let focusHistory: (FocusTarget | null)[] = [];
+let current: FocusTarget | null = null;
 /** True while `focusWithoutRing` is moving the focus. */
-let unseen = false;
+let isFocusingWithoutRing = false;
 
 /** Starts tracking and restoring the focus. Returns a function that stops it. */
 export function watchFocus(): () => void {
   const stop = new AbortController();
-  document.addEventListener('focusin', ({ target }) => arrived(target), { signal: stop.signal });
-  document.addEventListener('focusout', ({ target, relatedTarget }) => relatedTarget === null && left(target), { signal: stop.signal });
+  document.addEventListener('focusin', ({ target }) => onFocusIn(target), { signal: stop.signal });
+  document.addEventListener('focusout', ({ target, relatedTarget }) => relatedTarget === null && onFocusOut(target), {
+    signal: stop.signal,
+  });
   const observer = new MutationObserver(restore);
   observer.observe(document.body, { childList: true, subtree: true });
   return () => {
@@ -40,18 +42,18 @@ export function watchFocus(): () => void {
 
 /** Returns true if `element` has the focus and got it by keyboard, not by pointer. */
 export function reachedByKeyboard(element: Element): boolean {
-  return now?.element === element && now.byKey && document.activeElement === element;
+  return current?.element === element && current.byKey && document.activeElement === element;
 }
 
 /** Focuses an element as if it had been clicked: it gets no focus ring, and the page's shortcuts keep working. */
-export function focusUnseen(element: Focusable): void {
-  unseen = true;
+export function focusWithoutRing(element: Focusable): void {
+  isFocusingWithoutRing = true;
   element.focus({ preventScroll: true, focusVisible: false });
-  unseen = false;
+  isFocusingWithoutRing = false;
 }
 
 /** Cancels a popup's own automatic focus handling, because this module takes care of it. */
-export function leaveFocus(event: Event): void {
+export function preventAutoFocus(event: Event): void {
   event.preventDefault();
 }
 
@@ -59,49 +61,49 @@ export function leaveFocus(event: Event): void {
  * Records a newly focused element. `:focus-visible` must be read now: browsers apply it to the focused element as soon as any key
  * is pressed, so during a key press it no longer tells how the focus got there.
  */
-function arrived(target: EventTarget | null): void {
+function onFocusIn(target: EventTarget | null): void {
   if (!isFocusable(target)) return;
-  now = { element: target, byKey: !unseen && target.matches(':focus-visible') };
-  const surface = target.closest(SURFACES);
+  current = { element: target, byKey: !isFocusingWithoutRing && target.matches(':focus-visible') };
+  const surface = target.closest(POPUP_SELECTOR);
   // A clicked menu button passes the focus straight to its menu, so record the button explicitly.
   const opener = surface === null ? null : document.querySelector(`[aria-controls="${CSS.escape(surface.id)}"]`);
-  if (surface === null) remember(now);
-  else if (isFocusable(opener) && trail.at(-1)?.element !== opener) remember({ element: opener, byKey: false });
+  if (surface === null) remember(current);
+  else if (isFocusable(opener) && focusHistory.at(-1)?.element !== opener) remember({ element: opener, byKey: false });
 }
 
 /**
  * Handles the focus leaving an element that still exists, after a click on the background or Escape in a field. There is then
  * nothing to restore.
  */
-function left(target: EventTarget | null): void {
+function onFocusOut(target: EventTarget | null): void {
   queueMicrotask(() => {
-    if (isFocusable(target) && target.isConnected && nothingHasIt() && now?.element === target) {
-      now = null;
+    if (isFocusable(target) && target.isConnected && isNothingFocused() && current?.element === target) {
+      current = null;
       remember(null);
     }
   });
 }
 
 function remember(place: FocusTarget | null): void {
-  trail = [...trail.slice(1 - KEPT), place];
+  focusHistory = [...focusHistory.slice(1 - MAX_HISTORY), place];
 }
 
 function restore(): void {
-  if (now === null || now.element.isConnected || !nothingHasIt()) return;
-  now = null;
-  for (let last = trail.at(-1); last !== undefined && last !== null; last = trail.at(-1)) {
+  if (current === null || current.element.isConnected || !isNothingFocused()) return;
+  current = null;
+  for (let last = focusHistory.at(-1); last !== undefined && last !== null; last = focusHistory.at(-1)) {
     const { element, byKey } = last;
     // Skip text fields that were focused by pointer: they would bring up a phone's keyboard and swallow the page's shortcuts.
-    if (element.isConnected && element.checkVisibility() && (byKey || !element.matches(TYPED))) {
+    if (element.isConnected && element.checkVisibility() && (byKey || !element.matches(FIELD_SELECTOR))) {
       if (byKey) element.focus({ preventScroll: true });
-      else focusUnseen(element);
+      else focusWithoutRing(element);
       return;
     }
-    trail.pop();
+    focusHistory.pop();
   }
 }
 
-function nothingHasIt(): boolean {
+function isNothingFocused(): boolean {
   return document.activeElement === null || document.activeElement === document.body;
 }
 

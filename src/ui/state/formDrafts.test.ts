@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRaftOptions } from '../../trace/run.ts';
 import { englishWords } from '../../i18n/en/en.ts';
-import { draftOf, FormRemarks, type OptionKey, optionsOfDraft } from './formDrafts.ts';
+import { optionsToDraft, FormValidator, type OptionKey, draftToOptions } from './formDrafts.ts';
 
 const read = (is: Partial<Record<OptionKey, boolean | string>>) => {
-  const remarks = new FormRemarks<OptionKey>(englishWords.forms);
-  const options = optionsOfDraft({ ...draftOf(defaultRaftOptions), ...is }, remarks, englishWords.options);
+  const remarks = new FormValidator<OptionKey>(englishWords.forms);
+  const options = draftToOptions({ ...optionsToDraft(defaultRaftOptions), ...is }, remarks, englishWords.options);
   return { options, errors: remarks.errors.map(({ text }) => text) };
 };
 
@@ -22,10 +22,10 @@ describe('options as typed', () => {
       membership: 'single',
       clockDriftBound: 0.125,
     };
-    const remarks = new FormRemarks<OptionKey>(englishWords.forms);
-    expect(optionsOfDraft(draftOf({ ...defaultRaftOptions, ...rest } as typeof defaultRaftOptions), remarks, englishWords.options)).toEqual(
-      rest,
-    );
+    const remarks = new FormValidator<OptionKey>(englishWords.forms);
+    expect(
+      draftToOptions(optionsToDraft({ ...defaultRaftOptions, ...rest } as typeof defaultRaftOptions), remarks, englishWords.options),
+    ).toEqual(rest);
     expect(remarks.errors).toEqual([]);
   });
 

@@ -7,12 +7,12 @@ import { clusterOptionTable, type OptionDescriptor } from '../../session/facts/o
 import type { OnDemandWords, Words } from '../../i18n/catalogue.ts';
 
 /** The two ends of a numeric range, as the user typed them. */
-export interface TextRange {
+export interface RangeInput {
   readonly low: string;
   readonly high: string;
 }
 
-export interface FormRemark<F extends string = string> {
+export interface FormFieldError<F extends string = string> {
   readonly field: F;
   readonly text: string;
 }
@@ -25,11 +25,11 @@ export interface NumberBounds {
   readonly unit: string;
 }
 
-const LIMIT_MAX = 10_000;
+const MAX_LIMIT = 10_000;
 
 /** Parses a form's numeric fields and collects their errors. */
-export class FormRemarks<F extends string> {
-  readonly errors: FormRemark<F>[] = [];
+export class FormValidator<F extends string> {
+  readonly errors: FormFieldError<F>[] = [];
   readonly #words: Words['forms'];
 
   constructor(words: Words['forms']) {
@@ -47,7 +47,7 @@ export class FormRemarks<F extends string> {
     return Number.NaN;
   }
 
-  range(field: F, where: string, text: TextRange, bounds: NumberBounds): [number, number] {
+  range(field: F, where: string, text: RangeInput, bounds: NumberBounds): [number, number] {
     const low = this.number(field, this.#words.lowest(where), text.low, bounds);
     const high = this.number(field, this.#words.highest(where), text.high, bounds);
     if (low > high) this.errors.push({ field, text: this.#words.lowAboveHigh(where, low, high) });
@@ -57,19 +57,19 @@ export class FormRemarks<F extends string> {
   /** Parses an optional limit. An empty field means no limit and returns null; `none` describes that case in the error message. */
   limit(field: F, where: string, text: string, none: string): number | null {
     if (text.trim() === '') return null;
-    return this.number(field, where, text, { low: 1, high: LIMIT_MAX, whole: true, unit: this.#words.orNothing(none) });
+    return this.number(field, where, text, { low: 1, high: MAX_LIMIT, whole: true, unit: this.#words.orNothing(none) });
   }
 }
 
 /** The name of a Raft option that the form can edit. */
 export type OptionKey = OptionDescriptor['key'];
 /** The form's values by option: a boolean for a switch, and the typed text for everything else. */
-export type OptionDraft = Readonly<Record<OptionKey, boolean | string>>;
+export type OptionsDraft = Readonly<Record<OptionKey, boolean | string>>;
 
 const DRIFT = { low: 0, high: 90, whole: false, unit: ' %' };
 
 /** Returns an option's value as its field displays it. */
-export function draftValue(entry: OptionDescriptor, options: RaftOptions): boolean | string {
+export function optionFieldValue(entry: OptionDescriptor, options: RaftOptions): boolean | string {
   switch (entry.kind) {
     case 'switch':
       return options[entry.key];
@@ -85,14 +85,14 @@ export function draftValue(entry: OptionDescriptor, options: RaftOptions): boole
 }
 
 /** Returns the form's values for `options`. */
-export function draftOf(options: RaftOptions): OptionDraft {
-  return Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, draftValue(entry, options)])) as OptionDraft;
+export function optionsToDraft(options: RaftOptions): OptionsDraft {
+  return Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, optionFieldValue(entry, options)])) as OptionsDraft;
 }
 
 /** Converts the form's values to Raft options. An invalid number is reported to `validator` and becomes NaN. */
-export function optionsOfDraft(
-  draft: OptionDraft,
-  remarks: Pick<FormRemarks<OptionKey>, 'number' | 'limit'>,
+export function draftToOptions(
+  draft: OptionsDraft,
+  validator: Pick<FormValidator<OptionKey>, 'number' | 'limit'>,
   words: OnDemandWords['options'],
 ): Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'> {
   const values = clusterOptionTable.map((entry) => {
@@ -104,11 +104,11 @@ export function optionsOfDraft(
       case 'switch':
         return [key, typed === true];
       case 'count':
-        return [key, remarks.limit(key, label, text, words.none[entry.none])];
+        return [key, validator.limit(key, label, text, words.none[entry.none])];
       case 'choice':
         return [key, entry.choices.find((choice) => choice === typed) ?? 'joint'];
       case 'share':
-        return [key, Math.round(remarks.number(key, label, text, DRIFT) * 10) / 1000];
+        return [key, Math.round(validator.number(key, label, text, DRIFT) * 10) / 1000];
     }
   });
   return Object.fromEntries(values) as Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'>;

@@ -9,23 +9,23 @@ let found: ReturnType<typeof pickLanguage> | null = null;
 
 /** Returns the page's language, which stays the same until the page is reloaded. */
 export function pageLanguage(): ReturnType<typeof pickLanguage> {
-  const wished = new URLSearchParams(location.search).get('lang');
-  return (found ??= pickLanguage(wished === null ? navigator.languages : [wished, ...navigator.languages]));
+  const requested = new URLSearchParams(location.search).get('lang');
+  return (found ??= pickLanguage(requested === null ? navigator.languages : [requested, ...navigator.languages]));
 }
 
 const fetched = new Map<LanguagePart, Promise<unknown>>();
 
 /** Loads one message catalogue. The result is cached, and a failed load is retried on the next call. */
 export function loadWords<Part extends LanguagePart>(part: Part): Promise<WordsOf<Part>> {
-  let coming = fetched.get(part);
-  if (coming === undefined) {
-    coming = pageLanguage()
+  let loading = fetched.get(part);
+  if (loading === undefined) {
+    loading = pageLanguage()
       .load()
       .then<unknown>((language) => language[part]());
-    fetched.set(part, coming);
-    coming.catch(() => fetched.delete(part));
+    fetched.set(part, loading);
+    loading.catch(() => fetched.delete(part));
   }
-  return coming as Promise<WordsOf<Part>>;
+  return loading as Promise<WordsOf<Part>>;
 }
 
 let translation: WordsOf<'documents'> = (english) => english;
@@ -45,28 +45,28 @@ export const pageTranslation = (english: string): string => translation(english)
  * Returns the messages for dialogs and other parts that open on demand. Like the hooks below, it suspends until its catalogue has
  * loaded.
  */
-export const useAskedWords = () => use(loadWords('asked'));
+export const useOnDemandWords = () => use(loadWords('asked'));
 export const useNoticeWords = () => use(loadWords('notices'));
 export const useLessonWords = () => use(loadWords('teaching')).lesson;
 export const usePresenterWords = () => use(loadWords('teaching')).presenter;
 export const useHomeworkWords = () => use(loadWords('teaching')).homework;
-export const useForeignWords = () => use(loadWords('foreign'));
-export const useNumbersWords = () => use(loadWords('numbers'));
+export const useImportedLogWords = () => use(loadWords('foreign'));
+export const useExperimentWords = () => use(loadWords('numbers'));
 export const useEditorWords = () => use(loadWords('editor'));
 export const useWriteWords = () => use(loadWords('write'));
 
 /** The `name` given to errors from a lazily loaded chunk that couldn't be fetched. */
-const NAME = 'MissingPart';
+const CHUNK_ERROR_NAME = 'MissingPart';
 
 /** Starts tagging the errors of failed chunk downloads, so that `isChunkLoadError` can recognise them. */
-export function nameMissingParts(): void {
+export function tagChunkLoadErrors(): void {
   window.addEventListener('vite:preloadError', ({ payload }) => {
-    payload.name = NAME;
+    payload.name = CHUNK_ERROR_NAME;
   });
 }
 
-export function isMissingPart(error: unknown): boolean {
-  return error instanceof Error && error.name === NAME;
+export function isChunkLoadError(error: unknown): boolean {
+  return error instanceof Error && error.name === CHUNK_ERROR_NAME;
 }
 
 /** Provides the initial message catalogue to every component. */
@@ -88,29 +88,29 @@ export function useWords(): FirstWords {
  * components may call it.
  */
 export function useAllWords(): Words {
-  return use(wholeOf(useWords()));
+  return use(loadAllWords(useWords()));
 }
 
 /** Returns the initial messages together with the library's, and suspends until those have loaded. */
 export function useLibraryWords(): LibraryWords {
-  return use(libraryOf(useWords()));
+  return use(loadLibraryWords(useWords()));
 }
 
-const wholeOf = once(async (first): Promise<Words> => ({ ...first, ...(await loadWords('later')) }));
-const libraryOf = once(async (first): Promise<LibraryWords> => ({ ...first, ...(await loadWords('library')) }));
+const loadAllWords = memoizeLoad(async (first): Promise<Words> => ({ ...first, ...(await loadWords('later')) }));
+const loadLibraryWords = memoizeLoad(async (first): Promise<LibraryWords> => ({ ...first, ...(await loadWords('library')) }));
 
 /** Memoises `load` for each catalogue. A failed load is retried on the next call. */
-function once<T>(load: (first: FirstWords) => Promise<T>): (first: FirstWords) => Promise<T> {
+function memoizeLoad<T>(load: (first: FirstWords) => Promise<T>): (first: FirstWords) => Promise<T> {
   const known = new WeakMap<FirstWords, Promise<T>>();
   return (first) => {
-    const coming = known.get(first) ?? load(first);
-    known.set(first, coming);
-    coming.catch(() => known.delete(first));
-    return coming;
+    const loading = known.get(first) ?? load(first);
+    known.set(first, loading);
+    loading.catch(() => known.delete(first));
+    return loading;
   };
 }
 
 /** Prefetches the deferred catalogues, so that no component has to wait for them. */
 export function preloadWords(first: FirstWords): void {
-  for (const coming of [wholeOf(first), loadWords('notices'), loadWords('asked')]) coming.catch(() => undefined);
+  for (const loading of [loadAllWords(first), loadWords('notices'), loadWords('asked')]) loading.catch(() => undefined);
 }

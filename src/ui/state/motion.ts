@@ -8,50 +8,50 @@ import { usePage, usePageState } from './PageProvider.tsx';
 import { useReducedMotion } from './roomStore.ts';
 
 /** Returns a gate that is open if the change to `frame` should be animated. It stays closed for users who prefer reduced motion. */
-export function useMotionGate(frame: Frame): MotionGate {
+export function useAnimationGate(frame: Frame): AnimationGate {
   const still = useReducedMotion();
   const playing = usePageState((state) => state.playing);
   const last = useRef(frame);
-  const gate = useRef<MotionGate>({ open: false });
+  const gate = useRef<AnimationGate>({ open: false });
   if (last.current !== frame) {
-    gate.current.open = !still && mayMove(last.current, frame, playing);
+    gate.current.open = !still && shouldAnimate(last.current, frame, playing);
     last.current = frame;
   }
   return gate.current;
 }
 
 /** The fields of a frame that locate it in the run. */
-export type Position = Pick<Frame, 'eventCount' | 'branch'>;
+export type FramePosition = Pick<Frame, 'eventCount' | 'branch'>;
 
 // More events than this between two frames mean a jump, or playback too fast to follow.
-const MOST_EVENTS = 40;
+const MAX_ANIMATED_EVENTS = 40;
 
 /**
  * Returns true if the change between two frames should be animated: a few events forward during playback, or a single step while
  * paused. Going back or switching branches is never animated.
  */
-export function mayMove(before: Position, now: Position, playing: boolean): boolean {
+export function shouldAnimate(before: FramePosition, now: FramePosition, playing: boolean): boolean {
   const steps = now.eventCount - before.eventCount;
   if (before.branch !== now.branch || steps < 1) return false;
-  return playing ? steps <= MOST_EVENTS : steps === 1;
+  return playing ? steps <= MAX_ANIMATED_EVENTS : steps === 1;
 }
 
 /** Tells log cells whether to animate a change. The log matrix sets it before the cells render. */
-export interface MotionGate {
+export interface AnimationGate {
   open: boolean;
 }
 
 // Clock-driven animation writes directly to the DOM and bypasses React.
 
 /** The `pace` for a number that counts up or down. It gives ten updates a second, which is as fast as anyone reads. */
-export const TEXT_PACE = 0;
+export const COUNTER_PACE = 0;
 
 /**
  * Calls `place` with the virtual time on every tick of the playback clock. It is also called after every render, before the
  * paint, because what it writes to the DOM isn't in the JSX. `pace` is the speed of the moving element in px per virtual ms; see
  * `PlaybackClock.subscribe`.
  */
-export function useMotion(place: (now: VirtualMs) => void, pace?: number): void {
+export function useClockAnimation(place: (now: VirtualMs) => void, pace?: number): void {
   const { clock } = usePage();
   const newest = useRef({ place, pace });
   useLayoutEffect(() => {

@@ -8,42 +8,42 @@ import type { Page } from '../../session/contract/page.ts';
 import { whenBrowserIdle } from '../../session/page/idle.ts';
 
 /** The longest wait for the browser to become idle. */
-const SOON_MS = 2000;
+const IDLE_TIMEOUT_MS = 2000;
 
-export async function followVersions(page: Page): Promise<void> {
+export async function watchForUpdates(page: Page): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
   if (isLoopbackHost(location.hostname)) return removeOfflineCopy();
   if (savesData()) return;
   // Let the page's own pending work finish first.
-  do await whenBrowserIdle(SOON_MS);
+  do await whenBrowserIdle(IDLE_TIMEOUT_MS);
   while (page.store.getState().pending > 0);
   await registerServiceWorker();
-  let told = false;
-  const tell = (): void => {
-    if (told || !offlineStatusStore.getState().hasUpdate || page.store.getState().playing) return;
-    told = true;
-    page.notify('info', { kind: 'newerVersion' }, { label: { kind: 'takeNewer' }, run: () => openNewer(page) });
+  let offered = false;
+  const showOffer = (): void => {
+    if (offered || !offlineStatusStore.getState().hasUpdate || page.store.getState().playing) return;
+    offered = true;
+    page.notify('info', { kind: 'newerVersion' }, { label: { kind: 'takeNewer' }, run: () => switchToNewerVersion(page) });
   };
-  const offer = () =>
+  const findOffer = () =>
     page.store.getState().notices.find((notice) => typeof notice.message === 'object' && notice.message.kind === 'newerVersion');
   // Opening another run clears all notices. Show the offer again if the user hadn't dismissed it.
   const leaves = (): void => {
-    told = told && offer() === undefined;
+    offered = offered && findOffer() === undefined;
   };
-  page.watchRuns({ beforeSwitch: leaves, opened: tell });
+  page.watchRuns({ beforeSwitch: leaves, opened: showOffer });
   page.store.subscribe((now, before) => {
     if (now.playing === before.playing) return;
     // Don't cover a playing run with the offer. The Help dialog still has it.
-    const shown = offer();
+    const shown = findOffer();
     if (now.playing && shown !== undefined) page.dismissNotice(shown.id);
-    tell();
+    showOffer();
   });
-  offlineStatusStore.subscribe(tell);
-  tell();
+  offlineStatusStore.subscribe(showOffer);
+  showOffer();
 }
 
 /** Pauses the run and reloads into the newer version. The run is restored as after any reload. */
-export function openNewer(page: Page): void {
+export function switchToNewerVersion(page: Page): void {
   page.pause();
   void reloadWithNewVersion();
 }

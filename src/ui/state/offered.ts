@@ -9,16 +9,16 @@ import { pageTranslation } from './language.tsx';
 import { beginBookmark } from './storyWalk.ts';
 
 /** Identifies a library scenario, a known bug's scenario or a preset comparison by its file name. */
-export type OfferedName = { readonly scenario: string } | { readonly bug: string } | { readonly comparison: string };
+export type BuiltInRunId = { readonly scenario: string } | { readonly bug: string } | { readonly comparison: string };
 
 /** Returns a key such as `scenario/figure-7`. It includes the kind because names are unique only within a kind. */
-export function keyOf(offered: OfferedName): string {
-  if ('scenario' in offered) return `scenario/${offered.scenario}`;
-  return 'bug' in offered ? `bug/${offered.bug}` : `comparison/${offered.comparison}`;
+export function builtInRunKey(runId: BuiltInRunId): string {
+  if ('scenario' in runId) return `scenario/${runId.scenario}`;
+  return 'bug' in runId ? `bug/${runId.bug}` : `comparison/${runId.comparison}`;
 }
 
 /** Parses a key made by `builtInRunKey`. Returns null if its kind is unknown. */
-export function offeredBy(key: string): OfferedName | null {
+export function parseBuiltInRunKey(key: string): BuiltInRunId | null {
   const [kind, name = ''] = key.split('/');
   if (kind === 'scenario') return { scenario: name };
   if (kind === 'bug') return { bug: name };
@@ -26,9 +26,9 @@ export function offeredBy(key: string): OfferedName | null {
 }
 
 /** Opens a built-in run, paused at its start or, with `resume`, at its bookmark. Returns false and shows a notice if it can't be opened. */
-export async function openOffered(page: Page, words: FirstWords, offered: OfferedName, resume = false): Promise<boolean> {
+export async function openBuiltInRun(page: Page, words: FirstWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
   const [{ name, text: english, options }, { translateStory: translatedStory }] = await Promise.all([
-    find(offered),
+    loadBuiltInRun(runId),
     import('../../scenarios/translation.ts'),
   ]);
   if (english === undefined) {
@@ -36,34 +36,34 @@ export async function openOffered(page: Page, words: FirstWords, offered: Offere
     return false;
   }
   const text = translatedStory(english, pageTranslation);
-  const left = beginBookmark(keyOf(offered), text);
+  const bookmark = beginBookmark(builtInRunKey(runId), text);
   if (!(await page.openScenario(text, name))) return false;
   if (options !== undefined) await page.compare({ options });
-  if (resume && left?.seen === false) page.first.seekEvent(left.from.event, left.from.time);
+  if (resume && bookmark?.seen === false) page.first.seekEvent(bookmark.from.event, bookmark.from.time);
   return true;
 }
 
-interface OfferedRun {
+interface BuiltInRun {
   readonly name: string;
   readonly text?: string;
   readonly options?: ComparisonPreset['options'];
 }
 
-async function find(offered: OfferedName): Promise<OfferedRun> {
-  if ('scenario' in offered) {
+async function loadBuiltInRun(runId: BuiltInRunId): Promise<BuiltInRun> {
+  if ('scenario' in runId) {
     const { libraryScenarios: library } = await import('../../scenarios/library.ts');
-    return { name: offered.scenario, ...library.find(({ id }) => id === offered.scenario) };
+    return { name: runId.scenario, ...library.find(({ id }) => id === runId.scenario) };
   }
-  if ('bug' in offered) {
+  if ('bug' in runId) {
     const { zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
-    return { name: offered.bug, ...zooScenarios.find(({ id }) => id === offered.bug) };
+    return { name: runId.bug, ...zooScenarios.find(({ id }) => id === runId.bug) };
   }
   const { comparisonPresets: comparisons } = await import('../../scenarios/comparisons.ts');
-  return { name: offered.comparison, ...comparisons.find(({ id }) => id === offered.comparison) };
+  return { name: runId.comparison, ...comparisons.find(({ id }) => id === runId.comparison) };
 }
 
 /** Plays the same seed and commands again with all bugs disabled, and shows a notice with a button that re-enables them. */
-export async function withoutBugs(page: Page, cluster: Cluster, words: Words['zoo']): Promise<void> {
+export async function rerunWithoutBugs(page: Page, cluster: Cluster, words: Words['zoo']): Promise<void> {
   const { setup, title } = cluster.store.getState();
   const { bugs } = setup.cluster;
   const opened = await page.rerun({ bugs: [] }, title === null ? null : words.titleWithout(title));
@@ -76,7 +76,7 @@ export async function withoutBugs(page: Page, cluster: Cluster, words: Words['zo
 }
 
 /** Plays the run from the start as a comparison, with its bugs on the left and without them on the right. */
-export async function sideBySide(page: Page): Promise<void> {
+export async function compareWithoutBugs(page: Page): Promise<void> {
   page.seekStart();
   if (await page.compare({ bugs: [] })) page.play();
 }

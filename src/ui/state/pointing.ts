@@ -12,20 +12,20 @@ import type { RevealedRule, RemovedEntry } from '../../session/lessons/lessonAns
 import type { GoalPreview } from '../../session/lessons/practice.ts';
 import type { TextReference } from '../../i18n/text.ts';
 import { useCluster } from './PageProvider.tsx';
-import { roomStore } from './roomStore.ts';
+import { layoutStore } from './roomStore.ts';
 
 /** Returns a pointer's position relative to `element`, in page px. These are larger than window px when the text is enlarged. */
-export function pointIn(
+export function pointerPositionIn(
   element: Element,
   { clientX, clientY }: { readonly clientX: number; readonly clientY: number },
 ): { readonly x: number; readonly y: number } {
   const { left, top } = element.getBoundingClientRect();
-  const { scale } = roomStore.getState();
+  const { scale } = layoutStore.getState();
   return { x: (clientX - left) / scale, y: (clientY - top) / scale };
 }
 
 /** Event handlers that highlight an element while the pointer or the focus is on the text that mentions it. */
-interface Handlers {
+interface HighlightHandlers {
   readonly onPointerEnter: () => void;
   readonly onPointerLeave: () => void;
   readonly onFocus: () => void;
@@ -33,18 +33,18 @@ interface Handlers {
 }
 
 /** Returns the handlers to put on a piece of text. `find` returns what the text refers to at that moment, or null if it isn't visible. */
-export function usePointOut(find: () => Selection | null): Handlers {
+export function useHighlightOnHover(find: () => Selection | null): HighlightHandlers {
   const latest = useRef(find);
   useEffect(() => {
     latest.current = find;
   });
   // Remove the highlight if the text unmounts while it is active.
   const on = useRef(false);
-  useEffect(() => () => ring(on.current ? null : undefined), []);
+  useEffect(() => () => highlight(on.current ? null : undefined), []);
   return useMemo(() => {
     const point = (to: boolean) => () => {
       on.current = to;
-      ring(to ? latest.current() : null);
+      highlight(to ? latest.current() : null);
     };
     return { onPointerEnter: point(true), onPointerLeave: point(false), onFocus: point(true), onBlur: point(false) };
   }, []);
@@ -54,7 +54,7 @@ export function usePointOut(find: () => Selection | null): Handlers {
  * Marks the elements of `what` with `data-pointed`, for which CSS draws a ring; this needs no React render. Null clears the
  * highlight, and undefined leaves it unchanged.
  */
-function ring(what: Selection | null | undefined): void {
+function highlight(what: Selection | null | undefined): void {
   if (what === undefined) return;
   for (const mark of document.querySelectorAll('[data-pointed]')) mark.removeAttribute('data-pointed');
   const marks = what === null ? null : selectorOf(what);
@@ -77,12 +77,12 @@ function selectorOf(what: Selection): string | null {
 }
 
 /** Returns a function that selects the node, entry, message or event that a sentence mentions. For an event it also seeks to that event. */
-export function useGoTo(): (named: Exclude<TextReference, { term: number }>) => void {
+export function useSelectMention(): (named: Exclude<TextReference, { term: number }>) => void {
   const cluster = useCluster();
   return useCallback(
     (named) => {
       if ('event' in named) cluster.seekEvent(named.event);
-      const place = placeOf(cluster.store.getState().frame, named);
+      const place = selectionForMention(cluster.store.getState().frame, named);
       if (place !== null) cluster.select(place);
     },
     [cluster],
@@ -90,7 +90,7 @@ export function useGoTo(): (named: Exclude<TextReference, { term: number }>) => 
 }
 
 /** Returns the selection for something that a sentence mentions. Null for an entry that no node has. */
-export function placeOf(frame: Frame, named: Exclude<TextReference, { term: number }>): Selection | null {
+export function selectionForMention(frame: Frame, named: Exclude<TextReference, { term: number }>): Selection | null {
   if ('node' in named) return { kind: 'node', node: named.node };
   if ('message' in named) return { kind: 'message', message: named.message };
   if ('event' in named) return { kind: 'event', event: named.event };
@@ -108,7 +108,7 @@ function holderOf(frame: Frame, { entry, of }: Extract<TextReference, { entry: L
 }
 
 /** The annotations that a lesson draws in the panels. Each panel loads an overlay layer for them on demand. */
-export interface LessonMarks {
+export interface LessonAnnotations {
   /** Previews of the states that the lesson's goals ask for. */
   readonly ghosts: readonly GoalPreview[];
   /** The rules that the lesson discusses, each with the place where it fired. */
@@ -118,29 +118,32 @@ export interface LessonMarks {
 }
 
 /** A log that the student predicts for a node, drawn below the node's actual log. */
-export interface DrawnLog {
+export interface PredictedLog {
   readonly node: NodeId;
   readonly terms: readonly Term[];
   /** True while the student is still editing it. Afterwards, its differences from the actual log are marked. */
   readonly open: boolean;
 }
 
-const store = createStore<{ readonly marks: LessonMarks | null; readonly drawn: DrawnLog | null }>(() => ({ marks: null, drawn: null }));
+const store = createStore<{ readonly marks: LessonAnnotations | null; readonly drawn: PredictedLog | null }>(() => ({
+  marks: null,
+  drawn: null,
+}));
 
-export function useLessonMarks(): LessonMarks | null {
+export function useLessonAnnotations(): LessonAnnotations | null {
   return useStore(store, ({ marks }) => marks);
 }
 
 /** Sets the lesson's annotations. Null removes them. */
-export function showLessonMarks(marks: LessonMarks | null): void {
+export function setLessonAnnotations(marks: LessonAnnotations | null): void {
   store.setState({ marks });
 }
 
-export function useDrawnLog(): DrawnLog | null {
+export function usePredictedLog(): PredictedLog | null {
   return useStore(store, ({ drawn }) => drawn);
 }
 
 /** Sets the predicted log. Null removes it. */
-export function showDrawnLog(drawn: DrawnLog | null): void {
+export function setPredictedLog(drawn: PredictedLog | null): void {
   store.setState({ drawn });
 }

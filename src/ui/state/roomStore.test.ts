@@ -12,7 +12,7 @@ async function visit(kept: Record<string, string>) {
   };
   vi.stubGlobal('localStorage', storage);
   vi.resetModules();
-  const { roomStore, setRoom } = await import('./roomStore.ts');
+  const { layoutStore: roomStore, setLayoutPreferences: setRoom } = await import('./roomStore.ts');
   return { everything: roomStore.getState().everything, setRoom };
 }
 

@@ -5,8 +5,8 @@ import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { deviceStorage, hasStoredData } from '../../session/page/storage/deviceStorage.ts';
-import { entryAtFirst } from './address/historyEntry.ts';
-import { fieldsIn, Shared } from './shared.ts';
+import { initialHistoryEntry } from './address/historyEntry.ts';
+import { asRecord, PersistentStore } from './shared.ts';
 
 // Larger text scales the whole page, so a "page px" can be larger than a window px. Breakpoints apply to page px: a 1280 px
 // window at 125 % is 1024 page px wide and gets the laptop layout.
@@ -17,7 +17,7 @@ export const textSizes: readonly TextSize[] = [100, 125, 150];
 
 export type LayoutName = 'mobile' | 'tablet' | 'laptop' | 'desktop';
 
-export interface PageRoom {
+export interface PageMetrics {
   /** Window px per page px. */
   readonly scale: number;
   readonly layout: LayoutName;
@@ -26,30 +26,32 @@ export interface PageRoom {
 }
 
 /** Above this window size the page scales up in proportion, because large screens are viewed from farther away. */
-const FULL = { width: 1600, height: 900 } as const;
+const UNSCALED_MAX = { width: 1600, height: 900 } as const;
 /**
  * Enlarging the text never shrinks the page below this size, in page px. `phone` is the minimum width for phone-sized windows,
  * and `wide` for all others.
  */
-const LEAST = { phone: 320, wide: 768, height: 460 } as const;
-const PHONE = 768;
-const SHORT = 640;
+const MIN_PAGE_SIZE = { phone: 320, wide: 768, height: 460 } as const;
+const PHONE_BREAKPOINT = 768;
+const SHORT_PAGE_HEIGHT = 640;
 
 /** Computes the scale and layout for a window of the given size in px. */
-export function pageRoom(width: number, height: number, wish: TextSize): PageRoom {
-  const ofWindow = Math.max(1, Math.min(width / FULL.width, height / FULL.height));
-  const most = Math.min(width / (width < PHONE ? LEAST.phone : LEAST.wide), height / LEAST.height);
-  const scale = Math.max(1, Math.min((ofWindow * wish) / 100, most));
+export function computePageMetrics(width: number, height: number, textSize: TextSize): PageMetrics {
+  const ofWindow = Math.max(1, Math.min(width / UNSCALED_MAX.width, height / UNSCALED_MAX.height));
+  const maxScale = Math.min(width / (width < PHONE_BREAKPOINT ? MIN_PAGE_SIZE.phone : MIN_PAGE_SIZE.wide), height / MIN_PAGE_SIZE.height);
+  const scale = Math.max(1, Math.min((ofWindow * textSize) / 100, maxScale));
   const own = { width: width / scale, height: height / scale };
-  return { scale, layout: layoutOf(own.width, own.height), short: own.height < SHORT };
+  return { scale, layout: layoutOf(own.width, own.height), short: own.height < SHORT_PAGE_HEIGHT };
 }
 
 /** The size of a presentation in page px. In a 1280×720 window, its smallest text (11 px) is then 16 window px. */
-const PRESENTED = { width: 876, height: 492 } as const;
+const PRESENTATION_SIZE = { width: 876, height: 492 } as const;
 
 /** Returns the scale in presentation mode. Phones aren't scaled. */
-function presentedScale(width: number, height: number): number {
-  return width < PHONE ? 1 : Math.max(1280 / PRESENTED.width, Math.min(width / PRESENTED.width, height / PRESENTED.height));
+function presentationScale(width: number, height: number): number {
+  return width < PHONE_BREAKPOINT
+    ? 1
+    : Math.max(1280 / PRESENTATION_SIZE.width, Math.min(width / PRESENTATION_SIZE.width, height / PRESENTATION_SIZE.height));
 }
 
 /**
@@ -59,11 +61,11 @@ function presentedScale(width: number, height: number): number {
 function layoutOf(width: number, height: number): LayoutName {
   if (width >= 1280) return 'desktop';
   if (width >= 1024) return 'laptop';
-  if (height < SHORT && width >= 640) return 'laptop';
-  return width >= PHONE ? 'tablet' : 'mobile';
+  if (height < SHORT_PAGE_HEIGHT && width >= 640) return 'laptop';
+  return width >= PHONE_BREAKPOINT ? 'tablet' : 'mobile';
 }
 
-interface Choices {
+interface LayoutPreferences {
   readonly textSize: TextSize;
   /** The stage's share of the width that it splits with the right column, from 0 to 1. Null for the layout's default. */
   readonly stageShare: number | null;
@@ -82,14 +84,14 @@ interface Choices {
 }
 
 /** The minimum and maximum size of each resizable panel. */
-export const bounds = {
+export const panelSizeLimits = {
   stageShare: [0.3, 0.75],
   inspector: [300, 560],
   timeline: [110, 420],
-} as const satisfies Partial<Record<keyof Choices, readonly [number, number]>>;
-export type PanelSize = keyof typeof bounds;
+} as const satisfies Partial<Record<keyof LayoutPreferences, readonly [number, number]>>;
+export type ResizablePanel = keyof typeof panelSizeLimits;
 
-const usual: Choices = {
+const defaults: LayoutPreferences = {
   textSize: 100,
   stageShare: null,
   inspector: null,
@@ -102,61 +104,61 @@ const usual: Choices = {
   calmKnows: null,
 };
 /** The saved preferences. A tab reads them once at start and ignores changes by other tabs, whose windows may have other sizes. */
-const kept = new Shared<Choices>(deviceStorage('room'), readChoices);
+const savedPreferences = new PersistentStore<LayoutPreferences>(deviceStorage('room'), parseLayoutPreferences);
 // A browser that has saved data but no `everything` preference keeps the full layout. So a new visitor's default, the calm page,
 // must be saved before anything else is.
-if (!hasStoredData()) kept.change(() => ({ everything: false }));
+if (!hasStoredData()) savedPreferences.change(() => ({ everything: false }));
 
-interface RoomState extends Choices, PageRoom {
+interface LayoutState extends LayoutPreferences, PageMetrics {
   /** True in presentation mode, which shows little and makes it large. It survives a reload but isn't saved as a preference. */
   readonly presenting: boolean;
 }
 
-export const roomStore = createStore<RoomState>(() => {
-  const choices = kept.store.getState();
-  const presenting = entryAtFirst?.shows === 'room';
-  return { ...choices, ...measured(choices.textSize, presenting), presenting };
+export const layoutStore = createStore<LayoutState>(() => {
+  const choices = savedPreferences.store.getState();
+  const presenting = initialHistoryEntry?.shows === 'room';
+  return { ...choices, ...measureWindow(choices.textSize, presenting), presenting };
 });
 
-export function useRoom<T>(selector: (state: RoomState) => T): T {
-  return useStore(roomStore, selector);
+export function useLayoutState<T>(selector: (state: LayoutState) => T): T {
+  return useStore(layoutStore, selector);
 }
 
-export function useLayout(): LayoutName {
-  return useRoom((state) => state.layout);
+export function useLayoutName(): LayoutName {
+  return useLayoutState((state) => state.layout);
 }
 
 /** Changes some layout preferences and saves them. */
-export function setRoom(choices: Partial<Choices>): void {
-  roomStore.setState(choices);
-  const { textSize, presenting } = roomStore.getState();
-  if (choices.textSize !== undefined) roomStore.setState(measured(textSize, presenting));
-  kept.change((now) => ({ ...fieldsIn(now), ...choices }));
+export function setLayoutPreferences(choices: Partial<LayoutPreferences>): void {
+  layoutStore.setState(choices);
+  const { textSize, presenting } = layoutStore.getState();
+  if (choices.textSize !== undefined) layoutStore.setState(measureWindow(textSize, presenting));
+  savedPreferences.change((now) => ({ ...asRecord(now), ...choices }));
 }
 
 /** Enters or leaves presentation mode. */
-export function present(presenting: boolean): void {
-  roomStore.setState({ presenting, ...measured(roomStore.getState().textSize, presenting) });
+export function setPresenting(presenting: boolean): void {
+  layoutStore.setState({ presenting, ...measureWindow(layoutStore.getState().textSize, presenting) });
 }
 
 /** Sets a panel's size, clamped to its limits. Null restores the default. */
-export function setSize(which: PanelSize, size: number | null): void {
-  setRoom({ [which]: size === null ? null : within(which, size) });
+export function setPanelSize(which: ResizablePanel, size: number | null): void {
+  setLayoutPreferences({ [which]: size === null ? null : clampSize(which, size) });
 }
 
-function within(which: PanelSize, size: number): number {
-  const [least, most] = bounds[which];
-  return Math.min(most, Math.max(least, size));
+function clampSize(which: ResizablePanel, size: number): number {
+  const [min, maxScale] = panelSizeLimits[which];
+  return Math.min(maxScale, Math.max(min, size));
 }
 
 /** Updates the scale and layout whenever the window is resized. Returns a function that stops this. */
-export function watchWindow(): () => void {
-  const measure = (): void => roomStore.setState(({ textSize, presenting }) => measured(textSize, presenting));
-  const show = ({ scale }: PageRoom): void => document.documentElement.style.setProperty('--scale', String(scale));
+export function watchWindowSize(): () => void {
+  const measure = (): void => layoutStore.setState(({ textSize, presenting }) => measureWindow(textSize, presenting));
+  const show = ({ scale }: PageMetrics): void => document.documentElement.style.setProperty('--scale', String(scale));
   measure();
-  show(roomStore.getState());
+  show(layoutStore.getState());
   window.addEventListener('resize', measure);
-  const stop = roomStore.subscribe(show);
+  const stop = layoutStore.subscribe(show);
   return () => {
     window.removeEventListener('resize', measure);
     stop();
@@ -165,35 +167,35 @@ export function watchWindow(): () => void {
 
 /** Returns device pixels per page px, the factor that a canvas needs to look sharp. */
 export function pixelRatio(): number {
-  return (window.devicePixelRatio || 1) * roomStore.getState().scale;
+  return (window.devicePixelRatio || 1) * layoutStore.getState().scale;
 }
 
-function measured(textSize: TextSize, presenting: boolean): PageRoom {
+function measureWindow(textSize: TextSize, presenting: boolean): PageMetrics {
   if (typeof innerWidth === 'undefined') return { scale: 1, layout: 'desktop', short: false };
-  const room = pageRoom(innerWidth, innerHeight, textSize);
+  const metrics = computePageMetrics(innerWidth, innerHeight, textSize);
   // Only the scale changes, so that the layout hidden behind the presentation stays as it was.
-  return presenting ? { ...room, scale: presentedScale(innerWidth, innerHeight) } : room;
+  return presenting ? { ...metrics, scale: presentationScale(innerWidth, innerHeight) } : metrics;
 }
 
 /** Parses saved preferences, which another version may have written. Missing or invalid fields get their defaults. */
-export function readChoices(all: unknown): Choices {
-  const choices: Partial<Record<keyof Choices, unknown>> = fieldsIn(all);
-  const size = (which: PanelSize): number | null => {
+export function parseLayoutPreferences(all: unknown): LayoutPreferences {
+  const choices: Partial<Record<keyof LayoutPreferences, unknown>> = asRecord(all);
+  const size = (which: ResizablePanel): number | null => {
     const value = choices[which];
-    return typeof value === 'number' && Number.isFinite(value) ? within(which, value) : null;
+    return typeof value === 'number' && Number.isFinite(value) ? clampSize(which, value) : null;
   };
-  const flag = (which: keyof Choices): boolean | null => {
+  const flag = (which: keyof LayoutPreferences): boolean | null => {
     const value = choices[which];
     return typeof value === 'boolean' ? value : null;
   };
   return {
-    textSize: textSizes.find((each) => each === choices.textSize) ?? usual.textSize,
+    textSize: textSizes.find((each) => each === choices.textSize) ?? defaults.textSize,
     stageShare: size('stageShare'),
     inspector: size('inspector'),
     timeline: size('timeline'),
     timelineFolded: flag('timelineFolded'),
     rightFolded: choices.rightFolded === true,
-    everything: flag('everything') ?? usual.everything,
+    everything: flag('everything') ?? defaults.everything,
     calmLogs: flag('calmLogs'),
     calmTimeline: flag('calmTimeline'),
     calmKnows: flag('calmKnows'),

@@ -7,35 +7,35 @@ import { ruleDescriptions, type RuleId } from '../../raft/ruleBook.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { RuleFirings } from '../../trace/reasonRanks.ts';
-import { Shared } from './shared.ts';
+import { PersistentStore } from './shared.ts';
 
 type RulesSeen = ReadonlySet<RuleId>;
 
 /** Parses the saved list of rule ids. Unknown ids and malformed data are ignored. */
-export function readRules(kept: unknown): RulesSeen {
-  return new Set(listIn(kept).filter(isRule));
+export function parseRulesSeen(saved: unknown): RulesSeen {
+  return new Set(listIn(saved).filter(isRule));
 }
 
-function listIn(kept: unknown): readonly unknown[] {
-  return Array.isArray(kept) ? kept : [];
+function listIn(saved: unknown): readonly unknown[] {
+  return Array.isArray(saved) ? saved : [];
 }
 
 function isRule(value: unknown): value is RuleId {
   return typeof value === 'string' && Object.hasOwn(ruleDescriptions, value);
 }
 
-const seen = new Shared<RulesSeen>(deviceStorage('rules'), readRules);
+const seen = new PersistentStore<RulesSeen>(deviceStorage('rules'), parseRulesSeen);
 
 export function useRulesSeen(): RulesSeen {
   return useStore(seen.store);
 }
 
 /** Starts recording the rules that have fired in the displayed run. */
-export function keepRulesSeen({ first }: Page): void {
+export function recordRulesSeen({ first }: Page): void {
   const take = (firings: RuleFirings): void => {
     const known = seen.store.getState();
     const fresh = Object.keys(firings).filter((rule) => isRule(rule) && !known.has(rule));
-    if (fresh.length > 0) seen.change((kept) => [...new Set([...listIn(kept), ...fresh])]);
+    if (fresh.length > 0) seen.change((saved) => [...new Set([...listIn(saved), ...fresh])]);
   };
   take(first.store.getState().frame.firings);
   first.store.subscribe(({ frame }, before) => {

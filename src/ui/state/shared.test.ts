@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { SharedTextStorage } from '../../session/page/storage/deviceStorage.ts';
-import { SharedEntries } from './shared.ts';
+import { PersistentMap } from './shared.ts';
 
 /** A place on a device, and those of its tabs that hear when another writes there. */
 class Place {
@@ -8,7 +8,7 @@ class Place {
   full = false;
   readonly #tabs: ((text: string | null) => void)[] = [];
 
-  tab(): SharedEntries<number> {
+  tab(): PersistentMap<number> {
     let own: (text: string | null) => void = () => undefined;
     const storage: SharedTextStorage = {
       read: () => this.text,
@@ -20,7 +20,7 @@ class Place {
       },
       subscribe: (listener) => this.#tabs.push((own = listener)),
     };
-    return new SharedEntries(storage, (value): value is number => typeof value === 'number');
+    return new PersistentMap(storage, (value): value is number => typeof value === 'number');
   }
 }
 

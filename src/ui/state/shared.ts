@@ -10,50 +10,50 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { SharedTextStorage } from '../../session/page/storage/deviceStorage.ts';
 
 /** One JSON value that is saved in the browser and kept in sync across tabs. Read it through `store`. */
-export class Shared<T> {
+export class PersistentStore<T> {
   readonly store: StoreApi<T>;
   readonly #storage: SharedTextStorage;
-  readonly #read: (kept: unknown) => T;
+  readonly #read: (saved: unknown) => T;
   /** The latest JSON if the browser refused to store it, or else null. */
-  #own: string | null = null;
+  #unsaved: string | null = null;
 
   /** `read` must turn any saved JSON, even malformed, into a valid value. */
-  constructor(storage: SharedTextStorage, read: (kept: unknown) => T) {
+  constructor(storage: SharedTextStorage, read: (saved: unknown) => T) {
     this.#storage = storage;
     this.#read = read;
-    this.store = createStore<T>(() => read(parsed(storage.read())));
-    storage.subscribe(() => this.store.setState(read(this.#kept()), true));
+    this.store = createStore<T>(() => read(parseJsonOrNull(storage.read())));
+    storage.subscribe(() => this.store.setState(read(this.#currentJson()), true));
   }
 
-  change(make: (kept: unknown) => unknown): void {
-    const text = JSON.stringify(make(this.#kept()));
-    this.#own = this.#storage.write(text) ? null : text;
+  change(make: (saved: unknown) => unknown): void {
+    const text = JSON.stringify(make(this.#currentJson()));
+    this.#unsaved = this.#storage.write(text) ? null : text;
     this.store.setState(this.#read(JSON.parse(text)), true);
   }
 
-  #kept(): unknown {
-    return parsed(this.#own ?? this.#storage.read());
+  #currentJson(): unknown {
+    return parseJsonOrNull(this.#unsaved ?? this.#storage.read());
   }
 }
 
-export type Entries<V> = Readonly<Record<string, V>>;
+export type EntriesByKey<V> = Readonly<Record<string, V>>;
 
 /** A saved map whose entries are validated and updated one at a time. */
-export class SharedEntries<V> {
-  readonly store: StoreApi<Entries<V>>;
-  readonly #all: Shared<Entries<V>>;
+export class PersistentMap<V> {
+  readonly store: StoreApi<EntriesByKey<V>>;
+  readonly #all: PersistentStore<EntriesByKey<V>>;
   readonly #isEntry: (value: unknown) => value is V;
 
   constructor(storage: SharedTextStorage, isEntry: (value: unknown) => value is V) {
-    this.#all = new Shared(storage, (kept) => entriesIn(kept, isEntry));
+    this.#all = new PersistentStore(storage, (saved) => validEntriesOf(saved, isEntry));
     this.store = this.#all.store;
     this.#isEntry = isEntry;
   }
 
   /** Updates one entry. `make` receives its current saved value, or undefined if there is no valid one. */
   put(name: string, make: (now: V | undefined) => V): void {
-    this.#all.change((kept) => {
-      const all = fieldsIn(kept);
+    this.#all.change((saved) => {
+      const all = asRecord(saved);
       const now = Object.hasOwn(all, name) ? all[name] : undefined;
       return { ...all, [name]: make(this.#isEntry(now) ? now : undefined) };
     });
@@ -64,17 +64,17 @@ export class SharedEntries<V> {
   }
 }
 
-export function entriesIn<V>(kept: unknown, isEntry: (value: unknown) => value is V): Entries<V> {
-  return Object.fromEntries(Object.entries(fieldsIn(kept)).filter((entry): entry is [string, V] => isEntry(entry[1])));
+export function validEntriesOf<V>(saved: unknown, isEntry: (value: unknown) => value is V): EntriesByKey<V> {
+  return Object.fromEntries(Object.entries(asRecord(saved)).filter((entry): entry is [string, V] => isEntry(entry[1])));
 }
 
 /** Returns `saved` if it is a non-array object, or else an empty object. */
-export function fieldsIn(kept: unknown): Readonly<Record<string, unknown>> {
-  return typeof kept === 'object' && kept !== null && !Array.isArray(kept) ? (kept as Record<string, unknown>) : {};
+export function asRecord(saved: unknown): Readonly<Record<string, unknown>> {
+  return typeof saved === 'object' && saved !== null && !Array.isArray(saved) ? (saved as Record<string, unknown>) : {};
 }
 
 /** Parses JSON. Returns null if the text is missing or malformed. */
-function parsed(text: string | null): unknown {
+function parseJsonOrNull(text: string | null): unknown {
   try {
     return JSON.parse(text ?? 'null');
   } catch {

@@ -6,28 +6,28 @@ import { createStore } from 'zustand/vanilla';
 import type { Page } from '../../session/contract/page.ts';
 import { isFreePlay } from '../../session/facts/story/storyMoments.ts';
 import { type StepUnit, stepUnits } from '../../trace/grain.ts';
-import { bringPart } from './calmParts.ts';
+import { autoOpenCalmPart } from './calmParts.ts';
 
 const stepStore = createStore<{ readonly grain: StepUnit }>(() => ({ grain: 'auto' }));
 
-export function useGrain(): StepUnit {
+export function useStepUnit(): StepUnit {
   return useStore(stepStore, ({ grain }) => grain);
 }
 
-export function setGrain(grain: StepUnit): void {
+export function setStepUnit(grain: StepUnit): void {
   stepStore.setState({ grain });
 }
 
 /** The step units from finest to coarsest. `auto` lies between an event and a decision. */
-const byLength = [...new Set<StepUnit>(['event', ...stepUnits])];
+const unitsByLength = [...new Set<StepUnit>(['event', ...stepUnits])];
 
 /** Selects the next coarser (1) or finer (−1) step unit. Does nothing at either end. */
-export function changeGrain(direction: -1 | 1): void {
-  const grain = byLength[byLength.indexOf(stepStore.getState().grain) + direction];
-  if (grain !== undefined) setGrain(grain);
+export function shiftStepUnit(direction: -1 | 1): void {
+  const grain = unitsByLength[unitsByLength.indexOf(stepStore.getState().grain) + direction];
+  if (grain !== undefined) setStepUnit(grain);
 }
 
-export function stepOn(page: Page): void {
+export function stepForward(page: Page): void {
   const { grain } = stepStore.getState();
   if (grain === 'event') page.stepForward();
   else void page.stepTo(grain);
@@ -35,14 +35,14 @@ export function stepOn(page: Page): void {
 
 export function stepBack(page: Page): void {
   const state = page.first.store.getState();
-  if (isFreePlay(state) && state.frame.eventCount > 0) bringPart('timeline');
+  if (isFreePlay(state) && state.frame.eventCount > 0) autoOpenCalmPart('timeline');
   const { grain } = stepStore.getState();
   if (grain === 'event') page.stepBack();
   else page.stepBackTo(grain);
 }
 
 /** The playback speeds that `[` and `]` step through, in virtual seconds per real second. */
-export const speeds: readonly number[] = [
+export const playbackSpeeds: readonly number[] = [
   1 / 1000,
   1 / 500,
   1 / 200,
@@ -68,6 +68,8 @@ export const speeds: readonly number[] = [
 export function nextSpeed(speed: number, direction: -1 | 1): number {
   const tolerance = 1e-9;
   const found =
-    direction === 1 ? speeds.find((step) => step > speed * (1 + tolerance)) : speeds.findLast((step) => step < speed * (1 - tolerance));
+    direction === 1
+      ? playbackSpeeds.find((step) => step > speed * (1 + tolerance))
+      : playbackSpeeds.findLast((step) => step < speed * (1 - tolerance));
   return found ?? speed;
 }

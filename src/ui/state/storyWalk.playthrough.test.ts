@@ -13,7 +13,7 @@ import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../../session/page/bench.testkit.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
-import { goToMoment, isToldOut, nextInStory, previousInStory, storyRail } from './storyWalk.ts';
+import { goToStoryMoment, isAtLastStoryStop, goToNextChapter, goToPreviousChapter, storyRailStore } from './storyWalk.ts';
 
 const stories: readonly { id: string; text: string; options?: SetupChange['options'] }[] = [
   ...libraryScenarios.map((each) => ({ ...each, id: `scenario=${each.id}` })),
@@ -27,7 +27,7 @@ const isInSample = ({ id }: { id: string }): boolean =>
 
 afterEach(() => {
   vi.unstubAllGlobals();
-  storyRail.setState({ ending: null });
+  storyRailStore.setState({ ending: null });
 });
 
 async function openStory(id: string, reducedMotion: boolean): Promise<{ bench: FakeBrowser; page: Page; story: RunStory }> {
@@ -51,7 +51,7 @@ function momentOf(page: Page): StoryMoment {
 
 /** Presses *Next*, and draws frames until playback stops. */
 async function pressNext(bench: FakeBrowser, page: Page): Promise<void> {
-  nextInStory(page);
+  goToNextChapter(page);
   await waitForEngines();
   for (let frames = 0; frames < 5000 && page.store.getState().playing; frames += 1) await bench.frame(100);
   await waitForEngines();
@@ -69,7 +69,7 @@ describe.each([
       const stops: StoryMoment[] = [];
       // Playback also stops at the first violation of each property.
       for (let presses = story.chapters.length + story.violations.length + 1; presses > 0; presses -= 1) {
-        if (isToldOut(page.first.store.getState())) break;
+        if (isAtLastStoryStop(page.first.store.getState())) break;
         await pressNext(bench, page);
         stops.push(momentOf(page));
         const second = page.store.getState().second?.store.getState().frame;
@@ -77,7 +77,7 @@ describe.each([
       }
       expect(stops).toEqual(expect.arrayContaining([...story.chapters.map(({ until }) => until), story.end]));
       await pressNext(bench, page);
-      expect(storyRail.getState().ending).toBe(story);
+      expect(storyRailStore.getState().ending).toBe(story);
     },
   );
 });
@@ -96,10 +96,10 @@ describe('a chapter that ends at the time of the next command', () => {
 
   it('is reached by Back', async () => {
     const { page, story } = await openStory(lab, true);
-    goToMoment(page, story.end);
+    goToStoryMoment(page, story.end);
     await waitForEngines();
     for (const { until } of story.chapters.slice(0, -1).reverse()) {
-      previousInStory(page);
+      goToPreviousChapter(page);
       await waitForEngines();
       expect(momentOf(page)).toEqual(until);
     }
@@ -134,5 +134,5 @@ it.each([false, true])('gets past a chapter end that was saved by a version with
   await page.openSavedRun({ ...assertDefined(page.toSavedRun(), 'the saved run'), story: { ...story, chapters } });
   page.setSpeed(Infinity);
   for (let presses = 0; presses <= chapters.length; presses += 1) await pressNext(bench, page);
-  expect(isToldOut(page.first.store.getState())).toBe(true);
+  expect(isAtLastStoryStop(page.first.store.getState())).toBe(true);
 });

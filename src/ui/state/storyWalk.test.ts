@@ -5,8 +5,8 @@ import { makeFrame } from '../../session/facts/frame.testkit.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../../session/page/bench.testkit.ts';
-import { entriesIn } from './shared.ts';
-import { type Bookmark, bookmarkOf, hurry, isBookmark } from './storyWalk.ts';
+import { validEntriesOf } from './shared.ts';
+import { type StoryBookmark, bookmarkOf, skipToOutcome, isBookmark } from './storyWalk.ts';
 
 it('jumps to the end of an outcome right after Again, before the engine has gone back', async () => {
   const lesson = courseLessons.find(({ id }) => id === 'first-election');
@@ -15,11 +15,11 @@ it('jumps to the end of an outcome right after Again, before the engine has gone
   const segment = simulateLessonSegment(step.run, step.at, step.until);
   const page = createPlaygroundPage(new FakeBrowser());
   await page.openSavedRun(lessonStepToSavedRun({ lesson, at: 3, segment, shown: 'outcome', ended: true }));
-  expect(hurry(page)).toBe(false);
+  expect(skipToOutcome(page)).toBe(false);
 
   page.first.seekEvent(segment.from, step.at);
   page.play();
-  expect(hurry(page)).toBe(true);
+  expect(skipToOutcome(page)).toBe(true);
   await waitForEngines();
   expect(page.first.store.getState().frame).toMatchObject({ eventCount: segment.to, time: segment.time });
 });
@@ -38,7 +38,8 @@ const story: RunStory = {
   chapters: [chapter(3), chapter(6), chapter(9)],
   end: { event: 9, time: 0 },
 };
-const at = (eventCount: number, before?: Bookmark) => bookmarkOf({ story, frame: { ...makeFrame([]), eventCount, branch: 0 } }, 5, before);
+const at = (eventCount: number, before?: StoryBookmark) =>
+  bookmarkOf({ story, frame: { ...makeFrame([]), eventCount, branch: 0 } }, 5, before);
 
 describe('where a story was left', () => {
   it('is the chapter that was read last, from its beginning', () => {
@@ -60,7 +61,7 @@ describe('where a story was left', () => {
 describe('what was kept', () => {
   it('is read as far as it makes sense', () => {
     const good = at(4);
-    expect(entriesIn({ 'scenario/a': good, b: { ...good, from: 3 }, c: { ...good, of: null }, d: 7 }, isBookmark)).toEqual({
+    expect(validEntriesOf({ 'scenario/a': good, b: { ...good, from: 3 }, c: { ...good, of: null }, d: 7 }, isBookmark)).toEqual({
       'scenario/a': good,
     });
   });

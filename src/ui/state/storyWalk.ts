@@ -10,7 +10,7 @@ import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition } from 
 import { hasReachedMoment, isOnStoryBranch, nextStoryStop, showsHomework } from '../../session/facts/story/storyMoments.ts';
 import { deviceStorage, inheritedTabStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
-import { type Entries, SharedEntries } from './shared.ts';
+import { type EntriesByKey, PersistentMap } from './shared.ts';
 
 /** The state of the story panel that isn't part of the run. */
 interface StoryRailState {
@@ -20,21 +20,21 @@ interface StoryRailState {
   readonly ending: RunStory | null;
 }
 
-export const storyRail = createStore<StoryRailState>(() => ({ folded: null, ending: null }));
+export const storyRailStore = createStore<StoryRailState>(() => ({ folded: null, ending: null }));
 
-export function foldStory(folded: boolean): void {
-  storyRail.setState({ folded });
+export function setStoryCollapsed(folded: boolean): void {
+  storyRailStore.setState({ folded });
 }
 
 /** Seeks to a moment of the story. If the user has branched off, switches back to the story's branch first. */
-export function goToMoment(page: Page, { event, time }: StoryMoment): void {
-  storyRail.setState({ ending: null });
+export function goToStoryMoment(page: Page, { event, time }: StoryMoment): void {
+  storyRailStore.setState({ ending: null });
   if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);
   page.first.seekEvent(event, time);
 }
 
 /** Returns true if the story has no further stop ahead, so that only its ending remains. */
-export function isToldOut(state: Pick<ClusterState, 'story' | 'frame'>): boolean {
+export function isAtLastStoryStop(state: Pick<ClusterState, 'story' | 'frame'>): boolean {
   return state.story !== null && nextStoryStop(state) === null;
 }
 
@@ -42,71 +42,71 @@ export function isToldOut(state: Pick<ClusterState, 'story' | 'frame'>): boolean
  * Returns true if a story has played to its end, so that Play should restart it. False for homework, which doesn't begin at the
  * start of its run.
  */
-export function isToldToEnd(state: ClusterState): boolean {
+export function isStoryFinished(state: ClusterState): boolean {
   return state.story !== null && !canPlay(state) && isOnStoryBranch(state.story, state.frame) && !showsHomework(state);
 }
 
 /** Toggles playback, or restarts the story if it has finished. */
-export function toggleOrAgain(page: Page): void {
+export function togglePlayOrRestart(page: Page): void {
   const { second, playing } = page.store.getState();
-  if (second === null && !playing && isToldToEnd(page.first.store.getState())) tellAgain(page);
+  if (second === null && !playing && isStoryFinished(page.first.store.getState())) restartStory(page);
   else page.toggle();
 }
 
 /** Skips to the end if the outcome of a lesson's question is playing. Returns whether it did. */
-export function hurry(page: Page): boolean {
+export function skipToOutcome(page: Page): boolean {
   const { story, frame } = page.first.store.getState();
   // Include the end event itself, because just after *Again* the frame is still there.
   const inOutcome = story?.lesson?.outcome === true && isOnStoryBranch(story, frame) && frame.eventCount <= story.end.event;
-  const hurries = page.store.getState().playing && inOutcome;
-  if (hurries) page.seekEnd();
-  return hurries;
+  const skips = page.store.getState().playing && inOutcome;
+  if (skips) page.seekEnd();
+  return skips;
 }
 
 /** Restarts the story. If its run was changed, reopens the original scenario. */
-export function tellAgain(page: Page): void {
+export function restartStory(page: Page): void {
   const { story } = page.first.store.getState();
   if (story?.changed === true) void page.openScenario(story.document, story.name ?? '');
-  else goToMoment(page, { event: 0, time: 0 });
+  else goToStoryMoment(page, { event: 0, time: 0 });
 }
 
 /**
  * Plays to the end of the next chapter. Jumps there instead if playback is already running or the user prefers reduced motion.
  * After the last chapter, opens the ending.
  */
-export function nextInStory(page: Page): void {
+export function goToNextChapter(page: Page): void {
   const state = page.first.store.getState();
   const { story, frame } = state;
   if (story === null) return;
   const place = storyPosition(story, frame);
-  if (place.is === 'changed') tellAgain(page);
-  else if (place.is === 'off') goToMoment(page, place);
-  else if (isToldOut(state)) storyRail.setState({ ending: story });
+  if (place.is === 'changed') restartStory(page);
+  else if (place.is === 'off') goToStoryMoment(page, place);
+  else if (isAtLastStoryStop(state)) storyRailStore.setState({ ending: story });
   else if (page.store.getState().playing || matchMedia('(prefers-reduced-motion: reduce)').matches)
-    goToMoment(page, adjacentStoryRows(storyRows(story), frame).next?.at ?? story.end);
+    goToStoryMoment(page, adjacentStoryRows(storyRows(story), frame).next?.at ?? story.end);
   else page.play();
 }
 
 /** Goes from the ending back to the last chapter, or else to the end of the previous chapter. */
-export function previousInStory(page: Page): void {
+export function goToPreviousChapter(page: Page): void {
   const { story, frame } = page.first.store.getState();
   if (story === null) return;
   const place = storyPosition(story, frame);
-  if (place.is === 'off') goToMoment(page, place);
-  else if (storyRail.getState().ending === story) storyRail.setState({ ending: null });
-  else if (place.is !== 'changed') goToMoment(page, adjacentStoryRows(storyRows(story), frame).previous?.at ?? { event: 0, time: 0 });
+  if (place.is === 'off') goToStoryMoment(page, place);
+  else if (storyRailStore.getState().ending === story) storyRailStore.setState({ ending: null });
+  else if (place.is !== 'changed') goToStoryMoment(page, adjacentStoryRows(storyRows(story), frame).previous?.at ?? { event: 0, time: 0 });
 }
 
 /**
  * Returns true if the story's ending should be shown: the run is past all chapters, or it is at the end of the last one and the
  * user has `asked` to continue.
  */
-export function isEndingOpen({ is }: StoryPosition, toldOut: boolean, asked: boolean): boolean {
-  return is === 'over' || (is === 'in' && toldOut && asked);
+export function isEndingOpen({ is }: StoryPosition, isAtLastStop: boolean, asked: boolean): boolean {
+  return is === 'over' || (is === 'in' && isAtLastStop && asked);
 }
 
 /** Records how far the user got in a story on this device. */
-export interface Bookmark {
+export interface StoryBookmark {
   /** The chapter that was read last, counted from 1. `of` is the number of chapters. */
   readonly chapter: number;
   readonly of: number;
@@ -118,13 +118,17 @@ export interface Bookmark {
   readonly at: number;
 }
 
-export type Bookmarks = Entries<Bookmark>;
+export type StoryBookmarks = EntriesByKey<StoryBookmark>;
 
 /**
  * Returns the bookmark for the current position. Null if there is no story, nothing has been played yet, or the user has left the
  * story's run.
  */
-export function bookmarkOf({ story, frame }: Pick<ClusterState, 'story' | 'frame'>, at: number, before?: Bookmark): Bookmark | null {
+export function bookmarkOf(
+  { story, frame }: Pick<ClusterState, 'story' | 'frame'>,
+  at: number,
+  before?: StoryBookmark,
+): StoryBookmark | null {
   if (story === null || !isOnStoryBranch(story, frame) || frame.eventCount === 0) return null;
   const { chapters, end } = story;
   const of = Math.max(1, chapters.length);
@@ -133,9 +137,9 @@ export function bookmarkOf({ story, frame }: Pick<ClusterState, 'story' | 'frame
   return { chapter, of, from, seen: before?.seen === true || hasReachedMoment(frame, end), at };
 }
 
-export function isBookmark(value: unknown): value is Bookmark {
+export function isBookmark(value: unknown): value is StoryBookmark {
   if (typeof value !== 'object' || value === null) return false;
-  const { chapter, of, from, seen, at } = value as Partial<Record<keyof Bookmark, unknown>>;
+  const { chapter, of, from, seen, at } = value as Partial<Record<keyof StoryBookmark, unknown>>;
   if (typeof from !== 'object' || from === null || typeof seen !== 'boolean') return false;
   const { event, time } = from as Partial<Record<keyof StoryMoment, unknown>>;
   return [chapter, of, event, time, at].every((number) => typeof number === 'number' && number >= 0 && Number.isFinite(number));
@@ -147,42 +151,42 @@ interface OpenStory {
   readonly document: string;
 }
 
-const marks = new SharedEntries<Bookmark>(deviceStorage('stories'), isBookmark);
+const bookmarks = new PersistentMap<StoryBookmark>(deviceStorage('stories'), isBookmark);
 /** Stores the open story for this tab, so that it is still recognised after a reload. */
-const reading = inheritedTabStorage('story');
-let open = lastOpen(reading.read() ?? '');
+const openStoryStorage = inheritedTabStorage('story');
+let open = parseOpenStory(openStoryStorage.read() ?? '');
 
-function lastOpen(text: string): OpenStory | null {
+function parseOpenStory(text: string): OpenStory | null {
   const at = text.indexOf('\n');
   return at < 0 ? null : { key: text.slice(0, at), document: text.slice(at + 1) };
 }
 
-export function useBookmarks(): Bookmarks {
-  return useStore(marks.store);
+export function useBookmarks(): StoryBookmarks {
+  return useStore(bookmarks.store);
 }
 
 /**
  * Declares that the story with this document is about to open, so that its progress is saved under `key`. Returns its existing
  * bookmark, if any.
  */
-export function beginBookmark(key: string, document: string): Bookmark | null {
+export function beginBookmark(key: string, document: string): StoryBookmark | null {
   open = { key, document };
-  reading.write(`${key}\n${document}`);
-  return marks.store.getState()[key] ?? null;
+  openStoryStorage.write(`${key}\n${document}`);
+  return bookmarks.store.getState()[key] ?? null;
 }
 
 /** Returns the key of the built-in story that is open. Null if no story is open, or it isn't a built-in one. */
-export function offeredOnShow({ story }: Pick<ClusterState, 'story'>): string | null {
+export function openBuiltInStoryKey({ story }: Pick<ClusterState, 'story'>): string | null {
   return open !== null && story?.document === open.document ? open.key : null;
 }
 
 /** Updates the bookmark of the open built-in story as the user moves through it. Returns a function that unsubscribes. */
-export function keepBookmarks(page: Page): () => void {
+export function trackBookmarks(page: Page): () => void {
   return page.first.store.subscribe((state, before) => {
     if (open === null || state.story?.document !== open.document || state.frame === before.frame) return;
-    const known = marks.store.getState()[open.key];
+    const known = bookmarks.store.getState()[open.key];
     const now = bookmarkOf(state, Date.now(), known);
     if (now === null || (known !== undefined && known.chapter === now.chapter && known.seen === now.seen)) return;
-    marks.put(open.key, (before) => ({ ...now, seen: now.seen || before?.seen === true }));
+    bookmarks.put(open.key, (before) => ({ ...now, seen: now.seen || before?.seen === true }));
   });
 }

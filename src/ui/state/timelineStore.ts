@@ -18,10 +18,10 @@ import type { TraceEvent } from '../../trace/event.ts';
  * every message, and `noHeartbeats` hides routine heartbeats.
  */
 export const messageFilters = ['causes', 'all', 'noHeartbeats'] as const;
-export type ShownMessages = (typeof messageFilters)[number];
+export type TimelineMessageFilter = (typeof messageFilters)[number];
 
 /** The kinds of timeline marks that the legend explains, in the legend's order. */
-export const markKinds = [
+export const timelineMarkKinds = [
   'follower',
   'learner',
   'preCandidate',
@@ -40,7 +40,7 @@ export const markKinds = [
   'lost',
   'violation',
 ] as const;
-export type MarkKind = (typeof markKinds)[number];
+export type TimelineMarkKind = (typeof timelineMarkKinds)[number];
 
 /**
  * The timeline's element and geometry, for drawing overlays on it. An axis position `p` is at `--k` × p + `--x` px, using the
@@ -59,9 +59,9 @@ interface DrawnTimeline {
 }
 
 interface TimelineState {
-  readonly filter: ShownMessages;
+  readonly filter: TimelineMessageFilter;
   /** The kinds of marks that are in view, in the order of `timelineMarkKinds`. */
-  readonly marks: readonly MarkKind[];
+  readonly marks: readonly TimelineMarkKind[];
   /** The rule whose events are highlighted, or null. */
   readonly rule: RuleId | null;
   /** Events that are labelled with a number on their lane, counted from 1. */
@@ -88,17 +88,17 @@ export function useTimelineState<T>(selector: (state: TimelineState) => T): T {
   return useStore(timelineStore, selector);
 }
 
-export function setMessageFilter(filter: ShownMessages): void {
+export function setMessageFilter(filter: TimelineMessageFilter): void {
   timelineStore.setState({ filter });
 }
 
-export function markRule(rule: RuleId | null): void {
+export function highlightRuleEvents(rule: RuleId | null): void {
   timelineStore.setState({ rule });
 }
 
 /** Publishes which kinds of marks are in view. Subscribers aren't notified if the set is unchanged. */
-export function showMarks(seen: ReadonlySet<MarkKind>): void {
-  const marks = markKinds.filter((kind) => seen.has(kind));
+export function setVisibleMarkKinds(seen: ReadonlySet<TimelineMarkKind>): void {
+  const marks = timelineMarkKinds.filter((kind) => seen.has(kind));
   if (marks.join() !== timelineStore.getState().marks.join()) timelineStore.setState({ marks });
 }
 
@@ -106,9 +106,9 @@ export function showMarks(seen: ReadonlySet<MarkKind>): void {
  * Returns the latest frame in which the nodes, the cuts or the violations changed. Changes to timers and heartbeat timestamps are
  * ignored, so a component that uses this doesn't re-render with every heartbeat.
  */
-export function useNodesFrame(): Frame {
+export function useFrameIgnoringTimers(): Frame {
   const { store } = useCluster();
-  const held = useClusterState(heldIn, 'shallow');
+  const held = useClusterState(significantState, 'shallow');
   // `held` only triggers the recomputation; the frame is read from the store.
   return useMemo(() => {
     void held;
@@ -116,13 +116,13 @@ export function useNodesFrame(): Frame {
   }, [held, store]);
 }
 
-function heldIn({ frame }: ClusterState): unknown[] {
+function significantState({ frame }: ClusterState): unknown[] {
   return [
     frame.hidesConclusions,
     frame.committedEver?.index,
     frame.invariants.filter(({ violation }) => violation !== null).length,
     ...frame.cuts.map(({ from, to }) => `${from} ${to}`),
-    ...frame.nodes.flatMap((node) => [node.entries, node.dict, standingOf(node)]),
+    ...frame.nodes.flatMap((node) => [node.entries, node.dict, fingerprintOf(node)]),
   ];
 }
 
@@ -130,7 +130,7 @@ function heldIn({ frame }: ClusterState): unknown[] {
  * Fields left out of a node's fingerprint: those that are compared by identity above, the sessions, and those that every
  * heartbeat changes.
  */
-const BESIDE = new Set<string>([
+const IGNORED_FIELDS = new Set<string>([
   'entries',
   'dict',
   'sessions',
@@ -148,22 +148,22 @@ const BESIDE = new Set<string>([
 ] satisfies (keyof NodeFrame | keyof Progress)[]);
 
 /** Caches fingerprints. An unchanged node is the same object from one frame to the next. */
-const standings = new WeakMap<NodeFrame, string>();
+const fingerprints = new WeakMap<NodeFrame, string>();
 
 /** Returns the rest of a node's state as a string, for comparison. */
-function standingOf(node: NodeFrame): string {
-  let standing = standings.get(node);
-  if (standing === undefined) {
-    standing = JSON.stringify(node, (key, value: unknown) => (BESIDE.has(key) ? undefined : value));
-    standings.set(node, standing);
+function fingerprintOf(node: NodeFrame): string {
+  let fingerprint = fingerprints.get(node);
+  if (fingerprint === undefined) {
+    fingerprint = JSON.stringify(node, (key, value: unknown) => (IGNORED_FIELDS.has(key) ? undefined : value));
+    fingerprints.set(node, fingerprint);
   }
-  return standing;
+  return fingerprint;
 }
 
 /** Each cluster has one timeline builder, which all views share and which is updated on demand. */
 const builders = new WeakMap<Cluster, TimelineBuilder>();
 /** Caches the spoiler-free copy of each timeline until its revision changes. */
-const asked = new WeakMap<Timeline, Timeline>();
+const spoilerFreeTimelines = new WeakMap<Timeline, Timeline>();
 
 /** Returns the cluster's up-to-date timeline. The call is cheap if nothing has changed. */
 export function timelineOf(cluster: Cluster): Timeline {
@@ -171,16 +171,16 @@ export function timelineOf(cluster: Cluster): Timeline {
   if (builder === undefined) builders.set(cluster, (builder = new TimelineBuilder()));
   const state = cluster.store.getState();
   const timeline = builder.update(state);
-  return state.frame.hidesConclusions === true ? whileAsked(timeline) : timeline;
+  return state.frame.hidesConclusions === true ? withoutSpoilers(timeline) : timeline;
 }
 
 /** Returns a copy of the timeline in which no leader is marked as stale. A lesson may be asking which leader can no longer commit. */
-function whileAsked(timeline: Timeline): Timeline {
-  const known = asked.get(timeline);
+function withoutSpoilers(timeline: Timeline): Timeline {
+  const known = spoilerFreeTimelines.get(timeline);
   if (known?.revision === timeline.revision) return known;
   const segments = timeline.segments.map((lane) => lane.map((segment) => ({ ...segment, old: false })));
   // `messages` isn't an own property, so the spread doesn't copy it.
   const made = { ...timeline, segments, messages: timeline.messages };
-  asked.set(timeline, made);
+  spoilerFreeTimelines.set(timeline, made);
   return made;
 }

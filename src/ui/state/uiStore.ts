@@ -7,12 +7,12 @@ import type { Cluster, ClusterState, Selection } from '../../session/contract/cl
 import { latestViolation } from '../../session/facts/brokenInvariants.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { EventId } from '../../trace/names.ts';
-import { entryAtFirst, type OverRun } from './address/historyEntry.ts';
-import { bringPart, isPartShown, showPart } from './calmParts.ts';
-import { roomStore, setRoom } from './roomStore.ts';
+import { initialHistoryEntry, type OverlayPageName } from './address/historyEntry.ts';
+import { autoOpenCalmPart, isCalmPartShown, showCalmPart } from './calmParts.ts';
+import { layoutStore, setLayoutPreferences } from './roomStore.ts';
 
 /** An area of the layout that has tabs. */
-export type TabPlace = 'left' | 'right' | 'phone';
+export type TabArea = 'left' | 'right' | 'phone';
 export type DialogName =
   | 'newRun'
   | 'changeRun'
@@ -32,83 +32,83 @@ export type CompareSide = 'a' | 'b' | (string & {});
 
 interface UiState {
   /** The id of the selected panel in each tab area. Null selects the first. */
-  readonly tabs: Readonly<Record<TabPlace, string | null>>;
+  readonly tabs: Readonly<Record<TabArea, string | null>>;
   readonly dialog: DialogName | null;
   /** Characters typed after a dialog was requested and before it finished loading. */
   readonly typedAhead: string;
   /** The overlay page that replaces the run on screen, or null. */
-  readonly over: OverRun | null;
+  readonly overlayPage: OverlayPageName | null;
   /** True if the overlay page shows the run beside its own content. */
-  readonly inSight: boolean;
+  readonly showsRunBeside: boolean;
   readonly compareSide: CompareSide;
   /** The operation of an automatic client whose attempts are displayed. */
   readonly operation: { readonly client: ClientId; readonly number: number } | null;
   /** The node whose worker is starting. The stage already reserves a place for it. */
-  readonly starting: string | null;
+  readonly startingNode: string | null;
   /** The question that the user picked about a selection. It applies until the selection changes. */
-  readonly asked: { readonly about: Selection | null; readonly question: string } | null;
+  readonly chosenQuestion: { readonly about: Selection | null; readonly question: string } | null;
   /** A failure found outside the displayed run. It replaces the properties badge. */
   readonly alarm: { readonly label: string; readonly title: string; readonly open: () => void } | null;
 }
 
 /** Saves the selected tabs for the next visit, as the panel ids for left, right and phone, separated by spaces. */
-const remembered = deviceStorage('tabs');
+const tabsStorage = deviceStorage('tabs');
 
-function lastTabs(): UiState['tabs'] {
-  const [left, right, phone] = (remembered.read() ?? '').split(' ');
+function loadTabs(): UiState['tabs'] {
+  const [left, right, phone] = (tabsStorage.read() ?? '').split(' ');
   return { left: left || null, right: right || null, phone: phone || null };
 }
 
 /** Returns the overlay page to restore after a reload. Imported logs are restored later, once they have been read again. */
-function overAtFirst(): OverRun | null {
-  const shows = entryAtFirst?.shows ?? 'run';
+function initialOverlayPage(): OverlayPageName | null {
+  const shows = initialHistoryEntry?.shows ?? 'run';
   return shows === 'run' || shows === 'room' || shows === 'foreign' ? null : shows;
 }
 
 export const uiStore = createStore<UiState>(() => ({
-  tabs: lastTabs(),
+  tabs: loadTabs(),
   dialog: null,
   typedAhead: '',
-  over: overAtFirst(),
-  inSight: false,
+  overlayPage: initialOverlayPage(),
+  showsRunBeside: false,
   compareSide: 'a',
   operation: null,
-  starting: null,
-  asked: null,
+  startingNode: null,
+  chosenQuestion: null,
   alarm: null,
 }));
 
-export function useUi<T>(selector: (state: UiState) => T): T {
+export function useUiState<T>(selector: (state: UiState) => T): T {
   return useStore(uiStore, selector);
 }
 
 /** Selects a tab. For the right-hand column, also opens the column if it is closed or collapsed. */
-export function showTab(place: TabPlace, panel: string): void {
+export function showTab(place: TabArea, panel: string): void {
   if (place === 'right') {
-    showPart('logs');
-    if (roomStore.getState().rightFolded) setRoom({ rightFolded: false });
+    showCalmPart('logs');
+    if (layoutStore.getState().rightFolded) setLayoutPreferences({ rightFolded: false });
   }
   const tabs = { ...uiStore.getState().tabs, [place]: panel };
   uiStore.setState({ tabs });
-  remembered.write([tabs.left, tabs.right, tabs.phone].join(' '));
+  tabsStorage.write([tabs.left, tabs.right, tabs.phone].join(' '));
 }
 
 /** Returns the id of the panel beside the stage, for including in a link. Null if the user hasn't opened one. */
-export function panelOnShow(): string | null {
+export function currentSidePanel(): string | null {
   const { right } = uiStore.getState().tabs;
-  if (roomStore.getState().everything) return right;
-  return isPartShown('logs') ? (right ?? 'logs') : null;
+  if (layoutStore.getState().everything) return right;
+  return isCalmPartShown('logs') ? (right ?? 'logs') : null;
 }
 
 /** Selects `about`, and opens the inspector's answer to `question`. */
-export function askWhy(cluster: Cluster, about: Selection, question: string): void {
+export function selectAndAskWhy(cluster: Cluster, about: Selection, question: string): void {
   cluster.select(about);
-  uiStore.setState({ asked: { about: cluster.store.getState().selection, question } });
+  uiStore.setState({ chosenQuestion: { about: cluster.store.getState().selection, question } });
   // The answers to these questions refer to the leader's view of the logs: copy counts and nextIndex.
-  if (question === 'waits' || question === 'behind') bringPart('knows');
+  if (question === 'waits' || question === 'behind') autoOpenCalmPart('knows');
 }
 
-export function showOperation(operation: UiState['operation']): void {
+export function selectClientOperation(operation: UiState['operation']): void {
   uiStore.setState({ operation });
 }
 
@@ -122,15 +122,15 @@ export function openDialog(dialog: DialogName | null): void {
 }
 
 /** Handles a key pressed while the requested dialog is still loading. Escape cancels the dialog, and characters are buffered for it. */
-export function typeAhead({ key, ctrlKey, metaKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'>): void {
+export function handleTypeAhead({ key, ctrlKey, metaKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'>): void {
   if (key === 'Escape') openDialog(null);
   else if (key === '?' && uiStore.getState().dialog === 'marks') openDialog('help');
   else if (key.length === 1 && !ctrlKey && !metaKey) uiStore.setState(({ typedAhead }) => ({ typedAhead: typedAhead + key }));
 }
 
 /** Shows an overlay page in place of the run, or the run again if `over` is null. Opening a run closes the overlay page automatically. */
-export function showOverRun(over: OverRun | null): void {
-  uiStore.setState({ over });
+export function showOverlayPage(over: OverlayPageName | null): void {
+  uiStore.setState({ overlayPage: over });
 }
 
 /**
@@ -152,39 +152,39 @@ export function useStatusLine<T>(selector: (state: StatusLineState) => T): T {
   return useStore(statusLineStore, selector);
 }
 
-export type StatusKind = 'invitation' | 'violation' | 'happened';
+export type StatusLineKind = 'invitation' | 'violation' | 'happened';
 
 /** Decides what the status line shows for a cluster. A violation appears only while the playhead is at the event in which it was found. */
-export function statusKind(
+export function statusLineKindOf(
   { frame, derived }: Pick<ClusterState, 'frame' | 'derived'>,
   { invites, folded }: Pick<StatusLineState, 'invites' | 'folded'>,
   compared: boolean,
-): StatusKind {
+): StatusLineKind {
   if (invites && derived === null && !compared) return 'invitation';
-  const event = violationHere({ frame });
+  const event = violationAtPlayhead({ frame });
   return event !== null && event !== folded ? 'violation' : 'happened';
 }
 
 /** Returns the event at the playhead if it violated a property, or else null. */
-export function violationHere({ frame }: Pick<ClusterState, 'frame'>): EventId | null {
+export function violationAtPlayhead({ frame }: Pick<ClusterState, 'frame'>): EventId | null {
   const event = latestViolation(frame)?.event ?? null;
   return event === frame.eventCount ? event : null;
 }
 
-export function invite(): void {
+export function showInvitation(): void {
   statusLineStore.setState({ invites: true });
-  showPart('ways');
+  showCalmPart('ways');
 }
 
 /** Hides the invitation, and doesn't offer it on later visits from this device. */
-export function endInvitation(): void {
+export function dismissInvitation(): void {
   if (!statusLineStore.getState().invites) return;
   statusLineStore.setState({ invites: false });
   invited.write('yes');
 }
 
 /** Shrinks the status line to its normal height, by dismissing the invitation or collapsing the current violation. */
-export function foldStatusLine(state: Pick<ClusterState, 'frame'>): void {
-  if (statusLineStore.getState().invites) endInvitation();
-  else statusLineStore.setState({ folded: violationHere(state) });
+export function collapseStatusLine(state: Pick<ClusterState, 'frame'>): void {
+  if (statusLineStore.getState().invites) dismissInvitation();
+  else statusLineStore.setState({ folded: violationAtPlayhead(state) });
 }

@@ -6,7 +6,7 @@ import { getAutosaver } from '../../session/page/storage/keeping.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { openDialog } from './uiStore.ts';
 
-export function warnUnkept(page: Page): void {
+export function warnIfUnsaved(page: Page): void {
   const { store } = getAutosaver(page).runs;
   const warn = (): void => {
     const { refused: why, currentRunId } = store.getState();

@@ -1,14 +1,14 @@
 /** A hook that measures a DOM element with a ResizeObserver. */
 import { useLayoutEffect, useState, type RefObject } from 'react';
 
-export interface BoxSize {
+export interface MeasuredSize {
   readonly width: number;
   readonly height: number;
 }
 
 /** Returns the element's client size in px, and re-renders when it changes. Null until the first measurement. */
-export function useBox(ref: RefObject<HTMLElement | null>): BoxSize | null {
-  const [box, setBox] = useState<BoxSize | null>(null);
+export function useElementSize(ref: RefObject<HTMLElement | null>): MeasuredSize | null {
+  const [box, setBox] = useState<MeasuredSize | null>(null);
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return undefined;

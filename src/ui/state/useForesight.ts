@@ -9,34 +9,34 @@ import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import { useCluster, useClusterState, usePageState } from './PageProvider.tsx';
 
 /** Hypothetical inputs to try. `key` identifies them, because equal inputs may arrive as new objects. */
-export interface Supposed {
+export interface DryRunQuery {
   readonly key: string;
   readonly what: readonly HypotheticalInput[];
 }
 
-type Foresights = readonly (DryRunResult | null)[];
+type DryRunResults = readonly (DryRunResult | null)[];
 
 /**
  * Returns one result for each input, in order. While new results are pending, returns those of the previous moment. Null if there
  * are no inputs, or no results for this `key` yet.
  */
-export function useForesight(supposed: Supposed): Foresights | null {
+export function useDryRun(query: DryRunQuery): DryRunResults | null {
   const cluster = useCluster();
   const playing = usePageState((state) => state.playing);
   const moment = useClusterState(({ frame }) => `${frame.branch} ${frame.eventCount} ${frame.time}`);
-  const [told, setTold] = useState<{ readonly key: string; readonly answers: Foresights } | null>(null);
+  const [result, setResult] = useState<{ readonly key: string; readonly answers: DryRunResults } | null>(null);
   const latest = useMemo(
     () =>
-      new LatestOnlyQueue<Supposed, Foresights>(
+      new LatestOnlyQueue<DryRunQuery, DryRunResults>(
         ({ what }) => cluster.dryRun(what),
         ({ key }, answers) => {
-          setTold({ key, answers });
+          setResult({ key, answers });
         },
       ),
     [cluster],
   );
   useEffect(() => {
-    if (supposed.what.length > 0) latest.submit(supposed);
-  }, [latest, supposed, moment, playing]);
-  return told?.key === supposed.key && supposed.what.length > 0 ? told.answers : null;
+    if (query.what.length > 0) latest.submit(query);
+  }, [latest, query, moment, playing]);
+  return result?.key === query.key && query.what.length > 0 ? result.answers : null;
 }

@@ -13,11 +13,11 @@ import { useAccidentalClickGuard } from '../../components/useFresh.ts';
 import { HeadlineTitle, useHeadline } from '../../features/stage/Caption.tsx';
 import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
 import { usePlayButtonAction } from '../../features/transport/usePlaying.ts';
-import { CalmPage, choosePart, followParts, useCalmPart } from '../../state/calmParts.ts';
+import { CalmPageContext, setCalmPartPreference, resetLogsOnNewRun, useIsCalmPartShown } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import type { LayoutName } from '../../state/roomStore.ts';
-import { toggleOrAgain } from '../../state/storyWalk.ts';
+import { togglePlayOrRestart } from '../../state/storyWalk.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import type { TopBarAction } from '../actions.ts';
 import { FullLayoutSwitch, MinimalTopBar } from '../BarParts.tsx';
@@ -132,7 +132,7 @@ function PrimaryPlayButton({ first }: { first: boolean }) {
       title={title[does]}
       disabledReason={does === 'off' ? transport.atEnd : null}
       // Start needs no guard against stray clicks, because it didn't replace another button.
-      onClick={first ? () => page.play() : guardClick(() => toggleOrAgain(page))}
+      onClick={first ? () => page.play() : guardClick(() => togglePlayOrRestart(page))}
     >
       {label}
     </Button>
@@ -197,14 +197,14 @@ export function CalmLayout(props: CalmProps) {
   const page = usePage();
   const isGuided = useAvailablePanels(panelsInDock(props.panels, 'left')).length > 0;
   // Lessons and stories open the parts that they need themselves.
-  useEffect(() => (isGuided ? undefined : followParts(page)), [page, isGuided]);
+  useEffect(() => (isGuided ? undefined : resetLogsOnNewRun(page)), [page, isGuided]);
   return (
-    <CalmPage value>
+    <CalmPageContext value>
       {isGuided ? <GuidedLayout {...props} /> : <FreePlay {...props} />}
       <MountWhenIdle>
         <PreloadCalmParts />
       </MountWhenIdle>
-    </CalmPage>
+    </CalmPageContext>
   );
 }
 
@@ -215,8 +215,8 @@ function FreePlay({ layout, panels }: CalmProps) {
   const typing = usePageState((state) => state.tool === 'client');
   const [over = null] = useAvailablePanels(panelsInDock(panels, 'over'));
   const answer = typing ? null : over;
-  const logs = useCalmPart('logs');
-  const lanes = useCalmPart('timeline');
+  const logs = useIsCalmPartShown('logs');
+  const lanes = useIsCalmPartShown('timeline');
   return (
     <CalmFrame
       layout={layout}
@@ -258,7 +258,12 @@ function useFirstScreen(): boolean {
 function LogsButton() {
   const { logs: words } = useWords().calm;
   return (
-    <Button look="quiet" className={styles.logs} title={words.openTitle} onClick={({ detail }) => detail < 2 && choosePart('logs', true)}>
+    <Button
+      look="quiet"
+      className={styles.logs}
+      title={words.openTitle}
+      onClick={({ detail }) => detail < 2 && setCalmPartPreference('logs', true)}
+    >
       {words.open}
       <PanelRight size={15} aria-hidden />
     </Button>

@@ -10,11 +10,11 @@ import type { MenuEntry } from '../../components/menuEntry.ts';
 import { StepUnitField, StepBackButton, StepForwardButton } from '../../features/transport/PlayButtons.tsx';
 import { MiniTimeline } from '../../features/transport/Strip.tsx';
 import { BranchMenu, SpeedControl } from '../../features/transport/Transport.tsx';
-import { bringPart, choosePart, useCalmPart } from '../../state/calmParts.ts';
+import { autoOpenCalmPart, setCalmPartPreference, useIsCalmPartShown } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
-import { setGrain, useGrain } from '../../state/stepping.ts';
+import { setStepUnit, useStepUnit } from '../../state/stepping.ts';
 import { messageFilters, setMessageFilter, useTimelineState } from '../../state/timelineStore.ts';
-import { showTab, useUi } from '../../state/uiStore.ts';
+import { showTab, useUiState } from '../../state/uiStore.ts';
 import type { Point } from '../../viz/plane.ts';
 import { findPanelOrFirst, panelsInDock, type Panel, useAvailablePanels } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
@@ -27,9 +27,9 @@ export function CalmSidePanel({ panels }: { panels: readonly Panel[] }) {
   const present = useAvailablePanels(panelsInDock(panels, 'right'));
   const shown = findPanelOrFirst(
     present,
-    useUi((state) => state.tabs.right),
+    useUiState((state) => state.tabs.right),
   );
-  const knows = useCalmPart('knows');
+  const knows = useIsCalmPartShown('knows');
   if (shown === null) return null;
   const { label } = shown.words(all);
   return (
@@ -51,7 +51,7 @@ export function CalmSidePanel({ panels }: { panels: readonly Panel[] }) {
               ...words.knows,
               checked: knows,
               run: () => {
-                choosePart('knows', !knows);
+                setCalmPartPreference('knows', !knows);
                 showTab('right', 'logs');
               },
             },
@@ -62,7 +62,11 @@ export function CalmSidePanel({ panels }: { panels: readonly Panel[] }) {
             </Button>
           }
         />
-        <IconButton label={words.logs.close} shortcut="Shift+L" onClick={({ detail }) => detail < 2 && choosePart('logs', false)}>
+        <IconButton
+          label={words.logs.close}
+          shortcut="Shift+L"
+          onClick={({ detail }) => detail < 2 && setCalmPartPreference('logs', false)}
+        >
           <X size={16} aria-hidden />
         </IconButton>
       </header>
@@ -79,11 +83,11 @@ export function CalmTimeStrip() {
   return (
     <div className={styles.strip}>
       {/* Expand only on pointer up, because the strip must stay in place while it is dragged. */}
-      <div className={styles.line} data-mark="time" onPointerUp={() => bringPart('timeline')}>
+      <div className={styles.line} data-mark="time" onPointerUp={() => autoOpenCalmPart('timeline')}>
         <MiniTimeline />
       </div>
       <BranchMenu />
-      <Button look="quiet" title={words.openTitle} onClick={() => choosePart('timeline', true)}>
+      <Button look="quiet" title={words.openTitle} onClick={() => setCalmPartPreference('timeline', true)}>
         {words.open}
         <PanelBottom size={15} aria-hidden />
       </Button>
@@ -110,7 +114,7 @@ export function CalmTimeline({ panels }: { panels: readonly Panel[] }) {
       ))}
       <div className={styles.corner}>
         <BranchMenu />
-        <IconButton label={words.close} shortcut="Shift+T" onClick={() => choosePart('timeline', false)}>
+        <IconButton label={words.close} shortcut="Shift+T" onClick={() => setCalmPartPreference('timeline', false)}>
           <X size={16} aria-hidden />
         </IconButton>
       </div>
@@ -122,7 +126,7 @@ export function CalmTimeline({ panels }: { panels: readonly Panel[] }) {
 function useTimelineMenu(): MenuEntry[] {
   const { ui, transport } = useWords();
   const filter = useTimelineState((state) => state.filter);
-  const grain = useGrain();
+  const grain = useStepUnit();
   return [
     ...messageFilters.map((each) => ({
       label: ui.messages.filters[each].label,
@@ -130,7 +134,7 @@ function useTimelineMenu(): MenuEntry[] {
       run: () => setMessageFilter(each),
     })),
     'separator',
-    ...stepUnits.map((each) => ({ label: transport.grain.by(each), checked: each === grain, run: () => setGrain(each) })),
+    ...stepUnits.map((each) => ({ label: transport.grain.by(each), checked: each === grain, run: () => setStepUnit(each) })),
   ];
 }
 

@@ -17,10 +17,10 @@ import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { AutopilotBar } from '../../features/faults/FaultButtons.tsx';
 import { SkipWaitButton, ViolationBar } from '../../features/statusLine/Happened.tsx';
 import { FirstVisitInvitation } from '../../features/statusLine/StatusLine.tsx';
-import { bringPart, showPart, useCalmPart } from '../../state/calmParts.ts';
+import { autoOpenCalmPart, showCalmPart, useIsCalmPartShown } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { askWhy, useStatusLine, violationHere } from '../../state/uiStore.ts';
+import { selectAndAskWhy, useStatusLine, violationAtPlayhead } from '../../state/uiStore.ts';
 import type { Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './Questions.module.css';
@@ -35,7 +35,7 @@ const QUIET_MS = 1000;
  */
 export const SuggestedQuestions = memo(function Questions() {
   const playing = usePageState((state) => state.playing);
-  if (useClusterState(violationHere) !== null) {
+  if (useClusterState(violationAtPlayhead) !== null) {
     return (
       <div className={styles.broken}>
         <ViolationBar />
@@ -70,7 +70,7 @@ function QuestionButton() {
     // Pause, because the question is about this moment, which would pass before the user has read the answer.
     page.pause();
     closeRequestForm(page);
-    askWhy(cluster, question.about, question.kind);
+    selectAndAskWhy(cluster, question.about, question.kind);
   };
   return (
     <button type="button" className={styles.ask} onClick={ask}>
@@ -106,7 +106,7 @@ export function SelectionExplanation({ panel, back }: { panel: Panel; back: stri
   const words = useAllWords();
   const ofLink = useClusterState(({ selection }) => selection?.kind === 'link');
   // Keep the violation visible, unless the user has selected an event.
-  const broken = useClusterState((state) => violationHere(state) !== null && state.selection?.kind !== 'event');
+  const broken = useClusterState((state) => violationAtPlayhead(state) !== null && state.selection?.kind !== 'event');
   const answer = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // The question's button had the focus and has been removed.
@@ -198,7 +198,7 @@ function ActionButton({ offer }: { offer: SuggestedAction }) {
   const Icon = icons[kind];
   const act = () => {
     if (command !== null) void cluster.command(command);
-    if (kind === 'write') bringPart('logs');
+    if (kind === 'write') autoOpenCalmPart('logs');
   };
   return (
     <div className={styles.row}>
@@ -264,11 +264,11 @@ function ActiveToolPanel() {
 
 /** Shows the invitation with ways to get started, after the user has asked for it and until playback starts. */
 function GettingStarted() {
-  const asked = useCalmPart('ways');
+  const asked = useIsCalmPartShown('ways');
   const invites = useStatusLine((state) => state.invites);
   const playing = usePageState((state) => state.playing);
   useEffect(() => {
-    if (playing) showPart('ways', false);
+    if (playing) showCalmPart('ways', false);
   }, [playing]);
   if (!asked || !invites) return null;
   return (

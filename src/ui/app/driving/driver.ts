@@ -8,8 +8,8 @@ import { RefusedError } from '../../../session/page/channel/engineClient.ts';
 import { SCENARIO_VERSION, type ScenarioDocument } from '../../../trace/scenario.ts';
 import { describeRefusal } from '../../../i18n/en/refusals.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { openAddress } from '../../state/address/openAddress.ts';
-import { addressOfRun } from '../../state/address/shareable.ts';
+import { openUrlHash } from '../../state/address/openAddress.ts';
+import { shareHashOf } from '../../state/address/shareable.ts';
 import { currentFrame, toClusterNow } from './clusterNow.ts';
 import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
 import { StepPlayer } from './stepPlayer.ts';
@@ -57,7 +57,7 @@ export function createDriver(page: Page): PlaygroundDriver {
       ),
     changeCode: (text) => act(() => runOrThrowNotice(page, () => withCodeConsent(page, true, () => replaceCode(page, text)))),
     handlerRun: (event) => call(() => page.first.handlerRun({ event })),
-    link: () => call(() => addressOfRun(page, { branches: false, moment: true, view: false })),
+    link: () => call(() => shareHashOf(page, { branches: false, moment: true, view: false })),
     scenario: () => call(() => page.first.exportScenario()),
   };
 }
@@ -72,7 +72,7 @@ async function replaceCode(page: Page, text: string | null): Promise<boolean> {
 const DEFAULT_NODE_COUNT = 5;
 
 function openSource(page: Page, source: RunSource): Promise<boolean> {
-  if ('link' in source) return openAddress(page, source.link.slice(Math.max(0, source.link.indexOf('#'))));
+  if ('link' in source) return openUrlHash(page, source.link.slice(Math.max(0, source.link.indexOf('#'))));
   const document = 'scenario' in source ? source.scenario : newCluster(source);
   const text = typeof document === 'string' ? document : JSON.stringify(document);
   // Decode the scenario here only to throw the parser's own error, which is more precise than the page's notice.

@@ -10,15 +10,15 @@ import { UserCodeEditor } from '../../features/editor/DeskEditor.tsx';
 import { TextWithInlineCode, useCoursePlace } from '../../features/editor/CourseRail.tsx';
 import { SystemsWithSameMistake, RuleVerdictView } from '../../features/editor/RuleRail.tsx';
 import { useTestSummary, useTestResults } from '../../features/editor/TestList.tsx';
-import { deskStore, goToLine } from '../../state/editor/desk.ts';
+import { editorStore, goToLine } from '../../state/editor/desk.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { takeClicker } from '../../state/presenting/talk.ts';
-import { useLayout } from '../../state/roomStore.ts';
-import { openPlace, showAnswer, showSolution } from '../../state/editor/openPlace.ts';
-import { followTests, openTestOf } from '../../state/editor/ownVerdicts.ts';
-import { followRule } from '../../state/editor/ruleVerdicts.ts';
-import { type CoursePlace, placeBeside } from '../../state/editor/writePlaces.ts';
+import { overrideClicker } from '../../state/presenting/talk.ts';
+import { useLayoutName } from '../../state/roomStore.ts';
+import { openExercise, showRuleAnswer, showSolution } from '../../state/editor/openPlace.ts';
+import { getTestRunner, displayedTestOf } from '../../state/editor/ownVerdicts.ts';
+import { getRuleGrader } from '../../state/editor/ruleVerdicts.ts';
+import { type CourseExercise, adjacentExerciseId } from '../../state/editor/writePlaces.ts';
 import { LogsView } from '../LogsView.tsx';
 import styles from './CourseParts.module.css';
 
@@ -27,7 +27,7 @@ const READ_ONLY_LINES = [1, 1] as const;
 
 export function RuleExerciseColumn() {
   const place = useCoursePlace();
-  const isPhone = useLayout() === 'mobile';
+  const isPhone = useLayoutName() === 'mobile';
   if (place?.is !== 'rule') return null;
   return (
     <div className={styles.rule}>
@@ -61,27 +61,27 @@ interface ClickerStep {
  * Returns the sequence of presses. For a rule: a tempting mistake, its run, then the solution. For a step: the failing test's
  * run, the hints, then the solution.
  */
-function useClickerSteps(place: CoursePlace): readonly ClickerStep[] {
+function useClickerSteps(place: CourseExercise): readonly ClickerStep[] {
   const page = usePage();
   const words = useWriteWords();
   const solution = { act: () => showSolution(place) };
   if (place.is === 'step') {
-    return [{ act: () => void followTests(page).play() }, ...words.steps[place.step.id].hints.map((hint) => ({ hint })), solution];
+    return [{ act: () => void getTestRunner(page).play() }, ...words.steps[place.step.id].hints.map((hint) => ({ hint })), solution];
   }
-  return [{ act: () => showAnswer(place, place.exercise.temptingMistake) }, { act: () => void followRule(page).play() }, solution];
+  return [{ act: () => showRuleAnswer(place, place.exercise.temptingMistake) }, { act: () => void getRuleGrader(page).play() }, solution];
 }
 
-function PresentedPlace({ place }: { place: CoursePlace }) {
+function PresentedPlace({ place }: { place: CourseExercise }) {
   const page = usePage();
   const words = useWriteWords();
   const beats = useClickerSteps(place);
   const [undos, setUndos] = useState<readonly ((() => void) | void)[]>([]);
   useEffect(() => {
     const go = async (by: 1 | -1): Promise<void> => {
-      const id = placeBeside(place.id, by);
-      if (id !== null) await openPlace(page, id);
+      const id = adjacentExerciseId(place.id, by);
+      if (id !== null) await openExercise(page, id);
     };
-    return takeClicker({
+    return overrideClicker({
       next: () => (undos.length < beats.length ? setUndos([...undos, beats[undos.length]?.act?.()]) : go(1)),
       previous: () => {
         if (undos.length === 0) return go(-1);
@@ -95,11 +95,11 @@ function PresentedPlace({ place }: { place: CoursePlace }) {
   // After each press, scroll the step's function into view, then take the focus back from the editor so that the presenter's keys
   // keep working.
   useEffect(() => {
-    const [lines] = declarationLineRanges(deskStore.getState().text, writes ?? []);
+    const [lines] = declarationLineRanges(editorStore.getState().text, writes ?? []);
     if (lines === undefined) return undefined;
     goToLine(Math.ceil((lines[0] + lines[1]) / 2));
-    const stop = deskStore.subscribe(({ goal }) => {
-      if (goal !== null) return;
+    const stop = editorStore.subscribe(({ lineRequest }) => {
+      if (lineRequest !== null) return;
       stop();
       document.querySelector<HTMLElement>('[data-presenter]')?.focus();
     });
@@ -135,7 +135,7 @@ function PresentedTest() {
   const words = useWriteWords();
   const state = useTestResults();
   const { says } = useTestSummary();
-  const open = openTestOf(state);
+  const open = displayedTestOf(state);
   const finding = open && words.tests.finding(open);
   return (
     <div className={styles.test} data-is={state.result?.kind}>

@@ -11,12 +11,12 @@ import { UserCodeEditor } from '../../features/editor/DeskEditor.tsx';
 import { PhoneEditor } from '../../features/editor/PhoneCode.tsx';
 import { CodeFileMenu } from '../../features/editor/TextMenu.tsx';
 import { StagePanel } from '../../features/stage/StagePanel.tsx';
-import { useDesk } from '../../state/editor/desk.ts';
-import { writingOf } from '../../state/editor/writing.ts';
+import { useEditorState } from '../../state/editor/desk.ts';
+import { getEditorSync } from '../../state/editor/writing.ts';
 import { useEditorWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { type LayoutName, useMediaQuery, useRoom } from '../../state/roomStore.ts';
-import { endInvitation, showTab, useUi } from '../../state/uiStore.ts';
+import { type LayoutName, useMediaQuery, useLayoutState } from '../../state/roomStore.ts';
+import { dismissInvitation, showTab, useUiState } from '../../state/uiStore.ts';
 import { PanelColumn, TimelineRegion } from '../WideLayout.tsx';
 import { OverlayPanel } from '../lazyParts.ts';
 import { MobileLayout } from '../MobileLayout.tsx';
@@ -33,7 +33,7 @@ import styles from './WriteFrame.module.css';
 const DEFAULT_STAGE_SHARE = 0.42;
 
 function useRail() {
-  return useDesk(({ rail }) => (rail === null ? undefined : editorRails[rail]));
+  return useEditorState(({ rail }) => (rail === null ? undefined : editorRails[rail]));
 }
 
 function WideCode() {
@@ -95,9 +95,9 @@ function Statuses() {
 export function EditorLayout({ layout }: { layout: LayoutName }) {
   const page = usePage();
   const panels = usePanels(layout === 'mobile');
-  useLayoutEffect(() => void writingOf(page), [page]);
+  useLayoutEffect(() => void getEditorSync(page), [page]);
   // A user who has opened the editor no longer needs the invitation to get started.
-  useEffect(endInvitation, []);
+  useEffect(dismissInvitation, []);
   if (layout === 'mobile') return <MobileLayout panels={panels} chip={<CodeFileMenu />} foot={<Statuses />} />;
   return <WideEditorLayout layout={layout} panels={panels} />;
 }
@@ -108,7 +108,7 @@ export function EditorLayout({ layout }: { layout: LayoutName }) {
  */
 function useShowsInspector(): boolean {
   const selected = useClusterState(({ selection }) => selection !== null);
-  const { right, phone } = useUi((state) => state.tabs);
+  const { right, phone } = useUiState((state) => state.tabs);
   useEffect(() => {
     if (!selected && phone === 'inspector') showTab('phone', 'code');
   }, [selected, phone]);
@@ -117,9 +117,9 @@ function useShowsInspector(): boolean {
 
 function WideEditorLayout({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; panels: readonly Panel[] }) {
   const words = useWords();
-  const share = useRoom((state) => state.stageShare) ?? DEFAULT_STAGE_SHARE;
-  const inspector = useRoom((state) => state.inspector) ?? DEFAULT_INSPECTOR_WIDTH;
-  const folded = useRoom((state) => state.rightFolded);
+  const share = useLayoutState((state) => state.stageShare) ?? DEFAULT_STAGE_SHARE;
+  const inspector = useLayoutState((state) => state.inspector) ?? DEFAULT_INSPECTOR_WIDTH;
+  const folded = useLayoutState((state) => state.rightFolded);
   const inspects = useShowsInspector();
   // On a laptop screen, use a lower timeline to leave the height to the editor.
   const isLow = useMediaQuery('(max-height: 800px)');

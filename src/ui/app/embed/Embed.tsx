@@ -11,14 +11,14 @@ import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
 import { useStory } from '../../features/story/StoryText.tsx';
 import { PlayButtons } from '../../features/transport/PlayButtons.tsx';
 import { MiniTimeline } from '../../features/transport/Strip.tsx';
-import { openAddress } from '../../state/address/openAddress.ts';
-import { addressOfRun, namedOnShow } from '../../state/address/shareable.ts';
-import { type EmbedPanel, wishesIn } from '../../state/embed/wishes.ts';
+import { openUrlHash } from '../../state/address/openAddress.ts';
+import { shareHashOf, currentShortAddress } from '../../state/address/shareable.ts';
+import { type EmbedPanel, parseEmbedOptions } from '../../state/embed/wishes.ts';
 import { loadWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { goToMoment } from '../../state/storyWalk.ts';
-import { useNodesFrame } from '../../state/timelineStore.ts';
-import { useBox } from '../../state/useBox.ts';
+import { goToStoryMoment } from '../../state/storyWalk.ts';
+import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
+import { useElementSize } from '../../state/useBox.ts';
 import { App } from '../App.tsx';
 import { Logo } from '../BarParts.tsx';
 import { ErrorBoundary, ErrorPanel } from '../ErrorBoundary.tsx';
@@ -55,7 +55,7 @@ function fullPageUrl(page: Page): string {
   const whole = location.origin + location.pathname;
   return page.toSavedRun() === null
     ? whole
-    : whole + addressOfRun(page, { branches: true, moment: true, view: namedOnShow(page) === null });
+    : whole + shareHashOf(page, { branches: true, moment: true, view: currentShortAddress(page) === null });
 }
 
 /** Renders the row of playback controls and chapter buttons. `strip` adds a one-line timeline, for embeds without the timeline panel. */
@@ -87,7 +87,7 @@ function Chapters() {
           aria-current={row === view?.open ? 'step' : undefined}
           aria-label={words.chapter(row.letter, row.chapter.name)}
           title={words.chapter(row.letter, row.chapter.name)}
-          onClick={() => goToMoment(page, row.at)}
+          onClick={() => goToStoryMoment(page, row.at)}
         >
           {row.letter}
         </button>
@@ -107,9 +107,9 @@ const Logs = lazy(async () => {
   const { axisOf, LogMatrix, sizesFor } = await import('../LogsView.tsx');
   return {
     default: function Logs() {
-      const frame = useNodesFrame();
+      const frame = useFrameIgnoringTimers();
       const place = useRef<HTMLDivElement>(null);
-      const height = useBox(place)?.height ?? 0;
+      const height = useElementSize(place)?.height ?? 0;
       const count = frame.nodes.length;
       const { base, last } = axisOf(frame.nodes);
       const cell = last - base <= FEW ? CELL.few : CELL.many;
@@ -234,12 +234,12 @@ function OpenError({ why }: { why: string }) {
 export async function startEmbed(root: Root): Promise<void> {
   const page = createBrowserPage();
   const words = await loadWords('first');
-  const { wishes, defect } = wishesIn(location.search);
-  page.setTheme(wishes.theme);
+  const { options, error } = parseEmbedOptions(location.search);
+  page.setTheme(options.theme);
   const opening = whenVisible().then(() => openRun(page));
   root.render(
     <App page={page} words={words}>
-      <Embed opening={opening} panels={wishes.panels} />
+      <Embed opening={opening} panels={options.panels} />
     </App>,
   );
   // When opened outside an iframe, there is no host page to talk to.
@@ -250,9 +250,9 @@ export async function startEmbed(root: Root): Promise<void> {
     if (host !== null) postToHost(host, { type: 'error', error: openError });
     return;
   }
-  if (defect !== null) page.notify('bad', defect);
+  if (error !== null) page.notify('bad', error);
   if (host !== null) reportStateToHost(host, page, words);
-  if (wishes.autoplay && !matchMedia('(prefers-reduced-motion: reduce)').matches) page.play();
+  if (options.autoplay && !matchMedia('(prefers-reduced-motion: reduce)').matches) page.play();
 }
 
 /** Resolves when any part of this iframe becomes visible. */
@@ -274,7 +274,7 @@ async function openRun(page: Page): Promise<string | null> {
     await page.newRun(firstVisitSetup);
     return null;
   }
-  if (await openAddress(page, hash)) {
+  if (await openUrlHash(page, hash)) {
     // An embed has space for only one cluster.
     page.endComparison();
     return null;

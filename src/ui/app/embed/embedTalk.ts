@@ -25,7 +25,7 @@ import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { goToMoment, toggleOrAgain } from '../../state/storyWalk.ts';
+import { goToStoryMoment, togglePlayOrRestart } from '../../state/storyWalk.ts';
 
 /** Minimum interval between two `moment` messages, in real ms. */
 const REPORT_INTERVAL_MS = 100;
@@ -89,7 +89,7 @@ export function reportStateToHost(host: HostWindow, page: Page, words: FirstWord
 function executeCommand(page: Page, command: EmbedCommand): void {
   switch (command.type) {
     case 'play':
-      if (!page.store.getState().playing) toggleOrAgain(page);
+      if (!page.store.getState().playing) togglePlayOrRestart(page);
       return;
     case 'pause':
       page.pause();
@@ -100,7 +100,7 @@ function executeCommand(page: Page, command: EmbedCommand): void {
       return;
     case 'chapter': {
       const row = chaptersOf(page).find(({ letter }) => letter === command.chapter);
-      if (row !== undefined) goToMoment(page, row.at);
+      if (row !== undefined) goToStoryMoment(page, row.at);
       return;
     }
     case 'speed':

@@ -11,11 +11,11 @@ import { Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { LogsPanel } from '../../features/logs/LogsPanel.tsx';
-import { type CalmPart, isPartShown, showPart, useCalmPart } from '../../state/calmParts.ts';
+import { type CalmPart, isCalmPartShown, showCalmPart, useIsCalmPartShown } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { usePage, usePageState } from '../../state/PageProvider.tsx';
-import { type LayoutName, present, useMediaQuery } from '../../state/roomStore.ts';
-import { openDialog, showTab, uiStore, useUi } from '../../state/uiStore.ts';
+import { type LayoutName, setPresenting, useMediaQuery } from '../../state/roomStore.ts';
+import { openDialog, showTab, uiStore, useUiState } from '../../state/uiStore.ts';
 import { MinimalTopBar } from '../BarParts.tsx';
 import { CalmFrame } from '../calm/CalmFrame.tsx';
 import { SelectionExplanation } from '../calm/Questions.tsx';
@@ -64,7 +64,7 @@ function GuidedTopBar({ head, more }: { head: GuidedHeader; more: readonly MenuE
           'separator',
           ...menu('runs'),
           ...menu('export').filter(({ action }) => action.id === 'share'),
-          { label: app.bar.present, shortcut: 'Shift P', run: () => present(true) },
+          { label: app.bar.present, shortcut: 'Shift P', run: () => setPresenting(true) },
           'separator',
           { label: calm.find, shortcut: 'Ctrl K', run: () => openDialog('palette') },
           { label: calm.everything.label, shortcut: 'Shift E', run: toggleFullLayout },
@@ -170,18 +170,18 @@ export function GuidedFrame({ layout, panels, label, scene, head, needs = allNee
   const known = useTemporaryPart('knows', knows, head.name);
   const lanes = useTemporaryPart('timeline', false, head.name) && !phone;
   const views = [...useAvailablePanels(panelsInDock(panels, 'right')), ...(phone ? panelsInDock(panels, 'time') : [])];
-  const tab = useUi(({ tabs }) => (phone && open && tabs.phone !== 'logs' ? tabs.phone : tabs.right));
+  const tab = useUiState(({ tabs }) => (phone && open && tabs.phone !== 'logs' ? tabs.phone : tabs.right));
   const view = findPanelOrFirst(views, tab);
   const viewName = view?.words(words).label ?? '';
   const more: MenuEntry[] = [
     ...(head.more ?? []),
     ...(needs.client && needs.tools ? [] : [{ label: words.told.allTools, checked: free, run: () => setFree(!free) }]),
     ...views.map((panel) => ({ label: panel.words(words).label, checked: open && panel === view, run: () => showSide(panel.id, phone) })),
-    ...(open && view?.id === 'logs' ? [{ ...words.calm.knows, checked: known, run: () => showPart('knows', !known) }] : []),
-    ...(phone ? [] : [{ label: words.app.panels.timeline.label, checked: lanes, run: () => showPart('timeline', !lanes) }]),
+    ...(open && view?.id === 'logs' ? [{ ...words.calm.knows, checked: known, run: () => showCalmPart('knows', !known) }] : []),
+    ...(phone ? [] : [{ label: words.app.panels.timeline.label, checked: lanes, run: () => showCalmPart('timeline', !lanes) }]),
   ];
   const opener = (
-    <Button look="quiet" onClick={() => showPart('logs')}>
+    <Button look="quiet" onClick={() => showCalmPart('logs')}>
       {viewName}
       <PanelRight size={15} aria-hidden />
     </Button>
@@ -238,7 +238,7 @@ export function GuidedFrame({ layout, panels, label, scene, head, needs = allNee
 function showSide(panel: string, phone: boolean): void {
   showTab('right', panel);
   if (phone) showTab('phone', 'logs');
-  showPart('logs', !phone);
+  showCalmPart('logs', !phone);
 }
 
 /**
@@ -247,11 +247,11 @@ function showSide(panel: string, phone: boolean): void {
  */
 function useTemporaryPart(part: CalmPart, shown: boolean, name: string): boolean {
   useLayoutEffect(() => {
-    const before = isPartShown(part);
-    showPart(part, shown);
-    return () => showPart(part, before);
+    const before = isCalmPartShown(part);
+    showCalmPart(part, shown);
+    return () => showCalmPart(part, before);
   }, [part, shown, name]);
-  return useCalmPart(part);
+  return useIsCalmPartShown(part);
 }
 
 /**
@@ -261,8 +261,8 @@ function useTemporaryPart(part: CalmPart, shown: boolean, name: string): boolean
 function useScene(scene: string, side: StepUiNeeds['side'], phone: boolean) {
   const page = usePage();
   const [freeIn, setFreeIn] = useState<string | null>(null);
-  const beside = useCalmPart('logs');
-  const instead = useUi(({ tabs }) => ![null, 'stage', 'inspector'].includes(tabs.phone));
+  const beside = useIsCalmPartShown('logs');
+  const instead = useUiState(({ tabs }) => ![null, 'stage', 'inspector'].includes(tabs.phone));
   const writes = usePageState((state) => state.tool === 'client');
   useLayoutEffect(() => {
     const { title } = page.first.store.getState();
@@ -271,17 +271,17 @@ function useScene(scene: string, side: StepUiNeeds['side'], phone: boolean) {
     showTab('phone', 'stage');
     if (special) showTab('right', side);
     // A link may have asked for a particular panel.
-    showPart('logs', !phone && (side !== null || (uiStore.getState().tabs.right ?? 'logs') !== 'logs'));
+    showCalmPart('logs', !phone && (side !== null || (uiStore.getState().tabs.right ?? 'logs') !== 'logs'));
     return () => {
       // Don't leave a special panel, such as the RaftOS lab's console, open for the next run.
       if (special && page.first.store.getState().title !== title) showTab('right', 'logs');
-      showPart('logs', false);
+      showCalmPart('logs', false);
     };
   }, [page, scene, side, phone]);
   useLayoutEffect(() => {
     if (!writes) return;
     if (phone) showTab('phone', 'logs');
-    else showPart('logs');
+    else showCalmPart('logs');
   }, [writes, phone]);
   return { open: phone ? instead : beside, free: freeIn === scene, setFree: (free: boolean) => setFreeIn(free ? scene : null) };
 }
@@ -296,7 +296,7 @@ function SidePanelView({ view, data, client, closes }: { view: Panel; data: bool
       {closes && (
         <header>
           <h2>{label}</h2>
-          <IconButton label={words.told.closeSide(label)} onClick={() => showPart('logs', false)}>
+          <IconButton label={words.told.closeSide(label)} onClick={() => showCalmPart('logs', false)}>
             <X size={16} aria-hidden />
           </IconButton>
         </header>
@@ -327,7 +327,7 @@ interface TextProps extends Pick<GuidedFrameProps, 'label' | 'panels' | 'childre
 function TextOrInspector({ label, panels, acts, size, children }: TextProps) {
   const words = useAllWords();
   const [inspector] = useAvailablePanels(panelsInDock(panels, 'over'));
-  const wanted = useUi((state) => state.tabs.phone === 'inspector');
+  const wanted = useUiState((state) => state.tabs.phone === 'inspector');
   useEffect(() => {
     if (wanted && inspector === undefined) showTab('phone', 'stage');
   }, [wanted, inspector]);

@@ -8,9 +8,9 @@ import { showsLesson, showsHomework } from '../../../session/facts/story/storyMo
 import { lazyComponent } from '../../components/lazyPart.tsx';
 import { StoryPage } from '../../features/story/StoryPage.tsx';
 import { useStory } from '../../features/story/StoryText.tsx';
-import { CalmPage } from '../../state/calmParts.ts';
+import { CalmPageContext } from '../../state/calmParts.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { goToMoment } from '../../state/storyWalk.ts';
+import { goToStoryMoment } from '../../state/storyWalk.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { panelsInDock } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
@@ -24,7 +24,11 @@ const GuidedLesson = lazyComponent(async () => (await import('./ToldLesson.tsx')
 export function GuidedLayout(place: GuidedLayoutProps) {
   const lesson = useClusterState(showsLesson);
   const task = useClusterState(showsHomework);
-  return <CalmPage value>{lesson ? <GuidedLesson {...place} /> : task ? <GuidedTask {...place} /> : <GuidedStory {...place} />}</CalmPage>;
+  return (
+    <CalmPageContext value>
+      {lesson ? <GuidedLesson {...place} /> : task ? <GuidedTask {...place} /> : <GuidedStory {...place} />}
+    </CalmPageContext>
+  );
 }
 
 function GuidedStory(place: GuidedLayoutProps) {
@@ -48,7 +52,7 @@ function GuidedStory(place: GuidedLayoutProps) {
         chapters: chapters.map((row) => ({
           label: words.chapter(row.letter, row.chapter.name),
           checked: row === open,
-          run: () => goToMoment(page, row.at),
+          run: () => goToStoryMoment(page, row.at),
         })),
       }}
       needs={{ side: sidePanelFor(story), data: true, acts: false, client: false, tools: false }}

@@ -7,8 +7,15 @@ import { stepUiNeeds } from '../../../session/lessons/practice.ts';
 import { LessonContent } from '../../features/lesson/LessonPanel.tsx';
 import { type LessonView, useLesson } from '../../features/lesson/useLesson.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
-import { useLessonMarks } from '../../state/pointing.ts';
-import { findOut, kindOf, playAgain, resetStep, useCard, usePhase } from '../../state/lessons/walk.ts';
+import { useLessonAnnotations } from '../../state/pointing.ts';
+import {
+  revealOutcome,
+  lessonKindOf,
+  replayLessonStep,
+  resetLessonStep,
+  useIsSummaryShown,
+  useQuestionPhase,
+} from '../../state/lessons/walk.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { GuidedFrame, type GuidedLayoutProps } from './ToldFrame.tsx';
 import { RunPlaybackBar, SegmentPlaybackBar } from './ToldStage.tsx';
@@ -24,8 +31,8 @@ function Step({ place, view }: { place: GuidedLayoutProps; view: LessonView }) {
   const words = useLessonWords();
   const { label } = useWords().app.panels.lesson;
   const { lesson, at, step } = view;
-  const card = useCard(lesson.id);
-  const kind = kindOf(lesson.id);
+  const card = useIsSummaryShown(lesson.id);
+  const kind = lessonKindOf(lesson.id);
   const needs = useMemo(() => stepUiNeeds(lesson, at), [lesson, at]);
   // In a challenge or a find-the-bug exercise, showing only some panels would hint at where to look.
   const free = kind === 'challenge' && needs.acts;
@@ -39,7 +46,7 @@ function Step({ place, view }: { place: GuidedLayoutProps; view: LessonView }) {
         name: lesson.name,
         at: card ? lesson.steps.length : at,
         of: lesson.steps.length,
-        more: card ? [] : [{ label: words.reset, run: () => void resetStep(page, lesson, at) }],
+        more: card ? [] : [{ label: words.reset, run: () => void resetLessonStep(page, lesson, at) }],
       }}
       needs={free ? { ...needs, data: true, client: true, tools: true } : kind === 'bug' ? { ...needs, side: 'logs', data: true } : needs}
       knows={kind === 'bug'}
@@ -54,14 +61,14 @@ function Step({ place, view }: { place: GuidedLayoutProps; view: LessonView }) {
 function StepPlaybackBar({ view: { lesson, at, step } }: { view: LessonView }) {
   const page = usePage();
   const words = useLessonWords();
-  const asks = usePhase(lesson.id, at) === 'asks' && step.kind === 'predict';
+  const asks = useQuestionPhase(lesson.id, at) === 'asks' && step.kind === 'predict';
   const playing = usePageState((state) => state.playing);
   const over = useClusterState((state) => nextStoryStop(state) === null);
-  const rules = useLessonMarks()?.rules ?? [];
+  const rules = useLessonAnnotations()?.rules ?? [];
   const moments = useClusterState(({ events }) => keepMomentsThatOccurred(rules, events), 'shallow');
   const instead = asks
-    ? { children: words.justWatch, icon: <Play size={13} fill="currentColor" />, onClick: () => void findOut(page, lesson, at) }
-    : { children: words.again, icon: <RotateCcw size={14} />, onClick: () => playAgain(page) };
+    ? { children: words.justWatch, icon: <Play size={13} fill="currentColor" />, onClick: () => void revealOutcome(page, lesson, at) }
+    : { children: words.again, icon: <RotateCcw size={14} />, onClick: () => replayLessonStep(page) };
   return (
     <SegmentPlaybackBar
       instead={!playing && (asks || over) ? instead : null}

@@ -27,10 +27,10 @@ import { BranchMenu, SpeedControl } from '../../features/transport/Transport.tsx
 import { usePlayButtonAction } from '../../features/transport/usePlaying.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { hurry, toggleOrAgain } from '../../state/storyWalk.ts';
+import { skipToOutcome, togglePlayOrRestart } from '../../state/storyWalk.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { showTab } from '../../state/uiStore.ts';
-import { useBox } from '../../state/useBox.ts';
+import { useElementSize } from '../../state/useBox.ts';
 import { MoreToolsMenu } from '../panelParts.tsx';
 import { pickQuickActions } from './shownActions.ts';
 import frameStyles from './ToldFrame.module.css';
@@ -53,7 +53,7 @@ export function GuidedStage({ acts, tools, onWrite, corner }: GuidedStageProps) 
   const page = usePage();
   // A click that skips to a question's outcome must not select anything, or the inspector would cover the text.
   const skip = (): void => {
-    if (hurry(page)) page.first.select(null);
+    if (skipToOutcome(page)) page.first.select(null);
   };
   return (
     <div className={frameStyles.stage}>
@@ -192,7 +192,7 @@ function PlayButton({ instead = null }: { instead?: ButtonProps | null }) {
   const props = instead ?? {
     icon: <Icon size={13} fill="currentColor" />,
     disabledReason: does === 'off' ? words.atEnd : null,
-    onClick: () => toggleOrAgain(page),
+    onClick: () => togglePlayOrRestart(page),
     children: does === 'pause' ? words.pause : words.play,
   };
   return <Button className={styles.play} {...props} />;
@@ -225,7 +225,7 @@ interface SegmentPlaybackProps {
 export function SegmentPlaybackBar({ instead, moments }: SegmentPlaybackProps) {
   const cluster = useCluster();
   const marks = useRef<HTMLDivElement>(null);
-  const width = useBox(marks)?.width ?? 0;
+  const width = useElementSize(marks)?.width ?? 0;
   const end = useClusterState(({ story }) => story?.end ?? null);
   const span = useClusterState(
     (state) => miniTimelineRange(timelineOf(cluster), recordedEndPosition(state), cursorAxisPosition(state, state.frame.time)),

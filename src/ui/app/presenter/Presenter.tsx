@@ -15,17 +15,24 @@ import { useLesson } from '../../features/lesson/useLesson.ts';
 import type { MatrixSizes } from '../../features/logs/geometry.ts';
 import { useStory } from '../../features/story/StoryText.tsx';
 import { VirtualTimeDisplay } from '../../features/transport/Transport.tsx';
-import { useDesk } from '../../state/editor/desk.ts';
-import { focusUnseen } from '../../state/focus.ts';
+import { useEditorState } from '../../state/editor/desk.ts';
+import { focusWithoutRing } from '../../state/focus.ts';
 import { useAllWords, useLessonWords, usePresenterWords, useWords } from '../../state/language.tsx';
-import { useCard, usePhase } from '../../state/lessons/walk.ts';
+import { useIsSummaryShown, useQuestionPhase } from '../../state/lessons/walk.ts';
 import { ClusterProvider, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { questionOf, useVotes } from '../../state/presenting/hands.ts';
-import { type Notes, roomEnd, type RoomEnd } from '../../state/presenting/notesLine.ts';
-import { beginTalk, endTalk, lessonAhead, perform, pressKey, useTalk } from '../../state/presenting/talk.ts';
-import { useNodesFrame } from '../../state/timelineStore.ts';
+import { pollKeyOf, usePolls } from '../../state/presenting/hands.ts';
+import { type SpeakerNotesContent, openPresenterEndpoint, type PresenterEndpoint } from '../../state/presenting/notesLine.ts';
+import {
+  beginPresentation,
+  endPresentation,
+  nextLessonInLecture,
+  performPresenterAction,
+  handlePresenterKey,
+  usePresentationState,
+} from '../../state/presenting/talk.ts';
+import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import { uiStore } from '../../state/uiStore.ts';
-import { useBox } from '../../state/useBox.ts';
+import { useElementSize } from '../../state/useBox.ts';
 import { panelsInDock, type Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import { ClusterStatusSummary } from '../TopBar.tsx';
@@ -99,11 +106,11 @@ const [TERM, HEAD, GAP] = [20, 92, 3];
 /** Renders the logs as stored on disk. The leader's view of them is too much detail for a lecture. */
 function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: LogParts }) {
   const words = useWords().app.panels.logs;
-  const frame = useNodesFrame();
+  const frame = useFrameIgnoringTimers();
   const place = useRef<HTMLElement>(null);
   const { base, last, hasSnapshot } = axisOf(frame.nodes);
   const count = frame.nodes.length;
-  const width = (useBox(place)?.width ?? 0) - 2 * PADDING;
+  const width = (useElementSize(place)?.width ?? 0) - 2 * PADDING;
   const columns = last - base + (hasSnapshot ? 1 : 0);
   const dense = count > MAX_TWO_LINE_ROWS;
   const wide = cellWidth(width, columns, false);
@@ -136,17 +143,17 @@ export function Presenter({ panels }: PresenterProps) {
   const root = useRef<HTMLDivElement>(null);
   const { slide, told } = usePresentedContent();
   const second = usePageState((state) => state.second);
-  const blank = useTalk((state) => state.blank);
+  const blank = usePresentationState((state) => state.blank);
   const lit = useSpotlight(slide, words);
   const openNotes = usePresenterControls(slide, told);
   const hasCode = useClusterState(({ setup }) => setup.cluster.code !== undefined);
-  const showsCourse = useDesk(({ rail }) => rail === 'rule' || rail === 'course' || rail === 'holdOut') && hasCode;
+  const showsCourse = useEditorState(({ rail }) => rail === 'rule' || rail === 'course' || rail === 'holdOut') && hasCode;
   const isEmpty = slide.title === null && slide.text.length === 0;
   useEffect(() => {
-    beginTalk(page);
-    if (root.current !== null) focusUnseen(root.current);
+    beginPresentation(page);
+    if (root.current !== null) focusWithoutRing(root.current);
     // Overlay pages such as the library use the normal scale, so opening one ends the presentation.
-    return uiStore.subscribe(({ over }) => over !== null && endTalk());
+    return uiStore.subscribe(({ overlayPage }) => overlayPage !== null && endPresentation());
   }, [page]);
   return (
     <div
@@ -166,16 +173,16 @@ export function Presenter({ panels }: PresenterProps) {
           <ClusterStatusSummary short />
           <VirtualTimeDisplay />
         </div>
-        <IconButton label={words.previous} shortcut="PgUp" onClick={() => perform(page, 'previous')}>
+        <IconButton label={words.previous} shortcut="PgUp" onClick={() => performPresenterAction(page, 'previous')}>
           <ChevronLeft size={16} />
         </IconButton>
-        <IconButton label={words.next} shortcut="PgDn" onClick={() => perform(page, 'next')}>
+        <IconButton label={words.next} shortcut="PgDn" onClick={() => performPresenterAction(page, 'next')}>
           <ChevronRight size={16} />
         </IconButton>
         <IconButton label={words.notes} shortcut="N" onClick={openNotes}>
           <NotebookText size={15} />
         </IconButton>
-        <IconButton label={words.leave} shortcut="Esc" onClick={endTalk}>
+        <IconButton label={words.leave} shortcut="Esc" onClick={endPresentation}>
           <X size={16} />
         </IconButton>
       </header>
@@ -195,7 +202,7 @@ export function Presenter({ panels }: PresenterProps) {
       </main>
       {!isEmpty && <SlideView slide={slide} />}
       {blank && (
-        <button type="button" className={styles.blank} onClick={() => perform(page, 'blank')}>
+        <button type="button" className={styles.blank} onClick={() => performPresenterAction(page, 'blank')}>
           <span className="spoken">{words.blank}</span>
         </button>
       )}
@@ -233,15 +240,15 @@ function useLessonContent(): PresentedContent | null {
   const view = useLesson();
   const [lesson, at, step] = [view?.lesson ?? null, view?.at ?? 0, view?.step ?? null];
   const id = lesson?.id ?? '';
-  const phase = usePhase(id, at);
-  const card = useCard(id);
-  const asked = useTalk((state) => state.asked);
-  const began = useTalk((state) => state.began);
-  const plan = useTalk((state) => state.plan);
-  const votes = useVotes(questionOf(id, at));
+  const phase = useQuestionPhase(id, at);
+  const card = useIsSummaryShown(id);
+  const asked = usePresentationState((state) => state.asked);
+  const began = usePresentationState((state) => state.began);
+  const plan = usePresentationState((state) => state.plan);
+  const votes = usePolls(pollKeyOf(id, at));
   return useMemo(() => {
     if (lesson === null || step === null) return null;
-    const room = { phase, card, asked, votes, began, plan, ahead: lessonAhead(lesson.id, plan)?.name ?? null };
+    const room = { phase, card, asked, votes, began, plan, ahead: nextLessonInLecture(lesson.id, plan)?.name ?? null };
     const both = { lesson: words, presenter: around };
     return { slide: buildLessonSlide({ lesson, at, step }, room, both), told: buildLessonNotes({ lesson, at, step }, room, both) };
   }, [lesson, at, step, phase, card, asked, votes, began, plan, words, around]);
@@ -252,7 +259,7 @@ function useLessonContent(): PresentedContent | null {
  * to dim.
  */
 function useSpotlight({ title, text }: Slide, { entries }: PresenterWords): string | null {
-  const on = useTalk((state) => state.spotlight);
+  const on = usePresentationState((state) => state.spotlight);
   const nodes = useClusterState(({ frame }) => frame.nodes.map(({ id }) => id).join('\n'));
   const caption = [title ?? '', ...text].join(' ');
   return useMemo(() => {
@@ -279,8 +286,8 @@ function notesChannelId(): string {
 function usePresenterControls({ title }: Slide, told: StepSpeakerNotes): () => void {
   const page = usePage();
   const words = usePresenterWords();
-  const line = useRef<RoomEnd | null>(null);
-  const shown = useRef<Notes | null>(null);
+  const line = useRef<PresenterEndpoint | null>(null);
+  const shown = useRef<SpeakerNotesContent | null>(null);
   const id = useRef('');
   const openNotes = useCallback(() => {
     const address = new URL(location.href);
@@ -293,7 +300,7 @@ function usePresenterControls({ title }: Slide, told: StepSpeakerNotes): () => v
   useLayoutEffect(() => {
     id.current = notesChannelId();
     const open = (): void => {
-      line.current = roomEnd(id.current, (key) => pressKey(page, key, openNotes));
+      line.current = openPresenterEndpoint(id.current, (key) => handlePresenterKey(page, key, openNotes));
       if (shown.current !== null) line.current.show(shown.current);
     };
     const close = (): void => {
@@ -303,7 +310,7 @@ function usePresenterControls({ title }: Slide, told: StepSpeakerNotes): () => v
     open();
     const stop = new AbortController();
     // Capture keys before the page's own shortcuts, so that a stray key press can't crash a node during a lecture.
-    window.addEventListener('keydown', (event) => onKey(event, (key) => pressKey(page, key, openNotes)), {
+    window.addEventListener('keydown', (event) => onKey(event, (key) => handlePresenterKey(page, key, openNotes)), {
       capture: true,
       signal: stop.signal,
     });
@@ -316,8 +323,8 @@ function usePresenterControls({ title }: Slide, told: StepSpeakerNotes): () => v
     };
   }, [page, openNotes]);
 
-  const blank = useTalk((state) => state.blank);
-  const began = useTalk((state) => state.began);
+  const blank = usePresentationState((state) => state.blank);
+  const began = usePresentationState((state) => state.began);
   const since = useRef({ moment: '', at: 0 });
   const notes = JSON.stringify({ ...told, title, blank, began });
   useEffect(() => {

@@ -10,10 +10,10 @@ import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import { usePresenterWords } from '../../state/language.tsx';
-import { useGhosts, useRevealed } from '../../state/lessons/walk.ts';
+import { useGoalPreviews, useRevealAnnotations } from '../../state/lessons/walk.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { countHands, questionOf, useVotes, voteNow } from '../../state/presenting/hands.ts';
-import { perform, useTalk } from '../../state/presenting/talk.ts';
+import { setHandCount, pollKeyOf, usePolls, currentPoll } from '../../state/presenting/hands.ts';
+import { performPresenterAction, usePresentationState } from '../../state/presenting/talk.ts';
 import type { SlideAside, Slide } from './slide.ts';
 import styles from './SlideView.module.css';
 
@@ -29,9 +29,9 @@ interface AnswersToCountProps {
  */
 function useHands(back: 0 | 1 = 0): { readonly question: string; readonly hands: readonly number[]; readonly all: number } {
   const lesson = useLesson();
-  const began = useTalk((state) => state.began);
-  const question = questionOf(lesson?.lesson.id ?? '', (lesson?.at ?? 0) - back);
-  const hands = voteNow(useVotes(question), began)?.hands ?? [];
+  const began = usePresentationState((state) => state.began);
+  const question = pollKeyOf(lesson?.lesson.id ?? '', (lesson?.at ?? 0) - back);
+  const hands = currentPoll(usePolls(question), began)?.hands ?? [];
   return { question, hands, all: hands.reduce((sum, each) => sum + each, 0) };
 }
 
@@ -39,11 +39,11 @@ function useHands(back: 0 | 1 = 0): { readonly question: string; readonly hands:
 function AnswersToCount({ answers, right }: AnswersToCountProps) {
   const words = usePresenterWords();
   const { question, hands } = useHands();
-  const began = useTalk((state) => state.began);
-  const counting = useTalk((state) => state.counting);
+  const began = usePresentationState((state) => state.began);
+  const counting = usePresentationState((state) => state.counting);
   const maxHands = Math.max(1, ...hands);
   const count = (answer: number, by: number): void =>
-    countHands(question, { answer, of: answers.length, began }, (hands[answer] ?? 0) + by);
+    setHandCount(question, { answer, of: answers.length, began }, (hands[answer] ?? 0) + by);
   return (
     <ul className={styles.answers} data-many={answers.length > 4 || undefined}>
       {answers.map((text, i) => {
@@ -85,7 +85,7 @@ function PollSummary({ right, back = 0 }: { right: AnswersToCountProps['right'];
   if (right !== null) return all > 0 && <p className={styles.hands}>{words.rightHands(hands[right] ?? 0, all)}</p>;
   return (
     <p className={styles.hands}>
-      <Button onClick={() => perform(page, 'next')}>{words.reveal}</Button>
+      <Button onClick={() => performPresenterAction(page, 'next')}>{words.reveal}</Button>
       <span>{all > 0 ? words.hands(all) : words.howToCount}</span>
     </p>
   );
@@ -138,7 +138,7 @@ function SlideAsideView({ beside }: { beside: SlideAside }) {
 function Rules({ step }: { step: RevealStep }) {
   const rules = useMemo(() => evaluateRevealedRules(step), [step]);
   const gone = useMemo(() => findRemovedEntries(step), [step]);
-  useRevealed(rules, gone);
+  useRevealAnnotations(rules, gone);
   return (
     <ol className={styles.rules}>
       {rules.map(({ event, left, sign, right, names, so, cites }) => (
@@ -163,7 +163,7 @@ function Goals({ step }: { step: TaskStep }) {
     useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, conditionContextOf(state))))),
   ) as GoalStatus[];
   const wanted = useMemo(() => step.goals.map(({ when }) => when), [step]);
-  useGhosts(
+  useGoalPreviews(
     wanted,
     goals.every(({ reached }) => reached),
   );

@@ -9,10 +9,10 @@ import type { LessonWords, PresenterWords, Words } from '../../../i18n/catalogue
 import { plainText } from '../../../i18n/text.ts';
 import type { LessonView } from '../../features/lesson/useLesson.ts';
 import type { StoryView } from '../../features/story/StoryText.tsx';
-import type { Phase } from '../../state/lessons/walk.ts';
-import { choicesOf, type HandsChoice, rightChoice, type ShowOfHands, voteNow } from '../../state/presenting/hands.ts';
-import type { NotedAnswer, Notes } from '../../state/presenting/notesLine.ts';
-import { isAsking } from '../../state/presenting/talk.ts';
+import type { QuestionPhase } from '../../state/lessons/walk.ts';
+import { pollOptionsOf, type PollOption, correctOptionIndex, type ShowOfHands, currentPoll } from '../../state/presenting/hands.ts';
+import type { ExpectedAnswer, SpeakerNotesContent } from '../../state/presenting/notesLine.ts';
+import { isQuestionShown } from '../../state/presenting/talk.ts';
 
 export interface Slide {
   /** The heading, in the largest type. Null if the slide has only text. */
@@ -36,7 +36,7 @@ export interface SlideWords {
 
 /** How far the presentation has advanced within a lesson step. */
 export interface SlideProgress {
-  readonly phase: Phase;
+  readonly phase: QuestionPhase;
   readonly card: boolean;
   /** The id of the question whose introduction is over, so that the question itself is shown. Null if there is none. */
   readonly asked: string | null;
@@ -49,14 +49,18 @@ export function buildLessonSlide({ lesson, at, step }: LessonView, { phase, card
   switch (step.kind) {
     case 'predict':
       if (phase === 'told') return outcomeSlide(step, words);
-      return phase === 'plays' || isAsking(lesson.id, at, step, asked)
+      return phase === 'plays' || isQuestionShown(lesson.id, at, step, asked)
         ? questionSlide(step, words)
         : { title: null, text: [step.words], beside: null };
     case 'reveal': {
       const question = lesson.steps[at - 1];
       if (question?.kind !== 'predict') return { title: step.title, text: [], beside: null };
       if (phase === 'plays') return questionSlide(question, words);
-      return { title: step.title, text: [correctAnswerFeedback(question)], beside: { is: 'rules', step, right: rightChoice(question) } };
+      return {
+        title: step.title,
+        text: [correctAnswerFeedback(question)],
+        beside: { is: 'rules', step, right: correctOptionIndex(question) },
+      };
     }
     case 'do':
       return { title: step.title, text: [step.words], beside: { is: 'goals', step } };
@@ -70,14 +74,14 @@ function questionSlide(step: PredictStep, words: SlideWords): Slide {
   return {
     title: step.question,
     text: orderOf(step, words),
-    beside: { is: 'answers', answers: choicesOf(step).map((choice) => formatChoice(choice, step, words)), right: null },
+    beside: { is: 'answers', answers: pollOptionsOf(step).map((choice) => formatChoice(choice, step, words)), right: null },
   };
 }
 
 function outcomeSlide(step: PredictStep, words: SlideWords): Slide {
   const { title, beside } = questionSlide(step, words);
   const text = [correctAnswerFeedback(step), ...(step.after === null ? [] : [step.after])];
-  return { title, text, beside: beside?.is === 'answers' ? { ...beside, right: rightChoice(step) } : beside };
+  return { title, text, beside: beside?.is === 'answers' ? { ...beside, right: correctOptionIndex(step) } : beside };
 }
 
 /** Returns a line that labels the numbers of an answer, if an answer has more than one. */
@@ -85,7 +89,7 @@ function orderOf({ asks }: PredictStep, { presenter }: SlideWords): readonly str
   return asks.by === 'numbers' && asks.numbers.length > 1 ? [presenter.order(asks.numbers.map(({ label }) => label))] : [];
 }
 
-function formatChoice(choice: HandsChoice, { asks }: PredictStep, { lesson, presenter }: SlideWords): string {
+function formatChoice(choice: PollOption, { asks }: PredictStep, { lesson, presenter }: SlideWords): string {
   if (choice === null) return presenter.somethingElse;
   if (choice.by === 'choice') return (asks.by === 'choice' ? asks.options[choice.option]?.text : null) ?? '';
   if (choice.by === 'node') return choice.node ?? lesson.nobody;
@@ -110,7 +114,10 @@ export function buildStorySlide({ story, place, open, ended }: StoryView, { stor
 // The functions below build the speaker notes: what to say, which answers to expect, the vote counts and the schedule.
 
 /** The fields of the speaker notes that depend on the current lesson step or story chapter. */
-export type StepSpeakerNotes = Pick<Notes, 'name' | 'say' | 'answers' | 'advice' | 'votes' | 'moments' | 'at' | 'next' | 'plan'>;
+export type StepSpeakerNotes = Pick<
+  SpeakerNotesContent,
+  'name' | 'say' | 'answers' | 'advice' | 'votes' | 'moments' | 'at' | 'next' | 'plan'
+>;
 
 interface PresentationProgress extends SlideProgress {
   readonly votes: readonly ShowOfHands[];
@@ -155,12 +162,12 @@ function stepTitle(step: CourseLesson['steps'][number], { lesson }: SlideWords):
 }
 
 /** Returns the answers that students are likely to give, each with its feedback. */
-function expectedAnswers(step: PredictStep, words: SlideWords): readonly NotedAnswer[] {
+function expectedAnswers(step: PredictStep, words: SlideWords): readonly ExpectedAnswer[] {
   const right = correctAnswerOf(step);
-  const place = rightChoice(step);
+  const place = correctOptionIndex(step);
   // No anticipated mistake is an empty list, so this answer gets the default feedback.
   const other = { by: 'numbers', numbers: [] } as const;
-  return choicesOf(step).map((choice, i) => ({
+  return pollOptionsOf(step).map((choice, i) => ({
     mark: String(i + 1),
     text: formatChoice(choice, step, words),
     heard: feedbackForAnswer(step, choice ?? other, right),
@@ -176,10 +183,10 @@ const DISCUSS = { from: 0.3, to: 0.7 } as const;
 
 function advise(step: PredictStep, { votes, began }: PresentationProgress, { presenter }: SlideWords): string {
   const { advice } = presenter.teacher;
-  const hands = voteNow(votes, began)?.hands ?? [];
+  const hands = currentPoll(votes, began)?.hands ?? [];
   const all = hands.reduce((sum, each) => sum + each, 0);
   if (all === 0) return advice.vote;
-  const share = (hands[rightChoice(step)] ?? 0) / all;
+  const share = (hands[correctOptionIndex(step)] ?? 0) / all;
   if (share < DISCUSS.from) return advice.explain;
   return share <= DISCUSS.to ? advice.discuss : advice.goOn;
 }

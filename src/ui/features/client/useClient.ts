@@ -8,8 +8,8 @@ import { type OperationsFrame, automaticRequestIds } from '../../../session/cont
 import type { RequestRecord } from '../../../trace/event.ts';
 import { toRequestCommand, validateDictCommand } from '../../../trace/request.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
-import { bringPart } from '../../state/calmParts.ts';
-import { answerTo } from '../../state/clusterActs.ts';
+import { autoOpenCalmPart } from '../../state/calmParts.ts';
+import { waitForReply } from '../../state/clusterActs.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 
 /** The requests that the user has sent by hand, and the operations for sending more. */
@@ -51,11 +51,11 @@ const MAX_REDIRECTS = 4;
  * returns true (paper §8). Follows at most `MAX_REDIRECTS` redirects.
  */
 export async function sendWithRedirects(cluster: Cluster, to: NodeId, asked: ClientRequest, shouldFollow: () => boolean): Promise<void> {
-  bringPart('logs');
+  autoOpenCalmPart('logs');
   let next: NodeId | null = to;
   for (let hops = 0; next !== null && hops <= MAX_REDIRECTS; hops += 1) {
     const result = await cluster.command(toRequestCommand(asked, next));
-    const answer = result === null ? null : await answerTo(cluster, result);
+    const answer = result === null ? null : await waitForReply(cluster, result);
     next = answer !== null && shouldFollow() ? leaderNamedIn(answer) : null;
   }
 }

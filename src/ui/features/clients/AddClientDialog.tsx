@@ -14,8 +14,8 @@ import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { NumberField, RangeField, type ValidationMessages, Switch } from '../../components/Field.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
-import { type FormRemark, FormRemarks, type NumberBounds, type TextRange } from '../../state/formDrafts.ts';
-import { pageTranslation, useAskedWords, useWords } from '../../state/language.tsx';
+import { type FormFieldError, FormValidator, type NumberBounds, type RangeInput } from '../../state/formDrafts.ts';
+import { pageTranslation, useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
 import styles from './AddClientDialog.module.css';
@@ -45,7 +45,7 @@ const remarksOn = ({ errors, warnings }: ClientFormValidation, field: ClientFiel
 /** Lets the user configure an automatic client (its workload and its timing) and start it. */
 export function AddClientDialog({ onClose }: { onClose: () => void }) {
   const { forms } = useWords();
-  const { clients } = useAskedWords();
+  const { clients } = useOnDemandWords();
   const { form: words, add } = clients;
   const cluster = useCluster();
   const { frame } = cluster.store.getState();
@@ -88,7 +88,7 @@ export function AddClientDialog({ onClose }: { onClose: () => void }) {
 
 /** Renders the fields for the client's name, its writes and reads, and whether it uses a session. */
 function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
-  const words = useAskedWords().clients.form;
+  const words = useOnDemandWords().clients.form;
   return (
     <div className={styles.part}>
       <TextField {...words.name} value={form.name} remarks={remarksOn(checked, 'name')} onChange={(name) => change({ name })} />
@@ -132,7 +132,7 @@ function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
 }
 
 function ReadModeDescription({ reads }: { reads: ClientFormValues['reads'] }) {
-  const words = useAskedWords().clients.form;
+  const words = useOnDemandWords().clients.form;
   const id = ruleByReadMode[reads];
   if (id === null) return <p className={styles.sentence}>{words.onlyWrites}</p>;
   const rule = ruleDescriptions[id];
@@ -145,7 +145,7 @@ function ReadModeDescription({ reads }: { reads: ClientFormValues['reads'] }) {
 
 /** Renders the fields for the client's think time and timeout, and for the latency and loss of its link to the nodes. */
 function TimingFields({ form, checked, change }: ClientFormPartProps) {
-  const words = useAskedWords().clients.form;
+  const words = useOnDemandWords().clients.form;
   return (
     <div className={styles.part}>
       <RangeField
@@ -220,8 +220,8 @@ export interface ClientFormValues {
   /** The read mode, or `'never'` for a client that only writes. */
   readonly reads: ReadMode | 'never';
   readonly session: boolean;
-  readonly think: TextRange;
-  readonly latency: TextRange;
+  readonly think: RangeInput;
+  readonly latency: RangeInput;
   readonly timeout: string;
   /** Message loss, in percent. */
   readonly loss: string;
@@ -233,14 +233,14 @@ export type ClientField = keyof ClientFormValues;
 export interface ClientFormValidation {
   /** The parsed settings, or null if there are errors. */
   readonly settings: ClientSettings | null;
-  readonly errors: readonly FormRemark<ClientField>[];
+  readonly errors: readonly FormFieldError<ClientField>[];
   /** Remarks on values that are allowed but probably unintended. */
-  readonly warnings: readonly FormRemark<ClientField>[];
+  readonly warnings: readonly FormFieldError<ClientField>[];
 }
 
 const MS_BOUNDS: NumberBounds = { low: 0, high: 60_000, whole: false, unit: ' ms' };
 const MAX_KEY_LENGTH = 256;
-const range = ([low, high]: readonly [number, number]): TextRange => ({ low: String(low), high: String(high) });
+const range = ([low, high]: readonly [number, number]): RangeInput => ({ low: String(low), high: String(high) });
 
 /** Returns the form with default values and an unused client name. */
 export function defaultClientForm(frame: Pick<Frame, 'clients'>): ClientFormValues {
@@ -270,7 +270,7 @@ export function validateClientForm(
   { clients }: Pick<Frame, 'clients'>,
   { forms, clients: { form: words } }: Pick<Words, 'forms'> & Pick<OnDemandWords, 'clients'>,
 ): ClientFormValidation {
-  const remarks = new FormRemarks<ClientField>(forms);
+  const remarks = new FormValidator<ClientField>(forms);
   const name = form.name.trim();
   const acting = clients.some(({ id, phase }) => id === name && phase !== 'stopped');
   const key = form.key.trim();
@@ -286,7 +286,7 @@ export function validateClientForm(
     remarks.errors.push({ field: 'think', text: words.standsStill });
   }
   const { errors } = remarks;
-  const warnings: FormRemark<ClientField>[] = [];
+  const warnings: FormFieldError<ClientField>[] = [];
   if (timeoutMs <= 2 * latencyMs[1]) {
     warnings.push({ field: 'timeout', text: words.alwaysLate(2 * latencyMs[1]) });
   }

@@ -7,12 +7,12 @@ import type { ClientActor, ClientOperation } from '../../../trace/client.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { reachedByKeyboard } from '../../state/focus.ts';
-import { useAskedWords } from '../../state/language.tsx';
-import { useMotion } from '../../state/motion.ts';
+import { useOnDemandWords } from '../../state/language.tsx';
+import { useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { pointIn } from '../../state/pointing.ts';
-import { showOperation, useUi } from '../../state/uiStore.ts';
-import { useBox } from '../../state/useBox.ts';
+import { pointerPositionIn } from '../../state/pointing.ts';
+import { selectClientOperation, useUiState } from '../../state/uiStore.ts';
+import { useElementSize } from '../../state/useBox.ts';
 import styles from './ClientLanes.module.css';
 
 const HEADER_WIDTH = 76;
@@ -24,9 +24,9 @@ const RIGHT_MARGIN = 12;
 
 /** Renders one lane per client, with the current time at the right edge. The lanes scroll with the clock. */
 export function ClientLanes({ span }: { span: WindowSpan }) {
-  const words = useAskedWords().clients;
+  const words = useOnDemandWords().clients;
   const field = useRef<HTMLDivElement>(null);
-  const box = useBox(field);
+  const box = useElementSize(field);
   const clients = useClusterState((state) => state.frame.clients);
   const operations = useClusterState((state) => state.frame.operations);
   const width = Math.max(60, (box?.width ?? 0) - HEADER_WIDTH - RIGHT_MARGIN);
@@ -69,7 +69,7 @@ function ScrollingLanes({
   height: number;
   lanes: readonly (readonly ClientOperation[])[];
 }) {
-  const { labels } = useAskedWords().clients;
+  const { labels } = useOnDemandWords().clients;
   const now = useClusterState((state) => state.frame.time);
   const events = useClusterState((state) => state.events);
   const until = useClusterState((state) => state.frame.eventCount);
@@ -82,7 +82,7 @@ function ScrollingLanes({
     events,
     until,
   );
-  useMotion(
+  useClockAnimation(
     (time) => group.current?.setAttribute('transform', `translate(${(-((time - now) / span) * width).toFixed(2)} 0)`),
     width / span,
   );
@@ -128,9 +128,9 @@ function Lane({
   scale: TimeScale;
   tries: ReadonlyMap<ClientOperation, readonly RequestAttempt[]>;
 }) {
-  const chosen = useUi((state) => state.operation);
+  const chosen = useUiState((state) => state.operation);
   const pick = (bar: OperationBarLayout | null): void => {
-    if (bar !== null) showOperation({ client: bar.operation.client, number: bar.operation.number });
+    if (bar !== null) selectClientOperation({ client: bar.operation.client, number: bar.operation.number });
   };
   return (
     <g transform={`translate(0 ${top})`}>
@@ -140,7 +140,7 @@ function Lane({
         height={LANE_HEIGHT}
         className={styles.lane}
         onClick={(event) => {
-          pick(findNearestBar(bars, pointIn(event.currentTarget, event).x - scale.width));
+          pick(findNearestBar(bars, pointerPositionIn(event.currentTarget, event).x - scale.width));
         }}
       />
       <line x1={-scale.width} x2={scale.width * 2} y1={BAR.top + BAR.height / 2} y2={BAR.top + BAR.height / 2} className={styles.rest} />
@@ -172,7 +172,7 @@ interface OperationBarProps {
 function OperationBar({ bar, scale, tries, chosen, tabbable, onPick }: OperationBarProps) {
   const { operation, x, width, label } = bar;
   const { number, outcome, asks } = operation;
-  const spoken = useAskedWords().clients.interval(operation);
+  const spoken = useOnDemandWords().clients.interval(operation);
   const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
     // A clicked bar keeps the focus without showing it. In that case, leave the keys to the page's shortcuts.
     if (!reachedByKeyboard(event.currentTarget)) return;
@@ -235,7 +235,7 @@ function neighbour(interval: SVGGElement, step: number): SVGGElement | null {
 
 /** Renders a lane's header: the client's name, whether it uses a session, and a button that stops it. */
 function LaneHead({ client, top, height, width }: { client: ClientActor; top: number; height: number; width: number }) {
-  const words = useAskedWords().clients;
+  const words = useOnDemandWords().clients;
   const cluster = useCluster();
   const { id, phase, settings } = client;
   const stopped = phase === 'stopped';

@@ -6,16 +6,16 @@ import { attemptsByOperation, type RequestAttempt } from '../../../session/facts
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { stopClients } from '../../state/clusterActs.ts';
-import { useAskedWords } from '../../state/language.tsx';
+import { useOnDemandWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { openDialog, useUi } from '../../state/uiStore.ts';
+import { openDialog, useUiState } from '../../state/uiStore.ts';
 import { ClientLanes, windowSpansMs, type WindowSpan } from './ClientLanes.tsx';
 import styles from './ClientsPanel.module.css';
 
 /** Shows the selected operation: its request, each attempt with the node it went to, and the reply. */
 function OperationDetail() {
-  const words = useAskedWords().clients;
-  const chosen = useUi((state) => state.operation);
+  const words = useOnDemandWords().clients;
+  const chosen = useUiState((state) => state.operation);
   const operation = useClusterState(({ frame }) =>
     frame.operations.list.find(({ client, number }) => client === chosen?.client && number === chosen.number),
   );
@@ -56,7 +56,7 @@ function OperationDetail() {
 }
 
 function AttemptRow({ of }: { of: RequestAttempt }) {
-  const words = useAskedWords().clients;
+  const words = useOnDemandWords().clients;
   const { attempt, node, sentAt, sentBy, endedAt, outcome } = of;
   const cluster = useCluster();
   return (
@@ -89,7 +89,7 @@ function formatSeconds(time: number): string {
  * below the lanes.
  */
 export function ClientsPanel({ manualRequests }: { manualRequests: ReactNode }) {
-  const words = useAskedWords().clients;
+  const words = useOnDemandWords().clients;
   const page = usePage();
   const cluster = useCluster();
   const [span, setSpan] = useState<WindowSpan>(2000);

@@ -7,9 +7,16 @@ import { clusterOptionTable } from '../../../session/facts/optionBook.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { ClusterOptionField, Switch } from '../../components/Field.tsx';
-import { draftOf, draftValue, FormRemarks, type OptionDraft, type OptionKey, optionsOfDraft } from '../../state/formDrafts.ts';
-import { pageTranslation, useAskedWords, useWords } from '../../state/language.tsx';
-import { openOffered } from '../../state/offered.ts';
+import {
+  optionsToDraft,
+  optionFieldValue,
+  FormValidator,
+  type OptionsDraft,
+  type OptionKey,
+  draftToOptions,
+} from '../../state/formDrafts.ts';
+import { pageTranslation, useOnDemandWords, useWords } from '../../state/language.tsx';
+import { openBuiltInRun } from '../../state/offered.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import styles from './CompareDialog.module.css';
 
@@ -19,7 +26,7 @@ function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
   const words = useWords();
   const show = (comparison: string): void => {
     onChosen();
-    void openOffered(page, words, { comparison });
+    void openBuiltInRun(page, words, { comparison });
   };
   return (
     <ul className={styles.comparisonsList}>
@@ -38,17 +45,17 @@ function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
 /** Lets the user choose the options and bugs in which the second cluster differs from the first. */
 export function CompareDialog({ onClose }: { onClose: () => void }) {
   const page = usePage();
-  const { compare, options: optionWords } = useAskedWords();
+  const { compare, options: optionWords } = useOnDemandWords();
   const { forms } = useWords();
   const words = compare.dialog;
   const { setup } = page.first.store.getState();
   const derived = page.store.getState().second?.store.getState().derived;
   const { options, bugs } = setup.cluster;
-  const [draft, setDraft] = useState<OptionDraft>(() => draftOf({ ...options, ...derived?.change.options }));
+  const [draft, setDraft] = useState<OptionsDraft>(() => optionsToDraft({ ...options, ...derived?.change.options }));
   const [enabledBugs, setEnabledBugs] = useState(derived?.change.bugs ?? bugs);
   const fixed = bugs.filter((bug) => !enabledBugs.includes(bug));
-  const remarks = new FormRemarks<OptionKey>(forms);
-  const wanted = optionsOfDraft(draft, remarks, optionWords);
+  const remarks = new FormValidator<OptionKey>(forms);
+  const wanted = draftToOptions(draft, remarks, optionWords);
   const differing = clusterOptionTable.filter(({ key }) => wanted[key] !== options[key]);
   const start = () => {
     onClose();
@@ -97,7 +104,7 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
             {differing.includes(entry) && (
               <p className={styles.here}>
                 {words.here(optionWords.value(entry, options))}{' '}
-                <button type="button" onClick={() => setDraft((before) => ({ ...before, [entry.key]: draftValue(entry, options) }))}>
+                <button type="button" onClick={() => setDraft((before) => ({ ...before, [entry.key]: optionFieldValue(entry, options) }))}>
                   {words.leave}
                 </button>
               </p>

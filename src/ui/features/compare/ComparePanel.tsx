@@ -10,8 +10,8 @@ import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { LiveAnnouncement } from '../../components/Said.tsx';
 import { termColors } from '../../components/termInk.ts';
-import { useAskedWords } from '../../state/language.tsx';
-import { useCluster, useClusterState, usePage, useStateOf } from '../../state/PageProvider.tsx';
+import { useOnDemandWords } from '../../state/language.tsx';
+import { useCluster, useClusterState, usePage, useStateOfCluster } from '../../state/PageProvider.tsx';
 import styles from './ComparePanel.module.css';
 
 const QUIET_MS = 2000;
@@ -19,10 +19,10 @@ const QUIET_MS = 2000;
 /** Shows the metrics of both clusters so far, with differences emphasised. */
 function MetricsTable({ second }: { second: Cluster }) {
   const cluster = useCluster();
-  const words = useAskedWords().compare.figures;
+  const words = useOnDemandWords().compare.figures;
   // Re-render only when a metric changes, which most frames don't do.
   useClusterState((state) => metricsCacheKey(state.frame));
-  useStateOf(second, (state) => metricsCacheKey(state.frame));
+  useStateOfCluster(second, (state) => metricsCacheKey(state.frame));
   const rows = compareMetrics(cluster.store.getState().frame, second.store.getState().frame);
   return (
     <>
@@ -54,7 +54,7 @@ function MetricsTable({ second }: { second: Cluster }) {
 
 /** Renders one metric. Terms and leaders get their term's colour. */
 function Cell({ value }: { value: MetricValue }) {
-  const words = useAskedWords().compare.figures;
+  const words = useOnDemandWords().compare.figures;
   return <td style={'term' in value ? { color: termColors(value.term).ink } : undefined}>{words.value(value)}</td>;
 }
 
@@ -63,9 +63,9 @@ function Cell({ value }: { value: MetricValue }) {
  * the first cluster's context.
  */
 export function useComparisonLabels(second: Cluster): { readonly subject: string; readonly a: string; readonly b: string } {
-  const words = useAskedWords().compare;
+  const words = useOnDemandWords().compare;
   const a = useClusterState((state) => state.setup);
-  const b = useStateOf(second, (state) => state.setup);
+  const b = useStateOfCluster(second, (state) => state.setup);
   const differences = diffSetups(a, b);
   return { subject: words.subject(differences), a: words.side(differences, a, 0), b: words.side(differences, b, 1) };
 }
@@ -76,11 +76,11 @@ export function useComparisonLabels(second: Cluster): { readonly subject: string
  */
 export function ComparePanel({ second, onChange, exports }: { second: Cluster; onChange: () => void; exports: ReactNode }) {
   const page = usePage();
-  const { compare, options } = useAskedWords();
+  const { compare, options } = useOnDemandWords();
   const words = compare.panel;
   const { subject } = useComparisonLabels(second);
   const a = useClusterState((state) => state.setup.cluster.options);
-  const b = useStateOf(second, (state) => state.setup.cluster.options);
+  const b = useStateOfCluster(second, (state) => state.setup.cluster.options);
   return (
     <div className={styles.panel}>
       <header className={styles.head}>
@@ -111,8 +111,8 @@ export function ComparePanel({ second, onChange, exports }: { second: Cluster; o
 
 /** Lists the commands up to the cursor that cluster A accepted but cluster B refused. */
 function RefusedCommands({ second }: { second: Cluster }) {
-  const words = useAskedWords().compare.panel;
-  const refused = useStateOf(second, (state) => state.derived?.refused ?? []);
+  const words = useOnDemandWords().compare.panel;
+  const refused = useStateOfCluster(second, (state) => state.derived?.refused ?? []);
   const now = useClusterState((state) => state.frame.moment.commands);
   const refusedSoFar = refused.filter(({ index }) => index < now);
   if (refusedSoFar.length === 0) return null;

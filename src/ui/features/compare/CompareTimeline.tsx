@@ -7,11 +7,11 @@ import { axisOf, cursorAxisPosition, recordedEndPosition } from '../../../sessio
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
-import { useAllWords, useAskedWords } from '../../state/language.tsx';
+import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
-import { type BoxSize, useBox } from '../../state/useBox.ts';
+import { type MeasuredSize, useElementSize } from '../../state/useBox.ts';
 import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { useComparisonLabels } from './ComparePanel.tsx';
 import {
@@ -35,12 +35,12 @@ import styles from './CompareTimeline.module.css';
 export function CompareTimeline({ second, gutter }: { second: Cluster; gutter: number }) {
   const page = usePage();
   const words = useAllWords();
-  const { playhead } = useAskedWords().compare;
+  const { playhead } = useOnDemandWords().compare;
   const sides = useComparisonLabels(second);
   const slider = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const view = useRef({ windowMs: DEFAULT_WINDOW_MS });
-  const box = useBox(slider);
+  const box = useElementSize(slider);
   useEffect(() => {
     if (box === null || canvas.current === null || slider.current === null) return undefined;
     return attachCanvas({ page, second, canvas: canvas.current, slider: slider.current, box, gutter, words, view: view.current });
@@ -79,7 +79,7 @@ function goTo(page: Page, at: number): void {
 function rowsOf(
   { first, clock }: Page,
   second: Cluster,
-  box: BoxSize,
+  box: MeasuredSize,
   gutter: number,
   windowMs: number,
 ): readonly [CompareRow, CompareRow] {
@@ -110,7 +110,7 @@ interface TimelineCanvasContext {
   readonly second: Cluster;
   readonly canvas: HTMLCanvasElement;
   readonly slider: HTMLElement;
-  readonly box: BoxSize;
+  readonly box: MeasuredSize;
   readonly gutter: number;
   readonly words: Words;
   readonly view: { windowMs: number };
@@ -184,7 +184,7 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
 
 /** Explains the symbols on the comparison's timeline. */
 export function CompareLegend() {
-  const words = useAskedWords().compare.key;
+  const words = useOnDemandWords().compare.key;
   return (
     <ul className={styles.key} aria-label={words.label}>
       <li>

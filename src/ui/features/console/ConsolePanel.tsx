@@ -18,8 +18,8 @@ import type { VirtualMs } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { RichTextView } from '../../components/Said.tsx';
-import { toClipboard } from '../../state/files.ts';
-import { useAskedWords, useWords } from '../../state/language.tsx';
+import { copyToClipboard } from '../../state/files.ts';
+import { useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useMediaQuery } from '../../state/roomStore.ts';
 import styles from './ConsolePanel.module.css';
@@ -93,7 +93,7 @@ export function ConsolePanel() {
   const names = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
   const selected = useClusterState(({ selection }) => (selection?.kind === 'node' ? selection.node : null));
   const narrow = useMediaQuery('(max-width: 767px)');
-  const words = useAskedWords().console;
+  const words = useOnDemandWords().console;
   const [view, setView] = useState<ConsoleView>('tail');
   const [picked, setPicked] = useState<NodeId | 'all'>('all');
   const few = names.length <= MAX_SIDE_BY_SIDE && !narrow;
@@ -151,7 +151,7 @@ function useConsoles(): ConsoleLinesByNode {
 
 /** Shows one node's console, with the newest line at the bottom. */
 const TailColumn = memo(function TailColumn({ id, lines }: { id: NodeId; lines: readonly ConsoleLine[] }) {
-  const words = useAskedWords().console;
+  const words = useOnDemandWords().console;
   const status = useClusterState(({ frame }) => {
     const node = frame.nodes.find((each) => each.id === id);
     return node === undefined ? '' : words.status(node, isStaleLeader(node, frame));
@@ -172,7 +172,7 @@ const TailColumn = memo(function TailColumn({ id, lines }: { id: NodeId; lines: 
 
 function Line({ line }: { line: ConsoleLine | undefined }) {
   const cluster = useCluster();
-  const words = useAskedWords().console;
+  const words = useOnDemandWords().console;
   if (line === undefined) return null;
   return (
     <div className={styles.line} data-tone={line.tone} onDoubleClick={() => cluster.select({ kind: 'event', event: line.event })}>
@@ -190,7 +190,7 @@ function formatConsoleTime(time: VirtualMs): string {
 /** Shows one file of a node: first the part that is on disk, then the part that a crash would lose. */
 function FileView({ id, name }: { id: NodeId; name: NodeFileName }) {
   const node = useClusterState(({ frame }) => frame.nodes.find((each) => each.id === id) ?? null);
-  const words = useAskedWords().console;
+  const words = useOnDemandWords().console;
   if (node === null) return null;
   const file = buildNodeFile(node, name);
   const hasBothParts = file.volatile.length > 0 && file.durable.length > 0;
@@ -232,11 +232,11 @@ function FileLine({ file, index, divider }: { file: NodeFile; index: number; div
 function FileActions({ file }: { file: NodeFile }) {
   const page = usePage();
   const { ui } = useWords();
-  const words = useAskedWords().console;
+  const words = useOnDemandWords().console;
   const text = formatNodeFile(file, words.notOnDisk);
   const copy = async (): Promise<void> => {
     try {
-      await toClipboard(text);
+      await copyToClipboard(text);
       page.notify('good', words.copied(file.fileName));
     } catch {
       page.notify('bad', words.notCopied(file.fileName));

@@ -10,15 +10,15 @@ import { rulesBeyondFigure2, figure2Boxes, isFigure2Rule, rulesWithExampleRun } 
 import { fewestActionsToSolve } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { LazyBoundary } from '../../components/lazyPart.tsx';
-import { pageTranslation, useAskedWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
-import { clearProgress, type CourseProgress, lessonsOfKind, openLesson, useProgress } from '../../state/lessons/walk.ts';
+import { pageTranslation, useOnDemandWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
+import { clearCourseProgress, type CourseProgress, lessonsByKind, openLesson, useCourseProgress } from '../../state/lessons/walk.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { forgetVotes } from '../../state/presenting/hands.ts';
-import { giveTalk } from '../../state/presenting/talk.ts';
-import { useLayout } from '../../state/roomStore.ts';
+import { clearPolls } from '../../state/presenting/hands.ts';
+import { startLecture } from '../../state/presenting/talk.ts';
+import { useLayoutName } from '../../state/roomStore.ts';
 import { useRulesSeen } from '../../state/rulesSeen.ts';
-import { showOverRun } from '../../state/uiStore.ts';
-import { clearWriteProgress, useWriteProgress } from '../../state/editor/writePlaces.ts';
+import { showOverlayPage } from '../../state/uiStore.ts';
+import { clearExerciseProgress, useExerciseProgress } from '../../state/editor/writePlaces.ts';
 import styles from './Course.module.css';
 import { JumpToWriteRaftButton, WriteRaftSection } from './WriteStages.tsx';
 
@@ -47,7 +47,7 @@ function RuleCoverage() {
 }
 
 function RuleCoverageGroups() {
-  const { coverage, rules: short } = useAskedWords().figure2;
+  const { coverage, rules: short } = useOnDemandWords().figure2;
   const seen = useRulesSeen();
   const count = (rules: readonly RuleId[]): number => rules.filter((rule) => seen.has(rule)).length;
   return (
@@ -78,12 +78,12 @@ function RuleCoverageGroups() {
   );
 }
 
-const { challenge: challenges, bug: findTheBug } = lessonsOfKind;
+const { challenge: challenges, bug: findTheBug } = lessonsByKind;
 
 /** Renders the sidebar: rule coverage, the challenges with their action counts, the find-the-bug exercises by number, and the lectures. */
 function CourseSidebar({ onOpen }: { onOpen: (id: string) => void }) {
   const words = useLessonWords().course;
-  const progress = useProgress();
+  const progress = useCourseProgress();
   const isDone = (id: string): boolean => progress[id]?.finished === true;
   const [bug, setBug] = useState(findTheBug.find(({ id }) => !isDone(id)) ?? findTheBug[0]);
   return (
@@ -157,7 +157,7 @@ function Talks() {
       <ul className={styles.talks}>
         {lecturePlans.map((talk) => (
           <li key={talk.minutes}>
-            <Button title={words.detail(talk.parts.length)} onClick={() => void giveTalk(page, talk)}>
+            <Button title={words.detail(talk.parts.length)} onClick={() => void startLecture(page, talk)}>
               {words.talk(talk.minutes)}
             </Button>
           </li>
@@ -167,7 +167,7 @@ function Talks() {
   );
 }
 
-const course = lessonsOfKind.lesson;
+const course = lessonsByKind.lesson;
 
 /** The number of the last lesson in each group. */
 const GROUP_ENDS = [3, 7, 12, 14, Infinity];
@@ -176,10 +176,10 @@ const GROUP_ENDS = [3, 7, 12, 14, Infinity];
 export function CoursePage() {
   const page = usePage();
   const words = useLessonWords().course;
-  const layout = useLayout();
-  const progress = useProgress();
+  const layout = useLayoutName();
+  const progress = useCourseProgress();
   const list = useRef<HTMLElement>(null);
-  const written = Object.entries(useWriteProgress()).flatMap(([id, { done }]) => (done ? [id] : []));
+  const written = Object.entries(useExerciseProgress()).flatMap(([id, { done }]) => (done ? [id] : []));
   const isEmpty = Object.keys(progress).length + written.length === 0;
   const next = suggestLesson(progress);
   const done = course.filter(({ id }) => progress[id]?.finished === true).length;
@@ -190,7 +190,7 @@ export function CoursePage() {
   // Focus the suggested lesson, so that the arrow keys work immediately.
   useEffect(() => list.current?.querySelector<HTMLElement>('[data-next]')?.focus({ preventScroll: true }), []);
   // Close this page explicitly. It closes by itself when another run opens, but reopening the current lesson opens none.
-  const open = (id: string): void => void openLesson(page, id).then(() => showOverRun(null));
+  const open = (id: string): void => void openLesson(page, id).then(() => showOverlayPage(null));
   return (
     <div className={styles.page} data-layout={layout}>
       <main ref={list} className={styles.course} onKeyDown={moveRow}>
@@ -226,9 +226,9 @@ export function CoursePage() {
             look="quiet"
             disabled={isEmpty}
             onClick={() => {
-              clearProgress();
-              clearWriteProgress();
-              forgetVotes();
+              clearCourseProgress();
+              clearExerciseProgress();
+              clearPolls();
               page.notify('info', words.cleared);
             }}
           >

@@ -6,23 +6,23 @@ import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { useLessonWords, useWriteWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { nextOpen, rulePlaces, useWriteProgress } from '../../state/editor/writePlaces.ts';
+import { firstUnsolvedExercise, ruleExerciseIds, useExerciseProgress } from '../../state/editor/writePlaces.ts';
 import styles from './Course.module.css';
 
 /** Returns a function that opens a course task in the editor. The editor and the grader are loaded only then. */
 function useOpenTask(): (id: string) => void {
   const page = usePage();
-  return (id) => void import('../../state/editor/openPlace.ts').then(({ openPlace }) => openPlace(page, id));
+  return (id) => void import('../../state/editor/openPlace.ts').then(({ openExercise: openPlace }) => openPlace(page, id));
 }
 
 export function WriteRaftSection() {
   const { title, list: words, stages, tests, rules } = useWriteWords();
   const { course } = useLessonWords();
-  const progress = useWriteProgress();
+  const progress = useExerciseProgress();
   const open = useOpenTask();
   const isDone = (id: string): boolean => progress[id]?.done === true;
   const rows = [
-    { name: words.oneRule, about: words.oneRuleAbout, places: rulePlaces },
+    { name: words.oneRule, about: words.oneRuleAbout, places: ruleExerciseIds },
     ...courseParts.map((stage) => ({
       name: tests.stages[stage],
       about: stages[stage].about,
@@ -42,7 +42,7 @@ export function WriteRaftSection() {
             const done = places.filter(isDone).length;
             return (
               <li key={name}>
-                <button type="button" className={styles.row} data-row onClick={() => open(nextOpen(places))}>
+                <button type="button" className={styles.row} data-row onClick={() => open(firstUnsolvedExercise(places))}>
                   <span className={styles.number}>{number}</span>
                   <span className={styles.name}>{name}</span>
                   <span className={styles.question}>{about}</span>
@@ -62,7 +62,7 @@ export function WriteRaftSection() {
         <h3>{words.rules}</h3>
         <ul className={styles.ruleList}>
           {ruleExercises.map(({ rule }, i) => {
-            const id = rulePlaces[i] ?? '';
+            const id = ruleExerciseIds[i] ?? '';
             return (
               <li key={rule}>
                 <Button

@@ -17,12 +17,12 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import { Animated, type StyleAnimation } from '../../components/Animated.tsx';
 import { NodeName } from '../../components/NodeMarks.tsx';
 import { RichTextView } from '../../components/Said.tsx';
-import { useCalm } from '../../state/calmParts.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { type MotionGate, useMotionGate } from '../../state/motion.ts';
+import { type AnimationGate, useAnimationGate } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { useLayout } from '../../state/roomStore.ts';
-import { useNodesFrame } from '../../state/timelineStore.ts';
+import { useLayoutName } from '../../state/roomStore.ts';
+import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import styles from './DictPanel.module.css';
 
 const ROW_PX = 20;
@@ -32,14 +32,14 @@ const MAX_UNVIRTUALIZED_ROWS = 100;
 /** Shows the key-value data that each node has built by applying its log, with a column per node and a row per key. */
 export function DictPanel() {
   const words = useAllWords().dict;
-  const frame = useNodesFrame();
+  const frame = useFrameIgnoringTimers();
   const table = useDictTable(frame);
-  const gate = useMotionGate(frame);
-  const mobile = useLayout() === 'mobile';
+  const gate = useAnimationGate(frame);
+  const mobile = useLayoutName() === 'mobile';
   const scroller = useRef<HTMLDivElement>(null);
   const shared = mobile || table.columns.length > 5;
   const restored = useClusterState(restoredSnapshotIndexes, 'shallow');
-  const calm = useCalm();
+  const calm = useIsCalmPage();
   const summary = summarizeDictTable(table);
   return (
     <section className={styles.panel} aria-labelledby="dict-title">
@@ -84,7 +84,7 @@ function VirtualRows({
 }: {
   table: DictTable;
   shared: boolean;
-  gate: MotionGate;
+  gate: AnimationGate;
   scroller: RefObject<HTMLDivElement | null>;
 }) {
   const rows = useVirtualizer({
@@ -107,7 +107,7 @@ function VirtualRows({
 
 function HeaderRow({ table, shared }: { table: DictTable; shared: boolean }) {
   const words = useAllWords().dict;
-  const calm = useCalm();
+  const calm = useIsCalmPage();
   return (
     <div role="row" className={styles.heads}>
       <span role="columnheader" className={shared ? styles.sharedKey : 'spoken'}>
@@ -203,7 +203,7 @@ interface DictRowProps {
   cells: readonly DictCellValue[];
   /** Shows the key once at the left instead of in every cell. */
   shared: boolean;
-  gate: MotionGate;
+  gate: AnimationGate;
   style?: CSSProperties;
 }
 
@@ -233,7 +233,7 @@ function sameCell(a: DictCellValue, b: DictCellValue | undefined): boolean {
   return a.node === b?.node && a.down === b.down && a.value === b.value && a.mark === b.mark;
 }
 
-function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellValue; shared: boolean; gate: MotionGate }) {
+function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellValue; shared: boolean; gate: AnimationGate }) {
   const [shown, setShown] = useState(cell.value);
   const [flashing, setFlashing] = useState(false);
   if (shown !== cell.value) {

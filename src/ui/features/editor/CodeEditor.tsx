@@ -7,7 +7,7 @@ import { EditorState, StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { type Ref, useEffectEvent, useImperativeHandle, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { LineMark } from '../../state/editor/desk.ts';
+import type { EditorLineMark } from '../../state/editor/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import styles from './CodeEditor.module.css';
 import { type MountedLineMark, setMarksEffect } from './editorMarks.ts';
@@ -48,7 +48,7 @@ export interface CodeEditorProps {
    * The line annotations, at most one per line. They are redrawn when the array's identity changes, and until then move with
    * their lines.
    */
-  readonly marks?: readonly LineMark[];
+  readonly marks?: readonly EditorLineMark[];
   /** `'file'` is the normal editor. `'rule'` shows a few lines in larger type, sized to fit and without line numbers. */
   readonly look?: 'file' | 'rule';
   /** The number of read-only lines at the start and at the end. */
@@ -60,7 +60,7 @@ export interface CodeEditorProps {
 
 const savedEditorStates = new Map<string, { readonly state: EditorState; readonly scroll: StateEffect<unknown> }>();
 const NOTE_MARGIN_PX = 100;
-const NO_MARKS: readonly LineMark[] = [];
+const NO_MARKS: readonly EditorLineMark[] = [];
 
 /**
  * Renders a controlled code editor. Each mark's values and note are React nodes, rendered through portals into elements that
@@ -141,7 +141,7 @@ export function CodeEditor({
  * Shows buttons that count, and scroll to, the executed lines above and below the viewport. One step often runs through several
  * functions.
  */
-function OffscreenLineButtons({ view, marks }: { view: EditorView; marks: readonly LineMark[] }) {
+function OffscreenLineButtons({ view, marks }: { view: EditorView; marks: readonly EditorLineMark[] }) {
   const { beyond: words } = useEditorWords();
   const [sight, setSight] = useState({ first: 1, last: Infinity });
   useLayoutEffect(() => {
@@ -194,10 +194,10 @@ export function HighlightedLine({ text }: { text: string }) {
 }
 
 /** Gives each mark its container elements. A line reuses its elements when the marks change, so that a button in a note keeps the focus. */
-function useMountedMarks(marks: readonly LineMark[]): readonly MountedLineMark[] {
+function useMountedMarks(marks: readonly EditorLineMark[]): readonly MountedLineMark[] {
   const [elements] = useState(() => new Map<string, HTMLElement>());
   return useMemo(() => {
-    const element = (part: 'lane' | 'note', { line, tone }: LineMark): HTMLElement => {
+    const element = (part: 'lane' | 'note', { line, tone }: EditorLineMark): HTMLElement => {
       const made = elements.get(`${part} ${line}`) ?? document.createElement(part === 'lane' ? 'span' : 'div');
       elements.set(`${part} ${line}`, made);
       made.className = `cm-${part} cm-tone-${tone}`;

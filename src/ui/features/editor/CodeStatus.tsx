@@ -13,10 +13,10 @@ import { RichTextView } from '../../components/Said.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
-import { goToLine, type OpenText, useDesk } from '../../state/editor/desk.ts';
-import { MY_RAFT } from '../../state/editor/keptTexts.ts';
-import { downloadText, openWrite } from '../../state/editor/openWrite.ts';
-import { GUEST, laterTexts, textOfRun, useWriting, writingOf } from '../../state/editor/writing.ts';
+import { goToLine, type OpenEditorDocument, useEditorState } from '../../state/editor/desk.ts';
+import { MY_RAFT_DOCUMENT } from '../../state/editor/keptTexts.ts';
+import { downloadSource, openEditor } from '../../state/editor/openWrite.ts';
+import { GUEST_DOCUMENT, codeChangesInRun, runningSourceOf, useEditorSyncState, getEditorSync } from '../../state/editor/writing.ts';
 import { useAllWords, useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import styles from './DeskEditor.module.css';
@@ -52,14 +52,16 @@ export function StepBar({
   const cluster = useCluster();
   const { strip: words } = useEditorWords();
   const all = useAllWords();
-  const head = useDesk(({ marks }) => [...marks.values()].findLast((each) => each.head !== undefined)?.head);
+  const head = useEditorState(({ marks }) => [...marks.values()].findLast((each) => each.head !== undefined)?.head);
   const event = run?.traceEvent ?? null;
   const violation = useClusterState(firstViolation);
   const isTimed = useClusterState(({ frame }) => frame.network.mode === 'timed');
   const isThere = useClusterState(({ frame }) => frame.eventCount === violation?.event);
   const selected = useClusterState(({ selection }) => selection?.kind === 'event' || selection?.kind === 'message');
-  const firstTry = useDesk(({ open, text }) =>
-    open?.name === MY_RAFT && text === open.start ? text.split('\n').findIndex((line) => line.includes(SUGGESTED_EDIT_LINE)) + 1 : 0,
+  const firstTry = useEditorState(({ open, text }) =>
+    open?.name === MY_RAFT_DOCUMENT && text === open.start
+      ? text.split('\n').findIndex((line) => line.includes(SUGGESTED_EDIT_LINE)) + 1
+      : 0,
   );
   const step = (to: 'earlier' | 'later', Icon: typeof ChevronLeft) =>
     run !== null && (
@@ -133,9 +135,9 @@ function usePageWithCommands(): Page {
 export function RunningCodeStatus() {
   const page = usePageWithCommands();
   const { who: words } = useEditorWords();
-  const text = useDesk((state) => state.text);
-  const busy = useWriting((state) => state.busy);
-  const refused = useWriting(({ checked }) => checked?.runs === false);
+  const text = useEditorState((state) => state.text);
+  const busy = useEditorSyncState((state) => state.busy);
+  const refused = useEditorSyncState(({ checked }) => checked?.runs === false);
   const rule = useClusterState(({ setup }) => setup.cluster.code?.rule !== undefined);
   const all = useClusterState(({ frame }) => frame.nodes.length);
   const stopped = useClusterState(
@@ -144,9 +146,9 @@ export function RunningCodeStatus() {
   );
   const running = useClusterState(({ frame, setup }) => {
     const runsUserCode = (id: string): boolean => setup.cluster.code?.nodes?.includes(id) !== false;
-    return frame.nodes.filter(({ id }) => runsUserCode(id) && textOfRun(page, id, frame.eventCount) === text).map(({ id }) => id);
+    return frame.nodes.filter(({ id }) => runsUserCode(id) && runningSourceOf(page, id, frame.eventCount) === text).map(({ id }) => id);
   }, 'shallow');
-  const diagnosticLine = useWriting(({ checked }) => checked?.slips[0]?.line ?? null);
+  const diagnosticLine = useEditorSyncState(({ checked }) => checked?.slips[0]?.line ?? null);
   const line = useClusterState((state) => findStoppingEvent(state)?.slip?.line ?? null);
   const problem = busy ? null : refused ? diagnosticLine : (line ?? diagnosticLine);
   if (rule) return null;
@@ -180,15 +182,15 @@ export function RunningCodeStatus() {
 export function ApplyFromNowMenu() {
   const page = usePageWithCommands();
   const { later: words } = useEditorWords();
-  const text = useDesk((state) => state.text);
-  const offered = useWriting(({ before, checked }) => before !== null && checked?.runs === true);
+  const text = useEditorState((state) => state.text);
+  const offered = useEditorSyncState(({ previousSource, checked }) => previousSource !== null && checked?.runs === true);
   const waiting = useClusterState(({ frame, setup: { cluster } }) => {
-    const isRemade = laterTexts(page).length === 0;
+    const isRemade = codeChangesInRun(page).length === 0;
     const ids = frame.nodes.map(({ id }) => id).filter((id) => cluster.code?.nodes?.includes(id) !== false);
-    return ids.filter((id) => isRemade || textOfRun(page, id) !== text);
+    return ids.filter((id) => isRemade || runningSourceOf(page, id) !== text);
   }, 'shallow');
   if (!offered || waiting.length === 0) return null;
-  const give = (nodes?: readonly string[]) => () => void writingOf(page).fromNowOn(nodes);
+  const give = (nodes?: readonly string[]) => () => void getEditorSync(page).applyFromNowOn(nodes);
   return (
     <Menu
       label={words.label}
@@ -207,25 +209,25 @@ export function ApplyFromNowMenu() {
 }
 
 /** Shows notices above the editor if the code isn't saved, came from someone else, or differs from the code that the run was made with. */
-export function EditorNotices({ open }: { open: OpenText }) {
+export function EditorNotices({ open }: { open: OpenEditorDocument }) {
   const page = usePageWithCommands();
   const { remarks: words } = useEditorWords();
   const saved = useStore(open.kept.store, (state) => state.saved);
-  const text = useDesk((state) => state.text);
-  const ran = useClusterState(() => textOfRun(page));
-  const isSettled = useWriting(({ busy, checked }) => !busy && checked?.text === text && checked.runs);
+  const text = useEditorState((state) => state.text);
+  const ran = useClusterState(() => runningSourceOf(page));
+  const isSettled = useEditorSyncState(({ busy, checked }) => !busy && checked?.text === text && checked.runs);
   return (
     <>
       {saved !== 'device' && (
         <div className={styles.remark} data-warn role="alert">
           <p>{words.unsaved[saved]}</p>
-          <Button onClick={() => void downloadText(open)}>{words.download}</Button>
+          <Button onClick={() => void downloadSource(open)}>{words.download}</Button>
         </div>
       )}
-      {open.name === GUEST && (
+      {open.name === GUEST_DOCUMENT && (
         <div className={styles.remark}>
           <p>{words.guest}</p>
-          <Button look="quiet" onClick={() => void openWrite(page)}>
+          <Button look="quiet" onClick={() => void openEditor(page)}>
             {words.toMine}
           </Button>
         </div>
@@ -233,7 +235,7 @@ export function EditorNotices({ open }: { open: OpenText }) {
       {isSettled && ran !== undefined && ran !== text && open.remakes !== false && (
         <div className={styles.remark}>
           <p>{words.earlier}</p>
-          <Button onClick={() => writingOf(page).runText()}>{words.runThis}</Button>
+          <Button onClick={() => getEditorSync(page).rerunNow()}>{words.runThis}</Button>
           <Button look="quiet" onClick={() => open.kept.replace(ran, 'version')}>
             {words.backToThat}
           </Button>

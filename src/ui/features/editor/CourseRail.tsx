@@ -8,28 +8,28 @@ import { usesMixedCluster, type KnownCourseStep, stepsOfPart } from '../../../gr
 import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
-import { deskStore, showRail, useDesk } from '../../state/editor/desk.ts';
+import { editorStore, showEditorRail, useEditorState } from '../../state/editor/desk.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { present } from '../../state/roomStore.ts';
-import { showOverRun, showTab } from '../../state/uiStore.ts';
-import { openPlace, showSolution } from '../../state/editor/openPlace.ts';
-import { followTests, YOURS } from '../../state/editor/ownVerdicts.ts';
+import { setPresenting } from '../../state/roomStore.ts';
+import { showOverlayPage, showTab } from '../../state/uiStore.ts';
+import { openExercise, showSolution } from '../../state/editor/openPlace.ts';
+import { getTestRunner, STUDENT_NODE } from '../../state/editor/ownVerdicts.ts';
 import {
-  type CoursePlace,
-  coursePlaceOf,
-  keepPlace,
-  nextOpen,
-  placeBeside,
-  rulePlaces,
-  useWriteProgress,
+  type CourseExercise,
+  findCourseExercise,
+  saveExerciseProgress,
+  firstUnsolvedExercise,
+  adjacentExerciseId,
+  ruleExerciseIds,
+  useExerciseProgress,
 } from '../../state/editor/writePlaces.ts';
 import styles from './CourseRail.module.css';
 import { TestList, useTestSummary, useTestResults } from './TestList.tsx';
 
 /** Returns the course task that is open in the editor, or null if the open code isn't part of the course. */
-export function useCoursePlace(): CoursePlace | null {
-  return coursePlaceOf(useDesk(({ open }) => open?.place));
+export function useCoursePlace(): CourseExercise | null {
+  return findCourseExercise(useEditorState(({ open }) => open?.place));
 }
 
 /** Renders text, formatting the spans between backticks as code. */
@@ -55,7 +55,7 @@ export function ResetCodeButton() {
   const page = usePage();
   const words = useWriteWords().rail;
   const reset = (): void => {
-    const { open, text } = deskStore.getState();
+    const { open, text } = editorStore.getState();
     if (open === null || text === open.start) return;
     open.kept.replace(open.start, 'reset');
     page.notify('info', words.wasReset, { label: words.undo, run: () => open.kept.replace(text, 'version') });
@@ -70,9 +70,9 @@ export function ResetCodeButton() {
 function CourseHead({ place, positionLabel, isSolved }: Pick<TaskRailProps, 'place' | 'positionLabel' | 'isSolved'>) {
   const page = usePage();
   const { title, rail: words, list, tests } = useWriteWords();
-  const progress = useWriteProgress();
+  const progress = useExerciseProgress();
   const stages = [
-    { name: list.oneRule, places: rulePlaces },
+    { name: list.oneRule, places: ruleExerciseIds },
     ...courseParts.map((stage) => ({ name: tests.stages[stage], places: stepsOfPart(stage).map(({ id }) => id) })),
   ];
   const at = stages.findIndex(({ places }) => places.includes(place.id));
@@ -80,10 +80,10 @@ function CourseHead({ place, positionLabel, isSolved }: Pick<TaskRailProps, 'pla
     <>
       <p className={styles.name}>{title}</p>
       <ResetCodeButton />
-      <IconButton label={words.present} shortcut="Shift P" onClick={() => present(true)}>
+      <IconButton label={words.present} shortcut="Shift P" onClick={() => setPresenting(true)}>
         <Presentation size={14} />
       </IconButton>
-      <IconButton label={words.course} onClick={() => showOverRun('course')}>
+      <IconButton label={words.course} onClick={() => showOverlayPage('course')}>
         <GraduationCap size={15} />
       </IconButton>
       <nav className={styles.bars} aria-label={words.course}>
@@ -97,7 +97,7 @@ function CourseHead({ place, positionLabel, isSolved }: Pick<TaskRailProps, 'pla
               aria-label={words.goTo(name, isDone)}
               aria-current={i === at ? 'step' : undefined}
               data-done={isDone || undefined}
-              onClick={() => void openPlace(page, nextOpen(places))}
+              onClick={() => void openExercise(page, firstUnsolvedExercise(places))}
             />
           );
         })}
@@ -111,7 +111,7 @@ function CourseHead({ place, positionLabel, isSolved }: Pick<TaskRailProps, 'pla
 }
 
 interface TaskRailProps {
-  readonly place: CoursePlace;
+  readonly place: CourseExercise;
   /** The task's position within its part of the course, as a label. */
   readonly positionLabel: string;
   readonly task: { readonly question: string; readonly text: string; readonly section: string; readonly hints: readonly string[] };
@@ -126,23 +126,23 @@ interface TaskRailProps {
 export function TaskRail({ place, positionLabel, task, isSolved, children }: TaskRailProps) {
   const page = usePage();
   const words = useWriteWords().rail;
-  const hints = Math.min(task.hints.length, useWriteProgress()[place.id]?.hints ?? 0);
+  const hints = Math.min(task.hints.length, useExerciseProgress()[place.id]?.hints ?? 0);
   const [undo, setUndo] = useState<{ readonly run: () => void } | null>(null);
   const [asked, setAsked] = useState(0);
   const newest = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (asked > 0) newest.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
   }, [asked]);
-  const [before, after] = [placeBeside(place.id, -1), placeBeside(place.id, 1)];
+  const [before, after] = [adjacentExerciseId(place.id, -1), adjacentExerciseId(place.id, 1)];
   const help = (): void => {
-    if (hints < task.hints.length) keepPlace(place.id, { hints: hints + 1 });
+    if (hints < task.hints.length) saveExerciseProgress(place.id, { hints: hints + 1 });
     else setUndo({ run: showSolution(place) });
     setAsked(asked + 1);
   };
-  const goToNext = (): void => (after === null ? showOverRun('course') : void openPlace(page, after));
+  const goToNext = (): void => (after === null ? showOverlayPage('course') : void openExercise(page, after));
   const foot = (
     <>
-      {before !== null && <Button onClick={() => void openPlace(page, before)}>{words.back}</Button>}
+      {before !== null && <Button onClick={() => void openExercise(page, before)}>{words.back}</Button>}
       <Button look="quiet" disabledReason={undo === null ? null : words.solutionShown} onClick={help}>
         {hints < task.hints.length ? words.hint : words.solution}
       </Button>
@@ -189,7 +189,7 @@ export function CourseStepRail() {
   return place?.is === 'step' ? <OpenStep key={place.id} place={place} step={place.step} /> : null;
 }
 
-function OpenStep({ place, step }: { place: CoursePlace; step: KnownCourseStep }) {
+function OpenStep({ place, step }: { place: CourseExercise; step: KnownCourseStep }) {
   const words = useWriteWords();
   const { result } = useTestResults();
   const steps = stepsOfPart(step.part);
@@ -211,11 +211,14 @@ function UserNodesSelector({ isOne }: { isOne: boolean }) {
   const page = usePage();
   const words = useWriteWords().cluster;
   const title = useClusterState((state) => state.title);
-  const options = [...(isOne ? [{ value: 'one', label: words.one(YOURS) } as const] : []), { value: 'all', label: words.all } as const];
+  const options = [
+    ...(isOne ? [{ value: 'one', label: words.one(STUDENT_NODE) } as const] : []),
+    { value: 'all', label: words.all } as const,
+  ];
   const value = options.find(({ label }) => label === title)?.value ?? '';
   const show = (which: string): void => {
     showTab('phone', 'code');
-    void followTests(page).work(which === 'all');
+    void getTestRunner(page).showDemoRun(which === 'all');
   };
   return (
     <div className={styles.whose}>
@@ -238,7 +241,7 @@ export function TestsRail() {
   const { summary } = useTestResults();
   const testSummary = useTestSummary();
   const close = (): void => {
-    showRail(null);
+    showEditorRail(null);
     showTab('phone', 'code');
   };
   const head = (
@@ -250,7 +253,7 @@ export function TestsRail() {
     </>
   );
   return (
-    <RailLayout head={head} foot={<Button onClick={() => void followTests(page).work(true)}>{words.toCluster}</Button>}>
+    <RailLayout head={head} foot={<Button onClick={() => void getTestRunner(page).showDemoRun(true)}>{words.toCluster}</Button>}>
       <p className={styles.summary}>{summary === null ? testSummary.says : tests.summary(summary)}</p>
       <GradingWarning />
       <TestList stage="holdOut" />

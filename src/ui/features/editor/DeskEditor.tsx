@@ -4,8 +4,8 @@
  */
 import { type ReactNode, type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { LiveAnnouncement } from '../../components/Said.tsx';
-import { deskStore, useDesk } from '../../state/editor/desk.ts';
-import { useWriting } from '../../state/editor/writing.ts';
+import { editorStore, useEditorState } from '../../state/editor/desk.ts';
+import { useEditorSyncState } from '../../state/editor/writing.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { CodeEditor, type CodeEditorProps, type EditorHandle } from './CodeEditor.tsx';
@@ -40,9 +40,9 @@ interface AnnotatedEditorProps extends UserCodeEditorProps {
 /** Renders the open code with the given annotations, and scrolls to the most relevant line of each step. */
 export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props }: AnnotatedEditorProps) {
   const words = useEditorWords();
-  const open = useDesk((state) => state.open);
-  const text = useDesk((state) => state.text);
-  const goal = useDesk((state) => state.goal);
+  const open = useEditorState((state) => state.open);
+  const text = useEditorState((state) => state.text);
+  const goal = useEditorState((state) => state.lineRequest);
   const [editor, setEditor] = useState<EditorHandle | null>(null);
   const { run, traced, marks, generalNote } = shown;
   const stepped = useCodeKeys(editor, shown);
@@ -50,7 +50,7 @@ export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props 
   useEffect(() => {
     if (goal === null || editor === null) return;
     editor.goToLine(goal.line);
-    deskStore.setState({ goal: null });
+    editorStore.setState({ lineRequest: null });
   }, [goal, editor]);
 
   // Follow the step's main line, but never scroll while the user is typing.
@@ -85,7 +85,7 @@ export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props 
           name={open.name}
           label={words.label(open.file ?? words.file)}
           text={text}
-          onChange={(typed) => open.kept.type(typed)}
+          onChange={(typed) => open.kept.recordEdit(typed)}
           marks={marks}
           unfolded={unfolded ?? (editor?.hasFocus() === true ? undefined : ran)}
           {...props}
@@ -99,7 +99,8 @@ export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props 
 /** Announces the current diagnostic to screen readers or, if there is none, the step's lines in execution order. */
 export function StepAnnouncer({ shown: { run, traced } }: { shown: EditorMarks }) {
   const { spoken: words } = useEditorWords();
-  const diagnostic = useWriting(({ checked }) => (checked?.runs === false ? checked.slips[0] : undefined)) ?? run?.trace.slip ?? null;
+  const diagnostic =
+    useEditorSyncState(({ checked }) => (checked?.runs === false ? checked.slips[0] : undefined)) ?? run?.trace.slip ?? null;
   const step = run === null || traced.length === 0 ? '' : words.trace(run.trace, stepOutcomeOf(run.trace));
   return <LiveAnnouncement text={diagnostic === null ? step : words.slip(diagnostic)} minIntervalMs={QUIET_MS} />;
 }
@@ -114,7 +115,7 @@ function useCodeKeys(editor: EditorHandle | null, { run, marks, stepIteration }:
   const stepped = useRef(false);
   const actionOf = useEffectEvent(({ key, code, altKey, shiftKey, ctrlKey, metaKey }: KeyboardEvent): (() => void) | null => {
     if (editor === null) return null;
-    if (key === 'Enter' && (ctrlKey || metaKey)) return deskStore.getState().failedTest;
+    if (key === 'Enter' && (ctrlKey || metaKey)) return editorStore.getState().playFailedTest;
     if (key === 'F8') {
       const problems = marks.filter(({ tone }) => tone === 'warn' || tone === 'blamed').map(({ line }) => line);
       const at = editor.cursorLine();

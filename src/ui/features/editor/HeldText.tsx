@@ -6,8 +6,8 @@ import type { CodeAwaitingConsent } from '../../../session/contract/pageCode.ts'
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
-import type { LineMark } from '../../state/editor/desk.ts';
-import { changedLines } from '../../state/editor/keptTexts.ts';
+import type { EditorLineMark } from '../../state/editor/desk.ts';
+import { changedLineNumbers } from '../../state/editor/keptTexts.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { CodeEditor, type EditorHandle } from './CodeEditor.tsx';
 import styles from './TextMenu.module.css';
@@ -19,8 +19,8 @@ const MAX_HIGHLIGHTED_LINES = 40;
 export function CodeDiffView({ text, against, label }: { text: string; against: string; label: string }) {
   const [editor, setEditor] = useState<EditorHandle | null>(null);
   const marks = useMemo(() => {
-    const lines = changedLines(against, text);
-    return lines.length > MAX_HIGHLIGHTED_LINES ? [] : lines.map((line): LineMark => ({ line, tone: 'decided' }));
+    const lines = changedLineNumbers(against, text);
+    return lines.length > MAX_HIGHLIGHTED_LINES ? [] : lines.map((line): EditorLineMark => ({ line, tone: 'decided' }));
   }, [text, against]);
   useEffect(() => editor?.revealLine(marks[0]?.line ?? 1), [editor, marks]);
   return (
@@ -35,7 +35,7 @@ export function CodeConsentDialog({ held }: { held: CodeAwaitingConsent }) {
   const { held: words } = useEditorWords();
   const [at, setAt] = useState('0');
   const { text = '' } = held.codes[Number(at)] ?? held.codes[0] ?? {};
-  const changed = useMemo(() => changedLines(WHOLE_RAFT, text), [text]);
+  const changed = useMemo(() => changedLineNumbers(WHOLE_RAFT, text), [text]);
   return (
     <Dialog
       title={words[held.why].title}

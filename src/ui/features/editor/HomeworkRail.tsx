@@ -8,19 +8,19 @@ import { MAX_STUDENT_NAME_LENGTH } from '../../../session/homework/task.ts';
 import { CODE_MAX } from '../../../trace/inputLimits.ts';
 import { Button } from '../../components/Button.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
-import { useDesk } from '../../state/editor/desk.ts';
-import { useAnswers, withHash } from '../../state/homework/openHomework.ts';
+import { useEditorState } from '../../state/editor/desk.ts';
+import { usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useWriteWords } from '../../state/language.tsx';
-import { showOverRun } from '../../state/uiStore.ts';
-import { homeworkAt } from '../../state/editor/ownVerdicts.ts';
+import { showOverlayPage } from '../../state/uiStore.ts';
+import { codeHomeworkOf } from '../../state/editor/ownVerdicts.ts';
 import styles from './CourseRail.module.css';
 import { TextWithInlineCode, RailLayout, ResetCodeButton, GradingWarning } from './CourseRail.tsx';
 import { TestList, useTestSummary } from './TestList.tsx';
 
 export function HomeworkRail() {
   const words = useWriteWords().homework;
-  const place = useDesk(({ open }) => open?.place);
-  const homework = homeworkAt(place);
+  const place = useEditorState(({ open }) => open?.place);
+  const homework = codeHomeworkOf(place);
   if (homework === null) return null;
   const { task, answer } = homework;
   const head = (
@@ -54,7 +54,7 @@ function TestSummaryLine() {
 
 function SubmitForm({ task }: { task: CodeTask }) {
   const words = useWriteWords().homework;
-  const code = useDesk((state) => state.text);
+  const code = useEditorState((state) => state.text);
   const [name, setName] = useState('');
   const [submitted, setSubmitted] = useState<CodeAnswer | null>(null);
   const reason = name.trim() === '' ? words.nameFirst : code.length > CODE_MAX ? words.tooLong : null;
@@ -63,7 +63,7 @@ function SubmitForm({ task }: { task: CodeTask }) {
     return (
       <div className={styles.handed}>
         <TestSummaryLine />
-        <LinkField link={withHash(writeCodeAnswerLink(submitted))} />
+        <LinkField link={pageUrlWithHash(writeCodeAnswerLink(submitted))} />
         <p className={styles.small}>{words.handed(submitted.name)}</p>
         <Button look="quiet" onClick={() => setSubmitted(null)}>
           {words.otherName}
@@ -96,13 +96,13 @@ function SubmitForm({ task }: { task: CodeTask }) {
 
 function SubmissionResult({ answer }: { answer: CodeAnswer }) {
   const words = useWriteWords().homework;
-  const isChanged = useDesk(({ text }) => text !== answer.code);
-  const { codeBatch } = useAnswers();
+  const isChanged = useEditorState(({ text }) => text !== answer.code);
+  const { codeBatch } = usePastedAnswers();
   return (
     <div className={styles.handed}>
       <TestSummaryLine />
       <p className={isChanged ? styles.warning : styles.small}>{isChanged ? words.changed : words.editorTests}</p>
-      {codeBatch !== null && <Button onClick={() => showOverRun('homework')}>{words.all}</Button>}
+      {codeBatch !== null && <Button onClick={() => showOverlayPage('homework')}>{words.all}</Button>}
     </div>
   );
 }

@@ -11,7 +11,7 @@ import type { CodeTracePoint, Diagnostic, TracedValue } from '../../../trace/cod
 import { Button } from '../../components/Button.tsx';
 import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColors, termColorVars } from '../../components/termInk.ts';
-import { useDesk } from '../../state/editor/desk.ts';
+import { useEditorState } from '../../state/editor/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster } from '../../state/PageProvider.tsx';
 import styles from './DeskEditor.module.css';
@@ -173,14 +173,14 @@ interface DiagnosticNoteProps {
 export function DiagnosticNote({ slip, stopped, refused = false }: DiagnosticNoteProps) {
   const { slips: words } = useEditorWords();
   const cluster = useCluster();
-  const kept = useDesk((state) => state.open?.kept);
+  const kept = useEditorState((state) => state.open?.kept);
   const [first, ...rest] = (slip === null ? words.stuck : words.sentence(slip)).split(/(?<=[.?!]) (?=[A-Z])/);
   const quickFix = slip === null ? null : quickFixOf(slip);
   const earlier = stopped !== undefined || (refused && slip?.kind !== 'syntax') ? (kept?.beforeLastChange() ?? null) : null;
   const applyFix = ({ wrong, right }: NonNullable<typeof quickFix>): void => {
     const name = new RegExp(`\\b${wrong.replaceAll(/\W/g, '\\$&')}\\b`, 'g');
     const lines = kept?.store.getState().text.split('\n') ?? [];
-    kept?.type(lines.map((line, i) => (i + 1 === slip?.line ? line.replace(name, () => right) : line)).join('\n'));
+    kept?.recordEdit(lines.map((line, i) => (i + 1 === slip?.line ? line.replace(name, () => right) : line)).join('\n'));
   };
   return (
     <div className={styles.slip} data-stopped={stopped !== undefined || undefined} data-testid="slip">

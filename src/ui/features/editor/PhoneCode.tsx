@@ -6,9 +6,9 @@ import { List, TextSearch } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { type OpenText, useDesk } from '../../state/editor/desk.ts';
+import { type OpenEditorDocument, useEditorState } from '../../state/editor/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
-import { useRoom } from '../../state/roomStore.ts';
+import { useLayoutState } from '../../state/roomStore.ts';
 import { type EditorHandle, HighlightedLine } from './CodeEditor.tsx';
 import { EditorNotices, StepBar } from './CodeStatus.tsx';
 import { AnnotatedEditor, StepAnnouncer } from './DeskEditor.tsx';
@@ -22,8 +22,8 @@ import { type EditorMarks, useEditorMarks } from './useDeskMarks.tsx';
  */
 export function PhoneEditor({ stage }: { stage: ReactNode }) {
   const { phone: words } = useEditorWords();
-  const open = useDesk((state) => state.open);
-  const goal = useDesk((state) => state.goal);
+  const open = useEditorState((state) => state.open);
+  const goal = useEditorState((state) => state.lineRequest);
   const shown = useEditorMarks('brief');
   const [whole, setWhole] = useState(false);
   const [edited, setEdited] = useState<number | null>(null);
@@ -84,7 +84,7 @@ function ExecutedLines({
   onEdit: (line: number) => void;
 }) {
   const { phone: words } = useEditorWords();
-  const lines = useDesk((state) => state.text).split('\n');
+  const lines = useEditorState((state) => state.text).split('\n');
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => void list.current?.querySelector('[data-tone=blamed],[data-tone=decided]')?.scrollIntoView({ block: 'nearest' }), [run]);
   return (
@@ -116,17 +116,17 @@ function SingleLineEditor({
   shown,
   onDone,
 }: {
-  open: OpenText;
+  open: OpenEditorDocument;
   line: number;
   shown: EditorMarks;
   onDone: () => void;
 }) {
   const { phone: words } = useEditorWords();
-  const lines = useDesk((state) => state.text).split('\n');
+  const lines = useEditorState((state) => state.text).split('\n');
   const [indent] = useState(() => /^\s*/.exec(lines[line - 1] ?? '')?.[0] ?? '');
   const field = useRef<HTMLTextAreaElement>(null);
   const write = ({ value }: HTMLTextAreaElement): void =>
-    kept.type(lines.map((each, i) => (i + 1 === line ? indent + value.replaceAll('\n', ' ') : each)).join('\n'));
+    kept.recordEdit(lines.map((each, i) => (i + 1 === line ? indent + value.replaceAll('\n', ' ') : each)).join('\n'));
   const insert = (text: string): void => {
     const { current: at } = field;
     at?.setRangeText(text, at.selectionStart, at.selectionEnd, 'end');
@@ -168,7 +168,7 @@ const SYMBOL_KEYS = ['(', ')', '{', '}', '.', '=', '<', '>', '!', '&&', '||', '[
 /** Renders extra keys: the symbols that are hard to reach on a phone's keyboard, and the fields of `node`. */
 function KeyRow({ onKey }: { onKey: (text: string) => void }) {
   const { phone: words } = useEditorWords();
-  const text = useDesk((state) => state.text);
+  const text = useEditorState((state) => state.text);
   const [keys] = useState(() => [...SYMBOL_KEYS, ...findNodeFields(text).map((field) => `node.${field}`)]);
   return (
     // Keep the focus in the text field, or the keyboard would close.
@@ -192,7 +192,7 @@ function watchViewport(changed: () => void): () => void {
  * viewport reveals its top edge.
  */
 function AboveKeyboard({ children }: { children: ReactNode }) {
-  const scale = useRoom((state) => state.scale);
+  const scale = useLayoutState((state) => state.scale);
   const covered = useSyncExternalStore(watchViewport, () =>
     visualViewport === null ? 0 : Math.max(0, Math.round(innerHeight - visualViewport.height - visualViewport.offsetTop)),
   );

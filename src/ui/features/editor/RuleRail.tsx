@@ -8,11 +8,11 @@ import { ruleArgumentsByName, type RuleCase, formatRuleValue } from '../../../gr
 import type { ObservedRuleCall } from '../../../grader/rules/ruleHarm.ts';
 import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
 import { RichTextView } from '../../components/Said.tsx';
-import { markLines } from '../../state/editor/desk.ts';
+import { setEditorMarks } from '../../state/editor/desk.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { followRule, useRuleVerdict } from '../../state/editor/ruleVerdicts.ts';
-import { type RulePlace, rulePlaces } from '../../state/editor/writePlaces.ts';
+import { getRuleGrader, useRuleVerdict } from '../../state/editor/ruleVerdicts.ts';
+import { type RuleExerciseRef, ruleExerciseIds } from '../../state/editor/writePlaces.ts';
 import styles from './CourseRail.module.css';
 import { TaskRail, useCoursePlace } from './CourseRail.tsx';
 
@@ -20,9 +20,9 @@ import { TaskRail, useCoursePlace } from './CourseRail.tsx';
  * Returns an exercise's verdict and the case that illustrates it. That is the case on the stage, unless the rule is wrong but
  * gets that case right; then it is the first failing case of the table.
  */
-export function useRuleResult({ id, exercise }: RulePlace) {
+export function useRuleResult({ id, exercise }: RuleExerciseRef) {
   const page = usePage();
-  useEffect(() => void followRule(page), [page]);
+  useEffect(() => void getRuleGrader(page), [page]);
   const { verdict, scene, text, isStale } = useRuleVerdict(id);
   const onStage = scene?.asked ?? null;
   const example: ObservedRuleCall | RuleCase | null = verdict?.is === 'wrong' && onStage?.isRight !== false ? verdict.table.wrong : onStage;
@@ -36,12 +36,12 @@ export function RuleRail() {
   return place?.is === 'rule' ? <OpenRule key={place.id} place={place} /> : null;
 }
 
-function OpenRule({ place }: { place: RulePlace }) {
+function OpenRule({ place }: { place: RuleExerciseRef }) {
   const { rules, rule: words } = useWriteWords();
   const { verdict, isStale, told, at } = useRuleResult(place);
   const task = rules[place.exercise.rule];
   const numbers = told === null ? {} : ruleArgumentsByName(place.exercise, told.args);
-  const beside = words.place(rulePlaces.indexOf(place.id) + 1, rulePlaces.length);
+  const beside = words.place(ruleExerciseIds.indexOf(place.id) + 1, ruleExerciseIds.length);
   return (
     <TaskRail place={place} positionLabel={beside} task={task} isSolved={!isStale && verdict?.is === 'right'}>
       <section className={styles.numbers}>
@@ -65,7 +65,7 @@ function OpenRule({ place }: { place: RulePlace }) {
 const verdictIcons = { unwritten: PencilLine, broken: PencilLine, slip: TriangleAlert, stuck: TriangleAlert, wrong: X, right: Check };
 
 /** Shows the verdict on the user's rule function. Also annotates its `return` line with the value returned in the example case. */
-export function RuleVerdictView({ place }: { place: RulePlace }) {
+export function RuleVerdictView({ place }: { place: RuleExerciseRef }) {
   const page = usePage();
   const { rules, rule: words, slip, testList } = useWriteWords();
   const { verdict, text, isStale, told, mistake, at } = useRuleResult(place);
@@ -79,8 +79,8 @@ export function RuleVerdictView({ place }: { place: RulePlace }) {
     const isOneReturn = text.match(/\breturn\b/g)?.length === 1;
     const lines = gives === undefined || !isOneReturn ? [] : [{ line, tone: 'decided', lane: <strong>{gives}</strong> } as const];
     // If nothing has been written yet, highlight the empty line to show where to write.
-    markLines('rule', { lines: isEmpty ? [{ line: 2, tone: 'decided' }] : lines, alone: true });
-    return () => markLines('rule', null);
+    setEditorMarks('rule', { lines: isEmpty ? [{ line: 2, tone: 'decided' }] : lines, alone: true });
+    return () => setEditorMarks('rule', null);
   }, [text, gives, isEmpty]);
 
   const is = verdict?.is ?? 'unwritten';
@@ -102,7 +102,7 @@ export function RuleVerdictView({ place }: { place: RulePlace }) {
           {`${situation} ${words.gives(told)} `}
           <RichTextView noLinks text={words.harm(verdict.scene, verdict.hunted)} />{' '}
           {verdict.scene.harm !== null && (
-            <button type="button" title="Ctrl Enter" onClick={() => void followRule(page).play()}>
+            <button type="button" title="Ctrl Enter" onClick={() => void getRuleGrader(page).play()}>
               {testList.play}
             </button>
           )}
@@ -113,7 +113,7 @@ export function RuleVerdictView({ place }: { place: RulePlace }) {
 }
 
 /** Lists the real systems that made the user's mistake. Shown only if the user's function behaves like that mistake in every case. */
-export function SystemsWithSameMistake({ place }: { place: RulePlace }) {
+export function SystemsWithSameMistake({ place }: { place: RuleExerciseRef }) {
   const words = useWriteWords().rule;
   const { mistake, isStale } = useRuleResult(place);
   const seenIn = mistake?.seenIn ?? [];

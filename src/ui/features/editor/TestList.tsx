@@ -16,14 +16,21 @@ import {
 import { tallyVerdicts, type TestVerdict } from '../../../grader/testVerdict.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/Said.tsx';
-import { goToLine, showRail, useDesk } from '../../state/editor/desk.ts';
-import { dropTest, useKeptTests } from '../../state/editor/keptTests.ts';
-import { useWriting } from '../../state/editor/writing.ts';
+import { goToLine, showEditorRail, useEditorState } from '../../state/editor/desk.ts';
+import { deleteRegressionTest, useRegressionTests } from '../../state/editor/keptTests.ts';
+import { useEditorSyncState } from '../../state/editor/writing.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { useLayout, useMediaQuery } from '../../state/roomStore.ts';
+import { useLayoutName, useMediaQuery } from '../../state/roomStore.ts';
 import { showTab } from '../../state/uiStore.ts';
-import { followTests, keyOfTest, openTestOf, railAt, stageAt, useOwnVerdicts } from '../../state/editor/ownVerdicts.ts';
+import {
+  getTestRunner,
+  testKeyOf,
+  displayedTestOf,
+  railOfExercise,
+  coursePartOfExercise,
+  useEditorTestResults,
+} from '../../state/editor/ownVerdicts.ts';
 import styles from './TestList.module.css';
 
 type ListedTest = Pick<TestVerdict, 'test' | 'name'>;
@@ -49,17 +56,17 @@ function StatusMark({ status }: { status: TestStatus }) {
 /** Returns the current test results. Also starts grading the editor's code on every change, for as long as the page is open. */
 export function useTestResults() {
   const page = usePage();
-  useEffect(() => void followTests(page), [page]);
-  return useOwnVerdicts();
+  useEffect(() => void getTestRunner(page), [page]);
+  return useEditorTestResults();
 }
 
 /** Returns the overall test status of the code in the editor, with a one-sentence summary. */
 export function useTestSummary(): { readonly status: TestStatus; readonly says: string } {
   const { testList: words, tests, unjudged } = useWriteWords();
   const { result, summary, isStale } = useTestResults();
-  const text = useDesk((state) => state.text);
-  const hasLong = useDesk(({ open }) => stageAt(open?.place) === 'holdOut');
-  const cannotRun = useWriting(({ checked }) => checked?.text === text && !checked.runs);
+  const text = useEditorState((state) => state.text);
+  const hasLong = useEditorState(({ open }) => coursePartOfExercise(open?.place) === 'holdOut');
+  const cannotRun = useEditorSyncState(({ checked }) => checked?.text === text && !checked.runs);
   if (cannotRun) return { status: 'waiting', says: words.doesNotRun };
   if (result === null) return { status: isStale ? 'stale' : 'running', says: words.running };
   if (result.kind === 'stuck' || result.kind === 'evades') return { status: 'failed', says: unjudged(result) };
@@ -77,7 +84,7 @@ export function TestList({ stage }: { stage: CoursePart }) {
   const { testList: words, tests, rail } = useWriteWords();
   const { verdicts, isStale } = useTestResults();
   const isLow = useMediaQuery('(max-height: 760px) and (min-width: 768px)');
-  const waits = useWriting(({ checked }) => checked?.runs === false);
+  const waits = useEditorSyncState(({ checked }) => checked?.runs === false);
   const groups = [
     ...courseParts.map((each) => ({ name: tests.stages[each], tests: listed(specTestsByPart[each]) })),
     ...Object.entries(labTestsByPart).map(([part, ids]) => ({ name: words.lab(part), tests: listed(ids) })),
@@ -104,12 +111,12 @@ export function TestList({ stage }: { stage: CoursePart }) {
  */
 function Group({ name, tests }: { name: string | null; tests: readonly ListedTest[] }) {
   const words = useWriteWords().testList;
-  const { verdicts, isStale } = useOwnVerdicts();
+  const { verdicts, isStale } = useEditorTestResults();
   const [isOpen, setOpen] = useState(false);
   // Choose the rows by their last known status, even if it is stale, so that nothing moves while the user types.
-  const lastStatus = (test: ListedTest): TestStatus => statusOf(verdicts.get(keyOfTest(test)), false);
+  const lastStatus = (test: ListedTest): TestStatus => statusOf(verdicts.get(testKeyOf(test)), false);
   const statuses = tests.map(lastStatus);
-  const tally = tallyVerdicts(tests.flatMap((test) => verdicts.get(keyOfTest(test)) ?? []));
+  const tally = tallyVerdicts(tests.flatMap((test) => verdicts.get(testKeyOf(test)) ?? []));
   const passed = statuses.filter((status) => status === 'passed').length;
   const worst = (['failed', 'running', 'waiting', 'remark', 'passed'] as const).find((status) => statuses.includes(status)) ?? 'skipped';
   const isShown = (test: ListedTest): boolean =>
@@ -133,12 +140,12 @@ function Group({ name, tests }: { name: string | null; tests: readonly ListedTes
 function Rows({ tests }: { tests: readonly ListedTest[] }) {
   const page = usePage();
   const words = useWriteWords().tests;
-  const state = useOwnVerdicts();
-  const open = openTestOf(state);
+  const state = useEditorTestResults();
+  const open = displayedTestOf(state);
   return (
     <ul>
       {tests.map((test) => {
-        const key = keyOfTest(test);
+        const key = testKeyOf(test);
         const verdict = state.verdicts.get(key);
         const status = statusOf(verdict, state.isStale);
         const opens = verdict?.status === 'failed' || verdict?.status === 'waiting';
@@ -156,7 +163,7 @@ function Rows({ tests }: { tests: readonly ListedTest[] }) {
                 type="button"
                 className={styles.row}
                 aria-expanded={verdict === open}
-                onClick={() => void followTests(page).choose(key)}
+                onClick={() => void getTestRunner(page).selectTest(key)}
               >
                 {head}
               </button>
@@ -179,10 +186,10 @@ function Rows({ tests }: { tests: readonly ListedTest[] }) {
 
 function RemoveTestButton({ name }: { name: string }) {
   const words = useWriteWords().testList;
-  const text = useDesk(({ open }) => open?.name ?? '');
-  const test = useKeptTests(text).find((each) => each.name === name);
+  const text = useEditorState(({ open }) => open?.name ?? '');
+  const test = useRegressionTests(text).find((each) => each.name === name);
   return (
-    <Button look="quiet" className={styles.forget} onClick={() => test && dropTest(text, test.find)}>
+    <Button look="quiet" className={styles.forget} onClick={() => test && deleteRegressionTest(text, test.find)}>
       {words.forget}
     </Button>
   );
@@ -192,8 +199,8 @@ function RemoveTestButton({ name }: { name: string }) {
 function FailureDetails({ verdict, isStale }: { verdict: TestVerdict; isStale: boolean }) {
   const page = usePage();
   const { tests, testList: words } = useWriteWords();
-  const isPhone = useLayout() === 'mobile';
-  const isStart = useDesk(({ open, text }) => open?.place !== undefined && open.start === text);
+  const isPhone = useLayoutName() === 'mobile';
+  const isStart = useEditorState(({ open, text }) => open?.place !== undefined && open.start === text);
   const place = useRef<HTMLDivElement>(null);
   // Don't scroll while the starter code is unchanged, so that the user reads the task first.
   useEffect(() => {
@@ -206,7 +213,7 @@ function FailureDetails({ verdict, isStale }: { verdict: TestVerdict; isStale: b
   if (text === null) return null;
   const play = (): void => {
     if (isPhone) showTab('phone', 'code');
-    void followTests(page).play();
+    void getTestRunner(page).play();
   };
   return (
     <div ref={place} className={styles.finding}>
@@ -235,10 +242,10 @@ export function TestsStatus() {
   const { text: gradedSource } = useTestResults();
   const { status, says } = useTestSummary();
   const isRule = useClusterState(({ setup }) => setup.cluster.code?.rule !== undefined);
-  const place = useDesk(({ open }) => open?.place);
+  const place = useEditorState(({ open }) => open?.place);
   if (isRule || gradedSource === null) return null;
   const open = (): void => {
-    showRail(railAt(place));
+    showEditorRail(railOfExercise(place));
     showTab('phone', 'rail');
   };
   return (

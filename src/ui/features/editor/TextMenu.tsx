@@ -7,10 +7,10 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { chooseFiles } from '../../state/files.ts';
-import { type OpenText, useDesk } from '../../state/editor/desk.ts';
-import { MY_RAFT } from '../../state/editor/keptTexts.ts';
-import { bringCode, downloadText, leaveWrite, openWrite, takeAsMine } from '../../state/editor/openWrite.ts';
-import { GUEST } from '../../state/editor/writing.ts';
+import { type OpenEditorDocument, useEditorState } from '../../state/editor/desk.ts';
+import { MY_RAFT_DOCUMENT } from '../../state/editor/keptTexts.ts';
+import { openCodeFile, downloadSource, leaveEditor, openEditor, copyToMyRaft } from '../../state/editor/openWrite.ts';
+import { GUEST_DOCUMENT } from '../../state/editor/writing.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { CodeDiffView } from './HeldText.tsx';
@@ -19,8 +19,8 @@ import styles from './TextMenu.module.css';
 export function CodeFileMenu() {
   const page = usePage();
   const { menu: words, file, files } = useEditorWords();
-  const open = useDesk((state) => state.open);
-  const isUntouched = useDesk((state) => state.text === state.open?.start);
+  const open = useEditorState((state) => state.open);
+  const isUntouched = useEditorState((state) => state.text === state.open?.start);
   const isRule = useClusterState(({ setup }) => setup.cluster.code?.rule !== undefined);
   const [listed, setListed] = useState(false);
   if (open === null) return null;
@@ -31,20 +31,20 @@ export function CodeFileMenu() {
     page.notify('good', words.wasReset, { label: files.undo, run: () => kept.replace(before, 'version') });
   };
   const others: MenuEntry[] = [
-    ...(isRule ? [] : [{ label: words.take, detail: words.takeDetail, run: () => void takeAsMine(page) }]),
-    { label: words.toMine, run: () => void openWrite(page) },
+    ...(isRule ? [] : [{ label: words.take, detail: words.takeDetail, run: () => void copyToMyRaft(page) }]),
+    { label: words.toMine, run: () => void openEditor(page) },
   ];
   const entries: MenuEntry[] = [
     { label: words.versions, run: () => setListed(true) },
     { label: words.reset, detail: words.resetDetail, run: reset, disabledReason: isUntouched ? words.untouched : null },
     'separator',
-    { label: words.download, run: () => void downloadText(open) },
-    { label: words.open, run: () => chooseFiles(([chosen]) => void (chosen && bringCode(page, chosen))) },
+    { label: words.download, run: () => void downloadSource(open) },
+    { label: words.open, run: () => chooseFiles(([chosen]) => void (chosen && openCodeFile(page, chosen))) },
     'separator',
-    ...(open.name === MY_RAFT ? [] : others),
-    { label: words.leave, detail: words.leaveDetail, run: () => void leaveWrite(page) },
+    ...(open.name === MY_RAFT_DOCUMENT ? [] : others),
+    { label: words.leave, detail: words.leaveDetail, run: () => void leaveEditor(page) },
   ];
-  const name = open.file ?? (open.name === GUEST ? words.guestFile : file);
+  const name = open.file ?? (open.name === GUEST_DOCUMENT ? words.guestFile : file);
   return (
     <>
       <Menu
@@ -64,7 +64,7 @@ export function CodeFileMenu() {
   );
 }
 
-function VersionHistoryDialog({ open: { kept }, onClose }: { open: OpenText; onClose: () => void }) {
+function VersionHistoryDialog({ open: { kept }, onClose }: { open: OpenEditorDocument; onClose: () => void }) {
   const { versions: words } = useEditorWords();
   const { text, versions: all } = useStore(kept.store);
   const versions = useMemo(() => all.filter((version) => version.text !== text), [all, text]);

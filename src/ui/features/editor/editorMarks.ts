@@ -13,19 +13,19 @@ import {
   ViewPlugin,
   WidgetType,
 } from '@codemirror/view';
-import type { LineMark } from '../../state/editor/desk.ts';
+import type { EditorLineMark } from '../../state/editor/desk.ts';
 
 /** A line mark with the DOM elements into which React renders its inline values (`lane`) and its note. */
-export interface MountedLineMark extends Pick<LineMark, 'line' | 'tone' | 'columns'> {
+export interface MountedLineMark extends Pick<EditorLineMark, 'line' | 'tone' | 'columns'> {
   readonly lane: HTMLElement | null;
   readonly note: HTMLElement | null;
 }
 
 class ElementWidget extends WidgetType {
   readonly element: HTMLElement;
-  readonly tone: LineMark['tone'];
+  readonly tone: EditorLineMark['tone'];
 
-  constructor(element: HTMLElement, tone: LineMark['tone']) {
+  constructor(element: HTMLElement, tone: EditorLineMark['tone']) {
     super();
     this.element = element;
     this.tone = tone;
@@ -41,7 +41,7 @@ class ElementWidget extends WidgetType {
 }
 
 class GutterBar extends GutterMarker {
-  constructor(tone: LineMark['tone']) {
+  constructor(tone: EditorLineMark['tone']) {
     super();
     this.elementClass = `cm-tone-${tone}`;
   }

@@ -14,9 +14,9 @@ import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import type { Diagnostic } from '../../../trace/code.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { type LineMark, useDesk } from '../../state/editor/desk.ts';
-import { changedLines } from '../../state/editor/keptTexts.ts';
-import { textOfRun, useWriting } from '../../state/editor/writing.ts';
+import { type EditorLineMark, useEditorState } from '../../state/editor/desk.ts';
+import { changedLineNumbers } from '../../state/editor/keptTexts.ts';
+import { runningSourceOf, useEditorSyncState } from '../../state/editor/writing.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { hasValuesToShow, LineValues, DiagnosticNote } from './LineValues.tsx';
@@ -44,7 +44,7 @@ function useHandlerRun(): { readonly run: ShownStep | null; readonly waits: bool
   const page = usePage();
   const cluster = useCluster();
   const playing = usePageState((state) => state.playing);
-  const remadeAt = useWriting((state) => state.remadeAt);
+  const remadeAt = useEditorSyncState((state) => state.rerunAtEvent);
   const subject = useClusterState((state) => chooseStepToShow(state, playing, state.frame.eventCount !== remadeAt));
   // Event ids are only unique within a run and branch, so both are part of the request's identity.
   const setup = useClusterState((state) => state.setup);
@@ -78,9 +78,9 @@ export interface EditorMarks {
   /** The number of the executed line to scroll to. */
   readonly mainLine: number | undefined;
   /** The annotations, sorted by line, at most one per line. */
-  readonly marks: readonly LineMark[];
+  readonly marks: readonly EditorLineMark[];
   /** A note for a diagnostic that has no line. */
-  readonly generalNote: LineMark['note'];
+  readonly generalNote: EditorLineMark['note'];
   /** Shows the previous (-1) or next (1) loop iteration of a line. */
   readonly stepIteration: (line: number, by: -1 | 1) => void;
 }
@@ -91,13 +91,13 @@ const NO_ROUNDS: ChosenIterations = {};
 export function useEditorMarks(density: 'wide' | 'brief'): EditorMarks {
   const page = usePage();
   const words = useEditorWords();
-  const text = useDesk((state) => state.text);
-  const given = useDesk((state) => state.marks);
-  const checked = useWriting((state) => state.checked);
-  const busy = useWriting((state) => state.busy);
+  const text = useEditorState((state) => state.text);
+  const given = useEditorState((state) => state.marks);
+  const checked = useEditorSyncState((state) => state.checked);
+  const busy = useEditorSyncState((state) => state.busy);
   const stopping = useClusterState(findStoppingEvent);
   const { run, waits } = useHandlerRun();
-  const start = useDesk(({ open }) => open?.start ?? '');
+  const start = useEditorState(({ open }) => open?.start ?? '');
   const breaks = useClusterState((state) => run !== null && firstViolation(state)?.event === run.event);
   const [choice, setChoice] = useState({ run, rounds: NO_ROUNDS });
   const rounds = choice.run === run ? choice.rounds : NO_ROUNDS;
@@ -106,23 +106,23 @@ export function useEditorMarks(density: 'wide' | 'brief'): EditorMarks {
     const trace = run?.trace.text === text ? run.trace : null;
     const all: readonly TracedLine[] =
       trace === null || [...given.values()].some(({ alone }) => alone) ? [] : buildTracedLines(trace, rounds);
-    const traced = breaks ? blameEditedLine(all, changedLines(start, text)) : all;
+    const traced = breaks ? blameEditedLine(all, changedLineNumbers(start, text)) : all;
     const outcome = trace === null || traced !== all ? null : stepOutcomeOf(trace);
     const choose = (of: TracedLine, round: number): void =>
       setChoice({ run, rounds: { ...rounds, [of.rounds]: Math.max(1, Math.min(of.rounds, round)) } });
-    const ran = traced.map((each): LineMark => {
+    const ran = traced.map((each): EditorLineMark => {
       const outcomeText = trace === null || outcome === null ? null : words.lane.outcome(trace.node, outcome);
       const lane = hasValuesToShow(each) ? (
         <LineValues traced={each} outcome={outcomeText} density={density} onRound={(to) => choose(each, to)} />
       ) : undefined;
       return { line: each.line, tone: each.decided ? 'decided' : 'ran', lane };
     });
-    const diagnosticMarks: LineMark[] = [];
+    const diagnosticMarks: EditorLineMark[] = [];
     if (checked?.text === text) {
       if (checked.stuck === true) diagnosticMarks.push(diagnosticMark(null, text, 'blamed', { refused: true }));
       else diagnosticMarks.push(...checked.slips.map((slip) => diagnosticMark(slip, text, 'warn', { refused: !checked.runs })));
     }
-    const stop = stopping?.slip !== undefined && textOfRun(page, stopping.node, stopping.id) === text ? stopping : null;
+    const stop = stopping?.slip !== undefined && runningSourceOf(page, stopping.node, stopping.id) === text ? stopping : null;
     if (stop?.slip !== undefined && stop.node !== null)
       diagnosticMarks.push(diagnosticMark(stop.slip, text, 'blamed', { stopped: { node: stop.node, isDown: true } }));
     else if (trace !== null && trace.slip !== null)
@@ -154,9 +154,9 @@ export function useEditorMarks(density: 'wide' | 'brief'): EditorMarks {
 function diagnosticMark(
   slip: Diagnostic | null,
   text: string,
-  tone: LineMark['tone'],
+  tone: EditorLineMark['tone'],
   more: Omit<Parameters<typeof DiagnosticNote>[0], 'slip'>,
-): LineMark {
+): EditorLineMark {
   const mark = { line: slip?.line ?? 0, tone, note: <DiagnosticNote slip={slip} {...more} /> };
   if (slip?.kind !== 'syntax' || slip.line === null) return mark;
   const from = slip.column - 1;
@@ -168,8 +168,8 @@ function diagnosticMark(
  * Merges marks into one per line, sorted by line. A later mark's tone and note take precedence, and its values come before those
  * of an earlier mark.
  */
-function mergeMarksByLine(marks: readonly LineMark[]): LineMark[] {
-  const lines = new Map<number, LineMark>();
+function mergeMarksByLine(marks: readonly EditorLineMark[]): EditorLineMark[] {
+  const lines = new Map<number, EditorLineMark>();
   for (const mark of marks) {
     const before = lines.get(mark.line);
     const tone = mark.tone === 'ran' ? (before?.tone ?? 'ran') : mark.tone;

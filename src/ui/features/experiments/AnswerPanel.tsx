@@ -9,7 +9,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { LiveAnnouncement } from '../../components/Said.tsx';
-import { useNumbersWords } from '../../state/language.tsx';
+import { useExperimentWords } from '../../state/language.tsx';
 import { experimentStore, setExperimentSystem, useExperiment } from '../../state/experiments/askStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { RESULT_EXPORT_FORMATS, downloadResult } from './answerFiles.ts';
@@ -22,7 +22,7 @@ import styles from './Numbers.module.css';
 type ResultView = PlotForm | 'table';
 
 export function ExperimentResultPanel() {
-  const words = useNumbersWords();
+  const words = useExperimentWords();
   const { question } = useExperiment((state) => state.input);
   const plan = useExperiment((state) => state.plan);
   const result = useExperiment((state) => state.answer);
@@ -70,7 +70,7 @@ export function ExperimentResultPanel() {
 
 function ExportButtons({ form }: { form: PlotForm }) {
   const page = usePage();
-  const words = useNumbersWords();
+  const words = useExperimentWords();
   const [open, setOpen] = useState<'flags' | { readonly link: string } | null>(null);
   const isComplete = useExperiment(({ count }) => count === 'complete' || count === 'stopped');
   const hasFlags = useExperiment(({ plan }) => advisesTimeout(plan.question));

@@ -2,12 +2,12 @@
 import { type KeyboardEvent, type MouseEvent, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { TrialId } from '../../../session/experiments/dotCalls.ts';
 import { LiveAnnouncement } from '../../components/Said.tsx';
-import { useNumbersWords } from '../../state/language.tsx';
+import { useExperimentWords } from '../../state/language.tsx';
 import { selectTrial, useExperiment } from '../../state/experiments/askStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { pointIn } from '../../state/pointing.ts';
+import { pointerPositionIn } from '../../state/pointing.ts';
 import { pixelRatio, useReducedMotion } from '../../state/roomStore.ts';
-import { useBox } from '../../state/useBox.ts';
+import { useElementSize } from '../../state/useBox.ts';
 import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { noTrialEnded, paintPlot } from './paintPlot.ts';
 import {
@@ -23,12 +23,12 @@ import {
 import styles from './Numbers.module.css';
 
 export function DotPlot({ form }: { form: PlotForm }) {
-  const words = useNumbersWords();
+  const words = useExperimentWords();
   const plan = useExperiment((state) => state.plan);
   const columns = useExperiment((state) => state.columns);
   const answer = useExperiment((state) => state.answer);
   const container = useRef<HTMLDivElement>(null);
-  const box = useBox(container);
+  const box = useElementSize(container);
   const geometry = useMemo(() => {
     const plotted = { plan, columns, answer };
     return box && computePlotGeometry(plotted, form, Math.max(box.width, minPlotWidth(plotted, form)), box.height);
@@ -52,7 +52,7 @@ export function DotPlot({ form }: { form: PlotForm }) {
 
 function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
   const page = usePage();
-  const words = useNumbersWords();
+  const words = useExperimentWords();
   const autoplay = !useReducedMotion();
   const played = useExperiment((state) => state.played?.dot ?? null);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -75,7 +75,7 @@ function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
 
   const chosen = played && dotForTrial(geometry, played);
   const at = pointed && dotForTrial(geometry, pointed);
-  const dotUnderPointer = (event: MouseEvent): PositionedDot | null => nearestDot(geometry, pointIn(event.currentTarget, event));
+  const dotUnderPointer = (event: MouseEvent): PositionedDot | null => nearestDot(geometry, pointerPositionIn(event.currentTarget, event));
   const choose = (found: PositionedDot | null): void => void (found && selectTrial(page, found.dot, autoplay));
   const onKey = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
@@ -150,7 +150,7 @@ function DotMarker({
 }
 
 export function StatisticsTable() {
-  const words = useNumbersWords();
+  const words = useExperimentWords();
   const plan = useExperiment((state) => state.plan);
   const [heads = [], ...rows] = words.summaryTable(
     plan,

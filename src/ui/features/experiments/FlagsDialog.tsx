@@ -10,12 +10,12 @@ import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useCopyToClipboard } from '../../components/LinkField.tsx';
-import { pageTranslation, useNumbersWords } from '../../state/language.tsx';
+import { pageTranslation, useExperimentWords } from '../../state/language.tsx';
 import { setExperimentSystem, useExperiment } from '../../state/experiments/askStore.ts';
 import styles from './Numbers.module.css';
 
 export function SystemConfigDialog({ system, onClose }: { system: ModelledSystem; onClose: () => void }) {
-  const words = useNumbersWords();
+  const words = useExperimentWords();
   const plan = useExperiment((state) => state.plan);
   const result = useExperiment((state) => state.answer);
   const count = useExperiment((state) => state.count);

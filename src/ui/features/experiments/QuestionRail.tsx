@@ -13,7 +13,7 @@ import { switchExperiment } from '../../../session/experiments/asking.ts';
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
-import { pageTranslation, useNumbersWords } from '../../state/language.tsx';
+import { pageTranslation, useExperimentWords } from '../../state/language.tsx';
 import {
   startExperiment,
   experimentStore,
@@ -27,7 +27,7 @@ import {
 import styles from './Numbers.module.css';
 
 export function ExperimentHeader({ onFile }: { onFile: () => void }) {
-  const words = useNumbersWords().questions;
+  const words = useExperimentWords().questions;
   const { source, question } = useExperiment((state) => state.input);
   const entries = (): MenuEntry[] => {
     const all = Object.keys(experimentDocuments).flatMap((id) => {
@@ -66,7 +66,7 @@ export function ExperimentHeader({ onFile }: { onFile: () => void }) {
  * the user opens them.
  */
 export function ExperimentFields({ collapsible }: { collapsible: boolean }) {
-  const words = useNumbersWords();
+  const words = useExperimentWords();
   const { question, origins } = useExperiment((state) => state.input);
   const values = useExperiment((state) => state.plan.values);
   const system = useExperiment((state) => state.plan.system);
@@ -105,7 +105,7 @@ export function ExperimentFields({ collapsible }: { collapsible: boolean }) {
 }
 
 function SystemRow() {
-  const words = useNumbersWords().fields.system;
+  const words = useExperimentWords().fields.system;
   const id = useId();
   const system = useExperiment(({ plan }) => plan.system);
   return (
@@ -129,7 +129,7 @@ function SystemRow() {
 const TYPING_DEBOUNCE_MS = 600;
 
 function FieldRow({ field, value }: { field: ExperimentField; value: SettingValue }) {
-  const words = useNumbersWords();
+  const words = useExperimentWords();
   const id = useId();
   const origin = useExperiment(({ input }) => input.origins?.[field.name]);
   /** The text being edited. Null while the field shows its current value. */
@@ -203,7 +203,7 @@ function FieldRow({ field, value }: { field: ExperimentField; value: SettingValu
 
 /** Lists what the experiment's model leaves out, compared with a real cluster. */
 export function ModelLimitations() {
-  const words = useNumbersWords();
+  const words = useExperimentWords();
   const leavesOut = words.leftOut(useExperiment((state) => state.plan));
   return (
     <section className={styles.leftOut}>
@@ -216,7 +216,7 @@ export function ModelLimitations() {
 }
 
 export function TrialProgress() {
-  const words = useNumbersWords().count;
+  const words = useExperimentWords().count;
   const plan = useExperiment((state) => state.plan);
   const count = useExperiment((state) => state.count);
   const finished = useExperiment(({ columns }) => columns.reduce((sum, columnTrials) => sum + columnTrials.length, 0));

@@ -7,7 +7,7 @@ import { embedRunInPng } from '../../../session/links/runInPicture.ts';
 import { experimentLink } from '../../../session/experiments/asking.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
-import { runFileName, saveFile, saveText } from '../../state/files.ts';
+import { runFileName, downloadBlob, downloadTextFile } from '../../state/files.ts';
 import { type ExperimentState, experimentStore } from '../../state/experiments/askStore.ts';
 import { type CanvasPalette, type DrawingContext, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { createSvgElement } from '../../viz/svgElement.ts';
@@ -31,10 +31,10 @@ export async function downloadResult(
   const state = experimentStore.getState();
   const { input, plan, columns, answer } = state;
   const name = runFileName(input.question.name, input.question.seed, format).replace('.raft.', format === 'json' ? '.question.' : '.');
-  if (format === 'json') return saveText(`${JSON.stringify(experimentDocument(state), null, 2)}\n`, name, 'application/json');
+  if (format === 'json') return downloadTextFile(`${JSON.stringify(experimentDocument(state), null, 2)}\n`, name, 'application/json');
   if (format === 'csv') {
     const { formatCsv: tableText } = await import('../../../session/homework/batch.ts');
-    return saveText(tableText(words.dotTable(plan, columns.flat())), name, 'text/csv');
+    return downloadTextFile(tableText(words.dotTable(plan, columns.flat())), name, 'text/csv');
   }
   const canvas = document.createElement('canvas');
   const ctx = canvas.getContext('2d');
@@ -46,14 +46,14 @@ export async function downloadResult(
   if (format === 'svg') {
     const pen = new SvgContext((text, font) => Object.assign(ctx, { font }).measureText(text).width);
     sheet.draw(pen);
-    return saveText(svgText(pen, sheet.height, headline, link), name, 'image/svg+xml');
+    return downloadTextFile(svgText(pen, sheet.height, headline, link), name, 'image/svg+xml');
   }
   Object.assign(canvas, { width: SHEET.sharpness * SHEET.width, height: SHEET.sharpness * sheet.height });
   ctx.scale(SHEET.sharpness, SHEET.sharpness);
   sheet.draw(ctx);
   const drawn = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
   if (drawn === null) throw new Error('the browser has no room for it');
-  return saveFile(new Blob([embedRunInPng(new Uint8Array(await drawn.arrayBuffer()), link, headline)], { type: 'image/png' }), name);
+  return downloadBlob(new Blob([embedRunInPng(new Uint8Array(await drawn.arrayBuffer()), link, headline)], { type: 'image/png' }), name);
 }
 
 /** Returns the experiment's JSON document with the user's values in its fields. */

@@ -13,8 +13,8 @@ import type { RichText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { RichTextView } from '../../components/Said.tsx';
-import { useAllWords, useAskedWords } from '../../state/language.tsx';
-import { TEXT_PACE, useMotion } from '../../state/motion.ts';
+import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
+import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import styles from './EventFeed.module.css';
 
@@ -23,7 +23,7 @@ import styles from './EventFeed.module.css';
  * the cursor are greyed out.
  */
 export function EventFeed() {
-  const words = useAskedWords().feed;
+  const words = useOnDemandWords().feed;
   const [filter, setFilter] = useState<FeedFilter>({ node: null, decisionsOnly: false, foldHeartbeats: true });
   const names = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
   return (
@@ -76,7 +76,7 @@ const ROW_PX = 26;
  * following.
  */
 function FeedList({ filter, onUnfold }: { filter: FeedFilter; onUnfold: () => void }) {
-  const words = useAskedWords().feed;
+  const words = useOnDemandWords().feed;
   const events = useClusterState((state) => state.events);
   const eventCount = useClusterState((state) => state.frame.eventCount);
   const rows = useMemo(() => buildFeedRows(events, eventCount, filter), [events, eventCount, filter]);
@@ -189,7 +189,7 @@ function Sentence({ text, node }: { text: RichText; node: NodeId | null }) {
 }
 
 function FoldRow({ fold, future, onUnfold }: { fold: HeartbeatFold; future: boolean; onUnfold: () => void }) {
-  const words = useAskedWords().feed;
+  const words = useOnDemandWords().feed;
   return (
     <button type="button" className={`${styles.row} ${styles.fold}`} data-future={future} title={words.unfold} onClick={onUnfold}>
       <span className={styles.time}>{seconds(fold.first.time)}</span>
@@ -204,9 +204,9 @@ function FoldRow({ fold, future, onUnfold }: { fold: HeartbeatFold; future: bool
 
 function CursorRow() {
   const ref = useRef<HTMLSpanElement>(null);
-  useMotion((now) => {
+  useClockAnimation((now) => {
     if (ref.current !== null) ref.current.textContent = seconds(now);
-  }, TEXT_PACE);
+  }, COUNTER_PACE);
   return (
     <div className={styles.cursor}>
       <span ref={ref} />

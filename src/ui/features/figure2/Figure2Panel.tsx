@@ -24,15 +24,15 @@ import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { RichTextView } from '../../components/Said.tsx';
-import { pageTranslation, useAllWords, useAskedWords } from '../../state/language.tsx';
-import { openOffered } from '../../state/offered.ts';
+import { pageTranslation, useAllWords, useOnDemandWords } from '../../state/language.tsx';
+import { openBuiltInRun } from '../../state/offered.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { markRule, useTimelineState } from '../../state/timelineStore.ts';
+import { highlightRuleEvents, useTimelineState } from '../../state/timelineStore.ts';
 import styles from './Figure2Panel.module.css';
 
 /** Shows one rule in detail: its wording, its latest decision with the values compared, and what happens if it is implemented wrongly. */
 function RuleDetail({ rule, chosen }: { rule: RuleId | null; chosen: boolean }) {
-  const words = useAskedWords().figure2;
+  const words = useOnDemandWords().figure2;
   const firing = useClusterState(({ frame }) => (rule === null ? null : (frame.firings[rule] ?? null)), 'shallow');
   if (rule === null) return <footer className={styles.foot}>{words.begin}</footer>;
   const { section } = ruleDescriptions[rule];
@@ -53,12 +53,12 @@ function RuleDetail({ rule, chosen }: { rule: RuleId | null; chosen: boolean }) 
 function NeverFired({ rule }: { rule: RuleId }) {
   const page = usePage();
   const words = useAllWords();
-  const { figure2 } = useAskedWords();
+  const { figure2 } = useOnDemandWords();
   const run = ruleExamples[rule];
   return (
     <>
       <p className={styles.label}>{figure2.neverYet}</p>
-      {run !== undefined && <Button onClick={() => void openOffered(page, words, run)}>{figure2.showRun}</Button>}
+      {run !== undefined && <Button onClick={() => void openBuiltInRun(page, words, run)}>{figure2.showRun}</Button>}
     </>
   );
 }
@@ -67,7 +67,7 @@ function NeverFired({ rule }: { rule: RuleId }) {
 function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firing: RuleFiring }) {
   const page = usePage();
   const cluster = useCluster();
-  const words = useAskedWords().figure2;
+  const words = useOnDemandWords().figure2;
   const { ruled } = useAllWords();
   const events = useClusterState((state) => state.events);
   const timed = useClusterState((state) => axisOf(state) === 'time');
@@ -110,7 +110,7 @@ function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firin
  * bug breaks.
  */
 function RuleBugs({ rule, firing }: { rule: RuleId; firing: RuleFiring | null }) {
-  const words = useAskedWords().figure2;
+  const words = useOnDemandWords().figure2;
   const bugs = bugsOverridingRule(rule);
   if (bugs.length === 0) return null;
   const label = firing === null ? words.wrong : words.off;
@@ -129,7 +129,7 @@ function RuleBugs({ rule, firing }: { rule: RuleId; firing: RuleFiring | null })
 function RuleBugItem({ bug, event }: { bug: Bug; event: EventId | null }) {
   const page = usePage();
   const words = useAllWords();
-  const { figure2 } = useAskedWords();
+  const { figure2 } = useOnDemandWords();
   const on = useClusterState(({ setup }) => setup.cluster.bugs);
   const alone = usePageState(({ second }) => second === null);
   const isOn = on.includes(bug.name);
@@ -144,7 +144,7 @@ function RuleBugItem({ bug, event }: { bug: Bug; event: EventId | null }) {
         <p className={styles.here}>{other === null ? figure2.offSame : <RichTextView text={words.happened(other)} />}</p>
       )}
       <p className={styles.buttons}>
-        <Button onClick={() => void openOffered(page, words, { bug: bug.name })}>{figure2.openBug}</Button>
+        <Button onClick={() => void openBuiltInRun(page, words, { bug: bug.name })}>{figure2.openBug}</Button>
         {!isOn && alone && <Button onClick={() => void page.compare({ bugs: [...on, bug.name] })}>{figure2.sideBySide}</Button>}
       </p>
     </li>
@@ -176,7 +176,7 @@ function useEventWithBug(event: EventId | null, bug: string): TraceEvent | null 
 
 /** Lists the rules of Figure 2, showing which one decided the last event, when each last fired, and how often. */
 export function Figure2Panel() {
-  const words = useAskedWords().figure2;
+  const words = useOnDemandWords().figure2;
   const chosen = useTimelineState(({ rule }) => rule);
   const playing = usePageState((state) => state.playing);
   const lit = useClusterState(({ events, frame }) => {
@@ -185,7 +185,7 @@ export function Figure2Panel() {
   });
   const fired = useClusterState(({ frame }) => rulesWithExampleRun.filter((rule) => frame.firings[rule] !== undefined).length);
   const list = useRef<HTMLDivElement>(null);
-  useEffect(() => () => markRule(null), []);
+  useEffect(() => () => highlightRuleEvents(null), []);
   useEffect(() => {
     // While the user steps through events, scroll to the deciding rule, unless a rule is selected.
     if (chosen === null && !playing) list.current?.querySelector('[data-lit]')?.scrollIntoView({ block: 'nearest' });
@@ -233,7 +233,7 @@ interface RuleRowProps {
 
 /** Renders one rule with when it last fired and how often. A click selects it. */
 const RuleRow = memo(function RuleRow({ rule, lit, chosen }: RuleRowProps) {
-  const words = useAskedWords().figure2;
+  const words = useOnDemandWords().figure2;
   const times = useClusterState(({ frame }) => frame.firings[rule]?.times ?? 0);
   const last = useClusterState((state) => {
     const { firings, eventCount, time } = state.frame;
@@ -250,7 +250,7 @@ const RuleRow = memo(function RuleRow({ rule, lit, chosen }: RuleRowProps) {
         aria-pressed={chosen}
         data-lit={lit || undefined}
         data-never={last === null || undefined}
-        onClick={() => markRule(chosen ? null : rule)}
+        onClick={() => highlightRuleEvents(chosen ? null : rule)}
       >
         <span>{isFigure2Rule(rule) ? words.rules[rule] : pageTranslation(ruleDescriptions[rule].sentence)}</span>
         <span className={styles.last}>{last ?? words.never}</span>

@@ -14,7 +14,7 @@ import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuAction } from '../../components/menuEntry.ts';
 import { RichTextView } from '../../components/Said.tsx';
-import { saveScenario, scenarioFileName, toClipboard } from '../../state/files.ts';
+import { downloadScenario, scenarioFileName, copyToClipboard } from '../../state/files.ts';
 import { loadWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
@@ -162,14 +162,14 @@ export function ExportCounterexampleMenu({ counterexample, label }: { counterexa
   const words = useFuzzWords();
   const name = words.runTitle(counterexample);
   const copy = (text: string): void =>
-    void toClipboard(text).then(
+    void copyToClipboard(text).then(
       () => page.notify('good', words.find.copied),
       () => page.notify('bad', words.find.notCopied),
     );
   const scenario = (): string => formatScenario({ ...counterexample.scenario, name, description: plainText(words.harm(counterexample)) });
   const entries: MenuAction[] = [
     { label: words.find.copyLink, run: () => copy(new URL(counterexampleToLink(counterexample, name), location.href).href) },
-    { label: words.find.download, run: () => saveScenario(scenario(), scenarioFileName(name, counterexample.run.seed)) },
+    { label: words.find.download, run: () => downloadScenario(scenario(), scenarioFileName(name, counterexample.run.seed)) },
     { label: words.find.copyTest, run: () => copy(counterexampleToPlaywrightTest(counterexample, name)) },
   ];
   return (

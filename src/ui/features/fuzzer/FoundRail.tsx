@@ -11,8 +11,8 @@ import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
-import { deskStore, type LineMark, markLines, showRail, useDesk } from '../../state/editor/desk.ts';
-import { dropTest, isSameTest, keepTest, useKeptTests } from '../../state/editor/keptTests.ts';
+import { editorStore, type EditorLineMark, setEditorMarks, showEditorRail, useEditorState } from '../../state/editor/desk.ts';
+import { deleteRegressionTest, hasSameScenario, saveRegressionTest, useRegressionTests } from '../../state/editor/keptTests.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { showTab, uiStore } from '../../state/uiStore.ts';
 import { getBackgroundFuzzer, backgroundFuzzStore, useBackgroundFuzz } from './backgroundHunt.ts';
@@ -39,11 +39,11 @@ let previousRail: string | null = null;
 
 async function openCounterexampleRail(page: Page, words: FuzzWords): Promise<void> {
   const { counterexample } = backgroundFuzzStore.getState();
-  const { rail } = deskStore.getState();
+  const { rail } = editorStore.getState();
   if (rail !== RAIL) previousRail = rail;
   if (counterexample === null) return;
   if (!(await showCounterexample(page, counterexample, words.runTitle(counterexample)))) return page.notify('bad', words.find.notOpened);
-  showRail(RAIL);
+  showEditorRail(RAIL);
   showTab('right', 'code');
   showTab('phone', 'rail');
 }
@@ -52,10 +52,10 @@ async function openCounterexampleRail(page: Page, words: FuzzWords): Promise<voi
 export function BackgroundFuzzStatus() {
   const page = usePage();
   const words = useFuzzWords();
-  const name = useDesk(({ open }) => open?.name ?? null);
-  const source = useDesk(({ whole }) => whole);
-  const isUnchanged = useDesk(({ open, whole }) => whole === open?.start && open.name !== 'guest');
-  const rail = useDesk((state) => state.rail);
+  const name = useEditorState(({ open }) => open?.name ?? null);
+  const source = useEditorState(({ lastValidSource }) => lastValidSource);
+  const isUnchanged = useEditorState(({ open, lastValidSource }) => lastValidSource === open?.start && open.name !== 'guest');
+  const rail = useEditorState((state) => state.rail);
   const rule = useClusterState(({ setup }) => setup.cluster.code?.rule);
   const isStaged = useFuzzStore(({ staged }) => staged !== null);
   // A counterexample's run has its own nodes. While one is on the stage, keep fuzzing the nodes of the user's previous run.
@@ -114,7 +114,7 @@ export function CounterexampleRail() {
   const isFixed = fixed !== null && (newest === null || staged?.counterexample.moments.length === 0);
   const counterexample = isFixed ? null : (staged?.counterexample.run.cluster.code && staged.counterexample) || newest;
   const leave = async (): Promise<void> => {
-    showRail(previousRail);
+    showEditorRail(previousRail);
     if (fuzzStore.getState().staged !== null) await returnToPreviousRun(page);
   };
   return (
@@ -177,12 +177,12 @@ function FixedNotice({ counterexample, isStale }: { counterexample: FuzzCountere
 function CounterexampleDetails({ counterexample }: { counterexample: FuzzCounterexample }) {
   const words = useFuzzWords();
   const usesPaperRules = useFuzzStore(({ staged }) => staged?.usesPaperRules === true);
-  const isCurrent = useDesk(({ text }) => text === counterexample.run.cluster.code?.text);
+  const isCurrent = useEditorState(({ text }) => text === counterexample.run.cluster.code?.text);
   useEffect(() => {
     // Mark lines only while the source is unchanged, because any edit may move them.
     if (!isCurrent) return undefined;
-    markLines(RAIL, { lines: lineMarks(counterexample), head: <LineMarksLegend counterexample={counterexample} /> });
-    return () => markLines(RAIL, null);
+    setEditorMarks(RAIL, { lines: lineMarks(counterexample), head: <LineMarksLegend counterexample={counterexample} /> });
+    return () => setEditorMarks(RAIL, null);
   }, [counterexample, isCurrent]);
   return (
     <>
@@ -200,10 +200,12 @@ function CounterexampleDetails({ counterexample }: { counterexample: FuzzCounter
 
 function SaveAsTestButton({ counterexample }: { counterexample: FuzzCounterexample }) {
   const words = useFuzzWords();
-  const name = useDesk(({ open }) => open?.name ?? '');
-  const isSaved = useKeptTests(name).some((test) => isSameTest(test, counterexample.kept));
+  const name = useEditorState(({ open }) => open?.name ?? '');
+  const isSaved = useRegressionTests(name).some((test) => hasSameScenario(test, counterexample.kept));
   const toggle = (): void =>
-    isSaved ? dropTest(name, counterexample.kept) : keepTest(name, { name: words.testName(counterexample), find: counterexample.kept });
+    isSaved
+      ? deleteRegressionTest(name, counterexample.kept)
+      : saveRegressionTest(name, { name: words.testName(counterexample), find: counterexample.kept });
   return (
     <Button
       aria-pressed={isSaved}
@@ -216,7 +218,7 @@ function SaveAsTestButton({ counterexample }: { counterexample: FuzzCounterexamp
   );
 }
 
-function lineMarks({ moments, blame }: FuzzCounterexample): LineMark[] {
+function lineMarks({ moments, blame }: FuzzCounterexample): EditorLineMark[] {
   const lines = new Set([...moments.map(({ line }) => line), blame?.line ?? null].filter((line) => line !== null));
   return [...lines].map((line) => {
     const numbers = moments.flatMap((moment, i) => (moment.line === line ? [<MomentNumber key={i} number={i + 1} small />] : []));

@@ -18,7 +18,7 @@ import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
-import { useIsStale } from '../../state/editor/staleness.ts';
+import { useIsResultStale } from '../../state/editor/staleness.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import {
   CounterexampleNotes,
@@ -136,7 +136,7 @@ function FuzzTestView({ test }: { test: FuzzTestState }) {
   const share = Math.min(99, Math.floor((100 * (progress?.events ?? 0)) / DEFAULT_FUZZ_EVENT_BUDGET));
   const progressText = progress?.phase === 'shrinking' ? words.phases.shrinking : words.share(share);
   const sentence = counterexample === null ? (ended?.[end?.is ?? 'done'] ?? progressText) : plainText(all.title(counterexample));
-  const isStale = useIsStale(test);
+  const isStale = useIsResultStale(test);
   const isClean = counterexample === null && end?.is === 'done' && isConclusive(runCounts) && !isStale;
   const restart = (): void => {
     const { staged, previousRun } = fuzzStore.getState();

@@ -9,7 +9,7 @@ import { type FuzzRunCounts, type FuzzCounterexample, type FuzzProgress, ZERO_RU
 import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { ClusterCode } from '../../../trace/run.ts';
-import { type AboutText, useIsStale } from '../../state/editor/staleness.ts';
+import { type ResultForSource, useIsResultStale } from '../../state/editor/staleness.ts';
 import { updateStagedCounterexample, reuseIfSameCounterexample } from './huntStore.ts';
 
 /** The fuzzer works in rounds of a few seconds, each with its own seed, so that little work is lost when it is interrupted. */
@@ -21,7 +21,7 @@ const START_DELAY_MS = 700;
 const MAX_STUCK_ROUNDS = 2;
 
 /** The background fuzzer's results, together with the source code that they apply to. */
-interface BackgroundFuzzState extends AboutText {
+interface BackgroundFuzzState extends ResultForSource {
   /**
    * `checking`: the current or last fixed counterexample is being replayed with changed code. `resting`: the budget is spent, or
    * a counterexample was found.
@@ -48,7 +48,7 @@ export const backgroundFuzzStore = createStore<BackgroundFuzzState>(() => initia
 /** Returns the background fuzzer's state. `isStale` is true if the editor's code has changed since these results. */
 export function useBackgroundFuzz(): BackgroundFuzzState & { readonly isStale: boolean } {
   const state = useStore(backgroundFuzzStore);
-  return { ...state, isStale: useIsStale(state) };
+  return { ...state, isStale: useIsResultStale(state) };
 }
 
 class BackgroundFuzzer {

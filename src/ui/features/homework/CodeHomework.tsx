@@ -16,9 +16,9 @@ import { type CodeTask, writeCodeTaskLink } from '../../../session/homework/code
 import { MAX_TASK_TEXT_LENGTH, MAX_TASK_TITLE_LENGTH } from '../../../session/homework/task.ts';
 import { Button } from '../../components/Button.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
-import { saveText } from '../../state/files.ts';
-import { forgetAnswers, gradeAnswers, savingStore, stopGrading } from '../../state/homework/classGrading.ts';
-import { openHomework, useAnswers, withHash } from '../../state/homework/openHomework.ts';
+import { downloadTextFile } from '../../state/files.ts';
+import { clearSavedAnswers, gradeCodeAnswers, gradesSavedStore, stopGrading } from '../../state/homework/classGrading.ts';
+import { openHomeworkLink, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords, useWriteWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import styles from './Homework.module.css';
@@ -76,10 +76,10 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
       </label>
       <div className={styles.foot}>
         {copied === link ? (
-          <LinkField link={withHash(link)} />
+          <LinkField link={pageUrlWithHash(link)} />
         ) : (
           <>
-            <Button onClick={() => void openHomework(page, link)}>{form.tryIt}</Button>
+            <Button onClick={() => void openHomeworkLink(page, link)}>{form.tryIt}</Button>
             <Button look="strong" onClick={() => setCopied(link)}>
               {form.copy}
             </Button>
@@ -96,8 +96,8 @@ const VERSION = String(import.meta.env.PLAYGROUND_VERSION);
 export function CodeSubmissionsTable({ batch }: { batch: CodeAnswerBatch }) {
   const { answers } = useHomeworkWords();
   const words = useWriteWords().homework;
-  const { progress } = useAnswers();
-  const { isSaved } = useStore(savingStore);
+  const { progress } = usePastedAnswers();
+  const { isSaved } = useStore(gradesSavedStore);
   const { task, terms } = batch;
   const rows = markDuplicates(batch.rows);
   const [typed, setTyped] = useState(() => String(terms?.seed ?? randomSeed()));
@@ -116,7 +116,7 @@ export function CodeSubmissionsTable({ batch }: { batch: CodeAnswerBatch }) {
   const unrun = rows.filter(({ verdict }) => verdict.kind === 'notRun').length;
   const hasOtherTerms = terms !== undefined && (terms.seed !== seed || terms.version !== VERSION);
   const retry =
-    terms === undefined || hasOtherTerms || progress !== null ? null : (row: CodeAnswerRow) => void gradeAnswers(batch, terms, row);
+    terms === undefined || hasOtherTerms || progress !== null ? null : (row: CodeAnswerRow) => void gradeCodeAnswers(batch, terms, row);
   return (
     <main className={styles.answers}>
       <header className={styles.answersHead}>
@@ -124,11 +124,13 @@ export function CodeSubmissionsTable({ batch }: { batch: CodeAnswerBatch }) {
         <p role="status">{progress === null ? words.batch(rows.length, task.title) : answers.judging(progress.done + 1, progress.of)}</p>
         <div className={styles.buttons}>
           {progress === null ? (
-            <Button onClick={forgetAnswers}>{answers.other}</Button>
+            <Button onClick={clearSavedAnswers}>{answers.other}</Button>
           ) : (
             <Button onClick={stopGrading}>{words.stop}</Button>
           )}
-          <Button onClick={() => saveText(formatCsv(words.table(rows, terms)), answers.fileName, 'text/csv')}>{answers.save}</Button>
+          <Button onClick={() => downloadTextFile(formatCsv(words.table(rows, terms)), answers.fileName, 'text/csv')}>
+            {answers.save}
+          </Button>
         </div>
       </header>
       <p className={styles.held}>
@@ -149,7 +151,7 @@ export function CodeSubmissionsTable({ batch }: { batch: CodeAnswerBatch }) {
               look="strong"
               icon={<Play size={12} fill="currentColor" />}
               disabledReason={seed === null ? words.badSeed : null}
-              onClick={() => seed !== null && void gradeAnswers(batch, { seed, version: VERSION })}
+              onClick={() => seed !== null && void gradeCodeAnswers(batch, { seed, version: VERSION })}
             >
               {hasOtherTerms ? words.runAgain : words.run(unrun)}
             </Button>
@@ -224,7 +226,7 @@ function SubmissionRow({ row, retry }: { row: CodeAnswerRow; retry: (() => void)
       </td>
       <td className={styles.open}>
         {answer !== null && link !== null && (
-          <button type="button" aria-label={words.open(name)} onClick={() => void openHomework(page, link)}>
+          <button type="button" aria-label={words.open(name)} onClick={() => void openHomeworkLink(page, link)}>
             {words.openShort}
           </button>
         )}

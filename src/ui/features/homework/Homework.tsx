@@ -22,27 +22,27 @@ import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { RichTextView } from '../../components/Said.tsx';
-import { judgeFile } from '../../state/bringFiles.ts';
-import { saveText } from '../../state/files.ts';
+import { gradeAnswersFile } from '../../state/bringFiles.ts';
+import { downloadTextFile } from '../../state/files.ts';
 import {
-  answersStore,
-  beginDraft,
-  changeDraft,
-  checkDraft,
-  judgeText,
-  openAnswer,
-  openTask,
-  restoreAnswers,
-  runNow,
+  pastedAnswersStore,
+  startTaskDraft,
+  updateTaskDraft,
+  validateTaskDraft,
+  gradePastedAnswers,
+  openHomeworkAnswer,
+  openHomeworkTask,
+  restoreSavedAnswers,
+  currentHomeworkRun,
   type TaskDraft,
-  useAnswers,
-  useDraft,
-  withHash,
+  usePastedAnswers,
+  useTaskDraft,
+  pageUrlWithHash,
 } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { useLayout } from '../../state/roomStore.ts';
-import { showOverRun } from '../../state/uiStore.ts';
+import { useLayoutName } from '../../state/roomStore.ts';
+import { showOverlayPage } from '../../state/uiStore.ts';
 import styles from './Homework.module.css';
 
 /**
@@ -52,16 +52,16 @@ import styles from './Homework.module.css';
 function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
   const page = usePage();
   const words = useHomeworkWords().form;
-  const checked = useMemo(() => checkDraft(draft), [draft]);
+  const checked = useMemo(() => validateTaskDraft(draft), [draft]);
   const link = useMemo(() => (checked.task === null ? null : writeTaskLink(checked.task)), [checked]);
   const [copied, setCopied] = useState<string | null>(null);
-  const need = checked.lacks === null ? null : words.needs[checked.lacks];
+  const need = checked.problem === null ? null : words.needs[checked.problem];
   const reason = typeof need === 'function' ? need(MAX_TASK_START_EVENTS) : need;
   return (
     <form className={styles.form} aria-label={words.title} onSubmit={(event) => event.preventDefault()}>
       <div className={styles.head}>
         <h2 className={styles.title}>{words.title}</h2>
-        <Button look="quiet" onClick={() => beginDraft(page, true)}>
+        <Button look="quiet" onClick={() => startTaskDraft(page, true)}>
           {words.another}
         </Button>
         <p className={styles.detail}>{words.detail}</p>
@@ -73,7 +73,7 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
           value={draft.title}
           maxLength={MAX_TASK_TITLE_LENGTH}
           autoComplete="off"
-          onChange={({ target }) => changeDraft({ title: target.value })}
+          onChange={({ target }) => updateTaskDraft({ title: target.value })}
         />
       </label>
       <label className={styles.field}>
@@ -82,7 +82,7 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
           rows={3}
           value={draft.text}
           maxLength={MAX_TASK_TEXT_LENGTH}
-          onChange={({ target }) => changeDraft({ text: target.value })}
+          onChange={({ target }) => updateTaskDraft({ text: target.value })}
         />
       </label>
       <StartField draft={draft} />
@@ -94,7 +94,7 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
           type="checkbox"
           checked={draft.ownSeeds && checked.hasSeeds}
           disabled={!checked.hasSeeds}
-          onChange={({ target }) => changeDraft({ ownSeeds: target.checked })}
+          onChange={({ target }) => updateTaskDraft({ ownSeeds: target.checked })}
         />
         <span>
           {words.ownSeeds}
@@ -103,12 +103,12 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
       </label>
       <div className={styles.foot}>
         {link !== null && copied === link ? (
-          <LinkField link={withHash(link)} />
+          <LinkField link={pageUrlWithHash(link)} />
         ) : (
           <>
             <Button
               disabledReason={reason}
-              onClick={() => link !== null && void openTask(page, link, null).then((isOpen) => isOpen && showOverRun(null))}
+              onClick={() => link !== null && void openHomeworkTask(page, link, null).then((isOpen) => isOpen && showOverlayPage(null))}
             >
               {words.tryIt}
             </Button>
@@ -139,7 +139,7 @@ function StartField({ draft: { start } }: { draft: TaskDraft }) {
     <div className={styles.field}>
       <span>{words.start}</span>
       <p className={styles.start}>{words.at(time, events)}</p>
-      {isElsewhere && <Button onClick={() => changeDraft({ start: runNow(page) ?? start })}>{words.startHere}</Button>}
+      {isElsewhere && <Button onClick={() => updateTaskDraft({ start: currentHomeworkRun(page) ?? start })}>{words.startHere}</Button>}
     </div>
   );
 }
@@ -178,7 +178,7 @@ function GoalsField({ goals }: { goals: readonly TaskGoal[] }) {
             )}
             <IconButton
               label={words.remove(plainText(textOf(goal)))}
-              onClick={() => changeDraft({ goals: goals.filter((each) => each !== goal) })}
+              onClick={() => updateTaskDraft({ goals: goals.filter((each) => each !== goal) })}
             >
               <X size={14} />
             </IconButton>
@@ -192,7 +192,7 @@ function GoalsField({ goals }: { goals: readonly TaskGoal[] }) {
           value=""
           onChange={({ target }) => {
             const goal = all[Number(target.value)];
-            if (target.value !== '' && goal !== undefined) changeDraft({ goals: [...goals, goal] });
+            if (target.value !== '' && goal !== undefined) updateTaskDraft({ goals: [...goals, goal] });
           }}
         >
           <option value="">{words.add}</option>
@@ -216,7 +216,7 @@ function AllowedActionsField({ draft: { allowed } }: { draft: TaskDraft }) {
             className="spoken"
             checked={allowed.includes(kind)}
             onChange={({ target }) =>
-              changeDraft({ allowed: studentActionKinds.filter((each) => (each === kind ? target.checked : allowed.includes(each))) })
+              updateTaskDraft({ allowed: studentActionKinds.filter((each) => (each === kind ? target.checked : allowed.includes(each))) })
             }
           />
           <span>{actionNames[kind]}</span>
@@ -237,7 +237,7 @@ function LimitsField({ draft: { actions, seconds } }: { draft: TaskDraft }) {
           value={actions}
           maxLength={7}
           autoComplete="off"
-          onChange={({ target }) => changeDraft({ actions: target.value })}
+          onChange={({ target }) => updateTaskDraft({ actions: target.value })}
         />
         {words.mostActions}
       </label>
@@ -247,7 +247,7 @@ function LimitsField({ draft: { actions, seconds } }: { draft: TaskDraft }) {
           value={seconds}
           maxLength={7}
           autoComplete="off"
-          onChange={({ target }) => changeDraft({ seconds: target.value })}
+          onChange={({ target }) => updateTaskDraft({ seconds: target.value })}
         />
         {words.mostSeconds}
       </label>
@@ -312,7 +312,7 @@ function Row({ judged }: { judged: GradedRow }) {
   const name = judged.name ?? words.nameless(row);
   const note = words.note(judged);
   const open = (): void => {
-    if (link !== null) void openAnswer(page, link).then((isOpen) => isOpen && showOverRun(null));
+    if (link !== null) void openHomeworkAnswer(page, link).then((isOpen) => isOpen && showOverlayPage(null));
   };
   return (
     <tr>
@@ -344,7 +344,7 @@ function Row({ judged }: { judged: GradedRow }) {
 /** Lets the teacher paste the students' answers, grades them on this device, and shows the results as a table. */
 function SubmittedAnswers() {
   const { answers: words } = useHomeworkWords();
-  const { batch, tookMs, progress } = useAnswers();
+  const { batch, tookMs, progress } = usePastedAnswers();
   const isGraded = batch !== null && batch.rows.length > 0;
   return (
     <main className={styles.answers}>
@@ -359,7 +359,7 @@ function SubmittedAnswers() {
         </p>
         {isGraded && (
           <div className={styles.buttons}>
-            <Button onClick={() => answersStore.setState({ batch: null })}>{words.other}</Button>
+            <Button onClick={() => pastedAnswersStore.setState({ batch: null })}>{words.other}</Button>
             <SaveButton batch={batch} />
           </div>
         )}
@@ -371,20 +371,20 @@ function SubmittedAnswers() {
 
 function SaveButton({ batch }: { batch: GradedBatch }) {
   const { answers: words, table } = useHomeworkWords();
-  return <Button onClick={() => saveText(formatCsv(table(batch.rows)), words.fileName, 'text/csv')}>{words.save}</Button>;
+  return <Button onClick={() => downloadTextFile(formatCsv(table(batch.rows)), words.fileName, 'text/csv')}>{words.save}</Button>;
 }
 
 /** Renders the form for pasting answers. `isNone` is true if the last paste contained no answer. */
 function PasteAnswersForm({ isNone }: { isNone: boolean }) {
   const { answers: words } = useHomeworkWords();
-  const [text, setText] = useState(() => answersStore.getState().text);
+  const [text, setText] = useState(() => pastedAnswersStore.getState().text);
   const id = useId();
   const open = (): void => {
     const input = document.createElement('input');
     input.type = 'file';
     input.addEventListener('change', () => {
       const file = input.files?.[0];
-      if (file !== undefined) void judgeFile(file);
+      if (file !== undefined) void gradeAnswersFile(file);
     });
     input.click();
   };
@@ -393,7 +393,7 @@ function PasteAnswersForm({ isNone }: { isNone: boolean }) {
       className={styles.paste}
       onSubmit={(event) => {
         event.preventDefault();
-        if (text.trim() !== '') void judgeText(text, null);
+        if (text.trim() !== '') void gradePastedAnswers(text, null);
       }}
     >
       <label htmlFor={id}>{words.field}</label>
@@ -418,12 +418,12 @@ let lastKind: 'run' | 'code' = 'run';
 /** Renders the teacher's page: the task form and, beside it, the students' answers. */
 export function HomeworkPage() {
   const page = usePage();
-  const draft = useDraft();
+  const draft = useTaskDraft();
   const words = useHomeworkWords().form;
-  const { codeBatch, text } = useAnswers();
+  const { codeBatch, text } = usePastedAnswers();
   const [kind, setKind] = useState(lastKind);
-  useEffect(() => beginDraft(page), [page]);
-  useEffect(() => void restoreAnswers(), []);
+  useEffect(() => startTaskDraft(page), [page]);
+  useEffect(() => void restoreSavedAnswers(), []);
   const options = (['run', 'code'] as const).map((value) => ({ value, label: words.kinds[value] }));
   const kinds = (
     <div className={styles.kinds}>
@@ -431,7 +431,7 @@ export function HomeworkPage() {
     </div>
   );
   return (
-    <div className={styles.page} data-layout={useLayout()}>
+    <div className={styles.page} data-layout={useLayoutName()}>
       <LazyBoundary fallback={<div aria-busy="true" />}>
         {kind === 'code' ? <CodeTaskForm kinds={kinds} /> : draft !== null && <TaskForm draft={draft} kinds={kinds} />}
       </LazyBoundary>

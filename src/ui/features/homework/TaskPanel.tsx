@@ -23,11 +23,11 @@ import { GoalList } from '../../components/GoalList.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { RichTextView } from '../../components/Said.tsx';
-import { openTask, runNow, useAnswers, withHash } from '../../state/homework/openHomework.ts';
+import { openHomeworkTask, currentHomeworkRun, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
-import { useGhosts } from '../../state/lessons/walk.ts';
+import { useGoalPreviews } from '../../state/lessons/walk.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { showOverRun } from '../../state/uiStore.ts';
+import { showOverlayPage } from '../../state/uiStore.ts';
 import styles from './TaskPanel.module.css';
 
 /**
@@ -51,7 +51,7 @@ function OpenTask({ view }: { view: TaskView }) {
       <header className={styles.head}>
         <p className={styles.kind}>{answer === null ? words.label : words.answerOf(answer.name)}</p>
         {answer === null && mark.name !== null && (
-          <IconButton label={words.reset} onClick={() => void openTask(page, mark.link, mark.name)}>
+          <IconButton label={words.reset} onClick={() => void openHomeworkTask(page, mark.link, mark.name)}>
             <RotateCcw size={14} />
           </IconButton>
         )}
@@ -85,7 +85,7 @@ function StudentNameForm({ view: { mark } }: { view: TaskView }) {
       className={styles.begin}
       onSubmit={(event) => {
         event.preventDefault();
-        if (isNamed) void openTask(page, mark.link, name.trim());
+        if (isNamed) void openHomeworkTask(page, mark.link, name.trim());
       }}
     >
       <label htmlFor={id}>{words.yourName}</label>
@@ -111,7 +111,7 @@ function StudentNameForm({ view: { mark } }: { view: TaskView }) {
 function AnswerView({ answer }: { answer: HomeworkAnswer }) {
   const page = usePage();
   const { task: words, summary, goal } = useHomeworkWords();
-  const { batch } = useAnswers();
+  const { batch } = usePastedAnswers();
   const verdict = useMemo(() => gradeRunAnswer(answer), [answer]);
   return (
     <>
@@ -139,7 +139,7 @@ function AnswerView({ answer }: { answer: HomeworkAnswer }) {
           ))}
         </ul>
       )}
-      {batch !== null && <Button onClick={() => showOverRun('homework')}>{words.all}</Button>}
+      {batch !== null && <Button onClick={() => showOverlayPage('homework')}>{words.all}</Button>}
     </>
   );
 }
@@ -153,7 +153,7 @@ interface GradedSubmission {
 
 /** Encodes the current run as an answer link, with the verdict that the teacher will get from it. Null if there is no run yet. */
 function buildSubmission(page: Page, task: HomeworkTask, name: string): GradedSubmission | null {
-  const run = runNow(page);
+  const run = currentHomeworkRun(page);
   if (run === null) return null;
   const link = writeAnswerLink({ task, name, run });
   const work = JSON.stringify([taskIdentityKey(task), name, run.run.setup, run.run.branches[0]?.commands]);
@@ -207,7 +207,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
     ),
   ) as GoalStatus[];
   const isDone = goals.every(({ reached }) => reached);
-  useGhosts(
+  useGoalPreviews(
     useMemo(() => task.goals.map(goalToCondition), [task]),
     isDone,
   );
@@ -233,7 +233,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
           {verdict?.kind === 'notAllowed' || (verdict?.kind === 'overLimit' && verdict.of === 'actions') ? (
             <Button onClick={() => page.undo()}>{words.undo}</Button>
           ) : (
-            <Button onClick={() => void openTask(page, view.mark.link, name)}>{words.reset}</Button>
+            <Button onClick={() => void openHomeworkTask(page, view.mark.link, name)}>{words.reset}</Button>
           )}
         </div>
       )}
@@ -248,7 +248,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
           <p>
             <strong>{summary(submitted.verdict)}</strong>
           </p>
-          <LinkField link={withHash(submitted.link)} />
+          <LinkField link={pageUrlWithHash(submitted.link)} />
           <p className={styles.small}>{words.handed}</p>
         </div>
       )}

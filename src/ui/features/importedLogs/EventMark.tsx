@@ -10,9 +10,9 @@ import type { MessageKind } from '../../../session/facts/messageKind.ts';
 import { RoleIcon } from '../../components/NodeMarks.tsx';
 import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColors, termColorVars } from '../../components/termInk.ts';
-import { selectLine, showTabOfLogs, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
-import { useForeignWords } from '../../state/language.tsx';
-import { useLayout } from '../../state/roomStore.ts';
+import { selectLogLine, selectLogsTab, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/foreignStore.ts';
+import { useImportedLogWords } from '../../state/language.tsx';
+import { useLayoutName } from '../../state/roomStore.ts';
 import { checkMarkPath, crossPath, powerIconPath } from '../../viz/glyphPaths.ts';
 import styles from './EventMark.module.css';
 import textColumnStyles from './TextColumn.module.css';
@@ -116,12 +116,12 @@ function nodeEventShape(kind: ImportedEvent['kind'], fill: string, on: string) {
  * the text tab.
  */
 export function LogLineLink({ to, children }: { to: LineRef; children?: ReactNode }) {
-  const words = useForeignWords();
-  const { trace } = useLogs().read;
-  const isPhone = useLayout() === 'mobile';
+  const words = useImportedLogWords();
+  const { trace } = useOpenLogs().read;
+  const isPhone = useLayoutName() === 'mobile';
   const go = (): void => {
-    selectLine(to);
-    if (isPhone) showTabOfLogs('text');
+    selectLogLine(to);
+    if (isPhone) selectLogsTab('text');
   };
   return (
     <button type="button" className={textColumnStyles.place} onClick={go}>
@@ -143,8 +143,8 @@ export interface StateAtLine {
 
 /** Returns the cluster's state as far as the logs reveal it at the selected line. */
 export function useStateAtSelectedLine(): StateAtLine {
-  const logs = useLogs();
-  const place = useForeign((state) => state.place);
+  const logs = useOpenLogs();
+  const place = useImportedLogsState((state) => state.selectedLine);
   const event = logs.momentAt(place);
   return useMemo(() => {
     const { lanes } = logs.read.trace;
@@ -158,10 +158,10 @@ export function useStateAtSelectedLine(): StateAtLine {
  * that of the last event before it. Null if unknown.
  */
 export function useSelectedTime(): number | null {
-  const logs = useLogs();
-  return useForeign(({ place, answer }) => {
-    const behind = answer?.sentence?.lines.find(({ file, line }) => file === place.file && line === place.line);
-    return (logs.eventAt(place) === null ? behind?.at : undefined) ?? logs.event(logs.momentAt(place))?.time ?? null;
+  const logs = useOpenLogs();
+  return useImportedLogsState(({ selectedLine, leaderSelection }) => {
+    const behind = leaderSelection?.sentence?.lines.find(({ file, line }) => file === selectedLine.file && line === selectedLine.line);
+    return (logs.eventAt(selectedLine) === null ? behind?.at : undefined) ?? logs.event(logs.momentAt(selectedLine))?.time ?? null;
   });
 }
 
@@ -211,7 +211,7 @@ const known = new WeakMap<ImportedTrace, NodeNames>();
 
 /** Returns the display names of the nodes in the open logs. */
 export function useNodeNames(): NodeNames {
-  const { trace } = useLogs().read;
+  const { trace } = useOpenLogs().read;
   const names = known.get(trace) ?? buildNodeNames(trace);
   known.set(trace, names);
   return names;

@@ -8,23 +8,23 @@ import { firstLogViolation, overallLogOutcome } from '../../../importers/checks/
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { termColors } from '../../components/termInk.ts';
-import { showReading } from '../../state/importedLogs/bringLogs.ts';
+import { showImportSettings } from '../../state/importedLogs/bringLogs.ts';
 import {
-  chooseInAnswer,
-  foreignStore,
-  numberedOf,
-  showAround,
-  showBeside,
-  showCluster,
-  showFile,
-  showTabOfLogs,
-  stepEvent,
-  stepLine,
-  useForeign,
-  useLogs,
+  updateLeaderSelection,
+  importedLogsStore,
+  numberedStatementsOf,
+  showSurroundingLines,
+  showRunBesideLogs,
+  selectLogCluster,
+  selectLogFile,
+  selectLogsTab,
+  stepLogEvent,
+  stepLogLine,
+  useImportedLogsState,
+  useOpenLogs,
 } from '../../state/importedLogs/foreignStore.ts';
-import { useForeignWords } from '../../state/language.tsx';
-import { useLayout } from '../../state/roomStore.ts';
+import { useImportedLogWords } from '../../state/language.tsx';
+import { useLayoutName } from '../../state/roomStore.ts';
 import { LogLineLink, ImportedRoleIcon, useStateAtSelectedLine, useNodeNames, useSelectedTime } from './EventMark.tsx';
 import { HistoryChartSection, LinearizabilityResult, ClientHistoryView, useSelectedHistory } from './HistoryView.tsx';
 import { LogTimeline } from './LanesPicture.tsx';
@@ -59,16 +59,17 @@ function useLogKeys(): void {
  * lines. Returns whether the key was handled.
  */
 function handleReportKey({ key, target }: KeyboardEvent): boolean {
-  const { answer, tab, beside } = foreignStore.getState();
-  if (answer === null || tab !== 'leader' || beside) return false;
-  const { changes } = answer.report;
+  const { leaderSelection, tab, showsRun } = importedLogsStore.getState();
+  if (leaderSelection === null || tab !== 'leader' || showsRun) return false;
+  const { changes } = leaderSelection.report;
   const isOnControl = target instanceof Element && target.closest('button, a') !== null;
-  if (key.toLowerCase() === 'a') showAround(!answer.isAround);
-  else if ((key === 'Enter' && !isOnControl) || (key === '/' && !answer.isAround)) showAround(true);
-  else if (/^[1-9]$/.test(key)) chooseInAnswer({ sentence: numberedOf(answer)[Number(key) - 1] ?? answer.sentence });
-  else if ((key === 'ArrowDown' || key === 'ArrowUp') && !answer.isAround) {
-    const change = changes[changes.findIndex((each) => each === answer.change) + (key === 'ArrowDown' ? 1 : -1)];
-    if (change !== undefined) chooseInAnswer({ change, sentence: null });
+  if (key.toLowerCase() === 'a') showSurroundingLines(!leaderSelection.showsAllLines);
+  else if ((key === 'Enter' && !isOnControl) || (key === '/' && !leaderSelection.showsAllLines)) showSurroundingLines(true);
+  else if (/^[1-9]$/.test(key))
+    updateLeaderSelection({ sentence: numberedStatementsOf(leaderSelection)[Number(key) - 1] ?? leaderSelection.sentence });
+  else if ((key === 'ArrowDown' || key === 'ArrowUp') && !leaderSelection.showsAllLines) {
+    const change = changes[changes.findIndex((each) => each === leaderSelection.change) + (key === 'ArrowDown' ? 1 : -1)];
+    if (change !== undefined) updateLeaderSelection({ change, sentence: null });
   } else return false;
   return true;
 }
@@ -77,18 +78,18 @@ function handleLogKey(key: string): boolean {
   switch (key) {
     case 'ArrowDown':
     case 'ArrowUp':
-      stepLine(key === 'ArrowDown' ? 1 : -1);
+      stepLogLine(key === 'ArrowDown' ? 1 : -1);
       return true;
     case 'ArrowRight':
     case 'ArrowLeft':
-      stepEvent(key === 'ArrowRight' ? 1 : -1);
+      stepLogEvent(key === 'ArrowRight' ? 1 : -1);
       return true;
     case '/':
       document.querySelector<HTMLElement>('[data-find]')?.focus();
       return true;
     default:
       if (!/^[1-9]$/.test(key)) return false;
-      showFile(Number(key) - 1);
+      selectLogFile(Number(key) - 1);
       return true;
   }
 }
@@ -97,26 +98,26 @@ const LEGEND_ROLES = ['leader', 'candidate', 'follower', null] as const;
 
 /** Renders the controls for stepping through the events of all files, the current event's time, and the legend of roles. */
 function EventStepper() {
-  const logs = useLogs();
-  const words = useForeignWords();
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
   const { event: at, cluster } = useStateAtSelectedLine();
   // On a phone, the simulated run has a separate tab.
-  const hasRun = useLayout() === 'mobile';
-  const isBeside = useForeign((state) => state.beside);
+  const hasRun = useLayoutName() === 'mobile';
+  const isBeside = useImportedLogsState((state) => state.showsRun);
   const { trace, axis } = logs.read;
   const time = useSelectedTime();
   return (
     <div className={styles.steps}>
-      <IconButton label={words.steps.back} shortcut="←" onClick={() => stepEvent(-1)}>
+      <IconButton label={words.steps.back} shortcut="←" onClick={() => stepLogEvent(-1)}>
         <ChevronLeft size={18} />
       </IconButton>
-      <IconButton label={words.steps.on} shortcut="→" onClick={() => stepEvent(1)}>
+      <IconButton label={words.steps.on} shortcut="→" onClick={() => stepLogEvent(1)}>
         <ChevronRight size={18} />
       </IconButton>
       {time !== null && <p className={styles.stepsTime}>{formatLogTime(logs, time, axis.resolution < 1000)}</p>}
       <p className={styles.count}>{words.steps.event(at + 1, trace.events.length)}</p>
       {trace.clusters.length > 1 && (
-        <select aria-label={words.lanes.cluster} value={cluster} onChange={({ target }) => showCluster(Number(target.value))}>
+        <select aria-label={words.lanes.cluster} value={cluster} onChange={({ target }) => selectLogCluster(Number(target.value))}>
           {trace.clusters.map(({ title, passed }, i) => (
             <option key={i} value={i}>
               {words.cluster(i + 1, title, passed)}
@@ -127,7 +128,7 @@ function EventStepper() {
       {!isBeside && !hasRun && (
         <div className={styles.run}>
           <ReplayElectionsButton />
-          <Button icon={<Columns2 size={14} />} title={words.played.besideTitle} onClick={() => showBeside(true)}>
+          <Button icon={<Columns2 size={14} />} title={words.played.besideTitle} onClick={() => showRunBesideLogs(true)}>
             {words.played.beside}
           </Button>
         </div>
@@ -148,8 +149,8 @@ function EventStepper() {
  * warnings.
  */
 function CheckResults() {
-  const words = useForeignWords();
-  const { verdicts, trace } = useLogs().read;
+  const words = useImportedLogWords();
+  const { verdicts, trace } = useOpenLogs().read;
   const asked = verdicts
     .filter(({ result }) => result !== 'unasked')
     .toSorted((a, b) => Number(b.result === 'violated') - Number(a.result === 'violated'));
@@ -188,7 +189,7 @@ function CheckResults() {
                 {words.trouble(trace, warning)}{' '}
                 {trace.files[warning.file]?.format !== null && <LogLineLink to={warning}>{words.showLine}</LogLineLink>}
                 {warning.kind === 'unknownFormat' && (
-                  <button type="button" className={styles.express} onClick={() => showReading(warning.file)}>
+                  <button type="button" className={styles.express} onClick={() => showImportSettings(warning.file)}>
                     {words.reading.express}
                   </button>
                 )}
@@ -202,7 +203,7 @@ function CheckResults() {
 }
 
 function CheckResultRow({ verdict }: { verdict: CheckVerdict }) {
-  const words = useForeignWords();
+  const words = useImportedLogWords();
   const isViolated = verdict.result === 'violated';
   const Icon = isViolated ? CircleAlert : verdict.result === 'holds' ? Check : Minus;
   const more = isViolated ? verdict.count - verdict.found.length : 0;
@@ -224,8 +225,8 @@ function CheckResultRow({ verdict }: { verdict: CheckVerdict }) {
 
 /** Describes one violation, with links to the lines that prove it. */
 function ViolationItem({ found }: { found: LogViolation }) {
-  const words = useForeignWords();
-  const { trace } = useLogs().read;
+  const words = useImportedLogWords();
+  const { trace } = useOpenLogs().read;
   return (
     <div className={styles.found}>
       <p>{words.violation(trace, found)}</p>
@@ -243,8 +244,8 @@ function ViolationItem({ found }: { found: LogViolation }) {
  * simulated run, which the user can show beside the logs.
  */
 export function ImportedLogsView({ run }: { run: ReactNode }) {
-  const layout = useLayout();
-  const { trace } = useLogs().read;
+  const layout = useLayoutName();
+  const { trace } = useOpenLogs().read;
   useLogKeys();
   const isHistory = trace.lanes.length + trace.why.length === 0;
   return (
@@ -260,8 +261,8 @@ export function ImportedLogsView({ run }: { run: ReactNode }) {
  * its own headline instead.
  */
 function ViolationBanner() {
-  const words = useForeignWords();
-  const { trace, verdicts } = useLogs().read;
+  const words = useImportedLogWords();
+  const { trace, verdicts } = useOpenLogs().read;
   const main = firstLogViolation(verdicts);
   const outcome = overallLogOutcome(trace, verdicts);
   if (main === null && outcome !== 'undecided') return null;
@@ -280,12 +281,12 @@ function ViolationBanner() {
 }
 
 function WideLayout({ run }: { run: ReactNode }) {
-  const words = useForeignWords().tabs;
-  const hasNodes = useLogs().read.trace.lanes.length > 0;
-  const answer = useForeign((state) => state.answer);
-  const view = useForeign(({ tab }) => (tab === 'leader' || tab === 'verdicts' ? tab : 'text'));
+  const words = useImportedLogWords().tabs;
+  const hasNodes = useOpenLogs().read.trace.lanes.length > 0;
+  const answer = useImportedLogsState((state) => state.leaderSelection);
+  const view = useImportedLogsState(({ tab }) => (tab === 'leader' || tab === 'verdicts' ? tab : 'text'));
   const views = (['leader', 'text', 'verdicts'] as const).filter((each) => (each === 'leader' ? answer !== null : hasNodes));
-  if (useForeign((state) => state.beside)) {
+  if (useImportedLogsState((state) => state.showsRun)) {
     return (
       <main className={styles.beside}>
         <LogTextPanel />
@@ -302,7 +303,7 @@ function WideLayout({ run }: { run: ReactNode }) {
       <div className={styles.side}>
         <div className={tabStyles.files} role="group" aria-label={words.label}>
           {views.map((each) => (
-            <button key={each} type="button" className={tabStyles.file} aria-pressed={each === view} onClick={() => showTabOfLogs(each)}>
+            <button key={each} type="button" className={tabStyles.file} aria-pressed={each === view} onClick={() => selectLogsTab(each)}>
               {each === 'text' ? words.stage : words[each]}
             </button>
           ))}
@@ -325,14 +326,14 @@ function WideLayout({ run }: { run: ReactNode }) {
 
 /** Renders the phone layout, which shows one tab at a time. */
 function PhoneLayout({ run }: { run: ReactNode }) {
-  const words = useForeignWords().tabs;
+  const words = useImportedLogWords().tabs;
   const shown = useSelectedHistory();
-  const { trace } = useLogs().read;
+  const { trace } = useOpenLogs().read;
   const hasNodes = trace.lanes.length > 0;
-  const answer = useForeign((state) => state.answer);
+  const answer = useImportedLogsState((state) => state.leaderSelection);
   const others = hasNodes ? (['text', 'picture', 'lanes', 'verdicts', 'run'] as const) : (['text', 'history', 'verdicts'] as const);
   const tabs = answer === null ? others : (['leader', ...others] as const).filter((each) => each !== 'history');
-  const tab = useForeign((state) => (state.beside && hasNodes ? 'run' : state.tab));
+  const tab = useImportedLogsState((state) => (state.showsRun && hasNodes ? 'run' : state.tab));
   return (
     <main className={styles.narrow}>
       <div className={styles.tabs}>
@@ -340,7 +341,7 @@ function PhoneLayout({ run }: { run: ReactNode }) {
           label={words.label}
           value={tab}
           options={tabs.map((value) => ({ value, label: words[value] }))}
-          onChange={(next) => (next === 'run' ? showBeside(true) : showTabOfLogs(next))}
+          onChange={(next) => (next === 'run' ? showRunBesideLogs(true) : selectLogsTab(next))}
         />
       </div>
       {hasNodes && (tab === 'text' || tab === 'lanes') && <EventHeadline />}
@@ -356,8 +357,8 @@ function PhoneLayout({ run }: { run: ReactNode }) {
 }
 
 function TimelineSection() {
-  const words = useForeignWords().lanes;
-  const { axis } = useLogs().read;
+  const words = useImportedLogWords().lanes;
+  const { axis } = useOpenLogs().read;
   return (
     <div className={styles.time}>
       <EventStepper />
@@ -372,8 +373,8 @@ function TimelineSection() {
  * check result.
  */
 export function ImportedLogsBar({ short = false }: { short?: boolean }) {
-  const logs = useLogs();
-  const words = useForeignWords();
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
   const { trace, verdicts } = logs.read;
   const title = words.title(trace.files);
   const outcome = overallLogOutcome(trace, verdicts);
@@ -392,8 +393,8 @@ export function ImportedLogsBar({ short = false }: { short?: boolean }) {
 }
 
 function ClusterSummary() {
-  const { facts: words } = useForeignWords();
-  const { trace } = useLogs().read;
+  const { facts: words } = useImportedLogWords();
+  const { trace } = useOpenLogs().read;
   const { known, lanes } = useStateAtSelectedLine();
   const terms = lanes.flatMap((lane) => known[lane]?.term ?? []);
   const term = terms.length === 0 ? null : Math.max(...terms);

@@ -12,9 +12,9 @@ import {
   type ImportedHistory,
   type HistoryOperation,
 } from '../../../session/importedLogs/reportedHistories.ts';
-import { selectLine, useForeign } from '../../state/importedLogs/foreignStore.ts';
-import { useForeignWords } from '../../state/language.tsx';
-import { useBox } from '../../state/useBox.ts';
+import { selectLogLine, useImportedLogsState } from '../../state/importedLogs/foreignStore.ts';
+import { useImportedLogWords } from '../../state/language.tsx';
+import { useElementSize } from '../../state/useBox.ts';
 import { chevronPath } from '../../viz/glyphPaths.ts';
 import { truncateToWidth } from '../../viz/labels/settle.ts';
 import styles from './HistoryChart.module.css';
@@ -25,10 +25,10 @@ const VALUE_ROW_HEIGHT = 24;
 
 /** Draws the operations near the selected line and, under them, the values that the register could hold. */
 export function HistoryChart({ history }: { history: ImportedHistory }) {
-  const words = useForeignWords().history;
+  const words = useImportedLogWords().history;
   const area = useRef<HTMLDivElement>(null);
-  const box = useBox(area);
-  const place = useForeign((state) => state.place);
+  const box = useElementSize(area);
+  const place = useImportedLogsState((state) => state.selectedLine);
   if (box === null) return <div ref={area} className={styles.area} />;
   const scale = scaleOf(history, place.line, box.width);
   const { found } = history;
@@ -144,7 +144,7 @@ function OperationBar({
   y: number;
   isSelected: boolean;
 }) {
-  const { history: words } = useForeignWords();
+  const { history: words } = useImportedLogWords();
   const from = Math.max(scale.left - 6, scale.x(operation.asked.line));
   const width = Math.max(8, scale.x(endOf(operation, history)) - from);
   const { found } = history;
@@ -160,11 +160,11 @@ function OperationBar({
       tabIndex={0}
       aria-pressed={isSelected}
       aria-label={words.spoken(operation)}
-      onClick={() => selectLine(operation.answered ?? operation.asked)}
+      onClick={() => selectLogLine(operation.answered ?? operation.asked)}
       onKeyDown={(event) => {
         if (event.key !== 'Enter' && event.key !== ' ') return;
         event.preventDefault();
-        selectLine(operation.answered ?? operation.asked);
+        selectLogLine(operation.answered ?? operation.asked);
       }}
     >
       <title>{words.spoken(operation)}</title>
@@ -211,7 +211,7 @@ function RegisterValue({
   y: number;
   isOnly: boolean;
 }) {
-  const words = useForeignWords().history;
+  const words = useImportedLogWords().history;
   const x0 = Math.max(scale.left, scale.x(from));
   const x1 = scale.x(to);
   if (x1 <= x0) return null;

@@ -10,10 +10,10 @@ import {
   type ImportedHistory,
   type HistoryOperation,
 } from '../../../session/importedLogs/reportedHistories.ts';
-import { selectLine, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
-import { useForeignWords } from '../../state/language.tsx';
-import { pointIn } from '../../state/pointing.ts';
-import { useBox } from '../../state/useBox.ts';
+import { selectLogLine, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/foreignStore.ts';
+import { useImportedLogWords } from '../../state/language.tsx';
+import { pointerPositionIn } from '../../state/pointing.ts';
+import { useElementSize } from '../../state/useBox.ts';
 import { HistoryChart } from './HistoryChart.tsx';
 import { LogTextPanel } from './TextColumn.tsx';
 import styles from './HistoryView.module.css';
@@ -23,8 +23,8 @@ import styles from './HistoryView.module.css';
  * history was checked.
  */
 export function LinearizabilityResult({ history }: { history: ImportedHistory }) {
-  const { history: words, ...all } = useForeignWords();
-  const { verdicts } = useLogs().read;
+  const { history: words, ...all } = useImportedLogWords();
+  const { verdicts } = useOpenLogs().read;
   const { found, operations, lastLine } = history;
   const verdict = verdicts.find(({ check }) => check === 'linearizability');
   const counts = (['ok', 'refused', 'unknown'] as const).map(
@@ -79,8 +79,8 @@ export function LinearizabilityResult({ history }: { history: ImportedHistory })
 }
 
 function CounterexampleOperation({ operation, isMisfit }: { operation: HistoryOperation; isMisfit: boolean }) {
-  const { history: words } = useForeignWords();
-  const line = useForeign((state) => state.place.line);
+  const { history: words } = useImportedLogWords();
+  const line = useImportedLogsState((state) => state.selectedLine.line);
   const { asked, answered } = operation;
   return (
     <li>
@@ -89,7 +89,7 @@ function CounterexampleOperation({ operation, isMisfit }: { operation: HistoryOp
         className={styles.part}
         data-misfit={isMisfit || undefined}
         aria-pressed={line === (answered ?? asked).line}
-        onClick={() => selectLine(answered ?? asked)}
+        onClick={() => selectLogLine(answered ?? asked)}
       >
         <span className={styles.lines}>{words.lines(asked.line, answered?.line ?? null)}</span>
         <strong>{words.client(operation.client)}</strong>
@@ -104,10 +104,10 @@ const ROW = 7;
 
 /** Draws an overview of the whole history, with one stroke per operation. A click selects the log line at that position. */
 function HistoryOverview({ history }: { history: ImportedHistory }) {
-  const words = useForeignWords().history;
+  const words = useImportedLogWords().history;
   const area = useRef<HTMLDivElement>(null);
-  const box = useBox(area);
-  const place = useForeign((state) => state.place);
+  const box = useElementSize(area);
+  const place = useImportedLogsState((state) => state.selectedLine);
   const { operations, lastLine, found, file } = history;
   const clients = sortedClientNames(operations);
   const rows = new Map(clients.map((client, i) => [client, i]));
@@ -130,8 +130,8 @@ function HistoryOverview({ history }: { history: ImportedHistory }) {
         ref={area}
         className={styles.area}
         onClick={(event) => {
-          const share = (pointIn(event.currentTarget, event).x - LEFT) / width;
-          selectLine({ file, line: Math.max(1, Math.min(lastLine, Math.round(1 + share * (lastLine - 1)))) });
+          const share = (pointerPositionIn(event.currentTarget, event).x - LEFT) / width;
+          selectLogLine({ file, line: Math.max(1, Math.min(lastLine, Math.round(1 + share * (lastLine - 1)))) });
         }}
       >
         {box !== null && width > 0 && (
@@ -159,8 +159,8 @@ export interface SelectedHistory {
 
 /** Returns the client history that the selected line belongs to, or null if the logs contain no client operations. */
 export function useSelectedHistory(): SelectedHistory | null {
-  const { read } = useLogs();
-  const place = useForeign((state) => state.place);
+  const { read } = useOpenLogs();
+  const place = useImportedLogsState((state) => state.selectedLine);
   const all = useMemo(() => groupClientHistories(read), [read]);
   const history = useMemo(() => historyAtLine(all, place), [all, place]);
   return history === null ? null : { all, history };
@@ -184,8 +184,8 @@ export function ClientHistoryView() {
 
 /** Renders a history's chart with a headline that states the result, a selector for the key and a legend. */
 export function HistoryChartSection({ all, history }: SelectedHistory) {
-  const words = useForeignWords();
-  const { trace, verdicts } = useLogs().read;
+  const words = useImportedLogWords();
+  const { trace, verdicts } = useOpenLogs().read;
   const { found } = history;
   const verdict = verdicts.find(({ check }) => check === 'linearizability');
   // Only the result `holds` confirms every reply. A violation for another key says nothing about this one.
@@ -209,7 +209,7 @@ export function HistoryChartSection({ all, history }: SelectedHistory) {
             onChange={({ target }) => {
               const chosen = all[Number(target.value)];
               const first = chosen?.operations.find(({ id }) => id === chosen.found?.operation) ?? chosen?.operations[0];
-              if (first !== undefined) selectLine(first.answered ?? first.asked);
+              if (first !== undefined) selectLogLine(first.answered ?? first.asked);
             }}
           >
             {all.map((each, i) => (

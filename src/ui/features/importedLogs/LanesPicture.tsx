@@ -1,11 +1,11 @@
 /** Renders the timeline of imported logs on a canvas, and handles zooming, panning and clicks. */
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { frameLoop } from '../../../session/page/frameLoop.ts';
-import { selectEvent, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
-import { useForeignWords } from '../../state/language.tsx';
-import { pointIn } from '../../state/pointing.ts';
+import { selectLogEvent, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/foreignStore.ts';
+import { useImportedLogWords } from '../../state/language.tsx';
+import { pointerPositionIn } from '../../state/pointing.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
-import { useBox } from '../../state/useBox.ts';
+import { useElementSize } from '../../state/useBox.ts';
 import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { ImportedRoleIcon, useStateAtSelectedLine, useNodeNames, useSelectedTime } from './EventMark.tsx';
 import {
@@ -29,14 +29,14 @@ const CLICK_PX = 4;
 
 /** Shows one lane per node over time. A click selects the log line of the nearest event. */
 export function LogTimeline() {
-  const logs = useLogs();
-  const words = useForeignWords();
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
   const { label } = useNodeNames();
   const time = useSelectedTime();
   const { known, lanes, event: moment, cluster } = useStateAtSelectedLine();
   const area = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const box = useBox(area);
+  const box = useElementSize(area);
   const whole = useMemo(() => fullAxisRange(logs, lanes), [logs, lanes]);
   const [chosen, setChosen] = useState<{ readonly cluster: number; readonly view: AxisRange } | null>(null);
   const at = logs.read.axis.at[moment] ?? whole.from;
@@ -49,7 +49,9 @@ export function LogTimeline() {
     const shown = scrollRangeTo(view, at, whole);
     if (shown !== view) setView(shown);
   }
-  const answer = useForeign((state) => (logs.read.axis.of === 'time' && state.answer?.report.cluster === cluster ? state.answer : null));
+  const answer = useImportedLogsState((state) =>
+    logs.read.axis.of === 'time' && state.leaderSelection?.report.cluster === cluster ? state.leaderSelection : null,
+  );
   const scene = useMemo<LogTimelineScene | null>(() => {
     const names = lanes.map((lane) => label(logs.read.trace.lanes[lane]?.node ?? ''));
     return box === null
@@ -99,16 +101,16 @@ export function LogTimeline() {
       onKeyDown={onKeyDown}
       onWheel={(event) => {
         if (scene !== null)
-          setView(zoomRange(view, Math.exp(-event.deltaY / 300), xToAxis(scene, pointIn(event.currentTarget, event).x), whole));
+          setView(zoomRange(view, Math.exp(-event.deltaY / 300), xToAxis(scene, pointerPositionIn(event.currentTarget, event).x), whole));
       }}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
-        drag.current = { x: pointIn(event.currentTarget, event).x, view, moved: false };
+        drag.current = { x: pointerPositionIn(event.currentTarget, event).x, view, moved: false };
       }}
       onPointerMove={(event) => {
         if (drag.current === null || scene === null) return;
-        const { x } = pointIn(event.currentTarget, event);
+        const { x } = pointerPositionIn(event.currentTarget, event);
         if (Math.abs(x - drag.current.x) > CLICK_PX) drag.current.moved = true;
         if (!drag.current.moved) return;
         const by = xToAxis(scene, drag.current.x) - xToAxis(scene, x);
@@ -116,8 +118,8 @@ export function LogTimeline() {
       }}
       onPointerCancel={() => (drag.current = null)}
       onPointerUp={(event) => {
-        const { x, y } = pointIn(event.currentTarget, event);
-        if (drag.current?.moved === false && scene !== null) selectEvent(findEventNear(scene, x, y));
+        const { x, y } = pointerPositionIn(event.currentTarget, event);
+        if (drag.current?.moved === false && scene !== null) selectLogEvent(findEventNear(scene, x, y));
         drag.current = null;
       }}
     >

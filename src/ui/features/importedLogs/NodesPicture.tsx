@@ -6,9 +6,9 @@ import type { ImportedMessage } from '../../../importers/foreignTrace.ts';
 import type { KnownNodeState } from '../../../importers/known.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
 import { termColorVars } from '../../components/termInk.ts';
-import { useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
-import { useForeignWords } from '../../state/language.tsx';
-import { useBox } from '../../state/useBox.ts';
+import { useImportedLogsState, useOpenLogs } from '../../state/importedLogs/foreignStore.ts';
+import { useImportedLogWords } from '../../state/language.tsx';
+import { useElementSize } from '../../state/useBox.ts';
 import { chevronPath } from '../../viz/glyphPaths.ts';
 import { NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
 import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/settle.ts';
@@ -19,8 +19,8 @@ import styles from './NodesPicture.module.css';
 
 /** Describes the event on the selected line, or the last event before it. */
 export function EventHeadline() {
-  const logs = useLogs();
-  const words = useForeignWords();
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
   const { label } = useNodeNames();
   const { event: at, known } = useStateAtSelectedLine();
   const event = logs.event(at);
@@ -37,12 +37,12 @@ export function EventHeadline() {
 /** Draws every node in its state at the selected line, and the messages of that line. Anything that the logs don't reveal is dotted. */
 export function ClusterAtLine() {
   const area = useRef<HTMLDivElement>(null);
-  const box = useBox(area);
-  const logs = useLogs();
-  const words = useForeignWords();
+  const box = useElementSize(area);
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
   const names = useNodeNames();
   const { known, lanes } = useStateAtSelectedLine();
-  const place = useForeign((state) => state.place);
+  const place = useImportedLogsState((state) => state.selectedLine);
   const all = logs.read.trace.lanes;
   const geometry =
     box === null
@@ -104,7 +104,7 @@ interface NodeProps {
 }
 
 function Node({ place, known, geometry, wroteSelectedLine, voteOf }: NodeProps) {
-  const words = useForeignWords();
+  const words = useImportedLogWords();
   const { role, term } = known;
   const tally = known.tally ?? null;
   const { disc, rows } = geometry;
@@ -178,8 +178,8 @@ const COLUMNS = 12;
  * only known to exist.
  */
 export function InferredRaftLogs() {
-  const words = useForeignWords().logs;
-  const { trace } = useLogs().read;
+  const words = useImportedLogWords().logs;
+  const { trace } = useOpenLogs().read;
   const { known, lanes } = useStateAtSelectedLine();
   const last = Math.max(0, ...lanes.map((lane) => known[lane]?.log.last ?? 0));
   const digits = String(Math.max(last, ...lanes.map((lane) => known[lane]?.term ?? 0))).length;
@@ -218,7 +218,7 @@ export function InferredRaftLogs() {
 }
 
 function Row({ label, node, columns }: { label: string; node: KnownNodeState; columns: readonly number[] }) {
-  const words = useForeignWords().logs;
+  const words = useImportedLogWords().logs;
   return (
     <tr>
       <th scope="row">

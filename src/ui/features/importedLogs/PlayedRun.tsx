@@ -8,24 +8,24 @@ import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { termColorVars } from '../../components/termInk.ts';
 import {
-  type FollowedLogs,
-  playHere,
-  selectEvent,
-  showBeside,
-  useForeign,
-  useLogs,
-  whyStopped,
+  type ReplayedLogs,
+  replayLogsInSimulator,
+  selectLogEvent,
+  showRunBesideLogs,
+  useImportedLogsState,
+  useOpenLogs,
+  explainReplayStop,
 } from '../../state/importedLogs/foreignStore.ts';
-import { useForeignWords } from '../../state/language.tsx';
+import { useImportedLogWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { useLayout } from '../../state/roomStore.ts';
+import { useLayoutName } from '../../state/roomStore.ts';
 import { LogLineLink } from './EventMark.tsx';
 import styles from './PlayedRun.module.css';
 
 /** Returns the replay details if the current run is a replay of the open logs, and null otherwise. */
-function useElectionReplay(): FollowedLogs | null {
-  const played = useForeign((state) => state.played);
-  const logs = useForeign((state) => state.logs);
+function useElectionReplay(): ReplayedLogs | null {
+  const played = useImportedLogsState((state) => state.replay);
+  const logs = useImportedLogsState((state) => state.logs);
   const document = useClusterState((state) => state.story?.document ?? null);
   return played !== null && played.logs === logs && played.document === document ? played : null;
 }
@@ -33,14 +33,14 @@ function useElectionReplay(): FollowedLogs | null {
 /** Renders the button that makes simulated nodes replay the elections in the logs. */
 export function ReplayElectionsButton() {
   const page = usePage();
-  const words = useForeignWords();
-  const { lanes } = useLogs().read.trace;
+  const words = useImportedLogWords();
+  const { lanes } = useOpenLogs().read.trace;
   const isPlayed = useElectionReplay() !== null;
   const [isBusy, setBusy] = useState(false);
   const hasElection = lanes.some(({ spans }) => spans.some(({ role }) => role === 'candidate' || role === 'leader'));
   const play = (): void => {
     setBusy(true);
-    void playHere(page, words).finally(() => setBusy(false));
+    void replayLogsInSimulator(page, words).finally(() => setBusy(false));
   };
   return (
     <Button
@@ -67,19 +67,19 @@ function reveal(item: HTMLElement | null): void {
   item?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 }
 
-function ElectionList({ played }: { played: FollowedLogs }) {
+function ElectionList({ played }: { played: ReplayedLogs }) {
   const page = usePage();
-  const logs = useLogs();
-  const words = useForeignWords();
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
   // The index of the current election, or -1 after the last one.
   const now = useClusterState(({ story, frame }) => (story?.chapters ?? []).findIndex(({ until }) => !isPastMoment(frame, until)));
   const { story, followed } = played;
   const show = (i: number): void => {
     if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);
     page.seekTime(followed.counted[i] ?? 0);
-    selectEvent(story.elections[i]?.at ?? null);
+    selectLogEvent(story.elections[i]?.at ?? null);
   };
-  const stopped = whyStopped(played, words);
+  const stopped = explainReplayStop(played, words);
   const election = story.elections[now];
   const at = logs.event(election?.at ?? null);
   return (
@@ -116,9 +116,9 @@ function ElectionList({ played }: { played: FollowedLogs }) {
 
 /** Renders the header of the simulated run that is shown beside the logs. `children` are status details about that run. */
 export function SimulatedRunHeader({ children }: { children: ReactNode }) {
-  const words = useForeignWords().played;
+  const words = useImportedLogWords().played;
   const title = useClusterState((state) => state.title) ?? words.own;
-  const isPhone = useLayout() === 'mobile';
+  const isPhone = useLayoutName() === 'mobile';
   return (
     <header className={styles.head}>
       <h2 className="clip" title={title}>
@@ -127,7 +127,7 @@ export function SimulatedRunHeader({ children }: { children: ReactNode }) {
       {children}
       <ReplayElectionsButton />
       {!isPhone && (
-        <IconButton label={words.alone} onClick={() => showBeside(false)}>
+        <IconButton label={words.alone} onClick={() => showRunBesideLogs(false)}>
           <X size={15} />
         </IconButton>
       )}

@@ -8,16 +8,22 @@ import { parseLogRange, READING_LIMITS, formatLogTime, type OversizedLogs } from
 import { type ExpressionPreview, previewExpression } from '../../../session/importedLogs/logReader.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { closeIntake, express, lastExpression, readAs, readRange } from '../../state/importedLogs/bringLogs.ts';
-import { type Intake, useForeign } from '../../state/importedLogs/foreignStore.ts';
-import { useForeignWords } from '../../state/language.tsx';
+import {
+  cancelLogImport,
+  editParseExpression,
+  lastExpressionStorage,
+  reimportFileAs,
+  reimportRange,
+} from '../../state/importedLogs/bringLogs.ts';
+import { type LogImportState, useImportedLogsState } from '../../state/importedLogs/foreignStore.ts';
+import { useImportedLogWords } from '../../state/language.tsx';
 import styles from './ReadingDialog.module.css';
 
 const RANGE_FORM = 'log-range';
 
 /** Asks which part to import of logs that are too large: a time range if the lines have timestamps, or else a range of line numbers. */
 function RangeForm({ whole, offered }: OversizedLogs) {
-  const words = useForeignWords().reading.range;
+  const words = useImportedLogWords().reading.range;
   const { of } = whole;
   const textOf = of === 'time' ? formatLogTime : String;
   const [from, setFrom] = useState(textOf(offered.from));
@@ -36,7 +42,7 @@ function RangeForm({ whole, offered }: OversizedLogs) {
       className={styles.form}
       onSubmit={(event) => {
         event.preventDefault();
-        if (range !== null) readRange(range);
+        if (range !== null) reimportRange(range);
       }}
     >
       <label>
@@ -72,8 +78,8 @@ const PREVIEW_DELAY_MS = 150;
  * @param before the expression that the file was last imported with
  */
 function ExpressionForm({ file, before, onDone }: { file: File; before: string | undefined; onDone: (expression: string) => void }) {
-  const words = useForeignWords();
-  const [source, setSource] = useState(() => before ?? lastExpression.read() ?? DEFAULT_EXPRESSION);
+  const words = useImportedLogWords();
+  const [source, setSource] = useState(() => before ?? lastExpressionStorage.read() ?? DEFAULT_EXPRESSION);
   const fault = validateExpression(source);
   const { trial, slowAt } = useExpressionPreview(file, fault === null ? source : null);
   const { expression } = words.reading;
@@ -158,7 +164,7 @@ function useExpressionPreview(file: File, source: string | null): PreviewState {
 }
 
 function Preview({ trial: { sampleLines } }: { trial: ExpressionPreview }) {
-  const { preview } = useForeignWords().reading.expression;
+  const { preview } = useImportedLogWords().reading.expression;
   return (
     <ol className={styles.preview} aria-label={preview} tabIndex={0}>
       {sampleLines.map(({ text, matches }, i) => {
@@ -183,22 +189,22 @@ function Preview({ trial: { sampleLines } }: { trial: ExpressionPreview }) {
 
 /** Shows the state of an import: each file's format and progress, or why it couldn't be read. Lets the user choose another format. */
 export function ImportDialog() {
-  const intake = useForeign((state) => state.intake);
-  const words = useForeignWords();
+  const intake = useImportedLogsState((state) => state.importState);
+  const words = useImportedLogWords();
   if (intake === null) return null;
-  const { files, state, expressing } = intake;
-  const file = files[expressing ?? -1];
-  if (file !== undefined && expressing !== null) {
+  const { files, state, expressionFile } = intake;
+  const file = files[expressionFile ?? -1];
+  if (file !== undefined && expressionFile !== null) {
     const { title, detail, back, read } = words.reading.expression;
     return (
       <Dialog
         title={title(file.name)}
         detail={detail}
         width={712}
-        onClose={closeIntake}
+        onClose={cancelLogImport}
         footer={
           <>
-            <Button onClick={() => express(null)}>{back}</Button>
+            <Button onClick={() => editParseExpression(null)}>{back}</Button>
             <Button look="strong" type="submit" form={EXPRESSION_FORM}>
               {read}
             </Button>
@@ -207,8 +213,8 @@ export function ImportDialog() {
       >
         <ExpressionForm
           file={file}
-          before={intake.choices[expressing]?.expression}
-          onDone={(expression) => readAs(expressing, { expression })}
+          before={intake.choices[expressionFile]?.expression}
+          onDone={(expression) => reimportFileAs(expressionFile, { expression })}
         />
       </Dialog>
     );
@@ -218,10 +224,10 @@ export function ImportDialog() {
     <Dialog
       {...headOf(intake, words.reading)}
       width={712}
-      onClose={closeIntake}
+      onClose={cancelLogImport}
       footer={
         <>
-          <Button onClick={closeIntake}>{state === 'reading' || isAsking ? words.reading.cancel : words.reading.close}</Button>
+          <Button onClick={cancelLogImport}>{state === 'reading' || isAsking ? words.reading.cancel : words.reading.close}</Button>
           {isAsking && (
             <Button look="strong" type="submit" form={RANGE_FORM}>
               {words.reading.range.read}
@@ -252,8 +258,8 @@ export function ImportDialog() {
 }
 
 function headOf(
-  { state, files }: Intake,
-  words: ReturnType<typeof useForeignWords>['reading'],
+  { state, files }: LogImportState,
+  words: ReturnType<typeof useImportedLogWords>['reading'],
 ): { readonly title: string; readonly detail: string } {
   if (state === 'reading') return { title: words.title(files.length), detail: words.detail };
   if (state === 'open') return { title: words.open(files.length), detail: words.openDetail };
@@ -266,14 +272,14 @@ function headOf(
 }
 
 function TriedFormats() {
-  const { formats, reading } = useForeignWords();
+  const { formats, reading } = useImportedLogWords();
   const tried = Object.entries(formats).flatMap(([id, label]) => (id === 'expression' ? [] : [label]));
   return <p className={styles.tried}>{reading.tried(tried)}</p>;
 }
 
 /** Shows one file: its detected format with the line that identified it, and its progress or the reason why it wasn't read. */
-function FileState({ intake: { files, choices, signs, done, state }, number }: { intake: Intake; number: number }) {
-  const words = useForeignWords();
+function FileState({ intake: { files, choices, signs, done, state }, number }: { intake: LogImportState; number: number }) {
+  const words = useImportedLogWords();
   const { reading } = words;
   const file = files[number];
   if (file === undefined) return null;
@@ -299,7 +305,7 @@ function FileState({ intake: { files, choices, signs, done, state }, number }: {
           <FormatSelect
             name={file.name}
             format={format}
-            onChange={(next) => (next === 'expression' ? express(number) : readAs(number, { format: next }))}
+            onChange={(next) => (next === 'expression' ? editParseExpression(number) : reimportFileAs(number, { format: next }))}
           />
           {signature !== null && signature.format === format && (
             <>
@@ -313,7 +319,7 @@ function FileState({ intake: { files, choices, signs, done, state }, number }: {
           )}
           {format === null && warning?.kind !== 'empty' && <span>{reading.unknown}</span>}
           {(format === null || format === 'expression') && (
-            <button type="button" className={styles.express} onClick={() => express(number)}>
+            <button type="button" className={styles.express} onClick={() => editParseExpression(number)}>
               {reading.express}
             </button>
           )}
@@ -331,7 +337,7 @@ function FileState({ intake: { files, choices, signs, done, state }, number }: {
 }
 
 function FormatSelect({ name, format, onChange }: { name: string; format: LogFormatId | null; onChange: (format: LogFormatId) => void }) {
-  const { formats, reading } = useForeignWords();
+  const { formats, reading } = useImportedLogWords();
   return (
     <select
       className={styles.format}

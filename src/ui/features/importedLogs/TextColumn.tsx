@@ -5,9 +5,16 @@ import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 
 import type { ImportedMessage } from '../../../importers/foreignTrace.ts';
 import { searchLogLines, type ImportedLogs, compactJsonLogLine } from '../../../session/importedLogs/logs.ts';
 import { SegmentedControl } from '../../components/Controls.tsx';
-import { showReading } from '../../state/importedLogs/bringLogs.ts';
-import { foreignStore, selectLine, showFile, showOnlyTold, useForeign, useLogs } from '../../state/importedLogs/foreignStore.ts';
-import { useForeignWords } from '../../state/language.tsx';
+import { showImportSettings } from '../../state/importedLogs/bringLogs.ts';
+import {
+  importedLogsStore,
+  selectLogLine,
+  selectLogFile,
+  showOnlyParsedLines,
+  useImportedLogsState,
+  useOpenLogs,
+} from '../../state/importedLogs/foreignStore.ts';
+import { useImportedLogWords } from '../../state/language.tsx';
 import { EventIcon, LogLineLink, useNodeNames } from './EventMark.tsx';
 import styles from './TextColumn.module.css';
 
@@ -15,10 +22,10 @@ const LINE_PX = 23;
 
 /** Shows the lines of the selected log file, each preceded by the icon of its event. */
 export function LogTextPanel() {
-  const logs = useLogs();
-  const words = useForeignWords();
-  const place = useForeign((state) => state.place);
-  const onlyTold = useForeign((state) => state.onlyTold);
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
+  const place = useImportedLogsState((state) => state.selectedLine);
+  const onlyTold = useImportedLogsState((state) => state.onlyParsedLines);
   const { files, events } = logs.read.trace;
   const format = files[place.file]?.format;
   const hasOthers = files.some((_, i) => logs.parsedLines(i).length < logs.lineCount(i));
@@ -26,11 +33,18 @@ export function LogTextPanel() {
     <section className={styles.column} aria-label={words.text.label}>
       <div className={styles.files} role="group" aria-label={words.text.files}>
         {files.map(({ name }, i) => (
-          <button key={i} type="button" className={styles.file} aria-pressed={i === place.file} title={name} onClick={() => showFile(i)}>
+          <button
+            key={i}
+            type="button"
+            className={styles.file}
+            aria-pressed={i === place.file}
+            title={name}
+            onClick={() => selectLogFile(i)}
+          >
             <span className="clip">{name}</span> <span className={styles.count}>{logs.lineCount(i)}</span>
           </button>
         ))}
-        <button type="button" className={styles.format} title={words.reading.change} onClick={() => showReading()}>
+        <button type="button" className={styles.format} title={words.reading.change} onClick={() => showImportSettings()}>
           {format === null || format === undefined ? words.reading.noFormat : words.formats[format]}
         </button>
       </div>
@@ -48,7 +62,7 @@ export function LogTextPanel() {
                 title: words.text.toldOf(logs.parsedLines(place.file).length, logs.lineCount(place.file)),
               },
             ]}
-            onChange={(value) => showOnlyTold(value === 'told')}
+            onChange={(value) => showOnlyParsedLines(value === 'told')}
           />
         )}
       </div>
@@ -59,7 +73,7 @@ export function LogTextPanel() {
 }
 
 function Lines({ logs, file, selected, onlyTold }: { logs: ImportedLogs; file: number; selected: number; onlyTold: boolean }) {
-  const words = useForeignWords();
+  const words = useImportedLogWords();
   const scroller = useRef<HTMLDivElement>(null);
   const recognizedLines = onlyTold ? logs.parsedLines(file) : null;
   const count = recognizedLines?.length ?? logs.lineCount(file);
@@ -108,7 +122,7 @@ function Line({ logs, file, line, isSelected, top }: { logs: ImportedLogs; file:
       data-told={logs.isParsed({ file, line }) || undefined}
       data-violation={logs.violationAt({ file, line }) ?? undefined}
       title={text.slice(0, 2000)}
-      onClick={() => selectLine({ file, line })}
+      onClick={() => selectLogLine({ file, line })}
     >
       <span className={styles.number}>{line}</span>
       <span className={styles.mark}>
@@ -125,10 +139,10 @@ function Line({ logs, file, line, isSelected, top }: { logs: ImportedLogs; file:
 
 /** Links to the lines where the selected line's messages were sent or received. */
 function MessageEndLinks() {
-  const logs = useLogs();
+  const logs = useOpenLogs();
   const names = useNodeNames();
-  const { text: words } = useForeignWords();
-  const place = useForeign((state) => state.place);
+  const { text: words } = useImportedLogWords();
+  const place = useImportedLogsState((state) => state.selectedLine);
   const event = logs.event(logs.eventAt(place));
   const { messages } = logs.read.trace;
   const end = (message: ImportedMessage | undefined, isArrival: boolean, key: string): ReactNode => {
@@ -160,8 +174,8 @@ function MessageEndLinks() {
  * or by display name.
  */
 function FindField() {
-  const logs = useLogs();
-  const { text: words } = useForeignWords();
+  const logs = useOpenLogs();
+  const { text: words } = useImportedLogWords();
   const [query, setQuery] = useState('');
   const [result, setResult] = useState('');
   const search = useRef(0);
@@ -171,11 +185,11 @@ function FindField() {
     const number = (search.current += 1);
     if (query === '') return;
     const byId = logs.read.trace.lanes.reduce((text, { node, label }) => text.replaceAll(label, node), query);
-    const searchSteps = searchLogLines(logs, [query, byId], foreignStore.getState().place, step);
+    const searchSteps = searchLogLines(logs, [query, byId], importedLogsStore.getState().selectedLine, step);
     for (let next = searchSteps.next(); ; next = searchSteps.next()) {
       if (number !== search.current) return;
       if (next.done === true) {
-        if (next.value !== null) selectLine(next.value);
+        if (next.value !== null) selectLogLine(next.value);
         return setResult(next.value === null ? words.notFound : '');
       }
       setResult(words.finding);

@@ -6,7 +6,7 @@ import type { ImportedMessage, ProcessLifetime } from '../../../importers/foreig
 import { clockKindOf } from '../../../importers/stamps.ts';
 import type { ImportedLogs } from '../../../session/importedLogs/logs.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
-import { type LeaderChoice, numberedOf } from '../../state/importedLogs/foreignStore.ts';
+import { type LeaderChangeSelection, numberedStatementsOf } from '../../state/importedLogs/foreignStore.ts';
 import { canvasColorsOf } from '../../viz/canvasPalette.ts';
 import {
   type AxisPlayhead,
@@ -111,7 +111,7 @@ function paintGaps(brush: LogPaintContext, scene: LogTimelineScene): void {
 function paintDelays(brush: LogPaintContext, scene: LogTimelineScene): void {
   const { ctx, palette, words } = brush;
   const labelledTo = new Map<number, number>();
-  for (const { kind, who, at, ms, count } of scene.answer === null ? [] : numberedOf(scene.answer)) {
+  for (const { kind, who, at, ms, count } of scene.answer === null ? [] : numberedStatementsOf(scene.answer)) {
     const isOne =
       kind === 'chore' || (kind === 'slowSync' && count === 1) || (kind === 'lateHeartbeat' && count < Math.max(3, scene.lanes.length));
     if (!isOne || ms === null) continue;
@@ -225,7 +225,7 @@ export interface LogTimelineScene {
   readonly layout: LaneLayout;
   readonly names: readonly string[];
   /** The leader report whose leaderless periods are marked, if any. */
-  readonly answer: LeaderChoice | null;
+  readonly answer: LeaderChangeSelection | null;
   /** The timestamp of the selected line, or null if unknown. */
   readonly time: number | null;
   /** The index of the last event at or before the selected line, or -1 if there is none. */

@@ -15,8 +15,8 @@ import { significanceOf } from '../../../trace/grain.ts';
 import type { EventId } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/Said.tsx';
-import { useCalm } from '../../state/calmParts.ts';
-import { useSchedule } from '../../state/files.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
+import { useDownloadSchedule } from '../../state/files.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { FactTable, MissingSelection, InspectorHeader, MessageRows, TermValue, ExplanationView } from './InspectorParts.tsx';
@@ -162,7 +162,7 @@ function LinkMessages({ frame, a, b }: { frame: Frame; a: NodeId; b: NodeId }) {
   const { link: labels } = useAllWords().inspector;
   const messages = [...messagesInFlight(frame, a, b), ...messagesInFlight(frame, b, a)];
   // Omitted in the calm layout, where rows that come and go would move the sliders below them.
-  if (useCalm() || messages.length === 0) return null;
+  if (useIsCalmPage() || messages.length === 0) return null;
   return (
     <section className={styles.block} aria-label={labels.messages}>
       <MessageRows title={labels.messagesTitle} messages={messages} renderDetail={({ message }) => `${message.from} → ${message.to}`} />
@@ -208,7 +208,7 @@ function EventInspector({ id }: { id: EventId }) {
 /** Renders a button that downloads a scenario with only the steps that led to this event. */
 function SaveCausesButton({ id }: { id: EventId }) {
   const words = useAllWords().schedule;
-  const schedule = useSchedule();
+  const schedule = useDownloadSchedule();
   return (
     <div className={styles.block}>
       <Button look="quiet" title={words.ledToTitle} onClick={() => schedule(id)}>

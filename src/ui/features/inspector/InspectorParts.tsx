@@ -12,11 +12,11 @@ import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { RichTextView } from '../../components/Said.tsx';
 import { termColorVars } from '../../components/termInk.ts';
-import { useCalm } from '../../state/calmParts.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { TEXT_PACE, useMotion } from '../../state/motion.ts';
+import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { useGoTo } from '../../state/pointing.ts';
+import { useSelectMention } from '../../state/pointing.ts';
 import { showTab } from '../../state/uiStore.ts';
 import inspectorStyles from './Inspector.module.css';
 import factTableStyles from './FactTable.module.css';
@@ -138,10 +138,10 @@ export function ElapsedMs({ since }: { since: number }) {
 /** Renders a text that depends on the playhead's time. The playback clock writes it straight to the DOM, without a React render. */
 function PlayheadText({ text }: { text: (now: VirtualMs) => string }) {
   const ref = useRef<HTMLSpanElement>(null);
-  useMotion((now) => {
+  useClockAnimation((now) => {
     const written = text(now);
     if (ref.current !== null && ref.current.textContent !== written) ref.current.textContent = written;
-  }, TEXT_PACE);
+  }, COUNTER_PACE);
   return <span ref={ref} />;
 }
 
@@ -191,7 +191,7 @@ function CauseChain({ links }: { links: readonly CauseChainLink[] }) {
 
 function CauseChainRow({ link }: { link: CauseChainLink }) {
   const { inspector, why } = useAllWords();
-  const go = useGoTo();
+  const go = useSelectMention();
   const target = targetOf(link);
   const content = (
     <>
@@ -243,7 +243,7 @@ function SideEffectList({ clauses }: { clauses: readonly EventSideEffect[] }) {
  */
 export function ExplanationView({ why, answered = false }: { why: Explanation; answered?: boolean }) {
   const { inspector, yourTurn, why: words } = useAllWords();
-  const calm = useCalm();
+  const calm = useIsCalmPage();
   const { question, answer, sections, checks, remark, also } = words.format(why);
   return (
     <section aria-label={plainText(question)} data-testid="why">

@@ -7,7 +7,7 @@ import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId } from '../../../trace/names.ts';
 import { Button } from '../../components/Button.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { useForesight } from '../../state/useForesight.ts';
+import { useDryRun } from '../../state/useForesight.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { Countdown, type FactRow, FactTable, MissingSelection, InspectorHeader, TermValue, ExplanationView } from './InspectorParts.tsx';
 import styles from './Inspector.module.css';
@@ -28,7 +28,7 @@ export function MessageInspector({ id }: { id: MessageId }) {
     const what = found === null ? [] : dryRunInputsForMessage(events, found.envelope, found.fate);
     return { key: `${id} ${found?.fate.kind ?? ''} ${what.length}`, what };
   }, [events, found, id]);
-  const dryRuns = useForesight(hypothetical);
+  const dryRuns = useDryRun(hypothetical);
   if (found === null) {
     return <MissingSelection {...labels.gone(id)} />;
   }

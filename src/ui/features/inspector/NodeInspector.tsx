@@ -15,13 +15,13 @@ import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { RichTextView } from '../../components/Said.tsx';
-import { useCalm } from '../../state/calmParts.ts';
-import { commandAndTell } from '../../state/clusterActs.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
+import { sendCommandAndNotify } from '../../state/clusterActs.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { useNodesFrame } from '../../state/timelineStore.ts';
-import { askWhy, openDialog, useUi } from '../../state/uiStore.ts';
-import { useForesight } from '../../state/useForesight.ts';
+import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
+import { selectAndAskWhy, openDialog, useUiState } from '../../state/uiStore.ts';
+import { useDryRun } from '../../state/useForesight.ts';
 import { Countdown, MissingSelection, InspectorHeader, MessageRows, ExplanationView } from './InspectorParts.tsx';
 import { NodeStateTables } from './NodeTables.tsx';
 import inspectorStyles from './Inspector.module.css';
@@ -48,7 +48,7 @@ function WhatIf({ node }: { node: NodeFrame }) {
     const what = step === null ? null : toHypotheticalInput(node.id, step, message);
     return { key: `${node.id} ${step ?? ''} ${message?.id ?? ''}`, what: what === null ? [] : [what] };
   }, [node.id, step, message]);
-  const dryRun = useForesight(hypothetical)?.[0] ?? null;
+  const dryRun = useDryRun(hypothetical)?.[0] ?? null;
   const answer = useRef<HTMLDivElement>(null);
   const answered = dryRun !== null;
   // Scroll to the result, which may be below the panel's edge.
@@ -122,8 +122,8 @@ export function NodeInspector({ id }: { id: NodeId }) {
   const whys = useMemo(() => (node === null ? null : explainNode(frame, events, node)), [frame, events, node]);
   const cluster = useCluster();
   const selection = useClusterState((state) => state.selection);
-  const wanted = useUi(({ asked }) => (asked?.about === selection ? asked.question : null));
-  const want = (question: string) => askWhy(cluster, { kind: 'node', node: id }, question);
+  const wanted = useUiState(({ chosenQuestion }) => (chosenQuestion?.about === selection ? chosenQuestion.question : null));
+  const want = (question: string) => selectAndAskWhy(cluster, { kind: 'node', node: id }, question);
   if (node === null || whys === null) return <MissingSelection kicker={labels.kicker} title={id} text={labels.gone} />;
   const why = whys.find((each) => questionKeyOf(each) === wanted) ?? whys[0];
   return (
@@ -152,7 +152,7 @@ export function NodeInspector({ id }: { id: NodeId }) {
 /** Wraps the node's state tables. In the calm layout they are collapsed. */
 function CollapsibleFields({ of, children }: { of: NodeId; children: ReactNode }) {
   const { allFields } = useAllWords().yourTurn;
-  if (!useCalm()) return children;
+  if (!useIsCalmPage()) return children;
   return (
     <details className={inspectorStyles.fields}>
       <summary>{allFields(of)}</summary>
@@ -232,7 +232,7 @@ function NodeActions({ node }: { node: NodeFrame }) {
   const { more } = useAllWords().yourTurn;
   // Collapse the rarer actions only in free play, because a lesson may ask the user for any of them.
   const free = useClusterState(isFreePlay);
-  const folds = useCalm() && free;
+  const folds = useIsCalmPage() && free;
   const [open, setOpen] = useState(false);
   const cluster = useCluster();
   const { id: name, status, role } = node;
@@ -290,7 +290,7 @@ function MemberMenu({ node }: { node: NodeFrame }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useAllWords().memberActions;
-  const actions = memberActionsOf(useNodesFrame(), node).filter(({ id }) => id !== 'transfer');
+  const actions = memberActionsOf(useFrameIgnoringTimers(), node).filter(({ id }) => id !== 'transfer');
   return (
     <Menu
       label={words.membershipOf(node.id)}
@@ -304,7 +304,7 @@ function MemberMenu({ node }: { node: NodeFrame }) {
         ...actions.map(({ id, command, reason }) => ({
           label: words.labels[id],
           gives: command?.type,
-          run: () => command !== null && commandAndTell(page, cluster, command),
+          run: () => command !== null && sendCommandAndNotify(page, cluster, command),
           disabledReason: reason === null ? null : words.whyNot[reason],
           bad: id === 'remove',
         })),
@@ -323,7 +323,7 @@ function LeadershipTransferControl({ node }: { node: NodeFrame }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useAllWords().memberActions;
-  const frame = useNodesFrame();
+  const frame = useFrameIgnoringTimers();
   const transfer = memberActionsOf(frame, node).find(({ id }) => id === 'transfer');
   if (node.role !== 'leader' || transfer !== undefined) {
     const { command = null, reason = null } = transfer ?? {};
@@ -332,7 +332,7 @@ function LeadershipTransferControl({ node }: { node: NodeFrame }) {
         gives="transfer"
         title={words.transferTitle(node.id)}
         disabledReason={reason === null ? null : words.notNow(reason)}
-        onClick={() => command !== null && commandAndTell(page, cluster, command)}
+        onClick={() => command !== null && sendCommandAndNotify(page, cluster, command)}
       >
         {words.transferHere}
       </Button>
@@ -352,7 +352,7 @@ function LeadershipTransferControl({ node }: { node: NodeFrame }) {
       entries={targets.map(({ to, behind, command }) => ({
         label: words.handOverTo(to, behind),
         gives: command.type,
-        run: () => void commandAndTell(page, cluster, command),
+        run: () => void sendCommandAndNotify(page, cluster, command),
       }))}
     />
   );

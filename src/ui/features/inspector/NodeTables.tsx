@@ -8,7 +8,7 @@ import { votesNeeded } from '../../../session/facts/clusterFacts.ts';
 import { nodeConfig, voterSetsOf, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
-import { useAllWords, useAskedWords } from '../../state/language.tsx';
+import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { ElapsedMs, Countdown, type FactRow, FactTable, TermValue } from './InspectorParts.tsx';
 import styles from './FactTable.module.css';
@@ -242,7 +242,7 @@ function SessionsTable({ node: { sessions } }: { node: NodeFrame }) {
 /** Shows the configuration that the node uses: its log index, whether it is committed, and the majority of each voter set (paper §6). */
 function ConfigTable({ node }: { node: NodeFrame }) {
   const { config: words } = useAllWords().inspector;
-  const { members } = useAskedWords();
+  const { members } = useOnDemandWords();
   const { config, index, committed } = nodeConfig(node);
   return (
     <FactTable

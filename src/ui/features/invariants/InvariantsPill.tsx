@@ -7,7 +7,7 @@ import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
-import { useUi } from '../../state/uiStore.ts';
+import { useUiState } from '../../state/uiStore.ts';
 import styles from './InvariantsPill.module.css';
 
 const InvariantList = lazyComponent(async () => (await import('./InvariantList.tsx')).InvariantList);
@@ -21,7 +21,7 @@ export function InvariantsPill({ short = false }: { short?: boolean }) {
     'shallow',
   );
   const asked = useClusterState((state) => state.frame.hidesConclusions === true);
-  const alarm = useUi((state) => state.alarm);
+  const alarm = useUiState((state) => state.alarm);
   const Icon = status.state === 'holds' ? Check : CircleAlert;
   // Hide the pill while a lesson's question is open, since it could give away the answer.
   if (asked) return null;

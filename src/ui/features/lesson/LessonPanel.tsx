@@ -15,34 +15,34 @@ import { GlossaryText } from '../../components/Glossed.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { ContinueButton, ReadingPane, FeedbackText } from '../../components/Reading.tsx';
-import { useCalm } from '../../state/calmParts.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import {
-  changeAttempt,
-  findOut,
-  foldLesson,
-  goToStep,
-  type Help,
-  keepProgress,
-  kindOf,
+  updateLessonAttempt,
+  revealOutcome,
+  setLessonCollapsed,
+  goToLessonStep,
+  type LessonHelpLevel,
+  saveLessonProgress,
+  lessonKindOf,
   lessonAfter,
-  nextStep,
+  goToNextLessonStep,
   openLesson,
-  playAgain,
-  resetStep,
-  solve,
-  useAttempt,
-  useCard,
-  useFolded,
-  useGhosts,
-  usePhase,
-  useProgress,
+  replayLessonStep,
+  resetLessonStep,
+  playStepSolution,
+  useLessonAttempt,
+  useIsSummaryShown,
+  useIsLessonCollapsed,
+  useGoalPreviews,
+  useQuestionPhase,
+  useCourseProgress,
 } from '../../state/lessons/walk.ts';
-import { openOffered } from '../../state/offered.ts';
+import { openBuiltInRun } from '../../state/offered.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { present } from '../../state/roomStore.ts';
-import { hurry } from '../../state/storyWalk.ts';
-import { showOverRun } from '../../state/uiStore.ts';
+import { setPresenting } from '../../state/roomStore.ts';
+import { skipToOutcome } from '../../state/storyWalk.ts';
+import { showOverlayPage } from '../../state/uiStore.ts';
 import { PredictionStepView } from './Prediction.tsx';
 import { RevealStepView } from './Reveal.tsx';
 import { type LessonView, useDrawnLogOverlay, useLesson } from './useLesson.ts';
@@ -60,15 +60,15 @@ function LessonHead({ view: { lesson, at }, card }: { view: LessonView; card: bo
     <header className={styles.head}>
       <p className={styles.name}>{name}</p>
       {!card && (
-        <IconButton label={words.reset} onClick={() => void resetStep(page, lesson, at)}>
+        <IconButton label={words.reset} onClick={() => void resetLessonStep(page, lesson, at)}>
           <RotateCcw size={14} />
         </IconButton>
       )}
 
-      <IconButton label={bar.present} shortcut="Shift P" onClick={() => present(true)}>
+      <IconButton label={bar.present} shortcut="Shift P" onClick={() => setPresenting(true)}>
         <Presentation size={14} />
       </IconButton>
-      <IconButton label={words.fold} className={styles.fold ?? ''} onClick={() => foldLesson(true)}>
+      <IconButton label={words.fold} className={styles.fold ?? ''} onClick={() => setLessonCollapsed(true)}>
         <ChevronLeft size={16} />
       </IconButton>
       <div className={styles.bars} aria-hidden>
@@ -78,7 +78,7 @@ function LessonHead({ view: { lesson, at }, card }: { view: LessonView; card: bo
       </div>
       <p className={styles.place}>
         <span>
-          {words.number[kindOf(lesson.id)](number)}
+          {words.number[lessonKindOf(lesson.id)](number)}
           {!card && ` · ${words.step(at + 1, steps.length)}`}
         </span>
         {!card && <span>{words.left(left)}</span>}
@@ -92,41 +92,45 @@ function LessonFoot({ view }: { view: LessonView }) {
   const page = usePage();
   const words = useLessonWords();
   const { lesson, at, step } = view;
-  const { answer, looks } = useAttempt(lesson.id, at);
+  const { answer, showsFollowUp } = useLessonAttempt(lesson.id, at);
   const done = useDone(view);
-  const phase = usePhase(lesson.id, at);
+  const phase = useQuestionPhase(lesson.id, at);
   const asks = step.kind === 'predict' && phase === 'asks';
   const plays = phase === 'plays';
-  const sawAhead = step.kind === 'reveal' && step.saw.length > 0 && !looks;
+  const sawAhead = step.kind === 'reveal' && step.saw.length > 0 && !showsFollowUp;
   // The calm layout has its replay button beside the strip instead.
-  const again = !useCalm() && 'until' in step && !asks && !plays;
+  const again = !useIsCalmPage() && 'until' in step && !asks && !plays;
   const open = asks ? answer === null : !plays && !sawAhead && !done;
   const last = at + 1 === lesson.steps.length && !sawAhead;
   const proceed = (): void => {
-    if (asks) void findOut(page, lesson, at);
-    else if (sawAhead) changeAttempt(lesson.id, at, { looks: true });
-    else void nextStep(page, lesson, at, true);
+    if (asks) void revealOutcome(page, lesson, at);
+    else if (sawAhead) updateLessonAttempt(lesson.id, at, { showsFollowUp: true });
+    else void goToNextLessonStep(page, lesson, at, true);
   };
   return (
     <>
       {at > 0 && (
-        <Button onClick={() => (looks ? changeAttempt(lesson.id, at, { looks: false }) : void goToStep(page, lesson, at - 1))}>
+        <Button
+          onClick={() =>
+            showsFollowUp ? updateLessonAttempt(lesson.id, at, { showsFollowUp: false }) : void goToLessonStep(page, lesson, at - 1)
+          }
+        >
           {words.back}
         </Button>
       )}
       {again && (
-        <Button look="quiet" icon={<RotateCcw size={13} />} onClick={() => playAgain(page)}>
+        <Button look="quiet" icon={<RotateCcw size={13} />} onClick={() => replayLessonStep(page)}>
           {words.again}
         </Button>
       )}
       {(asks || open) && (
-        <Button look="quiet" onClick={() => void nextStep(page, lesson, at, false)}>
+        <Button look="quiet" onClick={() => void goToNextLessonStep(page, lesson, at, false)}>
           {words.skip}
         </Button>
       )}
       <ContinueButton
         ready={plays || (asks && !open)}
-        disabledReason={open ? words.whyNotYet[asks ? 'answer' : looks ? 'saw' : 'goal'] : null}
+        disabledReason={open ? words.whyNotYet[asks ? 'answer' : showsFollowUp ? 'saw' : 'goal'] : null}
         onClick={({ detail }) => {
           if (!plays) proceed();
           // Ignore the second click of a double click, which would skip the playback that the first one started.
@@ -141,15 +145,15 @@ function LessonFoot({ view }: { view: LessonView }) {
 
 /** Returns whether the step's task has been completed, now or earlier: the right observation chosen, or the goal reached. */
 function useDone({ lesson, at, step }: LessonView): boolean {
-  const { saw } = useAttempt(lesson.id, at);
-  const before = useProgress()[lesson.id]?.done.includes(at) === true;
+  const { followUpTries } = useLessonAttempt(lesson.id, at);
+  const before = useCourseProgress()[lesson.id]?.done.includes(at) === true;
   const reached = useClusterState((state) => step.kind === 'do' && isPracticeStepDone(step, conditionContextOf(state)));
   const seen = useMemo(
     () => (step.kind === 'reveal' ? correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until))[0] : undefined),
     [step],
   );
   if (before || reached) return true;
-  if (step.kind === 'reveal') return step.saw.length === 0 || (seen !== undefined && saw.includes(seen));
+  if (step.kind === 'reveal') return step.saw.length === 0 || (seen !== undefined && followUpTries.includes(seen));
   return step.kind !== 'do';
 }
 
@@ -190,7 +194,7 @@ function LessonSummary({ lesson: { card } }: { lesson: CourseLesson }) {
         <section className={styles.without}>
           <h3>{words.without}</h3>
           {card.without.map(({ text, bug }) => (
-            <button key={bug} type="button" className={styles.link} onClick={() => void openOffered(page, all, { bug })}>
+            <button key={bug} type="button" className={styles.link} onClick={() => void openBuiltInRun(page, all, { bug })}>
               <span>{text}</span>
             </button>
           ))}
@@ -207,13 +211,13 @@ function CardFoot({ lesson }: { lesson: CourseLesson }) {
   const next = lessonAfter(lesson.id);
   return (
     <>
-      <Button onClick={() => void goToStep(page, lesson, lesson.steps.length - 1)}>{words.back}</Button>
+      <Button onClick={() => void goToLessonStep(page, lesson, lesson.steps.length - 1)}>{words.back}</Button>
       {next !== null && (
-        <Button look="quiet" onClick={() => showOverRun('course')}>
+        <Button look="quiet" onClick={() => showOverlayPage('course')}>
           {words.card.course}
         </Button>
       )}
-      <ContinueButton onClick={() => (next === null ? showOverRun('course') : void openLesson(page, next.id))} title={next?.question}>
+      <ContinueButton onClick={() => (next === null ? showOverlayPage('course') : void openLesson(page, next.id))} title={next?.question}>
         {next === null ? words.card.course : words.next}
       </ContinueButton>
     </>
@@ -224,7 +228,7 @@ function CardFoot({ lesson }: { lesson: CourseLesson }) {
 function PracticeStep({ view: { lesson, at }, step }: { view: LessonView; step: TaskStep }) {
   const page = usePage();
   const words = useLessonWords();
-  const { help } = useAttempt(lesson.id, at);
+  const { help } = useLessonAttempt(lesson.id, at);
   const fewest = useMemo(() => fewestActionsToSolve(step), [step]);
   const wanted = useMemo(() => step.goals.map(({ when }) => when), [step]);
   // Select as JSON, so that frames with unchanged goals cause no re-render.
@@ -233,16 +237,16 @@ function PracticeStep({ view: { lesson, at }, step }: { view: LessonView; step: 
   ) as GoalStatus[];
   const done = useClusterState((state) => isPracticeStepDone(step, conditionContextOf(state)));
   const actions = useClusterState(({ frame, story }) => frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
-  useGhosts(wanted, done);
+  useGoalPreviews(wanted, done);
   const solvedByUser = done && !help.includes('solve');
   useEffect(() => {
-    if (solvedByUser) keepProgress(lesson.id, { done: at, actions });
+    if (solvedByUser) saveLessonProgress(lesson.id, { done: at, actions });
     // `actions` is left out on purpose: actions taken after reaching the goal don't count.
     // oxlint-disable-next-line react/exhaustive-deps
   }, [solvedByUser, lesson, at]);
-  const ask = (kind: Help): void => {
-    if (kind === 'solve') void solve(page, lesson, at);
-    else changeAttempt(lesson.id, at, { help: [...help.filter((each) => each !== kind), kind] });
+  const ask = (kind: LessonHelpLevel): void => {
+    if (kind === 'solve') void playStepSolution(page, lesson, at);
+    else updateLessonAttempt(lesson.id, at, { help: [...help.filter((each) => each !== kind), kind] });
     if (kind === 'show' && step.show.look !== null) page.first.select(pointerToSelection(step.show.look));
   };
   return (
@@ -312,13 +316,13 @@ function StepBody({ view }: { view: LessonView }) {
 /** Shows the open lesson beside the stage, or a narrow strip if the panel is folded. Renders nothing if no lesson is open. */
 export function LessonPanel() {
   const view = useLesson();
-  const folded = useFolded();
+  const folded = useIsLessonCollapsed();
   const words = useLessonWords();
   if (view === null) return null;
   if (!folded) return <LessonContent view={view} />;
   return (
     <div className={styles.folded}>
-      <IconButton label={words.unfold} onClick={() => foldLesson(false)}>
+      <IconButton label={words.unfold} onClick={() => setLessonCollapsed(false)}>
         <ChevronRight size={16} />
       </IconButton>
       <p className={styles.spine}>
@@ -332,12 +336,12 @@ export function LessonPanel() {
 export function LessonContent({ view }: { view: LessonView }) {
   const page = usePage();
   const { lesson, at } = view;
-  const card = useCard(lesson.id);
-  const phase = usePhase(lesson.id, at);
+  const card = useIsSummaryShown(lesson.id);
+  const phase = useQuestionPhase(lesson.id, at);
   useDrawnLogOverlay(view);
-  const { looks } = useAttempt(lesson.id, at);
+  const { showsFollowUp } = useLessonAttempt(lesson.id, at);
   const words = useLessonWords();
-  const calm = useCalm();
+  const calm = useIsCalmPage();
   return (
     <div className={styles.panel} onKeyDown={onKey}>
       {calm ? (
@@ -346,10 +350,10 @@ export function LessonContent({ view }: { view: LessonView }) {
         <LessonHead view={view} card={card} />
       )}
       <ReadingPane
-        page={[lesson.id, at, card, phase, looks].join()}
+        page={[lesson.id, at, card, phase, showsFollowUp].join()}
         focused
         footer={card ? <CardFoot lesson={lesson} /> : <LessonFoot view={view} />}
-        onClick={() => hurry(page)}
+        onClick={() => skipToOutcome(page)}
       >
         {card ? <LessonSummary lesson={lesson} /> : <StepBody key={`${lesson.id} ${at}`} view={view} />}
       </ReadingPane>

@@ -9,7 +9,7 @@ import { Button } from '../../components/Button.tsx';
 import { GlossaryText } from '../../components/Glossed.tsx';
 import { termColors, termColorVars } from '../../components/termInk.ts';
 import { useLessonWords } from '../../state/language.tsx';
-import { changeAttempt, useAttempt, usePhase } from '../../state/lessons/walk.ts';
+import { updateLessonAttempt, useLessonAttempt, useQuestionPhase } from '../../state/lessons/walk.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { AnswerOptions, PredictionOutcome } from './Outcome.tsx';
 import type { LessonView } from './useLesson.ts';
@@ -137,10 +137,10 @@ function useTerms(id: NodeId): readonly number[] {
 
 /** Shows a prediction question and, once the run plays on, its outcome. */
 export function PredictionStepView({ view: { lesson, at }, step }: { view: LessonView; step: PredictStep }) {
-  const { answer } = useAttempt(lesson.id, at);
-  const phase = usePhase(lesson.id, at);
+  const { answer } = useLessonAttempt(lesson.id, at);
+  const phase = useQuestionPhase(lesson.id, at);
   const heading = useId();
-  const answered = (given: LessonAnswer): void => changeAttempt(lesson.id, at, { answer: given });
+  const answered = (given: LessonAnswer): void => updateLessonAttempt(lesson.id, at, { answer: given });
   if (phase !== 'asks') return <PredictionOutcome asked={step} answer={answer} plays={phase === 'plays'} />;
   return (
     <>

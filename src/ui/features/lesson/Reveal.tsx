@@ -17,9 +17,15 @@ import { GlossaryText } from '../../components/Glossed.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { FeedbackText } from '../../components/Reading.tsx';
 import { termColors } from '../../components/termInk.ts';
-import { useCalm } from '../../state/calmParts.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useLessonWords } from '../../state/language.tsx';
-import { changeAttempt, playAgain, useAttempt, usePhase, useRevealed } from '../../state/lessons/walk.ts';
+import {
+  updateLessonAttempt,
+  replayLessonStep,
+  useLessonAttempt,
+  useQuestionPhase,
+  useRevealAnnotations,
+} from '../../state/lessons/walk.ts';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { timelineOf, useTimelineState } from '../../state/timelineStore.ts';
 import { AnswerOptions, PredictionOutcome } from './Outcome.tsx';
@@ -81,14 +87,14 @@ function RuleMarkers({ rules }: { rules: readonly RevealedRule[] }) {
 /** Shows the outcome of the preceding prediction and then, on a separate page, asks what the user observed. */
 export function RevealStepView({ view: { lesson, at }, step }: { view: LessonView; step: RevealStep }) {
   const asked = lesson.steps[at - 1];
-  const { answer } = useAttempt(lesson.id, at - 1);
-  const plays = usePhase(lesson.id, at) === 'plays';
+  const { answer } = useLessonAttempt(lesson.id, at - 1);
+  const plays = useQuestionPhase(lesson.id, at) === 'plays';
   const rules = useMemo(() => evaluateRevealedRules(step), [step]);
-  const { looks } = useAttempt(lesson.id, at);
+  const { showsFollowUp } = useLessonAttempt(lesson.id, at);
   if (asked?.kind !== 'predict') return null;
   return (
     <>
-      {looks ? (
+      {showsFollowUp ? (
         <ObservationQuestion lesson={lesson.id} at={at} step={step} />
       ) : (
         <PredictionOutcome asked={asked} answer={answer} plays={plays} title={step.title}>
@@ -114,14 +120,14 @@ function RevealHighlights({ rules, step, asked }: { rules: readonly RevealedRule
   // If the user drew a log, it is shown beside the actual log, which says more than marking removed entries.
   const isDrawn = asked.asks.by === 'drawing';
   const gone = useMemo(() => (isDrawn ? [] : findRemovedEntries(step)), [step, isDrawn]);
-  useRevealed(rules, gone);
+  useRevealAnnotations(rules, gone);
   return <RuleMarkers rules={rules} />;
 }
 
 function Rule({ rule: { number, event, left, sign, right, terms, names, so, cites } }: { rule: RevealedRule }) {
   const page = usePage();
   const words = useLessonWords();
-  const calm = useCalm();
+  const calm = useIsCalmPage();
   return (
     <li className={styles.rule}>
       <button
@@ -156,16 +162,16 @@ function ObservationQuestion({ lesson, at, step }: { lesson: string; at: number;
   const page = usePage();
   const words = useLessonWords();
   const label = useId();
-  const { saw } = useAttempt(lesson, at);
+  const { followUpTries } = useLessonAttempt(lesson, at);
   const right = useMemo(() => correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until))[0], [step]);
-  const last = saw.at(-1) ?? null;
-  const done = right !== undefined && saw.includes(right);
+  const last = followUpTries.at(-1) ?? null;
+  const done = right !== undefined && followUpTries.includes(right);
   // Remove the wrong options that were tried before the last one.
-  const open = step.saw.flatMap((_, i) => (i === last || !saw.includes(i) ? [i] : []));
+  const open = step.saw.flatMap((_, i) => (i === last || !followUpTries.includes(i) ? [i] : []));
   const choose = (row: number): void => {
     const option = open[row] ?? 0;
-    changeAttempt(lesson, at, { saw: [...saw.filter((each) => each !== option), option] });
-    if (option !== right) playAgain(page);
+    updateLessonAttempt(lesson, at, { followUpTries: [...followUpTries.filter((each) => each !== option), option] });
+    if (option !== right) replayLessonStep(page);
   };
   return (
     <>

@@ -3,9 +3,9 @@
 import { useEffect } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { LessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { lessonOf, useAttempt, usePhase } from '../../state/lessons/walk.ts';
+import { findLesson, useLessonAttempt, useQuestionPhase } from '../../state/lessons/walk.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { showDrawnLog } from '../../state/pointing.ts';
+import { setPredictedLog } from '../../state/pointing.ts';
 
 /** The open lesson and its current step. */
 export interface LessonView {
@@ -19,7 +19,7 @@ export interface LessonView {
 export function useLesson(): LessonView | null {
   const id = useClusterState(({ story }) => story?.lesson?.id ?? null);
   const at = useClusterState(({ story }) => story?.lesson?.step ?? 0);
-  const lesson = id === null ? null : lessonOf(id);
+  const lesson = id === null ? null : findLesson(id);
   const step = lesson?.steps[at];
   return lesson === null || step === undefined ? null : { lesson, at, step };
 }
@@ -32,11 +32,11 @@ export function useDrawnLogOverlay({ lesson, at, step }: LessonView): void {
   const question = step.kind === 'reveal' ? at - 1 : at;
   const asked = lesson.steps[question];
   const node = asked?.kind === 'predict' && asked.asks.by === 'drawing' ? asked.asks.node : null;
-  const { answer } = useAttempt(lesson.id, question);
-  const open = usePhase(lesson.id, at) === 'asks';
+  const { answer } = useLessonAttempt(lesson.id, question);
+  const open = useQuestionPhase(lesson.id, at) === 'asks';
   useEffect(() => {
     if (node === null || (!open && answer === null)) return;
-    showDrawnLog({ node, terms: answer !== null && 'numbers' in answer ? answer.numbers : [], open });
-    return () => showDrawnLog(null);
+    setPredictedLog({ node, terms: answer !== null && 'numbers' in answer ? answer.numbers : [], open });
+    return () => setPredictedLog(null);
   }, [node, answer, open]);
 }

@@ -6,12 +6,12 @@ import { createSearch } from '../../../base/search.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
-import { useAskedWords, useLibraryWords } from '../../state/language.tsx';
-import { openOffered } from '../../state/offered.ts';
+import { useOnDemandWords, useLibraryWords } from '../../state/language.tsx';
+import { openBuiltInRun } from '../../state/offered.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { useLayout } from '../../state/roomStore.ts';
-import { type Bookmarks, useBookmarks } from '../../state/storyWalk.ts';
-import { showOverRun } from '../../state/uiStore.ts';
+import { useLayoutName } from '../../state/roomStore.ts';
+import { type StoryBookmarks, useBookmarks } from '../../state/storyWalk.ts';
+import { showOverlayPage } from '../../state/uiStore.ts';
 import { DifficultyLevel, LibraryCard, type OpenItemHandler } from './LibraryCard.tsx';
 import { LibrarySuggestions, ContinueCard, LibraryNav } from './LibrarySides.tsx';
 import { type LibraryItem, type LibrarySection, buildLibrarySections } from './librarySteps.ts';
@@ -21,7 +21,7 @@ import styles from './Library.module.css';
 interface CardSectionProps {
   readonly step: Pick<LibrarySection, 'id' | 'number' | 'title' | 'detail'>;
   readonly items: readonly LibraryItem[];
-  readonly marks: Bookmarks;
+  readonly marks: StoryBookmarks;
   /** The key of the card that is in the tab order. */
   readonly current: string | null;
   readonly onOpen: OpenItemHandler;
@@ -118,8 +118,8 @@ const SCROLL_OFFSET_PX = 120;
 export function LibraryPage({ onFile }: { onFile: () => void }) {
   const page = usePage();
   const words = useLibraryWords();
-  const { vocabulary } = useAskedWords().find;
-  const layout = useLayout();
+  const { vocabulary } = useOnDemandWords().find;
+  const layout = useLayoutName();
   const marks = useBookmarks();
   const steps = useMemo(() => buildLibrarySections(words), [words]);
   const { keeping, rows } = useSavedRuns();
@@ -148,7 +148,7 @@ export function LibraryPage({ onFile }: { onFile: () => void }) {
   const cards = sections.flatMap(({ items }) => items);
   const current = cards.find(({ key }) => key === chosen) ?? cards[0] ?? null;
 
-  const open = useMemo<OpenItemHandler>(() => (item, resume) => void openOffered(page, words, item.offered, resume), [page, words]);
+  const open = useMemo<OpenItemHandler>(() => (item, resume) => void openBuiltInRun(page, words, item.offered, resume), [page, words]);
   const focusCard = () => list.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus({ preventScroll: true });
   // Focus a card, so that the arrow keys work immediately.
   useEffect(focusCard, []);
@@ -167,7 +167,7 @@ export function LibraryPage({ onFile }: { onFile: () => void }) {
           onChange={setQuery}
           onEnter={() => current !== null && open(current, false)}
           onDown={focusCard}
-          onLeave={() => showOverRun(null)}
+          onLeave={() => showOverlayPage(null)}
         />
         <LibraryNav
           steps={steps}
@@ -241,7 +241,7 @@ interface Filter {
 
 const noFilter: Filter = { notSeen: false, level: null };
 
-function matchesFilter({ notSeen, level }: Filter, item: LibraryItem, marks: Bookmarks): boolean {
+function matchesFilter({ notSeen, level }: Filter, item: LibraryItem, marks: StoryBookmarks): boolean {
   return (level === null || item.level === level) && !(notSeen && marks[item.key]?.seen === true);
 }
 

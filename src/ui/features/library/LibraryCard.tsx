@@ -9,7 +9,7 @@ import type { StoryLevel } from '../../../trace/scenario.ts';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { termColors } from '../../components/termInk.ts';
 import { useLibraryWords } from '../../state/language.tsx';
-import type { Bookmark } from '../../state/storyWalk.ts';
+import type { StoryBookmark } from '../../state/storyWalk.ts';
 import type { LibraryItem } from './librarySteps.ts';
 import styles from './LibraryCard.module.css';
 
@@ -59,7 +59,7 @@ export type OpenItemHandler = (item: LibraryItem, resume: boolean) => void;
 
 interface CardProps {
   readonly item: LibraryItem;
-  readonly mark: Bookmark | undefined;
+  readonly mark: StoryBookmark | undefined;
   /** True for the one card that is in the tab order. The arrow keys lead to the others. */
   readonly current: boolean;
   readonly onOpen: OpenItemHandler;
@@ -114,7 +114,7 @@ export function ViolatedPropertyTag({ property }: { property: string }) {
 }
 
 /** Shows that a run has been seen to its end, or which chapter was reached. Renders nothing if it was never opened. */
-export function ProgressBadge({ mark }: { mark: Bookmark | undefined }) {
+export function ProgressBadge({ mark }: { mark: StoryBookmark | undefined }) {
   const words = useLibraryWords().library;
   if (mark === undefined) return null;
   if (!mark.seen) return <span className={styles.seen}>{words.chapter(mark.chapter, mark.of)}</span>;

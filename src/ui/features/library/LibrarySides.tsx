@@ -5,12 +5,12 @@ import { sketches } from 'virtual:sketches';
 import type { Page } from '../../../session/contract/page.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
 import { Button } from '../../components/Button.tsx';
-import { hasKeptLogs } from '../../state/importedLogs/bringLogs.ts';
-import { useForeign } from '../../state/importedLogs/foreignStore.ts';
+import { hasSavedLogs } from '../../state/importedLogs/bringLogs.ts';
+import { useImportedLogsState } from '../../state/importedLogs/foreignStore.ts';
 import { useLibraryWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import type { Bookmarks } from '../../state/storyWalk.ts';
-import { showOverRun } from '../../state/uiStore.ts';
+import type { StoryBookmarks } from '../../state/storyWalk.ts';
+import { showOverlayPage } from '../../state/uiStore.ts';
 import { ViolatedPropertyTag, DifficultyLevel, type OpenItemHandler, TimelineThumbnail, ProgressBadge } from './LibraryCard.tsx';
 import { daysAgo, findLastUnfinished, type LibraryItem, type LibrarySection, findNextUnseen } from './librarySteps.ts';
 import styles from './LibrarySides.module.css';
@@ -22,7 +22,7 @@ interface LibraryNavProps {
   readonly steps: readonly LibrarySection[];
   /** The number of runs saved in this browser. */
   readonly savedRunCount: number;
-  readonly marks: Bookmarks;
+  readonly marks: StoryBookmarks;
   /** The id of the section that is in view. */
   readonly currentSection: string | null;
   readonly onGo: (id: string) => void;
@@ -36,7 +36,7 @@ interface LibraryNavProps {
 export function LibraryNav({ steps, savedRunCount, marks, currentSection, onGo, onFile }: LibraryNavProps) {
   const { library: words, recent, app } = useLibraryWords();
   const page = usePage();
-  const hasLogs = useForeign((state) => state.logs !== null) || hasKeptLogs();
+  const hasLogs = useImportedLogsState((state) => state.logs !== null) || hasSavedLogs();
   const rows = (some: readonly LibrarySection[]) =>
     some.map((step) => <Row key={step.id} step={step} marks={marks} shown={step.id === currentSection} onGo={onGo} />);
   return (
@@ -62,7 +62,7 @@ export function LibraryNav({ steps, savedRunCount, marks, currentSection, onGo, 
         <FolderOpen size={15} aria-hidden />
         {words.fromFile}
       </button>
-      <button type="button" className={styles.row} onClick={() => showOverRun('numbers')}>
+      <button type="button" className={styles.row} onClick={() => showOverlayPage('numbers')}>
         <ChartScatter size={15} aria-hidden />
         {app.over.numbers}
       </button>
@@ -84,8 +84,8 @@ export function LibraryNav({ steps, savedRunCount, marks, currentSection, onGo, 
 }
 
 async function openLogs(page: Page): Promise<void> {
-  const { logsAgain } = await import('../../state/importedLogs/bringLogs.ts');
-  if (await logsAgain(page)) showOverRun('foreign');
+  const { restoreImportedLogs: logsAgain } = await import('../../state/importedLogs/bringLogs.ts');
+  if (await logsAgain(page)) showOverlayPage('foreign');
 }
 
 function Row({
@@ -95,7 +95,7 @@ function Row({
   onGo,
 }: {
   step: LibrarySection;
-  marks: Bookmarks;
+  marks: StoryBookmarks;
   shown: boolean;
   onGo: (id: string) => void;
 }) {
@@ -121,7 +121,15 @@ function Row({
  * Offers to resume the most recent unfinished story, or else to open the next unseen run of the course. Renders nothing if all
  * have been seen.
  */
-export function ContinueCard({ steps, marks, onOpen }: { steps: readonly LibrarySection[]; marks: Bookmarks; onOpen: OpenItemHandler }) {
+export function ContinueCard({
+  steps,
+  marks,
+  onOpen,
+}: {
+  steps: readonly LibrarySection[];
+  marks: StoryBookmarks;
+  onOpen: OpenItemHandler;
+}) {
   const words = useLibraryWords().library.goOn;
   const left = findLastUnfinished(steps, marks);
   const item = left?.item ?? findNextUnseen(steps, marks);
@@ -158,7 +166,7 @@ const SUGGESTED_COMPARISONS = 2;
 
 interface LibrarySuggestionsProps {
   readonly steps: readonly LibrarySection[];
-  readonly marks: Bookmarks;
+  readonly marks: StoryBookmarks;
   readonly onOpen: OpenItemHandler;
   readonly onGo: (id: string) => void;
 }
@@ -196,7 +204,7 @@ export function LibrarySuggestions({ steps, marks, onOpen, onGo }: LibrarySugges
   );
 }
 
-function CompactCard({ item, marks, onOpen }: { item: LibraryItem; marks: Bookmarks; onOpen: OpenItemHandler }) {
+function CompactCard({ item, marks, onOpen }: { item: LibraryItem; marks: StoryBookmarks; onOpen: OpenItemHandler }) {
   return (
     <li>
       <button type="button" className={styles.short} onClick={(event) => onOpen(item, event.shiftKey)}>

@@ -10,10 +10,10 @@ import type { RemovedRun } from '../../../session/page/storage/keptRuns.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { saveScenario, scenarioFileName } from '../../state/files.ts';
+import { downloadScenario, scenarioFileName } from '../../state/files.ts';
 import { useLibraryWords, useNoticeWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { showOverRun } from '../../state/uiStore.ts';
+import { showOverlayPage } from '../../state/uiStore.ts';
 import { TimelineThumbnail } from './LibraryCard.tsx';
 import { daysAgo } from './librarySteps.ts';
 import styles from './Recent.module.css';
@@ -21,7 +21,7 @@ import styles from './Recent.module.css';
 /** Downloads a saved run as a file, which the page can open like a scenario. */
 async function downloadSavedRun(keeping: Autosaver, id: string, name: string): Promise<void> {
   const text = await keeping.runs.exportText(id);
-  if (text !== null) saveScenario(text, scenarioFileName(name, 0));
+  if (text !== null) downloadScenario(text, scenarioFileName(name, 0));
 }
 
 /** Renders one saved run: its thumbnail, name and cursor position. */
@@ -35,7 +35,7 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedR
   const isOpen = keeping.runs.store.getState().currentRunId === id;
   const name = notices.runName(row);
   const open = async () => {
-    if (isOpen) showOverRun(null);
+    if (isOpen) showOverlayPage(null);
     else setFailure(await keeping.open(id));
   };
   const rename = (to: string | null) => {

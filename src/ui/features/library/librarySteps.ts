@@ -9,13 +9,13 @@ import { translateStory } from '../../../scenarios/translation.ts';
 import type { ScenarioDocument, StoryLevel } from '../../../trace/scenario.ts';
 import type { LibraryWords } from '../../../i18n/catalogue.ts';
 import { pageTranslation } from '../../state/language.tsx';
-import { keyOf, type OfferedName } from '../../state/offered.ts';
-import type { Bookmark, Bookmarks } from '../../state/storyWalk.ts';
+import { builtInRunKey, type BuiltInRunId } from '../../state/offered.ts';
+import type { StoryBookmark, StoryBookmarks } from '../../state/storyWalk.ts';
 
 /** One built-in run as the library lists it. */
 export interface LibraryItem {
   readonly key: string;
-  readonly offered: OfferedName;
+  readonly offered: BuiltInRunId;
   /** The bug's number among the known bugs, or null if the item isn't a bug. */
   readonly number: number | null;
   readonly name: string;
@@ -59,10 +59,10 @@ function itemOf(words: LibraryWords, { offered, text, number = null, breaks = []
   const displayName = number === null ? name : words.library.bugName(name);
   const sections = cites.flatMap((section) => [section, ...words.sections(section).map(({ label }) => label)]);
   const chapterTexts = [...chapters.flatMap((chapter) => [chapter.name, ...[chapter.text].flat()]), ending?.saw ?? ''];
-  const texts = [displayName, [...sections, ...breaks, keyOf(offered), also].join(' '), description, chapterTexts.join(' ')];
+  const texts = [displayName, [...sections, ...breaks, builtInRunKey(offered), also].join(' '), description, chapterTexts.join(' ')];
   const [point = ''] = description.split(/(?<=[.?!]) /);
   return {
-    key: keyOf(offered),
+    key: builtInRunKey(offered),
     offered,
     number,
     name: displayName,
@@ -110,8 +110,8 @@ export function buildLibrarySections(words: LibraryWords): LibrarySection[] {
 /** Returns the most recently visited run that wasn't seen to its end, or null if there is none. */
 export function findLastUnfinished(
   steps: readonly LibrarySection[],
-  marks: Bookmarks,
-): { readonly item: LibraryItem; readonly mark: Bookmark } | null {
+  marks: StoryBookmarks,
+): { readonly item: LibraryItem; readonly mark: StoryBookmark } | null {
   const left = steps.flatMap(({ items }) =>
     items.flatMap((item) => {
       const mark = marks[item.key];
@@ -122,7 +122,7 @@ export function findLastUnfinished(
 }
 
 /** Returns the first run of the course that hasn't been seen to its end, or null if all have. */
-export function findNextUnseen(steps: readonly LibrarySection[], marks: Bookmarks): LibraryItem | null {
+export function findNextUnseen(steps: readonly LibrarySection[], marks: StoryBookmarks): LibraryItem | null {
   const course = steps.flatMap(({ number, items }) => (number === null ? [] : items));
   return course.find(({ key }) => marks[key]?.seen !== true) ?? null;
 }

@@ -22,10 +22,10 @@ import { committedIndex, highestTerm, lastLogIndex, currentLeader } from '../../
 import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
 import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { useAllWords } from '../../state/language.tsx';
-import { useMotionGate } from '../../state/motion.ts';
+import { useAnimationGate } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { pointIn, useDrawnLog, useLessonMarks } from '../../state/pointing.ts';
-import { roomStore } from '../../state/roomStore.ts';
+import { pointerPositionIn, usePredictedLog, useLessonAnnotations } from '../../state/pointing.ts';
+import { layoutStore } from '../../state/roomStore.ts';
 import {
   logColumnsOf,
   type ColumnWindow,
@@ -65,9 +65,9 @@ export function LogMatrix({
 }) {
   const words = useAllWords().logs;
   const selection = useClusterState((state) => state.selection);
-  const gate = useMotionGate(frame);
-  const marks = useLessonMarks();
-  const drawn = useDrawnLog();
+  const gate = useAnimationGate(frame);
+  const marks = useLessonAnnotations();
+  const drawn = usePredictedLog();
   const drawnAt = drawn === null ? -1 : frame.nodes.findIndex(({ id }) => id === drawn.node);
   const axis = useAxis(frame.nodes, drawn?.terms.length ?? 0);
   const model = useMemo(() => buildMatrixModel(frame, sizes, words.need, view, axis), [frame, sizes, words, view, axis]);
@@ -202,7 +202,7 @@ function useMatrixEvents(frame: Frame, axis: LogColumns, sizes: MatrixSizes, rev
   const hover = (event: PointerEvent<HTMLElement>) => {
     const band = hoverBand.current;
     if (band === null) return;
-    const inView = pointIn(event.currentTarget, event).x - sizes.rowHeaderWidth;
+    const inView = pointerPositionIn(event.currentTarget, event).x - sizes.rowHeaderWidth;
     const index = inView < 0 ? null : logIndexAtX(axis, sizes, inView + event.currentTarget.scrollLeft);
     band.hidden = index === null;
     if (index !== null) band.style.transform = `translateX(${sizes.rowHeaderWidth + columnX(axis, sizes, index) - 1.5}px)`;
@@ -270,7 +270,7 @@ function useDragPan(): DragPan {
       if (!from.moved && Math.abs(by) < DRAG_THRESHOLD_PX) return;
       if (!from.moved) event.currentTarget.setPointerCapture(event.pointerId);
       from.moved = true;
-      event.currentTarget.scrollLeft = from.scrollLeft - by / roomStore.getState().scale;
+      event.currentTarget.scrollLeft = from.scrollLeft - by / layoutStore.getState().scale;
     },
     onPointerUp() {
       justDragged.current = drag.current?.moved === true;

@@ -7,7 +7,7 @@ import { type LogCellStatus, entryAt, lastLogIndex } from '../../../session/fact
 import { Animated, type StyleAnimation } from '../../components/Animated.tsx';
 import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
-import type { MotionGate } from '../../state/motion.ts';
+import type { AnimationGate } from '../../state/motion.ts';
 import { columnX, xAfterColumn, type LogColumns, type MatrixSizes, TERM_ONLY_CELL_WIDTH } from './geometry.ts';
 import { decodeCellStatus } from './matrixModel.ts';
 import logCellStyles from './LogCell.module.css';
@@ -24,7 +24,7 @@ export interface LogCellProps {
   selected: boolean;
   /** Whether this entry is involved in an invariant violation. */
   broken: boolean;
-  gate: MotionGate;
+  gate: AnimationGate;
 }
 
 const FILL: StyleAnimation = { styles: { clipPath: ['inset(0% 100% 0% 0%)', 'inset(0% 0% 0% 0%)'] }, seconds: 0.18, linear: true };
@@ -102,7 +102,7 @@ function TruncatedCells({
   last: number;
   xOf: (index: number) => number;
   width: number;
-  gate: MotionGate;
+  gate: AnimationGate;
 }) {
   const [before, setBefore] = useState(entries);
   const [gone, setGone] = useState(none);
@@ -140,7 +140,7 @@ export interface LogCellsProps {
   selected: LogIndex | null;
   /** The comma-separated indexes of this node's entries that are involved in an invariant violation. */
   broken: string;
-  gate: MotionGate;
+  gate: AnimationGate;
 }
 
 /** Renders one node's log: its snapshot, its entries, and a line under the part that has been applied. */

@@ -10,7 +10,7 @@ import type { GoalPreview } from '../../../session/lessons/practice.ts';
 import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords, useLessonWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import type { DrawnLog, LessonMarks } from '../../state/pointing.ts';
+import type { PredictedLog, LessonAnnotations } from '../../state/pointing.ts';
 import { columnX, xAfterColumn, type LogColumns, type MatrixSizes } from './geometry.ts';
 import { LogCellContent } from './LogRow.tsx';
 import styles from './LogsLessonLayer.module.css';
@@ -34,7 +34,7 @@ export function LogsLessonLayer({
   matrix,
   onWidth,
 }: {
-  marks: LessonMarks;
+  marks: LessonAnnotations;
   matrix: MatrixLayout;
   /** Called with the right edge of the annotations, in px along the index axis. */
   onWidth: (px: number) => void;
@@ -152,7 +152,7 @@ export function PredictedLogRow({
   axis,
   sizes,
 }: {
-  drawn: DrawnLog;
+  drawn: PredictedLog;
   node: NodeFrame;
   axis: LogColumns;
   sizes: MatrixSizes;

@@ -5,14 +5,14 @@ import { tolerableNodeFailures } from '../../../session/facts/logFacts.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
 import { GlossaryWord } from '../../components/Glossed.tsx';
-import { useLayout, useMediaQuery } from '../../state/roomStore.ts';
+import { useLayoutName, useMediaQuery } from '../../state/roomStore.ts';
 import { logColumnsOf, chooseCellWidth, matrixSizesFor } from './geometry.ts';
 import { LogMatrix } from './LogMatrix.tsx';
 import styles from './LogsPanel.module.css';
-import { useBox } from '../../state/useBox.ts';
-import { useNodesFrame } from '../../state/timelineStore.ts';
+import { useElementSize } from '../../state/useBox.ts';
+import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { useCalm, useCalmPart } from '../../state/calmParts.ts';
+import { useIsCalmPage, useIsCalmPartShown } from '../../state/calmParts.ts';
 
 /** The padding on each side of the matrix, in px. */
 const PADDING = 16;
@@ -25,9 +25,9 @@ const FULL_HEADER_PX = 490;
  */
 export function LogsPanel() {
   const words = useAllWords().logs;
-  const frame = useNodesFrame();
+  const frame = useFrameIgnoringTimers();
   const [chosen, setChosen] = useState<CopyCountSource>('leader');
-  const layout = useLayout();
+  const layout = useLayoutName();
   const mobile = layout === 'mobile';
   const tall = useMediaQuery('(min-height: 960px)');
   const low = useMediaQuery('(max-height: 767px)');
@@ -36,14 +36,14 @@ export function LogsPanel() {
   const panel = useRef<HTMLElement>(null);
   const { base, last, hasSnapshot } = logColumnsOf(frame.nodes);
   // The snapshot slot, if there is one, counts as one more column below.
-  const width = useBox(panel)?.width ?? 0;
+  const width = useElementSize(panel)?.width ?? 0;
   // If no entry has a command, allow narrow cells that show only the term, so that more entries fit.
-  const termsSuffice = useCalm() && frame.nodes.every(({ entries }) => entries.every(({ command }) => command === null));
+  const termsSuffice = useIsCalmPage() && frame.nodes.every(({ entries }) => entries.every(({ command }) => command === null));
   const cell = chooseCellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow, termsSuffice);
   const height = tall ? 'tall' : low ? 'low' : 'usual';
-  const knows = useCalmPart('knows');
+  const knows = useIsCalmPartShown('knows');
   // In the calm layout, the surrounding frame shows the title.
-  const calm = useCalm();
+  const calm = useIsCalmPage();
   const plain = calm && !knows;
   const sizes = useMemo(() => matrixSizesFor(count, cell, height), [count, cell, height]);
   const short = width < FULL_HEADER_PX;

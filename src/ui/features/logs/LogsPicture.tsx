@@ -6,9 +6,9 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { committedIndex, highestTerm } from '../../../session/facts/clusterFacts.ts';
 import type { CommitBlocker } from '../../../session/facts/entryCopies.ts';
 import { useAllWords } from '../../state/language.tsx';
-import type { MotionGate } from '../../state/motion.ts';
+import type { AnimationGate } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { useNodesFrame } from '../../state/timelineStore.ts';
+import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import type { logColumnsOf, chooseCellWidth, MatrixSizes, matrixSizesFor } from './geometry.ts';
 import type { LogLegend } from './LogKey.tsx';
 import type { visibleLegendItems, legendSampleTerms, MatrixModel, buildMatrixModel, encodeRowStatuses } from './matrixModel.ts';
@@ -27,7 +27,7 @@ interface LogMatrixParts extends MatrixLayoutFunctions {
   readonly encodeRowStatuses: typeof encodeRowStatuses;
 }
 
-const NO_MOTION: MotionGate = { open: false };
+const NO_MOTION: AnimationGate = { open: false };
 
 /**
  * Renders the log matrix at a fixed width in px, without scrolling. `formatOmitted` writes the caption that says how many indexes
@@ -44,7 +44,7 @@ export function LogsPicture({
 }) {
   const { visibleLegendItems, legendSampleTerms, LogLegend, ColumnHeaders, MatrixOverlay, MatrixRow, encodeRowStatuses } = parts;
   const { logs: words } = useAllWords();
-  const frame = useNodesFrame();
+  const frame = useFrameIgnoringTimers();
   const selection = useClusterState((state) => state.selection);
   const { model, sizes, before, after } = useMemo(() => layOutLogsPicture(frame, width, words.need, parts), [frame, width, words, parts]);
   const { axis, leader } = model;

@@ -10,7 +10,7 @@ import { GlossaryWord } from '../../components/Glossed.tsx';
 import { NodeName, RoleIcon } from '../../components/NodeMarks.tsx';
 import { termColorVars } from '../../components/termInk.ts';
 import { useAllWords } from '../../state/language.tsx';
-import type { MotionGate } from '../../state/motion.ts';
+import type { AnimationGate } from '../../state/motion.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
 import { type ColumnWindow, columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
 import { LogCells } from './LogRow.tsx';
@@ -162,7 +162,7 @@ export function MatrixRow({
   columns: ColumnWindow;
   statuses: string;
   selection: Selection | null;
-  gate: MotionGate;
+  gate: AnimationGate;
 }) {
   const cluster = useCluster();
   const select = useCallback((id: NodeId) => cluster.select({ kind: 'node', node: id }), [cluster]);

@@ -19,10 +19,10 @@ import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { RichTextView } from '../../components/Said.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
-import { addNode, answerTo } from '../../state/clusterActs.ts';
-import { useAskedWords, useWords } from '../../state/language.tsx';
+import { addNode, waitForReply } from '../../state/clusterActs.ts';
+import { useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { useUi } from '../../state/uiStore.ts';
+import { useUiState } from '../../state/uiStore.ts';
 import styles from './MembersDialog.module.css';
 
 const memberRoles: readonly MemberRole[] = ['voter', 'learner', 'out'];
@@ -33,12 +33,12 @@ const memberRoles: readonly MemberRole[] = ['voter', 'learner', 'out'];
  */
 export function MembersDialog({ onClose }: { onClose: () => void }) {
   const { app } = useWords();
-  const words = useAskedWords().members;
+  const words = useOnDemandWords().members;
   const page = usePage();
   const cluster = useCluster();
   const frame = useClusterState((state) => state.frame);
   const membership = useClusterState((state) => state.setup.cluster.options.membership);
-  const starting = useUi((state) => state.starting);
+  const starting = useUiState((state) => state.startingNode);
   const leader = currentLeader(frame);
   const activeConfig = clusterConfig(frame);
   const nodes = frame.nodes.map((node) => node.id);
@@ -59,7 +59,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
     if (result === null) return;
     const request = cluster.store.getState().frame.requests.find(({ id }) => id === result.request);
     if (request?.status !== 'refused') onClose();
-    const answer = await answerTo(cluster, result);
+    const answer = await waitForReply(cluster, result);
     if (answer?.status !== 'refused') return;
     // An immediate refusal is shown in the dialog. A later one, such as for a node that never caught up, becomes a notice,
     // because the dialog has closed.
@@ -122,7 +122,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
 
 /** Previews a membership change: a summary, and the majorities needed at each step. */
 function PlanView({ plan, option }: { plan: ConfigChangePlan; option: RaftOptions['membership'] }) {
-  const words = useAskedWords().members;
+  const words = useOnDemandWords().members;
   const { kind, steps } = plan;
   return (
     <section className={styles.plan} aria-label={words.willHappen} aria-live="polite" data-kind={kind}>

@@ -5,7 +5,7 @@ import type { Root } from 'react-dom/client';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { loadWords } from '../../state/language.tsx';
-import { type NotedAnswer, type Notes, notesEnd, type ToNotes } from '../../state/presenting/notesLine.ts';
+import { type ExpectedAnswer, type SpeakerNotesContent, openNotesEndpoint, type MessageToNotes } from '../../state/presenting/notesLine.ts';
 import styles from './NotesPage.module.css';
 
 type TeacherWords = PresenterWords['teacher'];
@@ -15,11 +15,11 @@ type TeacherWords = PresenterWords['teacher'];
  * the presentation window.
  */
 function NotesPage({ id, words }: { id: string; words: TeacherWords }) {
-  const [message, setMessage] = useState<ToNotes | null>(null);
-  const [line, setLine] = useState<ReturnType<typeof notesEnd> | null>(null);
+  const [message, setMessage] = useState<MessageToNotes | null>(null);
+  const [line, setLine] = useState<ReturnType<typeof openNotesEndpoint> | null>(null);
   const lost = usePresentationClosed(message);
   useEffect(() => {
-    const end = notesEnd(id, setMessage);
+    const end = openNotesEndpoint(id, setMessage);
     setLine(end);
     const stop = new AbortController();
     window.addEventListener('keydown', (event) => onKey(event, end.press), { signal: stop.signal });
@@ -59,7 +59,7 @@ function NotesPage({ id, words }: { id: string; words: TeacherWords }) {
   );
 }
 
-function Head({ notes: { name, plan, since, began }, words }: { notes: Notes; words: TeacherWords }) {
+function Head({ notes: { name, plan, since, began }, words }: { notes: SpeakerNotesContent; words: TeacherWords }) {
   const now = useNow();
   return (
     <header className={styles.head}>
@@ -78,7 +78,7 @@ function Head({ notes: { name, plan, since, began }, words }: { notes: Notes; wo
   );
 }
 
-function SpeakerNotes({ notes: { title, say, advice, answers, votes }, words }: { notes: Notes; words: TeacherWords }) {
+function SpeakerNotes({ notes: { title, say, advice, answers, votes }, words }: { notes: SpeakerNotesContent; words: TeacherWords }) {
   return (
     <main className={styles.say}>
       {title !== null && <h2>{title}</h2>}
@@ -103,7 +103,7 @@ function SpeakerNotes({ notes: { title, say, advice, answers, votes }, words }: 
   );
 }
 
-function Answer({ answer: { mark, text, heard, right }, words }: { answer: NotedAnswer; words: TeacherWords }) {
+function Answer({ answer: { mark, text, heard, right }, words }: { answer: ExpectedAnswer; words: TeacherWords }) {
   return (
     <tr data-right={right || undefined}>
       <th scope="row">{words.answer(mark, right)}</th>
@@ -114,7 +114,7 @@ function Answer({ answer: { mark, text, heard, right }, words }: { answer: Noted
   );
 }
 
-function NotesSidebar({ notes: { moments, at }, words }: { notes: Notes; words: TeacherWords }) {
+function NotesSidebar({ notes: { moments, at }, words }: { notes: SpeakerNotesContent; words: TeacherWords }) {
   return (
     <aside className={styles.beside}>
       <h3>{words.moments}</h3>
@@ -151,7 +151,7 @@ function useNow(): number {
 }
 
 /** Polls whether the presentation window has closed, since it can do so without sending a message. */
-function usePresentationClosed(message: ToNotes | null): boolean {
+function usePresentationClosed(message: MessageToNotes | null): boolean {
   const [lost, setLost] = useState(false);
   useEffect(() => {
     const timer = setInterval(() => setLost((window.opener as Window | null)?.closed === true), 1000);

@@ -19,9 +19,9 @@ import {
   type ValidationMessages,
   Switch,
 } from '../../components/Field.tsx';
-import { pageTranslation, useAskedWords, useWords } from '../../state/language.tsx';
+import { pageTranslation, useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { roomStore } from '../../state/roomStore.ts';
+import { layoutStore } from '../../state/roomStore.ts';
 import { showTab } from '../../state/uiStore.ts';
 import {
   countChangedSettings,
@@ -54,7 +54,7 @@ function randomSeed(): string {
 }
 
 function SeedPart({ form, checked, change }: RunFormPartProps) {
-  const { fields, anotherSeed } = useAskedWords().run;
+  const { fields, anotherSeed } = useOnDemandWords().run;
   return (
     <section className={styles.part}>
       <NumberField
@@ -75,7 +75,7 @@ function SeedPart({ form, checked, change }: RunFormPartProps) {
 /** Renders the timing presets and the individual timing fields. */
 function TimingPart({ form, checked, change }: RunFormPartProps) {
   const preset = findMatchingPreset(form);
-  const { run: words } = useAskedWords();
+  const { run: words } = useOnDemandWords();
   const names = [...timingPresets.map(({ name }) => name), 'custom'] as const;
   const shown = preset?.name ?? 'custom';
   return (
@@ -122,7 +122,7 @@ function TimingPart({ form, checked, change }: RunFormPartProps) {
 
 /** Renders the fields for message loss, duplication and reordering. */
 function NetworkPart({ form, checked, change }: RunFormPartProps) {
-  const { run: words } = useAskedWords();
+  const { run: words } = useOnDemandWords();
   return (
     <section className={styles.part}>
       <h3>{words.network}</h3>
@@ -152,7 +152,7 @@ function NetworkPart({ form, checked, change }: RunFormPartProps) {
 
 /** Renders a switch for each known bug. The section starts collapsed unless a bug is enabled. */
 function BugsPart({ form, change }: RunFormPartProps) {
-  const { bugs: words } = useAskedWords().run;
+  const { bugs: words } = useOnDemandWords().run;
   const { bugs } = form;
   const [open] = useState(bugs.length > 0);
   return (
@@ -181,7 +181,7 @@ function BugsPart({ form, change }: RunFormPartProps) {
 
 /** Renders the fields for Raft's options and limits. */
 function RaftPart({ form, checked, change }: RunFormPartProps) {
-  const { run: words } = useAskedWords();
+  const { run: words } = useOnDemandWords();
   return (
     <section className={styles.part}>
       <h3>{words.raft}</h3>
@@ -213,7 +213,7 @@ export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: 
   const page = usePage();
   const cluster = useCluster();
   const words = useWords();
-  const asked = useAskedWords();
+  const asked = useOnDemandWords();
   const { run } = asked;
   const { newRun } = words.moments;
   const previousForm = basis === undefined ? lastForm : null;
@@ -237,7 +237,7 @@ export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: 
     lastForm = { ...form, bugs: [] };
     onClose();
     // The raftos lab is about the nodes' terminals, for which the calm layout has no tab, so open that panel.
-    const lab = findMatchingPreset(form)?.name === 'raftos' && !roomStore.getState().everything;
+    const lab = findMatchingPreset(form)?.name === 'raftos' && !layoutStore.getState().everything;
     page
       .newRun(checked.setup)
       .then(() => lab && showTab('right', 'console'))

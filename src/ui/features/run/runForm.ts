@@ -5,22 +5,22 @@ import { firstVisitSetup } from '../../../session/page/opening.ts';
 import { freshCluster, type RunSetup } from '../../../trace/run.ts';
 import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
 import {
-  draftOf,
-  type FormRemark as Remark,
-  FormRemarks,
+  optionsToDraft,
+  type FormFieldError as Remark,
+  FormValidator,
   type NumberBounds,
-  type OptionDraft,
+  type OptionsDraft,
   type OptionKey,
-  optionsOfDraft,
-  type TextRange,
+  draftToOptions,
+  type RangeInput,
 } from '../../state/formDrafts.ts';
 
 /** The timing fields that a preset sets together, all in ms. */
 export interface TimingFields {
-  readonly election: TextRange;
+  readonly election: RangeInput;
   readonly heartbeat: string;
-  readonly latency: TextRange;
-  readonly fsync: TextRange;
+  readonly latency: RangeInput;
+  readonly fsync: RangeInput;
 }
 
 /** The fields of the New run form as typed, before validation. */
@@ -33,14 +33,14 @@ export interface RunForm extends TimingFields {
   readonly duplicate: string;
   readonly reorder: boolean;
   /** The Raft options, as typed. */
-  readonly options: OptionDraft;
+  readonly options: OptionsDraft;
   /** The names of the enabled known bugs. */
   readonly bugs: readonly string[];
 }
 
 export type RunField = Exclude<keyof RunForm, 'options' | 'bugs'> | OptionKey;
 
-const range = ([low, high]: readonly [number, number]): TextRange => ({ low: String(low), high: String(high) });
+const range = ([low, high]: readonly [number, number]): RangeInput => ({ low: String(low), high: String(high) });
 const percent = (probability: number): string => String(Math.round(probability * 10_000) / 100);
 
 /** The source of the form's initial values: the page's default run, which follows the paper, or the current run (`'present'`). */
@@ -64,7 +64,7 @@ export function formOfSetup({ seed, cluster, network, disk }: RunSetup): RunForm
     loss: percent(network.loss),
     duplicate: percent(network.duplicate),
     reorder: network.reorder,
-    options: draftOf(options),
+    options: optionsToDraft(options),
     bugs: cluster.bugs,
   };
 }
@@ -136,7 +136,7 @@ const percentBounds: NumberBounds = { low: 0, high: 100, whole: false, unit: ' %
 
 /** Validates every field and, if there are no errors, returns the new run's setup. */
 export function validateRunForm(form: RunForm, words: FirstWords & OnDemandWords): RunFormValidation {
-  const remarks = new FormRemarks<RunField>(words.forms);
+  const remarks = new FormValidator<RunField>(words.forms);
   const { fields } = words.run;
   const size = remarks.number('size', fields.size.label, form.size, count(MAX_CLUSTER_SIZE));
   const seed = remarks.number('seed', fields.seed.label, form.seed, { low: 0, high: MAX_SEED, whole: true, unit: '' });
@@ -146,7 +146,7 @@ export function validateRunForm(form: RunForm, words: FirstWords & OnDemandWords
   const fsync = remarks.range('fsync', fields.fsync.label, form.fsync, msFrom(0));
   const loss = remarks.number('loss', fields.loss.label, form.loss, percentBounds);
   const duplicate = remarks.number('duplicate', fields.duplicate.label, form.duplicate, percentBounds);
-  const options = optionsOfDraft(form.options, remarks, words.options);
+  const options = draftToOptions(form.options, remarks, words.options);
   const { errors } = remarks;
   const warnings = warningsOf({ size, election, heartbeat, latency, fsync, loss }, words.run.warnings);
   if (errors.length > 0) return { setup: null, errors, warnings };

@@ -7,7 +7,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
-import { chooseFiles, saveScenario, scenarioFileName, toClipboard } from '../../state/files.ts';
+import { chooseFiles, downloadScenario, scenarioFileName, copyToClipboard } from '../../state/files.ts';
 import { useWords } from '../../state/language.tsx';
 
 /** A size limit above that of any accepted document. Larger files aren't read, and larger pastes aren't parsed. */
@@ -38,10 +38,10 @@ async function openFiles(page: Page, words: FileWords, given: readonly File[], e
   // If the module that recognises other file types fails to load, treat the file as a scenario. The scenario parser then reports
   // what is wrong with it.
   const others = await import('../../state/bringFiles.ts').catch(() => null);
-  const inFolders = entries.some(({ isDirectory }) => isDirectory) ? await others?.filesIn(entries).catch(() => []) : [];
+  const inFolders = entries.some(({ isDirectory }) => isDirectory) ? await others?.listDroppedFiles(entries).catch(() => []) : [];
   const files = inFolders !== undefined && inFolders.length > 0 ? inFolders : given;
   const [file] = files;
-  if (file === undefined || (await others?.bringOthers(page, files).catch(() => false)) === true) return;
+  if (file === undefined || (await others?.openNonScenarioFiles(page, files).catch(() => false)) === true) return;
   await openText(page, words, escapeAndTruncate(file.name, MAX_NAME_LENGTH), file.size, () => others?.fileText(file) ?? file.text());
 }
 
@@ -70,7 +70,7 @@ async function download(page: Page, cluster: Cluster, words: FileWords): Promise
   const text = await tryExportScenario(page, cluster, words);
   if (text === null) return;
   const { title, setup } = cluster.store.getState();
-  saveScenario(text, scenarioFileName(title, setup.seed));
+  downloadScenario(text, scenarioFileName(title, setup.seed));
 }
 
 /** Copies the run to the clipboard, as a scenario or as an equivalent Playwright test. */
@@ -79,7 +79,7 @@ async function copy(page: Page, cluster: Cluster, words: FileWords, form: 'scena
     scenario === null || form === 'scenario' ? scenario : testOf(scenario),
   );
   try {
-    await toClipboard(text.then((made) => made ?? Promise.reject(new Error('there is nothing to copy'))));
+    await copyToClipboard(text.then((made) => made ?? Promise.reject(new Error('there is nothing to copy'))));
     page.notify('good', words.copied[form]);
   } catch {
     // If the export failed, the reason has already been shown.

@@ -3,8 +3,8 @@
 import { useMemo, useState } from 'react';
 import { encode } from 'uqr';
 import { Dialog } from '../../components/Dialog.tsx';
-import { useAskedWords } from '../../state/language.tsx';
-import { roomStore } from '../../state/roomStore.ts';
+import { useOnDemandWords } from '../../state/language.tsx';
+import { layoutStore } from '../../state/roomStore.ts';
 import styles from './QrCode.module.css';
 
 /** The target size of the small code beside the link, in px. Modules are whole px and at least 2 px, so a long link's code is larger. */
@@ -14,7 +14,7 @@ const MARGIN = 48;
 
 /** Shows a link as a QR code, with a button that enlarges it to fill the page, for example in a lecture room. */
 export function QrCode({ link }: { link: string }) {
-  const { code: words, length } = useAskedWords().share;
+  const { code: words, length } = useOnDemandWords().share;
   const [large, setLarge] = useState(false);
   const code = useMemo(() => (link.length > MAX_QR_BYTES ? null : encodeQrCode(link)), [link]);
   if (code === null) return <p className={styles.none}>{length.noCode(link.length)}</p>;
@@ -41,7 +41,7 @@ export function QrCode({ link }: { link: string }) {
  * modules are equal.
  */
 function maxModuleSize({ size }: QrCodePath): number {
-  return Math.max(1, Math.floor(Math.min(innerWidth - MARGIN, innerHeight - 2 * MARGIN) / roomStore.getState().scale / size));
+  return Math.max(1, Math.floor(Math.min(innerWidth - MARGIN, innerHeight - 2 * MARGIN) / layoutStore.getState().scale / size));
 }
 
 /** Draws the code dark on light in every theme, because not every camera can read an inverted code. */

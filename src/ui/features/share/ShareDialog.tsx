@@ -13,12 +13,12 @@ import { Dialog, type DialogArea } from '../../components/Dialog.tsx';
 import { LazyBoundary } from '../../components/lazyPart.tsx';
 import { LinkField, useCopyToClipboard } from '../../components/LinkField.tsx';
 import { addressBar } from '../../state/address/runHistory.ts';
-import { addressOfRun, type LinkParts, namedOnShow } from '../../state/address/shareable.ts';
-import { embedLines, type EmbedPanel, embedPanels, usualWishes } from '../../state/embed/wishes.ts';
-import { useAskedWords, useWords } from '../../state/language.tsx';
+import { shareHashOf, type ShareLinkOptions, currentShortAddress } from '../../state/address/shareable.ts';
+import { buildEmbedSnippet, type EmbedPanel, embedPanels, defaultEmbedOptions } from '../../state/embed/wishes.ts';
+import { useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { roomStore } from '../../state/roomStore.ts';
-import { panelOnShow } from '../../state/uiStore.ts';
+import { layoutStore } from '../../state/roomStore.ts';
+import { currentSidePanel } from '../../state/uiStore.ts';
 import { ImageExport } from './picture/PicturePart.tsx';
 import type { ExportableViews } from './picture/Sheet.tsx';
 import { QrCode, MAX_QR_BYTES } from './QrCode.tsx';
@@ -32,7 +32,7 @@ const MAX_LINK_LENGTH = 2000;
  * none to leave out.
  */
 function LinkLengthMeter({ link, withoutBranches }: { link: string; withoutBranches: number | null }) {
-  const words = useAskedWords().share.length;
+  const words = useOnDemandWords().share.length;
   const long = link.length > MAX_LINK_LENGTH;
   const said = long ? words.tooLong : link.length <= MAX_QR_BYTES ? words.fits : null;
   return (
@@ -50,12 +50,12 @@ function LinkLengthMeter({ link, withoutBranches }: { link: string; withoutBranc
 /** Shows the HTML that embeds this run in another page, and lets the user choose its panels. */
 function EmbedSnippet({ link }: { link: string }) {
   const { app } = useWords();
-  const words = useAskedWords().embed;
+  const words = useOnDemandWords().embed;
   const title = useClusterState((state) => state.title) ?? app.name;
-  const [panels, setPanels] = useState(usualWishes.panels);
+  const [panels, setPanels] = useState(defaultEmbedOptions.panels);
   const field = useRef<HTMLTextAreaElement>(null);
   const heading = useId();
-  const lines = embedLines(link, panels, title);
+  const lines = buildEmbedSnippet(link, panels, title);
   const { copied, copy, buttonLabel } = useCopyToClipboard(lines, field);
   const toggle = (panel: EmbedPanel) => setPanels(embedPanels.filter((each) => panels.includes(each) !== (each === panel)));
   return (
@@ -94,16 +94,16 @@ function EmbedSnippet({ link }: { link: string }) {
   );
 }
 
-const order = ['branches', 'moment', 'view'] as const satisfies readonly (keyof LinkParts)[];
-const noParts: LinkParts = { branches: false, moment: false, view: false };
+const order = ['branches', 'moment', 'view'] as const satisfies readonly (keyof ShareLinkOptions)[];
+const noParts: ShareLinkOptions = { branches: false, moment: false, view: false };
 
 interface LinkPartsTableProps {
-  readonly held: LinkParts;
-  readonly onChange: (held: LinkParts) => void;
+  readonly held: ShareLinkOptions;
+  readonly onChange: (held: ShareLinkOptions) => void;
   /** True if the link names a built-in run, whose contents can't differ between versions. */
   readonly named: boolean;
   /** Returns the length of a link that includes the given parts. */
-  readonly lengthOf: (held: LinkParts) => number;
+  readonly lengthOf: (held: ShareLinkOptions) => number;
 }
 
 /**
@@ -113,12 +113,12 @@ interface LinkPartsTableProps {
 function LinkPartsTable({ held, onChange, named, lengthOf }: LinkPartsTableProps) {
   const page = usePage();
   const words = useWords();
-  const { share } = useAskedWords();
+  const { share } = useOnDemandWords();
   const { frame } = page.first.store.getState();
   const contents = describeLinkParts(page, words, share);
   const rows = order.filter((part) => part !== 'branches' || frame.branches.length > 1);
   /** Returns the characters that a part adds: to the rows above it if it is included, and to the whole link if it isn't. */
-  const costOf = (part: keyof LinkParts): number => {
+  const costOf = (part: keyof ShareLinkOptions): number => {
     const above = held[part]
       ? { ...noParts, ...Object.fromEntries(order.slice(0, order.indexOf(part)).map((each) => [each, held[each]])) }
       : held;
@@ -188,14 +188,16 @@ function describeLinkParts(
   page: Page,
   { app }: FirstWords,
   words: OnDemandWords['share'],
-): Readonly<Record<keyof LinkParts | 'run', string>> {
+): Readonly<Record<keyof ShareLinkOptions | 'run', string>> {
   const { setup, title, selection, frame } = page.first.store.getState();
   const { speed, second } = page.store.getState();
   const commandCount = page.toSavedRun()?.branches.find(({ id }) => id === frame.branch)?.commands.length ?? 0;
-  const panel = Object.entries(app.panels).find(([id]) => id === panelOnShow())?.[1].label ?? null;
+  const panel = Object.entries(app.panels).find(([id]) => id === currentSidePanel())?.[1].label ?? null;
   return {
     run:
-      namedOnShow(page) !== null && title !== null ? words.offered(title) : words.run(setup.seed, setup.cluster.nodes.length, commandCount),
+      currentShortAddress(page) !== null && title !== null
+        ? words.offered(title)
+        : words.run(setup.seed, setup.cluster.nodes.length, commandCount),
     branches: words.branches(frame.branches, frame.branch),
     moment: words.moment(frame.eventCount, setup.network.mode === 'manual' ? null : frame.time),
     view: words.view(panel, selection === null ? null : selectedText(selection, words.selected), speed, second !== null),
@@ -224,7 +226,7 @@ const WIDTH = 648;
 function rightColumnBounds(): DialogArea | null {
   const column = document.querySelector('[data-region=right]');
   if (column === null) return null;
-  const { scale } = roomStore.getState();
+  const { scale } = layoutStore.getState();
   const { top, width, height } = column.getBoundingClientRect();
   return { top: top / scale, width: column.matches('[data-folded]') ? WIDTH : width / scale, height: height / scale };
 }
@@ -232,16 +234,16 @@ function rightColumnBounds(): DialogArea | null {
 /** Shares the current run as a link. The dialog covers the right column, so that the stage stays visible. */
 export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictured: ExportableViews }) {
   const page = usePage();
-  const { share: words } = useAskedWords();
+  const { share: words } = useOnDemandWords();
   const [bounds] = useState(rightColumnBounds);
-  const [held, setHeld] = useState<LinkParts>(() => ({ branches: true, moment: true, view: namedOnShow(page) === null }));
+  const [held, setHeld] = useState<ShareLinkOptions>(() => ({ branches: true, moment: true, view: currentShortAddress(page) === null }));
   const linkOf = useMemo(() => {
     const [base = ''] = location.href.split('#');
-    return (parts: LinkParts): string => base + addressOfRun(page, parts);
+    return (parts: ShareLinkOptions): string => base + shareHashOf(page, parts);
   }, [page]);
   const link = linkOf(held);
   // Put the link in the address bar, so that it can be copied from there too.
-  useEffect(() => addressBar.rename(new URL(link).hash), [link]);
+  useEffect(() => addressBar.replaceHash(new URL(link).hash), [link]);
   const several = page.first.store.getState().frame.branches.length > 1;
   return (
     <Dialog title={words.title} detail={words.detail} onClose={onClose} {...(bounds === null ? {} : { over: bounds })}>

@@ -4,7 +4,7 @@ import { memo, useRef } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { type ClientView, buildClientViews } from '../../../session/facts/clientFacts.ts';
 import { useWords } from '../../state/language.tsx';
-import { useMotion } from '../../state/motion.ts';
+import { useClockAnimation } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { checkMarkPath, chevronPath, crossPath, promptIconPath } from '../../viz/glyphPaths.ts';
 import {
@@ -94,7 +94,7 @@ function ClientConnection({ view, place, node, geometry, reducedMotion }: AutoCl
     reducedMotion || track === null || journey === null
       ? 0
       : geometry.scale * messageSpeedOn(track, { sentAt: journey.from, deliverAt: journey.to });
-  useMotion((now) => {
+  useClockAnimation((now) => {
     if (head.current === null || track === null || journey === null) return;
     const arrived = messageProgressAt({ sentAt: journey.from, deliverAt: journey.to }, now);
     const progress = journey.lost

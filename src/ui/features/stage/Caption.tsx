@@ -10,7 +10,7 @@ import { plainText } from '../../../i18n/text.ts';
 import { GlossaryWord } from '../../components/Glossed.tsx';
 import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
 import { termColors } from '../../components/termInk.ts';
-import { useCalm } from '../../state/calmParts.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import styles from './Caption.module.css';
@@ -40,7 +40,7 @@ export function HeadlineTitle({ title, explained = false }: Pick<ReturnType<Firs
 
 /** Returns the headline for the current frame: a title that summarises the cluster's state, and a line of detail. */
 export function useHeadline(): ReturnType<FirstWords['headline']> {
-  const calm = useCalm();
+  const calm = useIsCalmPage();
   // Select the facts as a JSON string, so that the many frames with the same headline cause no render.
   const facts = useClusterState((state) =>
     JSON.stringify([

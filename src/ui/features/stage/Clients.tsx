@@ -6,7 +6,7 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { automaticRequestIds } from '../../../session/contract/operations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
-import { useCalm } from '../../state/calmParts.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import type { CutDrawing } from '../../viz/cutLines.ts';
 import { promptIconPath } from '../../viz/glyphPaths.ts';
@@ -110,7 +110,7 @@ const CUT_HANDLE_RADIUS = 8;
  */
 export function useStageLabelLayout(frame: Frame, geometry: StageGeometry, { lines }: CutDrawing): StageLabelLayout {
   const words = useWords().stage.request;
-  const calm = useCalm();
+  const calm = useIsCalmPage();
   const autoClients = useMemo(() => placeAutoClients(frame.clients.length, geometry), [frame.clients.length, geometry]);
   const { notes, ground } = useMemo(() => {
     const stage = { left: 0, top: 0, right: geometry.width, bottom: geometry.height };

@@ -7,7 +7,7 @@ import { senderTerm } from '../../../trace/grain.ts';
 import type { MessageId, VirtualMs } from '../../../trace/names.ts';
 import { termColorVars } from '../../components/termInk.ts';
 import { useWords } from '../../state/language.tsx';
-import { useMotion } from '../../state/motion.ts';
+import { useClockAnimation } from '../../state/motion.ts';
 import { chevronAheadPath, crossPath, messageGlyphRadius } from '../../viz/glyphPaths.ts';
 import { LOST_MESSAGE_PROGRESS, pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/ring.ts';
 import { type LinkTrack, linkTrackOf, type LinkTracks } from './Links.tsx';
@@ -60,7 +60,7 @@ export function trailEnd({ way, messages }: TrailGroup, stationary: ReadonlyMap<
 export function MessageTrail({ trail, stationary }: { trail: TrailGroup; stationary: ReadonlyMap<number, number> }) {
   const line = useRef<SVGLineElement>(null);
   const { track } = trail.way;
-  useMotion((now) => placeTrail(line.current, track, trailEnd(trail, stationary, now)));
+  useClockAnimation((now) => placeTrail(line.current, track, trailEnd(trail, stationary, now)));
   return <line ref={line} x1={track.a.x} y1={track.a.y} className={styles.trail} style={termColorVars(trail.term)} />;
 }
 
@@ -83,7 +83,7 @@ export const LostMessageMark = memo(
     const root = useRef<SVGGElement>(null);
     const head = useRef<SVGGElement>(null);
     const trail = useRef<SVGLineElement>(null);
-    useMotion((now) => {
+    useClockAnimation((now) => {
       const dead = reducedMotion || now >= lost.lostAt;
       const progress = dead ? lost.progress : Math.min(lost.progress, messageProgressAt(lost.envelope, now));
       positionOnTrack(head.current, track, progress);

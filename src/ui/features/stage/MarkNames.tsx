@@ -7,9 +7,9 @@ import { useEffect, useState } from 'react';
 import { afterFrame } from '../../../session/page/frameLoop.ts';
 import type { OnDemandWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
-import { leaveFocus } from '../../state/focus.ts';
-import { useAskedWords } from '../../state/language.tsx';
-import { pointIn } from '../../state/pointing.ts';
+import { preventAutoFocus } from '../../state/focus.ts';
+import { useOnDemandWords } from '../../state/language.tsx';
+import { pointerPositionIn } from '../../state/pointing.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import type { Box } from '../../viz/plane.ts';
@@ -39,7 +39,7 @@ const marks: readonly (readonly [HelpSymbol, selector: string, across: number])[
 const MAX_CALLOUTS = 8;
 
 export function SymbolHelpOverlay({ onClose }: { onClose: () => void }) {
-  const { help } = useAskedWords();
+  const { help } = useOnDemandWords();
   const [sheet, setSheet] = useState<HTMLElement | null>(null);
   const callouts = useCallouts(sheet);
   const showKeys = () => openDialog('help');
@@ -50,7 +50,7 @@ export function SymbolHelpOverlay({ onClose }: { onClose: () => void }) {
           ref={setSheet}
           className={styles.sheet}
           aria-describedby={undefined}
-          onCloseAutoFocus={leaveFocus}
+          onCloseAutoFocus={preventAutoFocus}
           onClick={({ target }) => target === sheet && onClose()}
           onKeyDown={(event) => {
             if (event.key !== '?') return;
@@ -107,8 +107,8 @@ function measureCallouts(sheet: HTMLElement): Callout<HelpSymbol>[] {
   const boxes = (selector: string): Box[] =>
     [...document.querySelectorAll(selector)].flatMap((element) => {
       const { left, top, right, bottom } = element.getBoundingClientRect();
-      const from = pointIn(sheet, { clientX: left, clientY: top });
-      const to = pointIn(sheet, { clientX: right, clientY: bottom });
+      const from = pointerPositionIn(sheet, { clientX: left, clientY: top });
+      const to = pointerPositionIn(sheet, { clientX: right, clientY: bottom });
       return right === 0 ? [] : [{ left: from.x, top: from.y, right: to.x, bottom: to.y }];
     });
   const found = marks

@@ -10,7 +10,7 @@ import type { VirtualMs } from '../../../trace/names.ts';
 import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColors, termColorVars } from '../../components/termInk.ts';
 import { useWords } from '../../state/language.tsx';
-import { useMotion } from '../../state/motion.ts';
+import { useClockAnimation } from '../../state/motion.ts';
 import { chevronAheadPath, glyphBadgeNumber, heldMessageRingPath, messageGlyphRadius, entrySquaresOf } from '../../viz/glyphPaths.ts';
 import { chooseMessageLabelSides, messageLabelOffset } from '../../viz/labels/messageSides.ts';
 import { estimateTextWidth } from '../../viz/labels/settle.ts';
@@ -103,7 +103,7 @@ export const MessageMark = memo(function MessageMark(props: MessageMarkProps) {
   const reach = messageGlyphRadius(message);
   const root = useRef<SVGGElement>(null);
   const head = useRef<SVGGElement>(null);
-  useMotion((now) => positionOnTrack(head.current, track, fixedProgress ?? messageProgressAt(envelope, now)));
+  useClockAnimation((now) => positionOnTrack(head.current, track, fixedProgress ?? messageProgressAt(envelope, now)));
   useFocusHandoff(root, message.to);
   return (
     <g

@@ -7,9 +7,9 @@ import type { MembershipStatus } from '../../../session/facts/members/memberFact
 import { type NodeView, timerArcFraction } from '../../../session/facts/stageFacts.ts';
 import { NodeShape } from '../../components/StageShapes.tsx';
 import { termColorVars } from '../../components/termInk.ts';
-import { useCalm } from '../../state/calmParts.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
-import { TEXT_PACE, useMotion } from '../../state/motion.ts';
+import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { checkMarkPath, crossPath, pauseIconPath, powerIconPath } from '../../viz/glyphPaths.ts';
 import { type NodeLabelPlacement, NODE_NAME_FONT, type LabelRowCount, COMPACT_NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
@@ -21,7 +21,7 @@ import styles from './NodeMark.module.css';
 /** Draws a node's shape, plus what is known only in a simulated run: its election timer and whether it is frozen. */
 function NodeDisc({ view, radius }: { view: NodeView; radius: number }) {
   const { form, term, paused } = view;
-  const computer = useCalm() && term === 0 && !paused;
+  const computer = useIsCalmPage() && term === 0 && !paused;
   const hatched = form === 'oldLeader';
   return (
     <>
@@ -80,7 +80,7 @@ function TimerArc({ radius, timer }: { radius: number; timer: NonNullable<NodeVi
   );
   const arc = useRef<SVGCircleElement>(null);
   const circumference = 2 * Math.PI * radius;
-  useMotion((now) => {
+  useClockAnimation((now) => {
     arc.current?.setAttribute('stroke-dasharray', `${(timerArcFraction(timer, now, circleMs) * circumference).toFixed(1)} 999`);
   }, circumference / circleMs);
   return (
@@ -192,7 +192,7 @@ function NodeLabel({ view, label, rows }: { view: NodeView; label: NodeLabelPlac
   const name = truncateMiddleToWidth(view.id, label.room, type);
   const role = words.role(view);
   // The calm layout omits "follower" before the first election, since there is no leader to follow.
-  const roleless = useCalm() && view.term === 0 && view.doing.kind === 'timeout' && view.clockRate === 1;
+  const roleless = useIsCalmPage() && view.term === 0 && view.doing.kind === 'timeout' && view.clockRate === 1;
   const left = label.room - estimateTextWidth(name, type) - GAP;
   return (
     <g className={styles.label}>
@@ -214,15 +214,15 @@ function NodeLabel({ view, label, rows }: { view: NodeView; label: NodeLabelPlac
 function ActivityText({ doing, label }: { doing: NodeView['doing']; label: NodeLabelPlacement }) {
   const words = useWords().stage.node;
   const line = useRef<SVGTextElement>(null);
-  const calm = useCalm();
+  const calm = useIsCalmPage();
   const written = useRef('');
-  useMotion((now) => {
+  useClockAnimation((now) => {
     const text = words.doing(doing, now, calm);
     if (text === written.current || line.current === null) return;
     written.current = text;
     // Updating the text node is cheaper than replacing it.
     (line.current.firstChild ?? line.current).textContent = truncateToWidth(text, label.room, DETAIL_FONT);
-  }, TEXT_PACE);
+  }, COUNTER_PACE);
   const first = (doing.kind === 'timeout' && doing.first) || undefined;
   return <text ref={line} x={label.x} y={label.detailY} textAnchor={label.anchor} className={styles.detail} data-first={first} />;
 }
@@ -248,7 +248,7 @@ function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement })
   const words = useWords().stage.node;
   const { squares, compacted, lastIndex } = view;
   const before = compacted === null ? 0 : 1;
-  const calm = useCalm();
+  const calm = useIsCalmPage();
   const value = useClusterState(({ frame }) => (calm && lastIndex <= SHORT_LOG_LENGTH ? onlyValue(findNode(frame, view.id)?.dict) : null));
   if (lastIndex === 0) {
     if (calm) return null;

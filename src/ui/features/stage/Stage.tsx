@@ -17,14 +17,14 @@ import { frameLoop } from '../../../session/page/frameLoop.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { ContextMenu } from '../../components/Menu.tsx';
-import { useCalm, useCalmPart } from '../../state/calmParts.ts';
-import { focusUnseen, reachedByKeyboard } from '../../state/focus.ts';
+import { useIsCalmPage, useIsCalmPartShown } from '../../state/calmParts.ts';
+import { focusWithoutRing, reachedByKeyboard } from '../../state/focus.ts';
 import { useWords } from '../../state/language.tsx';
-import { useMotion, useMotionGate } from '../../state/motion.ts';
+import { useClockAnimation, useAnimationGate } from '../../state/motion.ts';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
-import { useLessonMarks } from '../../state/pointing.ts';
-import { useReducedMotion, useRoom } from '../../state/roomStore.ts';
-import { useUi } from '../../state/uiStore.ts';
+import { useLessonAnnotations } from '../../state/pointing.ts';
+import { useReducedMotion, useLayoutState } from '../../state/roomStore.ts';
+import { useUiState } from '../../state/uiStore.ts';
 import type { Point } from '../../viz/plane.ts';
 import { type PlacedNode, messageSpeedOn, type StageGeometry, layoutStage } from '../../viz/ring.ts';
 import { useStageLabelLayout } from './Clients.tsx';
@@ -95,9 +95,9 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   const tool = usePageState((state) => state.tool);
   const playing = usePageState((state) => state.playing);
   const speed = usePageState((state) => state.speed);
-  const marks = useLessonMarks();
+  const marks = useLessonAnnotations();
   const reducedMotion = useReducedMotion();
-  const gate = useMotionGate(frame);
+  const gate = useAnimationGate(frame);
   const { menu, openMenu, closeMenu } = useStageMenu();
   const svg = useRef<SVGSVGElement>(null);
 
@@ -127,10 +127,10 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
     const way = linkTrackOf(tracks, envelope.message);
     return reducedMotion || way === null ? 0 : messageSpeedOn(way.track, envelope);
   });
-  useMotion(() => undefined, geometry.scale * Math.max(0, ...paces));
+  useClockAnimation(() => undefined, geometry.scale * Math.max(0, ...paces));
 
   const free = useClusterState(isFreePlay);
-  const explainsLinks = useCalm() && free;
+  const explainsLinks = useIsCalmPage() && free;
   const actions = useStageActions({ svg, geometry, tracks, cuts, stationary, onCanvas, tool, explainsLinks, openMenu });
   const { slice, drag, handlers } = useStageGestures(actions);
   if (frame.nodes.length === 0) return null;
@@ -222,11 +222,11 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
  * or a lesson has hidden the Logs panel.
  */
 function useShowsMiniLogs(): boolean {
-  const closed = useRoom((state) => state.calmLogs === false);
-  const shown = useCalmPart('logs');
+  const closed = useLayoutState((state) => state.calmLogs === false);
+  const shown = useIsCalmPartShown('logs');
   const inStory = useClusterState((state) => state.story !== null);
-  const other = useUi(({ tabs }) => (tabs.right ?? 'logs') !== 'logs');
-  return !useCalm() || (shown ? inStory && other : closed || inStory);
+  const other = useUiState(({ tabs }) => (tabs.right ?? 'logs') !== 'logs');
+  return !useIsCalmPage() || (shown ? inStory && other : closed || inStory);
 }
 
 /**
@@ -253,7 +253,7 @@ function useStageMenu() {
   const [menu, setMenu] = useState<StageMenu | null>(null);
   const openMenu = (next: StageMenu) => {
     const mark = document.elementFromPoint(next.at.x, next.at.y)?.closest('[data-focus]');
-    if (mark instanceof SVGElement && mark !== document.activeElement) focusUnseen(mark);
+    if (mark instanceof SVGElement && mark !== document.activeElement) focusWithoutRing(mark);
     setMenu(next);
   };
   return { menu, openMenu, closeMenu: () => setMenu(null) };
@@ -261,7 +261,7 @@ function useStageMenu() {
 
 /** Returns the id of the node whose worker is starting, or null once that node is in the frame. */
 function useStartingNode(frame: Frame): string | null {
-  const starting = useUi((state) => state.starting);
+  const starting = useUiState((state) => state.startingNode);
   return starting === null || frame.nodes.some((node) => node.id === starting) ? null : starting;
 }
 

@@ -7,7 +7,7 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import type { LegendMark } from '../../../session/facts/messageKind.ts';
 import { hasRoomForLabels, messageLabelFacts, type NodeView } from '../../../session/facts/stageFacts.ts';
 import type { Envelope } from '../../../trace/event.ts';
-import { useCalm } from '../../state/calmParts.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import {
   boltPath,
@@ -267,7 +267,7 @@ export function LegendLayer({
   geometry: StageGeometry;
   taken: readonly Box[];
 }) {
-  const below = useCalm();
+  const below = useIsCalmPage();
   const slots = useMemo(() => legendSlots(geometry.centre, taken, below ? geometry.height : null), [geometry, taken, below]);
   const marks = legendEntries(messages, lost).slice(0, slots.length);
   return geometry.narrow && !below ? null : <Legend marks={below ? marks.toReversed() : marks} slots={slots} />;

@@ -1,7 +1,7 @@
 /** Draws a lesson's annotations on the stage: the roles that its goals require, and numbered badges for the rules that it explains. */
 import type { NodeId } from '../../../raft/types.ts';
 import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
-import type { LessonMarks } from '../../state/pointing.ts';
+import type { LessonAnnotations } from '../../state/pointing.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import { boxAround, type Box, boxesOverlap, type Segment } from '../../viz/plane.ts';
@@ -27,7 +27,7 @@ interface LabelSpace {
  * Draws a ring around each node that a lesson's goal requires to be leader or down. Also shows a rule's number at the node where
  * that rule has just applied.
  */
-export function StageLessonLayer({ marks: { ghosts, rules }, ...room }: { marks: LessonMarks } & LabelSpace) {
+export function StageLessonLayer({ marks: { ghosts, rules }, ...room }: { marks: LessonAnnotations } & LabelSpace) {
   const { geometry } = room;
   const speed = usePageState((state) => (state.playing ? state.speed : null));
   const now = useClusterState(

@@ -8,7 +8,7 @@ import type { Words } from '../../../i18n/catalogue.ts';
 import type { CommandType, LinkEnd, RunCommand, Slowness } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
-import { commandAndTell } from '../../state/clusterActs.ts';
+import { sendCommandAndNotify } from '../../state/clusterActs.ts';
 import { bothDirections, type CutState, type NodePair } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/plane.ts';
 
@@ -146,7 +146,7 @@ function memberEntries(page: Page, cluster: Cluster, node: NodeFrame, tools: Nod
     stage: { menu, reasons },
     memberActions,
   } = tools.words;
-  const give = (command: RunCommand) => () => void commandAndTell(page, cluster, command);
+  const give = (command: RunCommand) => () => void sendCommandAndNotify(page, cluster, command);
   const entries = memberActionsOf(frame, node).map(({ id, command, reason }): MenuEntry => ({
     label: memberActions.labels[id],
     gives: command?.type,

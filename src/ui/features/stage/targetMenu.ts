@@ -6,7 +6,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { afterFrame, frameLoop } from '../../../session/page/frameLoop.ts';
-import { showHistory } from '../../state/clusterActs.ts';
+import { showClientHistory } from '../../state/clusterActs.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { bothDirections } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/plane.ts';
@@ -61,7 +61,7 @@ function menuFor(
       };
       return {
         label: menu.ofClient(target.client),
-        entries: [{ label: menu.history, run: () => showHistory(cluster, target.client) }, stop],
+        entries: [{ label: menu.history, run: () => showClientHistory(cluster, target.client) }, stop],
       };
     }
     case 'message': {

@@ -5,11 +5,11 @@ import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { StageTool } from '../../../session/contract/pageState.ts';
 import type { LinkEnd, RunCommand } from '../../../trace/command.ts';
 import type { MessageId } from '../../../trace/names.ts';
-import { showHistory } from '../../state/clusterActs.ts';
+import { showClientHistory } from '../../state/clusterActs.ts';
 import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { pointIn } from '../../state/pointing.ts';
-import { hurry } from '../../state/storyWalk.ts';
+import { pointerPositionIn } from '../../state/pointing.ts';
+import { skipToOutcome } from '../../state/storyWalk.ts';
 import { bothDirections, linksCrossedBy, type CutState, type NodePair } from '../../viz/cutLines.ts';
 import { findNearestWithin, type Point } from '../../viz/plane.ts';
 import { pointOnTrack, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
@@ -46,7 +46,7 @@ export function useStageActions(scene: StageScene): StageGestureDelegate {
 
   const toStage = ({ x, y }: Point): Point => {
     if (scene.svg.current === null) return { x, y };
-    const inside = pointIn(scene.svg.current, { clientX: x, clientY: y });
+    const inside = pointerPositionIn(scene.svg.current, { clientX: x, clientY: y });
     return { x: inside.x / geometry.scale, y: inside.y / geometry.scale };
   };
 
@@ -87,7 +87,7 @@ export function useStageActions(scene: StageScene): StageGestureDelegate {
       return envelope === undefined || linkTrack === null ? null : { envelope, track: linkTrack.track };
     },
     onClick: (target, at, alt) => {
-      if (!hurry(page)) handleClick(cluster, target, alt, scene, () => menu(target, at));
+      if (!skipToOutcome(page)) handleClick(cluster, target, alt, scene, () => menu(target, at));
     },
     onContextMenu: menu,
     onCutDrawn: slice,
@@ -127,10 +127,10 @@ function handleClick(
       return;
     }
     case 'client':
-      showHistory(cluster, target.client);
+      showClientHistory(cluster, target.client);
       return;
     case 'requests':
-      showHistory(cluster, null);
+      showClientHistory(cluster, null);
       return;
     case 'empty':
       if (tool === 'select' && cluster.store.getState().selection !== null) cluster.select(null);

@@ -16,10 +16,10 @@ import { Button, Kbd } from '../../components/Button.tsx';
 import { RoleIcon, PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
 import { useAllWords, useWords } from '../../state/language.tsx';
-import { TEXT_PACE, useMotion } from '../../state/motion.ts';
-import { sideBySide, withoutBugs } from '../../state/offered.ts';
+import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
+import { compareWithoutBugs, rerunWithoutBugs } from '../../state/offered.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { showTab, violationHere } from '../../state/uiStore.ts';
+import { showTab, violationAtPlayhead } from '../../state/uiStore.ts';
 import styles from './StatusLine.module.css';
 
 /** How long playback must run without an event before skipping is offered, in real ms. */
@@ -33,10 +33,10 @@ export function SkipWaitButton() {
   const { store } = useCluster();
   const words = useWords().statusLine.skip;
   const [offered, setOffered] = useState(false);
-  useMotion((now) => {
+  useClockAnimation((now) => {
     const waits = isLongWait(page.store.getState(), store.getState(), now);
     if (waits !== offered) setOffered(waits);
-  }, TEXT_PACE);
+  }, COUNTER_PACE);
   if (!offered) return null;
   return (
     <Button icon={<FastForward size={14} />} title={words.title} onClick={() => page.skipWait()}>
@@ -139,7 +139,7 @@ function ActingNodeIcon({ event: { node: id } }: { event: TraceEvent }) {
 /** Shows the name of the violated invariant after the user has dismissed the violation bar. */
 function FoldedViolation() {
   const broken = useClusterState((state) => {
-    const here = violationHere(state);
+    const here = violationAtPlayhead(state);
     return here === null ? null : (state.frame.invariants.find(({ violation }) => violation?.event === here)?.property ?? null);
   });
   return broken === null ? null : <span className={styles.broken}>{broken}</span>;
@@ -193,8 +193,8 @@ export function ViolationBar() {
         </Button>
         {bugs > 0 && !compared && (
           <>
-            <Button onClick={() => void withoutBugs(page, cluster, zoo)}>{words.without(bugs)}</Button>
-            <Button onClick={() => void sideBySide(page)}>{words.sideBySide}</Button>
+            <Button onClick={() => void rerunWithoutBugs(page, cluster, zoo)}>{words.without(bugs)}</Button>
+            <Button onClick={() => void compareWithoutBugs(page)}>{words.sideBySide}</Button>
           </>
         )}
       </span>

@@ -8,9 +8,9 @@ import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { LoadingFallback, lazyComponent } from '../../components/lazyPart.tsx';
 import { useWords } from '../../state/language.tsx';
-import { openOffered } from '../../state/offered.ts';
+import { openBuiltInRun } from '../../state/offered.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { endInvitation, statusKind, type StatusKind, useStatusLine } from '../../state/uiStore.ts';
+import { dismissInvitation, statusLineKindOf, type StatusLineKind, useStatusLine } from '../../state/uiStore.ts';
 import { diamondPath } from '../../viz/glyphPaths.ts';
 import styles from './StatusLine.module.css';
 
@@ -21,12 +21,12 @@ const invitationChoices: readonly InvitationChoice[] = ['election', 'oldLeader',
 
 async function startWith(page: Page, words: FirstWords, way: InvitationChoice): Promise<void> {
   if (way === 'oldLeader') {
-    endInvitation();
-    await openOffered(page, words, { scenario: 'old-leader-returns' });
+    dismissInvitation();
+    await openBuiltInRun(page, words, { scenario: 'old-leader-returns' });
     return;
   }
   await ensureFreshRun(page);
-  endInvitation();
+  dismissInvitation();
   // For "break it", skip ahead to the first election, because there is nothing to break without a leader.
   if (way === 'election' || (await page.stepTo('election'))) page.play();
 }
@@ -60,7 +60,7 @@ export function FirstVisitInvitation() {
           </button>
         );
       })}
-      <IconButton label={words.putAway} className={styles.away} onClick={() => endInvitation()}>
+      <IconButton label={words.putAway} className={styles.away} onClick={() => dismissInvitation()}>
         <X size={16} />
       </IconButton>
     </section>
@@ -134,11 +134,11 @@ const CurrentEventSummary = lazyComponent(async () => (await currentEventModule)
 const ViolationBar = lazyComponent(async () => (await violationBar).ViolationBar);
 
 /** Returns what the status line shows for this cluster: the first-visit invitation, a violation, or the current event. */
-export function useStatusKind(): StatusKind {
+export function useStatusKind(): StatusLineKind {
   const invites = useStatusLine((state) => state.invites);
   const folded = useStatusLine((state) => state.folded);
   const compared = usePageState((state) => state.second !== null);
-  return useClusterState((state) => statusKind(state, { invites, folded }, compared));
+  return useClusterState((state) => statusLineKindOf(state, { invites, folded }, compared));
 }
 
 /**
@@ -168,6 +168,6 @@ function useDismissInvitation(): void {
   const playing = usePageState((state) => state.playing);
   const begun = useClusterState(({ story, frame }) => story !== null || frame.eventCount > 0);
   useEffect(() => {
-    if (playing || begun) endInvitation();
+    if (playing || begun) dismissInvitation();
   }, [playing, begun]);
 }

@@ -11,7 +11,7 @@ import { ContinueButton, ReadingPane } from '../../components/Reading.tsx';
 import { RichTextView } from '../../components/Said.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { nextInStory, previousInStory, tellAgain } from '../../state/storyWalk.ts';
+import { goToNextChapter, goToPreviousChapter, restartStory } from '../../state/storyWalk.ts';
 import { ChapterText, StoryEnding, StoryFoot, StoryHead, StoryText, type StoryView, useStory } from './StoryText.tsx';
 import styles from './StoryPage.module.css';
 
@@ -25,8 +25,8 @@ export function StoryPage({ view }: { view: StoryView }) {
   const pressed = useRef(0);
   const onPointerUp = ({ clientX, pointerType }: PointerEvent): void => {
     if (pointerType !== 'touch') return;
-    if (clientX < pressed.current - MIN_SWIPE_PX) nextInStory(page);
-    else if (clientX > pressed.current + MIN_SWIPE_PX) previousInStory(page);
+    if (clientX < pressed.current - MIN_SWIPE_PX) goToNextChapter(page);
+    else if (clientX > pressed.current + MIN_SWIPE_PX) goToPreviousChapter(page);
   };
   return (
     <div className={styles.page} onPointerDown={({ clientX }) => (pressed.current = clientX)} onPointerUp={onPointerUp}>
@@ -88,13 +88,15 @@ function PageButtons({ view: { place, reachedLastStop, ended, story } }: { view:
   const playing = usePageState((state) => state.playing);
   if (place.is === 'off' || place.is === 'changed')
     return (
-      <ContinueButton onClick={() => nextInStory(page)}>{place.is === 'off' ? words.off.back(null) : words.changed.back}</ContinueButton>
+      <ContinueButton onClick={() => goToNextChapter(page)}>
+        {place.is === 'off' ? words.off.back(null) : words.changed.back}
+      </ContinueButton>
     );
   const over = reachedLastStop && (ended || story.ending === null);
   return (
     <>
-      {place.is !== 'begin' && <Button onClick={() => previousInStory(page)}>{words.back}</Button>}
-      <ContinueButton ready={playing} onClick={() => (over ? tellAgain(page) : nextInStory(page))}>
+      {place.is !== 'begin' && <Button onClick={() => goToPreviousChapter(page)}>{words.back}</Button>}
+      <ContinueButton ready={playing} onClick={() => (over ? restartStory(page) : goToNextChapter(page))}>
         {over ? words.again : playing ? words.skip : place.is === 'begin' ? words.start : words.on}
       </ContinueButton>
     </>
@@ -119,8 +121,8 @@ export function StoryStrip() {
     pressed.current = null;
     const [right, up] = [clientX - from.x, from.y - clientY];
     if (up > MIN_SWIPE_PX && up > Math.abs(right)) setOpen(true);
-    else if (right < -MIN_SWIPE_PX) nextInStory(page);
-    else if (right > MIN_SWIPE_PX) previousInStory(page);
+    else if (right < -MIN_SWIPE_PX) goToNextChapter(page);
+    else if (right > MIN_SWIPE_PX) goToPreviousChapter(page);
   };
   return (
     <>

@@ -2,8 +2,8 @@
 import { ChevronLeft, ChevronRight, Presentation } from 'lucide-react';
 import { useStore } from 'zustand';
 import { IconButton } from '../../components/Controls.tsx';
-import { present, useMediaQuery } from '../../state/roomStore.ts';
-import { foldStory, storyRail } from '../../state/storyWalk.ts';
+import { setPresenting, useMediaQuery } from '../../state/roomStore.ts';
+import { setStoryCollapsed, storyRailStore } from '../../state/storyWalk.ts';
 import { usePageState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { StoryFoot, StoryHead, StoryText, type StoryView, StoryProgress, useStory } from './StoryText.tsx';
@@ -15,7 +15,7 @@ export function StoryRail() {
   const { story: words, app } = useAllWords();
   const narrow = useMediaQuery('(max-width: 1023px)');
   const compared = usePageState((state) => state.second !== null);
-  const folded = useStore(storyRail, (state) => state.folded) ?? (narrow || compared);
+  const folded = useStore(storyRailStore, (state) => state.folded) ?? (narrow || compared);
   if (view === null) return null;
   if (folded) return <FoldedRail view={view} />;
   return (
@@ -23,10 +23,10 @@ export function StoryRail() {
       {/* The key resets the scroll position when another story opens. */}
       <div key={view.story.document} className={styles.scroll}>
         <header className={styles.head}>
-          <IconButton className={styles.present ?? ''} label={app.bar.present} shortcut="Shift P" onClick={() => present(true)}>
+          <IconButton className={styles.present ?? ''} label={app.bar.present} shortcut="Shift P" onClick={() => setPresenting(true)}>
             <Presentation size={14} />
           </IconButton>
-          <IconButton className={styles.fold ?? ''} label={words.fold} onClick={() => foldStory(true)}>
+          <IconButton className={styles.fold ?? ''} label={words.fold} onClick={() => setStoryCollapsed(true)}>
             <ChevronLeft size={16} />
           </IconButton>
           <StoryHead view={view} />
@@ -44,7 +44,7 @@ function FoldedRail({ view }: { view: StoryView }) {
   const name = open?.kind === 'chapter' ? open.chapter.name : (open?.violation.property ?? story.name ?? words.untitled);
   return (
     <div className={styles.folded} data-folded>
-      <IconButton label={words.unfold} onClick={() => foldStory(false)}>
+      <IconButton label={words.unfold} onClick={() => setStoryCollapsed(false)}>
         <ChevronRight size={16} />
       </IconButton>
       <StoryProgress view={view} upright />

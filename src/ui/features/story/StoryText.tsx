@@ -15,12 +15,20 @@ import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { RichTextView } from '../../components/Said.tsx';
-import { useCalm } from '../../state/calmParts.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
 import { pageTranslation, useAllWords } from '../../state/language.tsx';
-import { openOffered, withoutBugs } from '../../state/offered.ts';
+import { openBuiltInRun, rerunWithoutBugs } from '../../state/offered.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { usePointOut } from '../../state/pointing.ts';
-import { goToMoment, isEndingOpen, isToldOut, nextInStory, previousInStory, storyRail, tellAgain } from '../../state/storyWalk.ts';
+import { useHighlightOnHover } from '../../state/pointing.ts';
+import {
+  goToStoryMoment,
+  isEndingOpen,
+  isAtLastStoryStop,
+  goToNextChapter,
+  goToPreviousChapter,
+  storyRailStore,
+  restartStory,
+} from '../../state/storyWalk.ts';
 import styles from './StoryText.module.css';
 
 /**
@@ -29,7 +37,7 @@ import styles from './StoryText.module.css';
  */
 function LookLink({ look, until, onClick }: { look: StoryPointer; until: StoryMoment; onClick: () => void }) {
   const { first } = usePage();
-  const ringing = usePointOut(() => (first.store.getState().frame.eventCount === until.event ? pointerToSelection(look) : null));
+  const ringing = useHighlightOnHover(() => (first.store.getState().frame.eventCount === until.event ? pointerToSelection(look) : null));
   return (
     <button type="button" className={styles.link} onClick={onClick} {...ringing}>
       <Crosshair size={13} aria-hidden />
@@ -44,7 +52,7 @@ export function ChapterText({ chapter: { text, look, until } }: { chapter: Chapt
   const words = useAllWords().story;
   const show = (each: StoryPointer) => {
     // The text describes the end of the chapter, so seek there first.
-    if (page.first.store.getState().frame.eventCount !== until.event) goToMoment(page, until);
+    if (page.first.store.getState().frame.eventCount !== until.event) goToStoryMoment(page, until);
     page.first.select(pointerToSelection(each));
   };
   return (
@@ -102,8 +110,8 @@ export function StoryEnding({ ending }: { ending: NonNullable<StoryDocument['end
 // Opens a run that the ending suggests.
 
 async function openSuggestedRun(page: Page, words: FirstWords, chosen: NextRun): Promise<void> {
-  if ('withoutBug' in chosen) await withoutBugs(page, page.first, words.zoo);
-  else await openOffered(page, words, chosen);
+  if ('withoutBug' in chosen) await rerunWithoutBugs(page, page.first, words.zoo);
+  else await openBuiltInRun(page, words, chosen);
 }
 
 /** A story and the user's current position in it. */
@@ -130,8 +138,8 @@ export function useStory(): StoryView | null {
   const rows = useMemo(() => (story === null ? [] : storyRows(story)), [story]);
   const place = useClusterState(({ frame }) => (story === null ? null : storyPosition(story, frame, rows)), 'shallow');
   const next = useClusterState(({ frame }) => adjacentStoryRows(rows, frame).next);
-  const toldOut = useClusterState(isToldOut);
-  const asked = useStore(storyRail, ({ ending }) => ending === story);
+  const toldOut = useClusterState(isAtLastStoryStop);
+  const asked = useStore(storyRailStore, ({ ending }) => ending === story);
   if (story === null || place === null) return null;
   const ended = isEndingOpen(place, toldOut, asked);
   return { story, rows, place, next, reachedLastStop: toldOut, ended, open: place.is === 'in' && !ended ? place.row : null };
@@ -167,7 +175,7 @@ function Row({ row, open }: { row: StoryRow; open: boolean }) {
   useEffect(() => {
     if (open) item.current?.scrollIntoView({ block: 'nearest' });
   }, [open]);
-  const go = () => goToMoment(page, row.at);
+  const go = () => goToStoryMoment(page, row.at);
   if (row.kind === 'violation') {
     const { property, detail } = row.violation;
     return (
@@ -207,7 +215,7 @@ function OffStoryNotice({ view: { place } }: { view: StoryView }) {
     <section className={styles.elsewhere} role="status">
       <h3>{title}</h3>
       <p>{text}</p>
-      <Button look="strong" onClick={() => (off === null ? tellAgain(page) : goToMoment(page, off))}>
+      <Button look="strong" onClick={() => (off === null ? restartStory(page) : goToStoryMoment(page, off))}>
         {off === null ? words.changed.back : words.off.back(off.left?.kind === 'chapter' ? off.left.letter : null)}
       </Button>
     </section>
@@ -236,7 +244,7 @@ export function StoryHead({ view, titled = true }: { view: StoryView; titled?: b
   const words = useAllWords().story;
   const name = useClusterState((state) => state.setup.cluster.bugs[0] ?? null);
   const bug = name === null ? null : findBug(name);
-  const calm = useCalm();
+  const calm = useIsCalmPage();
   const { story, place } = view;
   const rule = bug !== null && bug.rule in ruleDescriptions ? ruleDescriptions[bug.rule as RuleId] : null;
   const cites = story.cites.length > 0 || rule === null ? story.cites : [rule.section];
@@ -284,13 +292,13 @@ export function StoryFoot({ view: { place, next, reachedLastStop, ended, story }
   const label = reachedLastStop ? words.ending : playing ? words.skip : next === null ? words.goOn : words.next(next);
   return (
     <div className={styles.foot}>
-      {place.is !== 'begin' && <Button onClick={() => previousInStory(page)}>{words.back}</Button>}
+      {place.is !== 'begin' && <Button onClick={() => goToPreviousChapter(page)}>{words.back}</Button>}
       {over ? (
-        <Button look="strong" className={styles.next ?? ''} onClick={() => tellAgain(page)}>
+        <Button look="strong" className={styles.next ?? ''} onClick={() => restartStory(page)}>
           {words.again}
         </Button>
       ) : (
-        <Button look="strong" className={styles.next ?? ''} title={label} onClick={() => nextInStory(page)}>
+        <Button look="strong" className={styles.next ?? ''} title={label} onClick={() => goToNextChapter(page)}>
           <span className="clip">{label}</span>
           <Kbd>PgDn</Kbd>
         </Button>

@@ -13,8 +13,8 @@ import { TimelineLegend, MessageFilterControl } from '../../components/MarkKey.t
 import { NodeName, RoleIcon } from '../../components/NodeMarks.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { timelineOf, useNodesFrame } from '../../state/timelineStore.ts';
-import { useBox } from '../../state/useBox.ts';
+import { timelineOf, useFrameIgnoringTimers } from '../../state/timelineStore.ts';
+import { useElementSize } from '../../state/useBox.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
 import { type LaneLayout, layoutLanes } from '../../viz/lanePicture.ts';
 import { paintTimeline } from './paintTimeline.ts';
@@ -26,7 +26,7 @@ import styles from './Timeline.module.css';
 function LaneLabels({ layout }: { layout: LaneLayout }) {
   const cluster = useCluster();
   const words = useAllWords().timeline;
-  const frame = useNodesFrame();
+  const frame = useFrameIgnoringTimers();
   const selected = useClusterState(({ selection }) => (selection?.kind === 'node' || selection?.kind === 'entry' ? selection.node : null));
   // Narrow lanes have space only for the names, and very narrow ones only for some of the names.
   const tight = layout.pitch < 13;
@@ -94,7 +94,7 @@ export function Timeline() {
   const tip = useRef<HTMLDivElement>(null);
   const controller = useRef<TimelineController | null>(null);
   const described = useId();
-  const box = useBox(root);
+  const box = useElementSize(root);
   const layout = useMemo(() => (box === null ? null : layoutLanes(box.width, box.height, lanes, hasChapters)), [box, lanes, hasChapters]);
   const ready = layout !== null;
 

@@ -2,7 +2,7 @@
 // flags for commands.
 
 import type { MilestoneMark } from '../../../session/facts/timeline/timelineData.ts';
-import type { MarkKind } from '../../state/timelineStore.ts';
+import type { TimelineMarkKind } from '../../state/timelineStore.ts';
 import { canvasColorsOf } from '../../viz/canvasPalette.ts';
 import {
   fillRoundedRect,
@@ -152,7 +152,7 @@ function paintViolationsAhead({ ctx, palette }: Pick<TimelinePaintContext, 'ctx'
 const MARK_OFFSET = 8;
 const MILESTONE_GAP = 3;
 
-const legendKinds: Record<MilestoneMark['kind'], MarkKind> = {
+const legendKinds: Record<MilestoneMark['kind'], TimelineMarkKind> = {
   preVote: 'preVote',
   snapshot: 'snapshot',
   installed: 'snapshot',

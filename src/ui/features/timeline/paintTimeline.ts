@@ -4,7 +4,7 @@ import { ticks } from 'd3';
 import { formatMsAsSeconds } from '../../../base/numberText.ts';
 import { type CauseEdge, type CausePoint, drawnMessageFraction } from '../../../session/facts/timeline/timelineCauses.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
-import type { ShownMessages } from '../../state/timelineStore.ts';
+import type { TimelineMessageFilter } from '../../state/timelineStore.ts';
 import {
   addCrossToPath,
   type AxisPlayhead,
@@ -352,7 +352,7 @@ const FADE_THRESHOLD = 350;
 const CROSS = 2.75;
 
 /** Returns whether the timeline draws a message under the given filter. */
-export function isMessageVisible(message: TimelineMessage, filter: ShownMessages): boolean {
+export function isMessageVisible(message: TimelineMessage, filter: TimelineMessageFilter): boolean {
   return filter !== 'noHeartbeats' || (message.category !== 'heartbeat' && message.category !== 'heartbeatAck');
 }
 
@@ -360,7 +360,7 @@ export function isMessageVisible(message: TimelineMessage, filter: ShownMessages
  * Returns whether a message is drawn at full opacity. Under the `causes` filter only votes are; under the other filters, all
  * messages are.
  */
-export function isMessageEmphasized(message: TimelineMessage, filter: ShownMessages): boolean {
+export function isMessageEmphasized(message: TimelineMessage, filter: TimelineMessageFilter): boolean {
   return filter !== 'causes' || message.category === 'vote';
 }
 
@@ -368,7 +368,7 @@ export function isMessageEmphasized(message: TimelineMessage, filter: ShownMessa
  * Returns whether a lost message gets a red cross. Under the `causes` filter, heartbeats and their replies don't, because they
  * would fill the timeline with red.
  */
-export function showsLossCross(message: TimelineMessage, filter: ShownMessages): boolean {
+export function showsLossCross(message: TimelineMessage, filter: TimelineMessageFilter): boolean {
   const routine = message.category === 'heartbeat' || message.category === 'heartbeatAck';
   return filter !== 'causes' || !routine;
 }

@@ -13,9 +13,9 @@ import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { axisOf, cursorAxisPosition, recordedEndPosition, axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
-import { goToMoment } from '../../state/storyWalk.ts';
+import { goToStoryMoment } from '../../state/storyWalk.ts';
 import { pixelRatio } from '../../state/roomStore.ts';
-import { type MarkKind, showMarks, timelineStore } from '../../state/timelineStore.ts';
+import { type TimelineMarkKind, setVisibleMarkKinds, timelineStore } from '../../state/timelineStore.ts';
 import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { type LaneLayout, playheadLabelSpan } from '../../viz/lanePicture.ts';
 import { attachTimelineGestures, playheadKeyAction, type TimelineGestures, hitTest } from './timelineGestures.ts';
@@ -283,13 +283,13 @@ export class TimelineController {
     this.#scene = scene;
     const ratio = canvas.width / this.#layout.width;
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
-    const seen = new Set<MarkKind>();
+    const seen = new Set<TimelineMarkKind>();
     paintTimeline({ ctx, palette: this.#palette, seen, words: this.#words.timeline }, scene);
     // Publish the view as CSS variables, so that elements which other features put on the timeline move with it.
     const place = `--k:${view.k};--x:${view.x}`;
     if (place !== this.#viewStyle) this.#el.picture.style.cssText = this.#viewStyle = place;
     this.#placeHandle(scene);
-    showMarks(seen);
+    setVisibleMarkKinds(seen);
   }
 
   #placeHandle(scene: TimelineScene): void {
@@ -331,7 +331,7 @@ export class TimelineController {
     const hit = hitTest(this.#scene, x, y);
     if (hit?.kind === 'message') this.#cluster.select({ kind: 'message', message: hit.message.envelope.id });
     else if (hit?.kind === 'event') this.#cluster.select({ kind: 'event', event: hit.event });
-    else if (hit?.kind === 'chapter') goToMoment(this.#page, hit.chapter.until);
+    else if (hit?.kind === 'chapter') goToStoryMoment(this.#page, hit.chapter.until);
     else if (hit?.kind === 'violation') this.#cluster.select({ kind: 'event', event: hit.violation.event });
     else if (y >= this.#layout.lanesTop) {
       this.#goTo(Math.min(recordedEndPosition(this.#cluster.store.getState()), Math.max(0, this.#view.invertX(x))));

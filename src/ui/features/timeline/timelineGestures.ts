@@ -5,9 +5,9 @@ import { type D3ZoomEvent, select, zoom, type ZoomBehavior } from 'd3';
 import type { Page } from '../../../session/contract/page.ts';
 import type { TimelineHoverTarget } from '../../../session/facts/timeline/timelineCauses.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
-import { pointIn } from '../../state/pointing.ts';
-import { roomStore } from '../../state/roomStore.ts';
-import { stepBack, stepOn } from '../../state/stepping.ts';
+import { pointerPositionIn } from '../../state/pointing.ts';
+import { layoutStore } from '../../state/roomStore.ts';
+import { stepBack, stepForward } from '../../state/stepping.ts';
 import { ELECTION_MARK_OFFSET } from '../../viz/lanePicture.ts';
 import { commitBoxHalfWidth, formatCommitRange, milestoneOffset, MANUAL_TICK_HEIGHT } from './paintMarks.ts';
 import { isMessageVisible, messageStrokeOf } from './paintTimeline.ts';
@@ -57,7 +57,7 @@ export function attachTimelineGestures({ surface, axis }: TimelineGestureTargets
   surface.addEventListener(
     'pointermove',
     (event) => {
-      if (event.pointerType === 'mouse' && event.buttons === 0) on.onHover(pointIn(surface, event));
+      if (event.pointerType === 'mouse' && event.buttons === 0) on.onHover(pointerPositionIn(surface, event));
     },
     options,
   );
@@ -66,7 +66,7 @@ export function attachTimelineGestures({ surface, axis }: TimelineGestureTargets
   surface.addEventListener(
     'click',
     (event) => {
-      const { x, y } = pointIn(surface, event);
+      const { x, y } = pointerPositionIn(surface, event);
       on.onClick(x, y);
     },
     options,
@@ -92,7 +92,7 @@ export function attachTimelineGestures({ surface, axis }: TimelineGestureTargets
 }
 
 /** Returns the page's zoom factor. d3 measures pointers in window px, which differ from the page's px when larger text is switched on. */
-const pageZoom = (): number => roomStore.getState().scale;
+const pageZoom = (): number => layoutStore.getState().scale;
 
 function createZoomBehavior(surface: HTMLElement, on: TimelineGestureHandlers): ZoomBehavior<HTMLElement, unknown> {
   return (
@@ -135,14 +135,14 @@ function attachScrubbing(axis: HTMLElement, surface: HTMLElement, on: TimelineGe
       held = event.pointerId;
       axis.setPointerCapture(held);
       on.onHover(null);
-      on.onScrub(pointIn(surface, event).x);
+      on.onScrub(pointerPositionIn(surface, event).x);
     },
     options,
   );
   axis.addEventListener(
     'pointermove',
     (event) => {
-      if (event.pointerId === held) on.onScrub(pointIn(surface, event).x);
+      if (event.pointerId === held) on.onScrub(pointerPositionIn(surface, event).x);
     },
     options,
   );
@@ -271,8 +271,8 @@ function hitLane(scene: TimelineScene, x: number, y: number, reach: number): Tim
 const keyActions: Readonly<Record<string, (page: Page) => void>> = {
   ArrowLeft: (page) => stepBack(page),
   ArrowDown: (page) => stepBack(page),
-  ArrowRight: (page) => stepOn(page),
-  ArrowUp: (page) => stepOn(page),
+  ArrowRight: (page) => stepForward(page),
+  ArrowUp: (page) => stepForward(page),
   Home: (page) => page.seekStart(),
   End: (page) => page.seekEnd(),
   ' ': (page) => page.toggle(),

@@ -24,7 +24,7 @@ import {
 import { ruleFiredIn } from '../../../trace/reasonRanks.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
-import { type MarkKind, type ShownMessages, timelineOf, timelineStore } from '../../state/timelineStore.ts';
+import { type TimelineMarkKind, type TimelineMessageFilter, timelineOf, timelineStore } from '../../state/timelineStore.ts';
 import type { LanePaintContext, LaneLayout } from '../../viz/lanePicture.ts';
 
 /** Everything needed to paint one frame of the timeline, and to find what lies under the pointer. */
@@ -38,7 +38,7 @@ export interface TimelineScene {
   readonly knownEnd: number;
   /** The position up to which a role that hasn't ended is drawn. */
   readonly lanesEnd: number;
-  readonly filter: ShownMessages;
+  readonly filter: TimelineMessageFilter;
   readonly path: CausePath;
   /** The label for the selected message's arrival, shown while that is after the playhead. Null if there is none. */
   readonly ahead: string | null;
@@ -61,7 +61,7 @@ export interface TimelineScene {
 export interface TimelinePaintContext extends LanePaintContext {
   readonly words: Words['timeline'];
   /** Collects the kinds of mark that were painted, for the legend. */
-  readonly seen: Set<MarkKind>;
+  readonly seen: Set<TimelineMarkKind>;
 }
 
 /** Returns the y of a lane's centre. A lane that isn't in the layout gets a y outside the canvas. */

@@ -7,8 +7,8 @@ import { IconButton } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { setGrain, stepBack, stepOn, useGrain } from '../../state/stepping.ts';
-import { toggleOrAgain } from '../../state/storyWalk.ts';
+import { setStepUnit, stepBack, stepForward, useStepUnit } from '../../state/stepping.ts';
+import { togglePlayOrRestart } from '../../state/storyWalk.ts';
 import { usePlayButtonAction } from './usePlaying.ts';
 import styles from './PlayButtons.module.css';
 import grainControlStyles from './GrainControl.module.css';
@@ -24,7 +24,7 @@ export interface PlaybackButtonProps {
 export function StepBackButton({ hideShortcuts = false }: PlaybackButtonProps) {
   const page = usePage();
   const words = useWords().transport;
-  const stepUnit = useGrain();
+  const stepUnit = useStepUnit();
   const atStart = useClusterState((state) => state.frame.eventCount === 0);
   return (
     <IconButton
@@ -41,9 +41,14 @@ export function StepBackButton({ hideShortcuts = false }: PlaybackButtonProps) {
 export function StepForwardButton({ hideShortcuts = false }: PlaybackButtonProps) {
   const page = usePage();
   const words = useWords().transport;
-  const stepUnit = useGrain();
+  const stepUnit = useStepUnit();
   return (
-    <IconButton data-anchor="step" label={words.next(stepUnit)} {...(hideShortcuts ? {} : { shortcut: '→' })} onClick={() => stepOn(page)}>
+    <IconButton
+      data-anchor="step"
+      label={words.next(stepUnit)}
+      {...(hideShortcuts ? {} : { shortcut: '→' })}
+      onClick={() => stepForward(page)}
+    >
       <SkipForward size={16} fill="currentColor" />
     </IconButton>
   );
@@ -65,7 +70,7 @@ export function PlayButtons({ hideShortcuts = false }: PlaybackButtonProps) {
         aria-disabled={action === 'off' || undefined}
         title={action === 'off' ? words.atEnd : action === 'again' || hideShortcuts ? label : words.playTitle(action === 'pause')}
         onClick={() => {
-          if (action !== 'off') toggleOrAgain(page);
+          if (action !== 'off') togglePlayOrRestart(page);
         }}
       >
         {action === 'again' ? (
@@ -96,7 +101,7 @@ function useStepUnitDisabledReason(): (stepUnit: StepUnit) => string | null {
 /** Renders the choice of step unit: as a row of buttons if there is space, and otherwise as a menu. */
 export function StepUnitControl() {
   const words = useWords().transport.grain;
-  const stepUnit = useGrain();
+  const stepUnit = useStepUnit();
   const reason = useStepUnitDisabledReason();
   return (
     <div className={grainControlStyles.grain}>
@@ -112,7 +117,7 @@ export function StepUnitControl() {
             label: words.names[each],
             checked: each === stepUnit,
             disabledReason: reason(each),
-            run: () => setGrain(each),
+            run: () => setStepUnit(each),
           }))}
           trigger={
             <Button title={words.title} aria-label={`${words.label} ${words.names[stepUnit]}`}>
@@ -138,7 +143,7 @@ export function StepUnitField() {
 
 function StepUnitButtons() {
   const words = useWords().transport.grain;
-  const stepUnit = useGrain();
+  const stepUnit = useStepUnit();
   const reason = useStepUnitDisabledReason();
   return (
     <div className={grainControlStyles.row} role="group" aria-label={words.label}>
@@ -152,7 +157,7 @@ function StepUnitButtons() {
             aria-disabled={disabledReason !== null || undefined}
             title={disabledReason ?? words.titles[each]}
             onClick={() => {
-              if (disabledReason === null) setGrain(each);
+              if (disabledReason === null) setStepUnit(each);
             }}
           >
             {words.names[each]}

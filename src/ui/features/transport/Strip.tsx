@@ -14,7 +14,7 @@ import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
-import { type BoxSize, useBox } from '../../state/useBox.ts';
+import { type MeasuredSize, useElementSize } from '../../state/useBox.ts';
 import { onThemeChange, canvasColorsOf, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import styles from './MobileTransport.module.css';
 
@@ -35,7 +35,7 @@ function attachMiniTimeline(
   cluster: Cluster,
   canvas: HTMLCanvasElement,
   slider: HTMLElement,
-  box: BoxSize,
+  box: MeasuredSize,
   words: FirstWords,
   bare: boolean,
 ): () => void {
@@ -101,7 +101,7 @@ export function MiniTimeline({ bare = false }: { bare?: boolean }) {
   const words = useWords();
   const slider = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const box = useBox(slider);
+  const box = useElementSize(slider);
   useEffect(() => {
     if (box === null || canvas.current === null || slider.current === null) return undefined;
     return attachMiniTimeline(page, cluster, canvas.current, slider.current, box, words, bare);

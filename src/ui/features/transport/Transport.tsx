@@ -14,7 +14,7 @@ import { Menu, Popover } from '../../components/Menu.tsx';
 import type { MenuAction } from '../../components/menuEntry.ts';
 import { Slider } from '../../components/Slider.tsx';
 import { useWords } from '../../state/language.tsx';
-import { TEXT_PACE, useMotion } from '../../state/motion.ts';
+import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { StepUnitField, StepUnitControl, PlayButtons } from './PlayButtons.tsx';
 import { MiniTimeline } from './Strip.tsx';
@@ -82,7 +82,7 @@ export function VirtualTimeDisplay() {
   const digits = useRef<HTMLSpanElement>(null);
   const manual = useClusterState((state) => axisOf(state) === 'events');
   const count = useClusterState((state) => (axisOf(state) === 'events' ? state.frame.eventCount : 0));
-  useMotion((now) => {
+  useClockAnimation((now) => {
     const place = digits.current;
     if (place === null || axisOf(store.getState()) === 'events') return;
     const text = formatMsAsSeconds(now);
@@ -90,7 +90,7 @@ export function VirtualTimeDisplay() {
     if (!(firstChild instanceof Text) || firstChild.data === text) return;
     if (firstChild.length !== text.length) place.style.width = widthOf(text);
     firstChild.data = text;
-  }, TEXT_PACE);
+  }, COUNTER_PACE);
   if (manual) {
     return (
       <span className={styles.clock} data-testid="clock" title={words.countTitle}>

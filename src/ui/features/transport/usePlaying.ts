@@ -1,7 +1,7 @@
 /** Decides what the play button does at the current moment. */
 import { canPlay } from '../../../session/facts/clusterFacts.ts';
-import { useClusterState, usePage, usePageState, useStateOf } from '../../state/PageProvider.tsx';
-import { isToldToEnd } from '../../state/storyWalk.ts';
+import { useClusterState, usePage, usePageState, useStateOfCluster } from '../../state/PageProvider.tsx';
+import { isStoryFinished } from '../../state/storyWalk.ts';
 
 /**
  * Returns what the play button would do: `pause`, `play`, `again` to replay a story that has ended, or `off` if there is nothing
@@ -12,8 +12,8 @@ export function usePlayButtonAction(): 'pause' | 'play' | 'again' | 'off' {
   const playing = usePageState((state) => state.playing);
   const second = usePageState((state) => state.second);
   const more = useClusterState(canPlay);
-  const moreInSecond = useStateOf(second ?? page.first, canPlay);
-  const storyEnded = useClusterState(isToldToEnd) && second === null;
+  const moreInSecond = useStateOfCluster(second ?? page.first, canPlay);
+  const storyEnded = useClusterState(isStoryFinished) && second === null;
   if (playing) return 'pause';
   if (storyEnded) return 'again';
   return more || moreInSecond ? 'play' : 'off';

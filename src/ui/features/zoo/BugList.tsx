@@ -8,7 +8,7 @@ import { Popover } from '../../components/Menu.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { pageTranslation, useWords } from '../../state/language.tsx';
-import { sideBySide, withoutBugs } from '../../state/offered.ts';
+import { compareWithoutBugs, rerunWithoutBugs } from '../../state/offered.ts';
 import { showTab } from '../../state/uiStore.ts';
 import styles from './BugList.module.css';
 
@@ -51,10 +51,10 @@ export function EnabledBugsChip() {
         return bug === null ? null : <BugDescription key={name} bug={bug} />;
       })}
       <div className={styles.buttons}>
-        <Button look="strong" onClick={then(() => void withoutBugs(page, cluster, words))}>
+        <Button look="strong" onClick={then(() => void rerunWithoutBugs(page, cluster, words))}>
           {words.without(names.length)}
         </Button>
-        {!compared && <Button onClick={then(() => void sideBySide(page))}>{words.sideBySide}</Button>}
+        {!compared && <Button onClick={then(() => void compareWithoutBugs(page))}>{words.sideBySide}</Button>}
         {!compared && <Button onClick={then(showFuzzPanel)}>{words.hunt}</Button>}
       </div>
     </Popover>

@@ -6,38 +6,39 @@ import type { InitialRunSource } from '../../../session/page/opening.ts';
  * The overlay pages, which replace the run on screen. `foreign` is the imported logs and `numbers` is the experiments. Their
  * components are listed in ui/app/OverlayPage.tsx.
  */
-const inPlaceOfRun = ['library', 'course', 'foreign', 'homework', 'numbers'] as const;
+const overlayPageNames = ['library', 'course', 'foreign', 'homework', 'numbers'] as const;
 
-export type OverRun = (typeof inPlaceOfRun)[number];
+export type OverlayPageName = (typeof overlayPageNames)[number];
 /** The screen that the page shows: the run, the run in presentation mode (`room`), or an overlay page. */
-export type Showing = 'run' | 'room' | OverRun;
+export type ScreenName = 'run' | 'room' | OverlayPageName;
 
-const showings: readonly unknown[] = ['run', 'room', ...inPlaceOfRun];
+const screenNames: readonly unknown[] = ['run', 'room', ...overlayPageNames];
 
 export interface HistoryEntry {
   /** An id that is shared by all history entries of the same run. */
   readonly run: string;
-  readonly shows: Showing;
+  readonly shows: ScreenName;
   /** How many entries back the same run was shown on its own. 0 if there is no such entry to go back to. */
   readonly above: number;
 }
 
 /** Parses `history.state`. Returns null if this page didn't write it. */
-export function entryOf(state: unknown): HistoryEntry | null {
+export function parseHistoryEntry(state: unknown): HistoryEntry | null {
   if (typeof state !== 'object' || state === null) return null;
   // Entries from earlier versions have only `run`.
   const { run, shows = 'run', above = 0 } = state as Partial<HistoryEntry>;
-  return typeof run === 'string' && showings.includes(shows) && Number.isInteger(above) ? { run, shows, above } : null;
+  return typeof run === 'string' && screenNames.includes(shows) && Number.isInteger(above) ? { run, shows, above } : null;
 }
 
 /** The history entry that was current when the page loaded. Null on a first visit, as opposed to a reload. */
-export const entryAtFirst = typeof history === 'undefined' ? null : entryOf(history.state);
+export const initialHistoryEntry = typeof history === 'undefined' ? null : parseHistoryEntry(history.state);
 
 /** Opens the run named in the URL's hash. The code that parses it is loaded only if there is a hash. */
-export const address: InitialRunSource = async (page) => {
+export const openFromUrl: InitialRunSource = async (page) => {
   const { hash } = location;
-  return hash.length > 1 && (await import('./openAddress.ts')).openAddress(page, hash);
+  return hash.length > 1 && (await import('./openAddress.ts')).openUrlHash(page, hash);
 };
 
 /** Opens the URL's run only on a first visit. After a reload, the saved run with the user's changes takes precedence. */
-export const newAddress: InitialRunSource = (page) => (entryAtFirst === null ? address(page) : Promise.resolve(false));
+export const openFromUrlOnFirstVisit: InitialRunSource = (page) =>
+  initialHistoryEntry === null ? openFromUrl(page) : Promise.resolve(false);

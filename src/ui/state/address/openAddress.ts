@@ -12,24 +12,24 @@ import type { RunStory } from '../../../session/contract/frame.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { OnDemandWords } from '../../../i18n/catalogue.ts';
 import { loadWords } from '../language.tsx';
-import { keyOf, offeredBy, type OfferedName, openOffered } from '../offered.ts';
+import { builtInRunKey, parseBuiltInRunKey, type BuiltInRunId, openBuiltInRun } from '../offered.ts';
 import { showTab } from '../uiStore.ts';
-import { namedBy, namedOnShow } from './shareable.ts';
+import { parseShortAddress, currentShortAddress } from './shareable.ts';
 
 /**
  * Opens what `hash` names and returns whether that succeeded. On failure the current run stays open, and a notice explains why,
  * unless the hash names nothing at all.
  */
-export async function openAddress(page: Page, hash: string): Promise<boolean> {
+export async function openUrlHash(page: Page, hash: string): Promise<boolean> {
   const kind = linkKindOf(hash);
   if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/askStore.ts')).openExperimentHash(page, hash);
-  if (kind !== null && kind !== 'r') return (await import('../homework/openHomework.ts')).openHomework(page, hash);
+  if (kind !== null && kind !== 'r') return (await import('../homework/openHomework.ts')).openHomeworkLink(page, hash);
   if (isLinkHash(hash)) return openLink(page, hash);
   const [, talk] = /^#talk=(\d{1,3})$/.exec(hash) ?? [];
-  if (talk !== undefined) return (await import('../presenting/talk.ts')).openTalk(page, talk);
+  if (talk !== undefined) return (await import('../presenting/talk.ts')).openLectureByLength(page, talk);
   const [write, place] = /^#write(?:=(.+))?$/.exec(hash) ?? [];
-  if (write !== undefined) return (await import('../editor/openWrite.ts')).openWriteAt(page, place ?? null);
-  const named = namedBy(hash);
+  if (write !== undefined) return (await import('../editor/openWrite.ts')).openEditorAt(page, place ?? null);
+  const named = parseShortAddress(hash);
   if (named === null) return false;
   return 'lesson' in named.offered ? openStep(page, named.offered.lesson, named.at) : openRun(page, named.offered, named.at);
 }
@@ -41,9 +41,9 @@ async function openStep(page: Page, lesson: string, at: string | null): Promise<
   return isOpen;
 }
 
-async function openRun(page: Page, offered: OfferedName, at: string | null): Promise<boolean> {
-  if (at !== null && isOnShow(page, offered)) page.pause();
-  else if (!(await openOffered(page, await loadWords('first'), offered))) return false;
+async function openRun(page: Page, runId: BuiltInRunId, at: string | null): Promise<boolean> {
+  if (at !== null && isAlreadyOpen(page, runId)) page.pause();
+  else if (!(await openBuiltInRun(page, await loadWords('first'), runId))) return false;
   const { story, frame } = page.first.store.getState();
   if (at === null || story === null) return true;
   const chapter = storyRows(story).find((row) => row.kind === 'chapter' && row.letter === at);
@@ -57,13 +57,13 @@ async function openRun(page: Page, offered: OfferedName, at: string | null): Pro
 }
 
 /** Returns true if this built-in run is already open and unchanged, so that seeking is enough. */
-function isOnShow(page: Page, offered: OfferedName): boolean {
-  const shown = namedOnShow(page)?.offered;
+function isAlreadyOpen(page: Page, runId: BuiltInRunId): boolean {
+  const shown = currentShortAddress(page)?.offered;
   return (
     shown !== undefined &&
     !('lesson' in shown) &&
-    !('comparison' in offered) &&
-    keyOf(shown) === keyOf(offered) &&
+    !('comparison' in runId) &&
+    builtInRunKey(shown) === builtInRunKey(runId) &&
     page.store.getState().second === null
   );
 }
@@ -79,7 +79,7 @@ async function openLink(page: Page, hash: string): Promise<boolean> {
     }
     if (link.view !== null) await restoreView(page, link.view);
     if (typeof link.view?.panel === 'string') showTab('right', link.view.panel);
-    tellWhetherSame(page, link, words);
+    warnIfDiverged(page, link, words);
     return true;
   } catch (error) {
     page.notify('bad', error instanceof LinkError ? words.trouble(error.reason) : words.notOpened(errorToFailure(error)));
@@ -92,13 +92,13 @@ async function openLink(page: Page, hash: string): Promise<boolean> {
  * playing it.
  */
 async function storyOf(page: Page, { told }: LinkContents): Promise<RunStory | null> {
-  const offered = told === null ? null : offeredBy(told);
-  if (offered === null || !(await openOffered(page, await loadWords('first'), offered))) return null;
+  const runId = told === null ? null : parseBuiltInRunKey(told);
+  if (runId === null || !(await openBuiltInRun(page, await loadWords('first'), runId))) return null;
   return page.first.store.getState().story;
 }
 
 /** Warns if the link plays differently than it did for its author, which can happen with another version of the Raft core. */
-function tellWhetherSame(page: Page, { made: { core, seen } }: LinkContents, words: OnDemandWords['share']): void {
+function warnIfDiverged(page: Page, { made: { core, seen } }: LinkContents, words: OnDemandWords['share']): void {
   const { frame, events } = page.first.store.getState();
   if (seen !== null && fingerprintRun(frame, events).mark !== seen.mark)
     page.notify('info', words.playsDifferently(core, RUN_VERSION, seen));

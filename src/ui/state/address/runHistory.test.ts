@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { AddressBar, MOST, WITHIN_MS } from './runHistory.ts';
+import { AddressBar, MAX_HISTORY_WRITES, HISTORY_RATE_WINDOW_MS } from './runHistory.ts';
 import type { HistoryEntry } from './historyEntry.ts';
 
 /** As WebKit counts them. */
@@ -14,7 +14,8 @@ const entry: HistoryEntry = { run: 'a', shows: 'run', above: 0 };
 
 function changed(): void {
   changes.push(performance.now());
-  if (changes.filter((at) => at > performance.now() - WITHIN_MS).length > WEBKIT_MOST) throw new DOMException('too often', 'SecurityError');
+  if (changes.filter((at) => at > performance.now() - HISTORY_RATE_WINDOW_MS).length > WEBKIT_MOST)
+    throw new DOMException('too often', 'SecurityError');
 }
 
 beforeEach(() => {
@@ -46,24 +47,24 @@ it('writes at once, and says the last of what is far too much as soon as that is
   bar.replace(entry, '#b');
   expect(entries).toEqual(['/', '/#b']);
   for (let i = 0; i < 1000; i += 1) {
-    bar.rename(`#${i}`);
+    bar.replaceHash(`#${i}`);
     vi.advanceTimersByTime(5);
   }
   expect(changes.length).toBeLessThan(WEBKIT_MOST);
-  vi.advanceTimersByTime(WITHIN_MS);
+  vi.advanceTimersByTime(HISTORY_RATE_WINDOW_MS);
   expect(entries).toEqual(['/', '/#999']);
 });
 
 it('an entry that had to wait comes after the one before it, with its last address', () => {
-  for (let i = 0; i < MOST; i += 1) bar.rename('#before');
+  for (let i = 0; i < MAX_HISTORY_WRITES; i += 1) bar.replaceHash('#before');
   bar.push(entry, '#passed');
   bar.push(entry, '#new');
-  bar.rename('#renamed');
-  vi.advanceTimersByTime(WITHIN_MS);
+  bar.replaceHash('#renamed');
+  vi.advanceTimersByTime(HISTORY_RATE_WINDOW_MS);
   expect(entries).toEqual(['/#before', '/#renamed']);
-  for (let i = 0; i < MOST; i += 1) bar.rename('#before');
+  for (let i = 0; i < MAX_HISTORY_WRITES; i += 1) bar.replaceHash('#before');
   bar.push(entry, '#left');
-  bar.forget();
-  vi.advanceTimersByTime(2 * WITHIN_MS);
+  bar.discardPending();
+  vi.advanceTimersByTime(2 * HISTORY_RATE_WINDOW_MS);
   expect(entries.at(-1)).toBe('/#before');
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { addressOf, namedBy } from './shareable.ts';
+import { formatShortAddress, parseShortAddress } from './shareable.ts';
 
 it.each([
   ['#scenario=figure-7', { offered: { scenario: 'figure-7' }, at: null }],
@@ -8,10 +8,10 @@ it.each([
   ['#comparison=pre-vote', { offered: { comparison: 'pre-vote' }, at: null }],
   ['#lesson=figure-8&at=3', { offered: { lesson: 'figure-8' }, at: '3' }],
 ])('%s names what comes with the page', (address, named) => {
-  expect(namedBy(address)).toEqual(named);
-  expect(addressOf(named)).toBe(address);
+  expect(parseShortAddress(address)).toEqual(named);
+  expect(formatShortAddress(named)).toBe(address);
 });
 
 it.each(['', '#', '#scenario=', '#top', '#at=c', '#v1.r.AAAA'])('%j names none', (address) => {
-  expect(namedBy(address)).toBeNull();
+  expect(parseShortAddress(address)).toBeNull();
 });

@@ -9,37 +9,37 @@ import { type LinkContents, fingerprintRun } from '../../../session/links/linkCo
 import { captureView } from '../../../session/page/opening.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
-import { deskAddress, deskStore } from '../editor/desk.ts';
-import { offeredBy, type OfferedName } from '../offered.ts';
-import { offeredOnShow } from '../storyWalk.ts';
-import { panelOnShow } from '../uiStore.ts';
+import { editorUrlHash, editorStore } from '../editor/desk.ts';
+import { parseBuiltInRunKey, type BuiltInRunId } from '../offered.ts';
+import { openBuiltInStoryKey } from '../storyWalk.ts';
+import { currentSidePanel } from '../uiStore.ts';
 
 /**
  * The contents of a short URL hash that names a built-in run or lesson, such as `#scenario=figure-8-overwritten&at=c` or
  * `#lesson=figure-8&at=3`.
  */
-export interface NamedAddress {
-  readonly offered: OfferedName | LessonName;
+export interface ShortAddress {
+  readonly offered: BuiltInRunId | LessonRef;
   /** The position: a chapter's letter, an event number, a time such as `1.25s`, or a lesson step counted from 1. Null for the start. */
   readonly at: string | null;
 }
 
 /** Identifies a lesson of the course, a challenge or a find-the-bug exercise. */
-export interface LessonName {
+export interface LessonRef {
   readonly lesson: string;
 }
 
 /** Formats a short address as a URL hash, including the `#`. */
-export function addressOf({ offered, at }: NamedAddress): string {
+export function formatShortAddress({ offered, at }: ShortAddress): string {
   const [[kind, name] = []] = Object.entries(offered);
   return `#${kind}=${name}${at === null ? '' : `&at=${at}`}`;
 }
 
 /** Parses a URL hash as a short address. Returns null if it isn't one. */
-export function namedBy(hash: string): NamedAddress | null {
-  const said = new URLSearchParams(hash.slice(1));
-  const at = said.get('at');
-  const [scenario, bug, comparison, lesson] = ['scenario', 'bug', 'comparison', 'lesson'].map((kind) => said.get(kind) ?? '');
+export function parseShortAddress(hash: string): ShortAddress | null {
+  const params = new URLSearchParams(hash.slice(1));
+  const at = params.get('at');
+  const [scenario, bug, comparison, lesson] = ['scenario', 'bug', 'comparison', 'lesson'].map((kind) => params.get(kind) ?? '');
   if (scenario) return { offered: { scenario }, at };
   if (bug) return { offered: { bug }, at };
   if (comparison) return { offered: { comparison }, at };
@@ -47,14 +47,14 @@ export function namedBy(hash: string): NamedAddress | null {
 }
 
 /** Chooses what a link includes besides the run: its other branches, the current moment and the view settings. */
-export interface LinkParts {
+export interface ShareLinkOptions {
   readonly branches: boolean;
   readonly moment: boolean;
   readonly view: boolean;
 }
 
 /** Returns the address of the current lesson step. Null if no lesson is open, or the user has acted in the step or played past its end. */
-function stepOnShow(page: Page): NamedAddress | null {
+function currentStepAddress(page: Page): ShortAddress | null {
   const { story, frame } = page.first.store.getState();
   if (story?.lesson === undefined || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
   return { offered: { lesson: story.lesson.id }, at: String(story.lesson.step + 1) };
@@ -64,35 +64,35 @@ function stepOnShow(page: Page): NamedAddress | null {
  * Returns the short address of the exact current moment. Null unless the run is an unchanged built-in run, or is at the start of
  * an unchanged lesson step.
  */
-export function namedOnShow(page: Page): NamedAddress | null {
+export function currentShortAddress(page: Page): ShortAddress | null {
   const { story, frame } = page.first.store.getState();
-  if (story?.lesson !== undefined) return frame.eventCount === story.lesson.begins.event ? stepOnShow(page) : null;
-  const key = offeredOnShow({ story });
-  const offered = key === null ? null : offeredBy(key);
+  if (story?.lesson !== undefined) return frame.eventCount === story.lesson.begins.event ? currentStepAddress(page) : null;
+  const key = openBuiltInStoryKey({ story });
+  const offered = key === null ? null : parseBuiltInRunKey(key);
   if (offered === null || story === null || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
   const chapter = storyRows(story).find((row) => row.kind === 'chapter' && row.at.event === frame.eventCount && row.at.time === frame.time);
   if (chapter?.kind === 'chapter') return { offered, at: chapter.letter };
-  return { offered, at: frame.eventCount === 0 && frame.time === 0 ? null : placeOf(page) };
+  return { offered, at: frame.eventCount === 0 && frame.time === 0 ? null : currentPosition(page) };
 }
 
 /**
  * Returns the short hash for the address bar: the lesson step, the open editor exercise, or the built-in run with the last
  * chapter reached. Null if the run has none.
  */
-export function addressOnShow(page: Page): string | null {
-  const step = stepOnShow(page);
-  if (step !== null) return addressOf(step);
+export function addressBarHash(page: Page): string | null {
+  const step = currentStepAddress(page);
+  if (step !== null) return formatShortAddress(step);
   const { code } = page.first.store.getState().setup.cluster;
-  if (code !== undefined) return deskStore.getState().open?.kept.knows(code.text) === true ? deskAddress() : null;
-  const named = namedOnShow(page);
+  if (code !== undefined) return editorStore.getState().open?.kept.isKnownSource(code.text) === true ? editorUrlHash() : null;
+  const named = currentShortAddress(page);
   const { story, frame } = page.first.store.getState();
   if (named === null || story === null) return null;
   const reached = storyRows(story).findLast((row) => row.kind === 'chapter' && hasReachedMoment(frame, row.at));
-  return addressOf({ ...named, at: reached?.kind === 'chapter' ? reached.letter : null });
+  return formatShortAddress({ ...named, at: reached?.kind === 'chapter' ? reached.letter : null });
 }
 
 /** Returns the current position as an event number, or as a time if time has passed since that event. */
-function placeOf({ first }: Page): string {
+function currentPosition({ first }: Page): string {
   const { frame, events } = first.store.getState();
   const last = events.findLast(({ id }) => id <= frame.eventCount);
   return last === undefined || frame.time > last.time ? timeText(frame.time) : String(frame.eventCount);
@@ -103,22 +103,22 @@ function timeText(time: VirtualMs): string {
 }
 
 /** Returns a URL hash for sharing the current run: a short one if that can express `parts`, or else the encoded run. */
-export function addressOfRun(page: Page, held: LinkParts): string {
-  const named = namedOnShow(page);
+export function shareHashOf(page: Page, parts: ShareLinkOptions): string {
+  const named = currentShortAddress(page);
   const { branches } = page.first.store.getState().frame;
-  if (named !== null && !held.view && (!held.branches || branches.length === 1)) {
-    return addressOf(held.moment ? named : { ...named, at: null });
+  if (named !== null && !parts.view && (!parts.branches || branches.length === 1)) {
+    return formatShortAddress(parts.moment ? named : { ...named, at: null });
   }
-  return linkOfRun(page, held);
+  return encodedRunHashOf(page, parts);
 }
 
 /** Returns a URL hash that always encodes the whole run, so that it opens the same even if the built-in runs change. */
-export function linkOfRun(page: Page, held: LinkParts): string {
-  return writeRunLink(linkOf(page, held));
+export function encodedRunHashOf(page: Page, parts: ShareLinkOptions): string {
+  return writeRunLink(linkContentsOf(page, parts));
 }
 
 /** Collects the contents of a link to the current run, with the requested parts. */
-export function linkOf(page: Page, { branches, moment, view }: LinkParts): LinkContents {
+export function linkContentsOf(page: Page, { branches, moment, view }: ShareLinkOptions): LinkContents {
   const run = page.toSavedRun();
   if (run === null) throw new Error('a run is on show');
   const { frame, events, story } = page.first.store.getState();
@@ -128,7 +128,7 @@ export function linkOf(page: Page, { branches, moment, view }: LinkParts): LinkC
   return {
     run: { ...run, story: null, ...(branches ? {} : { branches: alone, branch: 0 }), ...(moment ? {} : { events: 0, time: 0 }) },
     made: { core: RUN_VERSION, seen: moment ? fingerprintRun(frame, events) : null },
-    view: view ? { ...captureView(page), panel: panelOnShow() } : null,
-    told: offeredOnShow({ story }),
+    view: view ? { ...captureView(page), panel: currentSidePanel() } : null,
+    told: openBuiltInStoryKey({ story }),
   };
 }

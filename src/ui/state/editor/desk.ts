@@ -6,9 +6,9 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { showTab } from '../uiStore.ts';
-import { type KeptText, keptText, MY_RAFT } from './keptTexts.ts';
+import { type SavedSource, getSavedSource, MY_RAFT_DOCUMENT } from './keptTexts.ts';
 
-export interface LineMark {
+export interface EditorLineMark {
   /** Counted from 1. */
   readonly line: number;
   /**
@@ -24,8 +24,8 @@ export interface LineMark {
   readonly columns?: readonly [from: number, to: number];
 }
 
-export interface TextMarks {
-  readonly lines: readonly LineMark[];
+export interface EditorMarkSet {
+  readonly lines: readonly EditorLineMark[];
   /** Replaces the event's description in the strip above the source. */
   readonly head?: ReactNode;
   /** True to show these marks instead of the lines that ran in the current event, not in addition to them. */
@@ -33,7 +33,7 @@ export interface TextMarks {
 }
 
 /** Describes a document to open in the editor. It is saved across reloads, so its field names are fixed. */
-export interface TextToOpen {
+export interface EditorDocumentSpec {
   /** The name that the document is saved under. */
   readonly name: string;
   /** The initial source, which a reset also restores. */
@@ -46,39 +46,39 @@ export interface TextToOpen {
   readonly remakes?: boolean;
 }
 
-export interface OpenText extends TextToOpen {
-  readonly kept: KeptText;
+export interface OpenEditorDocument extends EditorDocumentSpec {
+  readonly kept: SavedSource;
 }
 
-interface DeskState {
+interface EditorStoreState {
   /** The open document. Null until a run with user code has been opened. */
-  readonly open: OpenText | null;
+  readonly open: OpenEditorDocument | null;
   /** The editor's current source. */
   readonly text: string;
   /** The latest source that loaded without errors, updated shortly after the last keystroke. Null if there is none yet. */
-  readonly whole: string | null;
+  readonly lastValidSource: string | null;
   /** The visible rail, as an id from app/editor/slots.tsx. */
   readonly rail: string | null;
   /** Line marks by the feature that set them, newest last. */
-  readonly marks: ReadonlyMap<string, TextMarks>;
+  readonly marks: ReadonlyMap<string, EditorMarkSet>;
   /** A request to move the cursor to a line. Each request is a new object, so that the same line can be requested twice. */
-  readonly goal: { readonly line: number } | null;
+  readonly lineRequest: { readonly line: number } | null;
   /** Plays the failing test when the user presses Ctrl+Enter. Null if no test fails. */
-  readonly failedTest: (() => void) | null;
+  readonly playFailedTest: (() => void) | null;
 }
 
-export const deskStore = createStore<DeskState>(() => ({
+export const editorStore = createStore<EditorStoreState>(() => ({
   open: null,
   text: '',
-  whole: null,
+  lastValidSource: null,
   rail: null,
   marks: new Map(),
-  goal: null,
-  failedTest: null,
+  lineRequest: null,
+  playFailedTest: null,
 }));
 
-export function useDesk<T>(selector: (state: DeskState) => T): T {
-  return useStore(deskStore, selector);
+export function useEditorState<T>(selector: (state: EditorStoreState) => T): T {
+  return useStore(editorStore, selector);
 }
 
 let stopFollowing = (): void => undefined;
@@ -87,43 +87,47 @@ let stopFollowing = (): void => undefined;
  * Opens a document in the editor. Call this before opening a run with its source: a run with unknown source is treated as someone
  * else's code.
  */
-export function openText(text: TextToOpen): KeptText {
-  const kept = keptText(text.name, text.start);
-  const isOther = deskStore.getState().open?.kept !== kept;
+export function openEditorDocument(text: EditorDocumentSpec): SavedSource {
+  const kept = getSavedSource(text.name, text.start);
+  const isOther = editorStore.getState().open?.kept !== kept;
   stopFollowing();
-  kept.begin(text.start);
-  stopFollowing = kept.store.subscribe((now) => deskStore.setState({ text: now.text }));
-  deskStore.setState({ open: { ...text, kept }, text: kept.store.getState().text, ...(isOther && { whole: null, goal: null }) });
+  kept.setInitialSource(text.start);
+  stopFollowing = kept.store.subscribe((now) => editorStore.setState({ text: now.text }));
+  editorStore.setState({
+    open: { ...text, kept },
+    text: kept.store.getState().text,
+    ...(isOther && { lastValidSource: null, lineRequest: null }),
+  });
   return kept;
 }
 
 /** Returns the short URL hash of the open document. Null if none is open, or it is neither an exercise nor the user's own Raft. */
-export function deskAddress(): string | null {
-  const { open } = deskStore.getState();
+export function editorUrlHash(): string | null {
+  const { open } = editorStore.getState();
   if (open?.place !== undefined) return `#write=${open.place}`;
-  return open?.name === MY_RAFT ? '#write' : null;
+  return open?.name === MY_RAFT_DOCUMENT ? '#write' : null;
 }
 
 /** Shows a rail beside the stage. Null gives its space to the stage. */
-export function showRail(rail: string | null): void {
-  deskStore.setState({ rail });
+export function showEditorRail(rail: string | null): void {
+  editorStore.setState({ rail });
 }
 
 /** Replaces the line marks of `owner`. Null removes them. */
-export function markLines(owner: string, marks: TextMarks | null): void {
-  const all = new Map(deskStore.getState().marks);
+export function setEditorMarks(owner: string, marks: EditorMarkSet | null): void {
+  const all = new Map(editorStore.getState().marks);
   if (!all.delete(owner) && marks === null) return;
-  deskStore.setState({ marks: marks === null ? all : all.set(owner, marks) });
+  editorStore.setState({ marks: marks === null ? all : all.set(owner, marks) });
 }
 
 /** Switches to the Code tab and moves the cursor to `line`. */
 export function goToLine(line: number): void {
   showTab('right', 'code');
   showTab('phone', 'code');
-  deskStore.setState({ goal: { line } });
+  editorStore.setState({ lineRequest: { line } });
 }
 
 /** Sets the function that plays the failing test, or null if no test fails. */
-export function setFailedTest(play: (() => void) | null): void {
-  deskStore.setState({ failedTest: play });
+export function setPlayFailedTest(play: (() => void) | null): void {
+  editorStore.setState({ playFailedTest: play });
 }

@@ -19,74 +19,74 @@ import { LinkError } from '../../../session/links/linkContents.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { hasCodeCrashedTab } from '../../../session/page/code/consent.ts';
 import { addressBar } from '../address/runHistory.ts';
-import { deskStore, goToLine, openText, showRail, type TextToOpen } from './desk.ts';
-import { keptText } from './keptTexts.ts';
-import { check, writingOf } from './writing.ts';
+import { editorStore, goToLine, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './desk.ts';
+import { getSavedSource } from './keptTexts.ts';
+import { checkInSandbox, getEditorSync } from './writing.ts';
 import { loadWords } from '../language.tsx';
-import { showOverRun, showTab } from '../uiStore.ts';
-import { followTests, railAt, workingRun } from './ownVerdicts.ts';
-import { followRule } from './ruleVerdicts.ts';
-import { clusterAtWork, pendingRunsOpened, showRun } from './stageRuns.ts';
+import { showOverlayPage, showTab } from '../uiStore.ts';
+import { getTestRunner, railOfExercise, buildDemoRun } from './ownVerdicts.ts';
+import { getRuleGrader } from './ruleVerdicts.ts';
+import { createDemoCluster, waitForPendingPreviews, showPreviewRun } from './stageRuns.ts';
 import {
-  type CoursePlace,
-  coursePlaceOf,
-  keepPlace,
-  nextOpen,
-  progressAt,
-  type RulePlace,
-  rulePlaces,
-  writtenSteps,
+  type CourseExercise,
+  findCourseExercise,
+  saveExerciseProgress,
+  firstUnsolvedExercise,
+  exerciseProgressOf,
+  type RuleExerciseRef,
+  ruleExerciseIds,
+  savedStepSolutions,
 } from './writePlaces.ts';
 
 /**
  * Opens the exercise `id`, which is the text after `#write=` or a homework link without its `#`. Returns whether that succeeded;
  * a notice reports an invalid id or a run that can't be opened.
  */
-export function openPlace(page: Page, id: string): Promise<boolean> {
+export function openExercise(page: Page, id: string): Promise<boolean> {
   return whileBusy(page.store, async () => {
-    await pendingRunsOpened();
-    const place = coursePlaceOf(id === 'rule' ? nextOpen(rulePlaces) : id);
+    await waitForPendingPreviews();
+    const place = findCourseExercise(id === 'rule' ? firstUnsolvedExercise(ruleExerciseIds) : id);
     const isOpen = await (place === null ? openHomework(page, id) : place.is === 'rule' ? openRule(page, place) : openStep(page, place));
     if (!isOpen) return false;
-    if (place !== null) keepPlace(place.id, { at: Date.now() });
-    showOverRun(null);
+    if (place !== null) saveExerciseProgress(place.id, { at: Date.now() });
+    showOverlayPage(null);
     showTab('right', 'code');
     showTab('phone', 'rail');
     return true;
   });
 }
 
-async function openRule(page: Page, { id, exercise }: RulePlace): Promise<boolean> {
-  writingOf(page);
-  openText({ name: id, start: buildRuleSource(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
-  showRail('rule');
-  const isOpen = await followRule(page).begin();
+async function openRule(page: Page, { id, exercise }: RuleExerciseRef): Promise<boolean> {
+  getEditorSync(page);
+  openEditorDocument({ name: id, start: buildRuleSource(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
+  showEditorRail('rule');
+  const isOpen = await getRuleGrader(page).begin();
   if (isOpen) goToLine(2);
   return isOpen;
 }
 
-async function openStep(page: Page, { id, step }: Extract<CoursePlace, { is: 'step' }>): Promise<boolean> {
-  const start = starterSourceOfStep(step, writtenSteps());
-  const before = progressAt(id)?.start ?? start;
+async function openStep(page: Page, { id, step }: Extract<CourseExercise, { is: 'step' }>): Promise<boolean> {
+  const start = starterSourceOfStep(step, savedStepSolutions());
+  const before = exerciseProgressOf(id)?.start ?? start;
   const name = `step/${id}`;
-  const kept = keptText(name, before);
-  kept.replace(rebaseStepSource(kept.store.getState().text, before, start), 'version');
-  keepPlace(id, { start });
+  const saved = getSavedSource(name, before);
+  saved.replace(rebaseStepSource(saved.store.getState().text, before, start), 'version');
+  saveExerciseProgress(id, { start });
   return openWithCluster(page, { name, start, place: id }, step.functions);
 }
 
-async function openWithCluster(page: Page, toOpen: TextToOpen, writes: readonly string[]): Promise<boolean> {
-  writingOf(page);
-  const kept = openText(toOpen);
-  showRail(railAt(toOpen.place));
-  const { text: now } = kept.store.getState();
+async function openWithCluster(page: Page, toOpen: EditorDocumentSpec, writes: readonly string[]): Promise<boolean> {
+  getEditorSync(page);
+  const saved = openEditorDocument(toOpen);
+  showEditorRail(railOfExercise(toOpen.place));
+  const { text: now } = saved.store.getState();
   // The saved source may be half-written. If it doesn't load, run the initial source instead.
-  const text = now === toOpen.start || (await check(now, undefined)).runs || hasCodeCrashedTab(now) ? now : toOpen.start;
+  const text = now === toOpen.start || (await checkInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : toOpen.start;
   // A second click on Next may have opened another document during the check.
-  if (deskStore.getState().open?.kept !== kept) return false;
-  kept.runs(text);
-  followTests(page);
-  const shows = async (each: string): Promise<boolean> => showRun(page, await workingRun(each));
+  if (editorStore.getState().open?.kept !== saved) return false;
+  saved.markAsRun(text);
+  getTestRunner(page);
+  const shows = async (each: string): Promise<boolean> => showPreviewRun(page, await buildDemoRun(each));
   // A user who declines to run source that crashed a tab still gets the editor, to fix it.
   if (!(await shows(text)) && !(hasCodeCrashedTab(text) && text !== toOpen.start && (await shows(toOpen.start)))) return false;
   page.play();
@@ -95,7 +95,7 @@ async function openWithCluster(page: Page, toOpen: TextToOpen, writes: readonly 
   return true;
 }
 
-function nameOf(what: 'task' | 'answer', link: string): string {
+function documentNameOf(what: 'task' | 'answer', link: string): string {
   const hash = createHash();
   hashText(hash, link);
   return `${what}/${hashDigest(hash)}`;
@@ -109,7 +109,7 @@ async function openHomework(page: Page, place: string): Promise<boolean> {
       const { stage } = readCodeTaskLink(link);
       return await openWithCluster(
         page,
-        { name: nameOf('task', link), start: starterSourceOfPart(stage), place },
+        { name: documentNameOf('task', link), start: starterSourceOfPart(stage), place },
         stepsOfPart(stage === 'holdOut' ? 'stand' : stage)[0]?.functions ?? [],
       );
     }
@@ -126,30 +126,32 @@ async function openHomework(page: Page, place: string): Promise<boolean> {
 async function openAnswer(page: Page, place: string): Promise<boolean> {
   const { name, code, task } = readCodeAnswerLink(`#${place}`);
   const title = (await loadWords('write')).homework.answerOf(name);
-  if (!(await showRun(page, clusterAtWork(title, { text: code }, 'S1', task.stage === 'snapshots'), false))) return false;
-  writingOf(page);
-  const kept = openText({ name: nameOf('answer', place), start: code, place });
+  if (!(await showPreviewRun(page, createDemoCluster(title, { text: code }, 'S1', task.stage === 'snapshots'), false))) return false;
+  getEditorSync(page);
+  const saved = openEditorDocument({ name: documentNameOf('answer', place), start: code, place });
   // The verdict must be about the submitted code, so replace any edits made to it since.
-  kept.replace(code, 'link');
-  kept.runs(code);
-  showRail('homework');
-  addressBar.rename(`#write=${place}`);
-  followTests(page);
+  saved.replace(code, 'link');
+  saved.markAsRun(code);
+  showEditorRail('homework');
+  addressBar.replaceHash(`#write=${place}`);
+  getTestRunner(page);
   return true;
 }
 
 /** Replaces the editor's source, keeping the old one as a version. Returns a function that restores it. */
-function showText(textOf: (start: string) => string): () => void {
-  const { open, text } = deskStore.getState();
+function replaceSource(textOf: (start: string) => string): () => void {
+  const { open, text } = editorStore.getState();
   open?.kept.replace(textOf(open.start), 'solution');
   return () => open?.kept.replace(text, 'version');
 }
 
 /** Fills the rule's function in the editor with `body`. Returns a function that restores the previous source. */
-export function showAnswer({ exercise }: RulePlace, body: string): () => void {
-  return showText(() => buildRuleSource(exercise, body));
+export function showRuleAnswer({ exercise }: RuleExerciseRef, body: string): () => void {
+  return replaceSource(() => buildRuleSource(exercise, body));
 }
 
-export function showSolution(place: CoursePlace): () => void {
-  return place.is === 'rule' ? showAnswer(place, place.exercise.solution) : showText((start) => solutionSourceOfStep(place.step, start));
+export function showSolution(place: CourseExercise): () => void {
+  return place.is === 'rule'
+    ? showRuleAnswer(place, place.exercise.solution)
+    : replaceSource((start) => solutionSourceOfStep(place.step, start));
 }

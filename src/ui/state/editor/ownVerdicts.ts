@@ -25,30 +25,30 @@ import { linkKindOf } from '../../../session/links/link.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
-import { deskStore, markLines, setFailedTest } from './desk.ts';
-import { keptTestStore } from './keptTests.ts';
-import { type AboutText, useIsStale } from './staleness.ts';
-import { writingStore } from './writing.ts';
+import { editorStore, setEditorMarks, setPlayFailedTest } from './desk.ts';
+import { regressionTestStore } from './keptTests.ts';
+import { type ResultForSource, useIsResultStale } from './staleness.ts';
+import { editorSyncStore } from './writing.ts';
 import { loadWords } from '../language.tsx';
-import { clusterAtWork, isOnStage, isStageFree, playRun, showRun, type StageRun } from './stageRuns.ts';
-import { coursePlaceOf, keepPlace } from './writePlaces.ts';
+import { createDemoCluster, isPreviewShown, isPreviewUntouched, playPreviewRun, showPreviewRun, type PreviewRun } from './stageRuns.ts';
+import { findCourseExercise, saveExerciseProgress } from './writePlaces.ts';
 
 /** The node that runs the student's code while the others run the built-in Raft. */
-export const YOURS = 'S2';
+export const STUDENT_NODE = 'S2';
 
-export interface OpenHomework {
+export interface CodeHomework {
   readonly task: CodeTask;
   /** The submitted answer, or null while the student is still writing it. */
   readonly answer: CodeAnswer | null;
 }
 
-let lastRead: { readonly place: string; readonly homework: OpenHomework } | null = null;
+let lastRead: { readonly place: string; readonly homework: CodeHomework } | null = null;
 
 /**
  * Returns the homework encoded in an exercise id, or null if the id isn't a homework link. The link must have been validated when
  * it was opened.
  */
-export function homeworkAt(place: string | undefined): OpenHomework | null {
+export function codeHomeworkOf(place: string | undefined): CodeHomework | null {
   const kind = linkKindOf(`#${place}`);
   if (place === undefined || (kind !== 'w' && kind !== 'c')) return null;
   if (lastRead?.place !== place) {
@@ -59,23 +59,23 @@ export function homeworkAt(place: string | undefined): OpenHomework | null {
 }
 
 /** Returns the course part whose tests apply to an exercise. Free play uses the last part, which includes all tests. */
-export function stageAt(place: string | undefined): CoursePart {
-  const at = coursePlaceOf(place);
-  return (at?.is === 'step' ? at.step.part : homeworkAt(place)?.task.stage) ?? 'holdOut';
+export function coursePartOfExercise(place: string | undefined): CoursePart {
+  const at = findCourseExercise(place);
+  return (at?.is === 'step' ? at.step.part : codeHomeworkOf(place)?.task.stage) ?? 'holdOut';
 }
 
 /**
  * Returns the rail that lists an exercise's tests. The fuzzer runs beside every rail except `course`, where the Raft isn't
  * complete yet.
  */
-export function railAt(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
+export function railOfExercise(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
   if (place === undefined) return 'tests';
-  return homeworkAt(place) !== null ? 'homework' : stageAt(place) === 'holdOut' ? 'holdOut' : 'course';
+  return codeHomeworkOf(place) !== null ? 'homework' : coursePartOfExercise(place) === 'holdOut' ? 'holdOut' : 'course';
 }
 
-export const keyOfTest = ({ test, name }: Pick<TestVerdict, 'test' | 'name'>): string => (name === undefined ? test : `${test} ${name}`);
+export const testKeyOf = ({ test, name }: Pick<TestVerdict, 'test' | 'name'>): string => (name === undefined ? test : `${test} ${name}`);
 
-interface OwnVerdicts extends AboutText {
+interface TestResultsState extends ResultForSource {
   /** The name of the document that was tested. */
   readonly of: string | null;
   /** The verdicts for `text`, by `testKeyOf`. */
@@ -88,16 +88,16 @@ interface OwnVerdicts extends AboutText {
   readonly chosen: string | null;
 }
 
-const nothing: OwnVerdicts = { of: null, text: null, verdicts: new Map(), result: null, summary: null, chosen: null };
-const verdictStore = createStore<OwnVerdicts>(() => nothing);
+const initialState: TestResultsState = { of: null, text: null, verdicts: new Map(), result: null, summary: null, chosen: null };
+const verdictStore = createStore<TestResultsState>(() => initialState);
 
 /**
  * Returns the latest test results. If the source has changed since, `isStale` is set and the overall result is null; the
  * individual verdicts remain, and must be displayed greyed out.
  */
-export function useOwnVerdicts(): OwnVerdicts & { readonly isStale: boolean } {
+export function useEditorTestResults(): TestResultsState & { readonly isStale: boolean } {
   const state = useStore(verdictStore);
-  const isStale = useIsStale(state);
+  const isStale = useIsResultStale(state);
   return isStale ? { ...state, result: null, summary: null, isStale } : { ...state, isStale };
 }
 
@@ -105,7 +105,7 @@ export function useOwnVerdicts(): OwnVerdicts & { readonly isStale: boolean } {
  * Returns the test whose details are shown: the selected one while it is failed or waiting, or else the first failed test, or
  * else the first waiting one.
  */
-export function openTestOf({ verdicts, chosen }: Pick<OwnVerdicts, 'verdicts' | 'chosen'>): TestVerdict | null {
+export function displayedTestOf({ verdicts, chosen }: Pick<TestResultsState, 'verdicts' | 'chosen'>): TestVerdict | null {
   const picked = verdicts.get(chosen ?? '');
   if (picked !== undefined && (picked.status === 'failed' || picked.status === 'waiting')) return picked;
   const all = [...verdicts.values()];
@@ -116,116 +116,118 @@ export function openTestOf({ verdicts, chosen }: Pick<OwnVerdicts, 'verdicts' | 
  * Builds a demonstration run of five nodes with `text` as their code. In the first parts of the course only one node runs it,
  * unless `all` is true.
  */
-export async function workingRun(text: string, all = false): Promise<StageRun> {
-  const { open } = deskStore.getState();
-  const place = coursePlaceOf(open?.place);
+export async function buildDemoRun(text: string, all = false): Promise<PreviewRun> {
+  const { open } = editorStore.getState();
+  const place = findCourseExercise(open?.place);
   const step = place?.is === 'step' ? place.step : null;
   const isOne = step !== null && usesMixedCluster(step.part) && !all;
   const { cluster } = await loadWords('write');
-  const code = { text, ...(isOne && { nodes: [YOURS] }) };
-  return clusterAtWork(
-    isOne ? cluster.one(YOURS) : cluster.all,
+  const code = { text, ...(isOne && { nodes: [STUDENT_NODE] }) };
+  return createDemoCluster(
+    isOne ? cluster.one(STUDENT_NODE) : cluster.all,
     code,
-    step?.leads === true ? YOURS : 'S1',
-    stageAt(open?.place) === 'snapshots',
+    step?.leads === true ? STUDENT_NODE : 'S1',
+    coursePartOfExercise(open?.place) === 'snapshots',
   );
 }
 
-async function runOfTest(verdict: TestVerdict | null): Promise<StageRun | null> {
+async function runOfTest(verdict: TestVerdict | null): Promise<PreviewRun | null> {
   if (verdict === null || verdict.finding === null) return null;
   const { run, event } = verdict.finding;
   return { title: (await loadWords('ownTests')).titleOf(verdict), run, event };
 }
 
 /** Verdicts arrive one at a time, and are batched for this long before the rail re-renders. */
-const DRAWN_MS = 60;
+const RENDER_BATCH_MS = 60;
 
-class TestFollower {
+class LiveTestRunner {
   readonly #page: Page;
-  #work = new AbortController();
+  #job = new AbortController();
   /** The latest grading request, as JSON. The next field is the source for which the stage was last updated. */
-  #asked = '';
-  #staged = '';
+  #lastRequest = '';
+  #stagedSource = '';
 
   constructor(page: Page) {
     this.#page = page;
-    const look = (): void => this.#look();
-    writingStore.subscribe(look);
-    keptTestStore.subscribe(look);
-    deskStore.subscribe((now, before) => (now.open !== before.open || now.rail !== before.rail || now.whole !== before.whole) && look());
+    const update = (): void => this.#update();
+    editorSyncStore.subscribe(update);
+    regressionTestStore.subscribe(update);
+    editorStore.subscribe(
+      (now, before) => (now.open !== before.open || now.rail !== before.rail || now.lastValidSource !== before.lastValidSource) && update(),
+    );
     page.first.store.subscribe((now, before) => {
-      if (now.setup !== before.setup) look();
-      if (now.title !== before.title || now.frame.eventCount !== before.frame.eventCount) this.#mark();
+      if (now.setup !== before.setup) update();
+      if (now.title !== before.title || now.frame.eventCount !== before.frame.eventCount) this.#markFailingLine();
     });
-    deskStore.subscribe((now, before) => now.text !== before.text && this.#mark());
-    look();
+    editorStore.subscribe((now, before) => now.text !== before.text && this.#markFailingLine());
+    update();
   }
 
   /** Selects a test in the rail and shows its run on the stage. */
-  async choose(key: string): Promise<void> {
+  async selectTest(key: string): Promise<void> {
     verdictStore.setState({ chosen: key });
-    const run = await runOfTest(openTestOf(verdictStore.getState()));
-    if (run !== null) await this.#show(() => showRun(this.#page, run));
+    const run = await runOfTest(displayedTestOf(verdictStore.getState()));
+    if (run !== null) await this.#show(() => showPreviewRun(this.#page, run));
   }
 
   async play(): Promise<void> {
-    const run = await runOfTest(openTestOf(verdictStore.getState()));
-    if (run !== null) await this.#show(() => playRun(this.#page, run));
+    const run = await runOfTest(displayedTestOf(verdictStore.getState()));
+    if (run !== null) await this.#show(() => playPreviewRun(this.#page, run));
   }
 
   /** Replaces the test's run on the stage with a demonstration cluster. */
-  async work(all: boolean): Promise<void> {
-    const { whole, open } = deskStore.getState();
-    const run = await workingRun(whole ?? open?.start ?? '', all);
-    await this.#show(async () => (await showRun(this.#page, run)) && this.#page.play());
+  async showDemoRun(all: boolean): Promise<void> {
+    const { lastValidSource, open } = editorStore.getState();
+    const run = await buildDemoRun(lastValidSource ?? open?.start ?? '', all);
+    await this.#show(async () => (await showPreviewRun(this.#page, run)) && this.#page.play());
   }
 
   #show(show: () => Promise<unknown>): Promise<void> {
     // Mark the tested source as run. Otherwise, if the user has edited it since, the editor would treat the run as someone else's code.
-    deskStore.getState().open?.kept.runs(verdictStore.getState().text ?? '');
-    return whileBusy(this.#page.store, show).then(() => this.#mark());
+    editorStore.getState().open?.kept.markAsRun(verdictStore.getState().text ?? '');
+    return whileBusy(this.#page.store, show).then(() => this.#markFailingLine());
   }
 
   #request(): GradeRequest | null {
-    const { open, rail } = deskStore.getState();
-    const { checked } = writingStore.getState();
+    const { open, rail } = editorStore.getState();
+    const { checked } = editorSyncStore.getState();
     const { code } = this.#page.first.store.getState().setup.cluster;
     if (open === null || code === undefined || code.rule !== undefined || checked?.runs !== true || !isCodeTrusted(checked.text))
       return null;
-    const stage = stageAt(open.place);
-    const isOne = coursePlaceOf(open.place) !== null && usesMixedCluster(stage);
+    const stage = coursePartOfExercise(open.place);
+    const isOne = findCourseExercise(open.place) !== null && usesMixedCluster(stage);
     return {
-      code: { text: checked.text, ...(isOne && { nodes: [YOURS] }) },
+      code: { text: checked.text, ...(isOne && { nodes: [STUDENT_NODE] }) },
       ...(stage !== 'holdOut' && { stages: [stage] }),
-      kept: keptTestStore.getState()[open.name] ?? [],
+      kept: regressionTestStore.getState()[open.name] ?? [],
       // The long tests take seconds of CPU time, so run them only when their results are visible.
       quick: open.place === undefined && rail !== 'tests',
     };
   }
 
-  #look(): void {
-    const name = deskStore.getState().open?.name ?? null;
+  #update(): void {
+    const name = editorStore.getState().open?.name ?? null;
     if (verdictStore.getState().of !== name) {
-      this.#work.abort();
-      this.#asked = '';
-      this.#staged = deskStore.getState().text;
-      verdictStore.setState({ ...nothing, of: name });
-      setFailedTest(null);
-      this.#mark();
+      this.#job.abort();
+      this.#lastRequest = '';
+      this.#stagedSource = editorStore.getState().text;
+      verdictStore.setState({ ...initialState, of: name });
+      setPlayFailedTest(null);
+      this.#markFailingLine();
     }
     const request = this.#request();
     const asked = JSON.stringify(request);
-    const knowsMore = request?.quick === true && this.#asked === JSON.stringify({ ...request, quick: false });
-    if (request !== null && asked !== this.#asked && !knowsMore) {
-      this.#asked = asked;
-      void whileBusy(this.#page.store, () => this.#judge(request));
-    } else void this.#stage();
+    const alreadyRanAll = request?.quick === true && this.#lastRequest === JSON.stringify({ ...request, quick: false });
+    if (request !== null && asked !== this.#lastRequest && !alreadyRanAll) {
+      this.#lastRequest = asked;
+      void whileBusy(this.#page.store, () => this.#grade(request));
+    } else void this.#updateStage();
   }
 
-  async #judge(request: GradeRequest): Promise<void> {
-    this.#work.abort();
-    this.#work = new AbortController();
-    const { signal } = this.#work;
+  async #grade(request: GradeRequest): Promise<void> {
+    this.#job.abort();
+    this.#job = new AbortController();
+    const { signal } = this.#job;
     const { text } = request.code;
     const known = verdictStore.getState();
     const verdicts = new Map(text === known.text ? known.verdicts : []);
@@ -237,64 +239,66 @@ class TestFollower {
       if (!signal.aborted) verdictStore.setState({ text, verdicts: new Map(verdicts), result: null });
     };
     const onProgress = (verdict: TestVerdict): void => {
-      verdicts.set(keyOfTest(verdict), verdict);
+      verdicts.set(testKeyOf(verdict), verdict);
       // The short tests finish almost at once, so keep the previous verdicts on screen until a long test reports.
-      if (longRunningTests.includes(verdict.test)) timer ??= setTimeout(draw, DRAWN_MS);
+      if (longRunningTests.includes(verdict.test)) timer ??= setTimeout(draw, RENDER_BATCH_MS);
     };
     const end = await startJob('judge', request, { signal, onProgress });
     if (timer !== null) clearTimeout(timer);
-    const { open } = deskStore.getState();
+    const { open } = editorStore.getState();
     if (end.is === 'cancelled' || signal.aborted || open === null) return;
     const summary = end.is === 'done' ? end.result : null;
     const all = summary?.verdicts ?? [];
-    const result: CodeTestResult = end.is === 'done' ? summarizeTestVerdicts(stageAt(open.place), text, all) : { kind: 'stuck' };
-    verdictStore.setState({ text, verdicts: new Map(all.map((verdict) => [keyOfTest(verdict), verdict])), result, summary });
-    setFailedTest(result.kind === 'notYet' ? () => void this.play() : null);
-    const place = coursePlaceOf(open.place);
+    const result: CodeTestResult =
+      end.is === 'done' ? summarizeTestVerdicts(coursePartOfExercise(open.place), text, all) : { kind: 'stuck' };
+    verdictStore.setState({ text, verdicts: new Map(all.map((verdict) => [testKeyOf(verdict), verdict])), result, summary });
+    setPlayFailedTest(result.kind === 'notYet' ? () => void this.play() : null);
+    const place = findCourseExercise(open.place);
     if (result.kind === 'passed' && place?.is === 'step')
-      keepPlace(place.id, { done: true, written: extractLearnerDeclarations(place.step, open.start, text) });
-    await this.#stage();
-    this.#mark();
+      saveExerciseProgress(place.id, { done: true, written: extractLearnerDeclarations(place.step, open.start, text) });
+    await this.#updateStage();
+    this.#markFailingLine();
   }
 
   /**
    * After the source has changed, shows the failing test's run, or a demonstration cluster if no test fails. Does nothing if the
    * user has chosen a run.
    */
-  async #stage(): Promise<void> {
+  async #updateStage(): Promise<void> {
     const state = verdictStore.getState();
     // Wait until the editor has rerun the current run with the new source.
-    const { whole } = deskStore.getState();
-    if (state.result === null || whole === null || whole === this.#staged || whole !== state.text) return;
-    this.#staged = whole;
-    if (!isStageFree(this.#page)) return;
-    const run = await runOfTest(openTestOf(state));
+    const { lastValidSource } = editorStore.getState();
+    if (state.result === null || lastValidSource === null || lastValidSource === this.#stagedSource || lastValidSource !== state.text)
+      return;
+    this.#stagedSource = lastValidSource;
+    if (!isPreviewUntouched(this.#page)) return;
+    const run = await runOfTest(displayedTestOf(state));
     const { cluster } = await loadWords('write');
     if (verdictStore.getState().of !== state.of) return;
-    const isAtWork = [cluster.all, cluster.one(YOURS)].includes(this.#page.toSavedRun()?.title ?? '');
-    if (run !== null && !isOnStage(this.#page, run)) await this.#show(() => showRun(this.#page, run));
-    else if (run === null && !isAtWork) await this.work(false);
+    const isAtWork = [cluster.all, cluster.one(STUDENT_NODE)].includes(this.#page.toSavedRun()?.title ?? '');
+    if (run !== null && !isPreviewShown(this.#page, run)) await this.#show(() => showPreviewRun(this.#page, run));
+    else if (run === null && !isAtWork) await this.showDemoRun(false);
   }
 
   /** Marks the suspect line in red while the stage is at the event where the displayed test failed. */
-  #mark(): void {
+  #markFailingLine(): void {
     const state = verdictStore.getState();
-    const finding = openTestOf(state)?.finding;
+    const finding = displayedTestOf(state)?.finding;
     const { frame, story } = this.#page.first.store.getState();
     const isThere = story?.passing === true && story.end.event === finding?.event && frame.eventCount === finding.event;
-    const { text, open } = deskStore.getState();
+    const { text, open } = editorStore.getState();
     const isStart = open?.place !== undefined && text === open.start;
     const line = isThere && state.text === text && !isStart ? finding.line : null;
-    if (line === (deskStore.getState().marks.get('tests')?.lines[0]?.line ?? null)) return;
-    markLines('tests', line === null ? null : { lines: [{ line, tone: 'blamed' }] });
+    if (line === (editorStore.getState().marks.get('tests')?.lines[0]?.line ?? null)) return;
+    setEditorMarks('tests', line === null ? null : { lines: [{ line, tone: 'blamed' }] });
   }
 }
 
-const followers = new WeakMap<Page, TestFollower>();
+const runners = new WeakMap<Page, LiveTestRunner>();
 
 /** Returns the page's test runner. The first call starts it, and from then on the editor's source is graded whenever it changes. */
-export function followTests(page: Page): TestFollower {
-  const follower = followers.get(page) ?? new TestFollower(page);
-  followers.set(page, follower);
-  return follower;
+export function getTestRunner(page: Page): LiveTestRunner {
+  const runner = runners.get(page) ?? new LiveTestRunner(page);
+  runners.set(page, runner);
+  return runner;
 }

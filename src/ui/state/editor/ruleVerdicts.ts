@@ -6,16 +6,16 @@ import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
-import { deskStore, setFailedTest } from './desk.ts';
-import { type AboutText, useIsStale } from './staleness.ts';
+import { editorStore, setPlayFailedTest } from './desk.ts';
+import { type ResultForSource, useIsResultStale } from './staleness.ts';
 import { loadWords } from '../language.tsx';
-import { isOnStage, playRun, showRun, type StageRun } from './stageRuns.ts';
-import { coursePlaceOf, keepPlace, type RulePlace } from './writePlaces.ts';
+import { isPreviewShown, playPreviewRun, showPreviewRun, type PreviewRun } from './stageRuns.ts';
+import { findCourseExercise, saveExerciseProgress, type RuleExerciseRef } from './writePlaces.ts';
 
 /** The delay after a keystroke: longer than the gap between two keys, and shorter than the pause between two words. */
-const REST_MS = 140;
+const DEBOUNCE_MS = 140;
 
-interface RuleState extends AboutText {
+interface RuleState extends ResultForSource {
   /** The id of the exercise that the other fields refer to. */
   readonly place: string | null;
   /** The latest verdict, or null if there is none yet. `stuck` means that the code didn't return and was terminated. */
@@ -24,49 +24,49 @@ interface RuleState extends AboutText {
   readonly scene: RuleExampleRun | null;
 }
 
-const nothing: RuleState = { place: null, verdict: null, text: null, scene: null };
-const ruleStore = createStore<RuleState>(() => nothing);
+const initialState: RuleState = { place: null, verdict: null, text: null, scene: null };
+const ruleStore = createStore<RuleState>(() => initialState);
 
-class RuleFollower {
+class LiveRuleGrader {
   readonly #page: Page;
-  #work = new AbortController();
+  #job = new AbortController();
 
   constructor(page: Page) {
     this.#page = page;
-    deskStore.subscribe((now, before) => {
+    editorStore.subscribe((now, before) => {
       if (now.open?.place !== before.open?.place) {
         // Browser navigation has changed the exercise. Opening one explicitly calls `begin` instead.
-        void this.#take(REST_MS);
-      } else if (now.text !== before.text) void this.#take(REST_MS);
+        void this.#scheduleGrading(DEBOUNCE_MS);
+      } else if (now.text !== before.text) void this.#scheduleGrading(DEBOUNCE_MS);
     });
-    void this.#take(REST_MS);
+    void this.#scheduleGrading(DEBOUNCE_MS);
   }
 
   /** Grades the open exercise from scratch. Resolves as soon as its first run is on the stage, or to false if none could be shown. */
   begin(): Promise<boolean> {
-    ruleStore.setState(nothing);
-    return this.#take(0, true);
+    ruleStore.setState(initialState);
+    return this.#scheduleGrading(0, true);
   }
 
   /** Plays the run on the stage up to the event that shows the failure. */
   async play(): Promise<void> {
     const { scene } = ruleStore.getState();
-    if (scene !== null) await playRun(this.#page, await stageRunOf(scene));
+    if (scene !== null) await playPreviewRun(this.#page, await stageRunOf(scene));
   }
 
-  #take(afterMs: number, opens = false): Promise<boolean> {
-    this.#work.abort();
-    this.#work = new AbortController();
-    const { signal } = this.#work;
-    const { open, text } = deskStore.getState();
-    const place = coursePlaceOf(open?.place);
+  #scheduleGrading(afterMs: number, opens = false): Promise<boolean> {
+    this.#job.abort();
+    this.#job = new AbortController();
+    const { signal } = this.#job;
+    const { open, text } = editorStore.getState();
+    const place = findCourseExercise(open?.place);
     if (open === null || place?.is !== 'rule') return Promise.resolve(false);
     return whileBusy(this.#page.store, async () => {
       await new Promise((resolve) => setTimeout(resolve, afterMs));
       const isHere = opens || this.#page.first.store.getState().setup.cluster.code?.rule === place.exercise.rule;
       if (signal.aborted || !isHere) return false;
-      if (ruleStore.getState().place !== place.id) ruleStore.setState({ ...nothing, place: place.id });
-      const isShown = await this.#judge(place, text, signal);
+      if (ruleStore.getState().place !== place.id) ruleStore.setState({ ...initialState, place: place.id });
+      const isShown = await this.#grade(place, text, signal);
       if (isShown || signal.aborted || ruleStore.getState().scene !== null) return isShown;
       // The saved source is half-written, so show the run for the exercise's initial source.
       const end = await startJob('rule', { rule: place.exercise.rule, text: open.start, shown: null }, { signal });
@@ -75,22 +75,22 @@ class RuleFollower {
   }
 
   /** Grades `text` and resolves after the first verdict. Fuzzing continues afterwards and may update it. */
-  #judge(place: RulePlace, text: string, signal: AbortSignal): Promise<boolean> {
+  #grade(place: RuleExerciseRef, text: string, signal: AbortSignal): Promise<boolean> {
     return new Promise((resolve) => {
       let shown: string | null | undefined;
-      const hear = (verdict: NonNullable<RuleState['verdict']>): void => {
+      const onVerdict = (verdict: NonNullable<RuleState['verdict']>): void => {
         ruleStore.setState({ verdict, text });
-        if (verdict.is === 'right') keepPlace(place.id, { done: true });
-        setFailedTest(verdict.is === 'wrong' ? () => void this.play() : null);
+        if (verdict.is === 'right') saveExerciseProgress(place.id, { done: true });
+        setPlayFailedTest(verdict.is === 'wrong' ? () => void this.play() : null);
         if (!('scene' in verdict)) return resolve(false);
         if (verdict.scene.name !== shown) resolve(whileBusy(this.#page.store, () => this.#show(verdict.scene, signal)));
         shown = verdict.scene.name;
       };
       trustCode(text);
-      if (!isCodeTrusted(text)) return hear({ is: 'stuck' });
+      if (!isCodeTrusted(text)) return onVerdict({ is: 'stuck' });
       const request = { rule: place.exercise.rule, text, shown: ruleStore.getState().scene?.name ?? null };
-      void startJob('rule', request, { signal, onProgress: hear }).then((end) =>
-        end.is === 'cancelled' || signal.aborted ? resolve(false) : hear(end.is === 'done' ? end.result : { is: 'stuck' }),
+      void startJob('rule', request, { signal, onProgress: onVerdict }).then((end) =>
+        end.is === 'cancelled' || signal.aborted ? resolve(false) : onVerdict(end.is === 'done' ? end.result : { is: 'stuck' }),
       );
     });
   }
@@ -98,27 +98,27 @@ class RuleFollower {
   async #show(scene: RuleExampleRun, signal: AbortSignal): Promise<boolean> {
     const run = await stageRunOf(scene);
     if (signal.aborted) return false;
-    deskStore.getState().open?.kept.runs(scene.run.cluster.code?.text ?? '');
+    editorStore.getState().open?.kept.markAsRun(scene.run.cluster.code?.text ?? '');
     ruleStore.setState({ scene });
-    return isOnStage(this.#page, run) || showRun(this.#page, run);
+    return isPreviewShown(this.#page, run) || showPreviewRun(this.#page, run);
   }
 }
 
-async function stageRunOf({ run, event, events }: RuleExampleRun): Promise<StageRun> {
+async function stageRunOf({ run, event, events }: RuleExampleRun): Promise<PreviewRun> {
   return { title: (await loadWords('write')).list.oneRule, run, event, events };
 }
 
-const followers = new WeakMap<Page, RuleFollower>();
+const graders = new WeakMap<Page, LiveRuleGrader>();
 
 /** Returns the page's rule grader. The first call starts it, and from then on the rule in the editor is graded whenever it changes. */
-export function followRule(page: Page): RuleFollower {
-  const follower = followers.get(page) ?? new RuleFollower(page);
-  followers.set(page, follower);
-  return follower;
+export function getRuleGrader(page: Page): LiveRuleGrader {
+  const grader = graders.get(page) ?? new LiveRuleGrader(page);
+  graders.set(page, grader);
+  return grader;
 }
 
 /** Returns the verdict and run for the exercise `place`, and whether the source has changed since. */
 export function useRuleVerdict(place: string): RuleState & { readonly isStale: boolean } {
-  const state = useStore(ruleStore, (known) => (known.place === place ? known : nothing));
-  return { ...state, isStale: useIsStale(state) };
+  const state = useStore(ruleStore, (known) => (known.place === place ? known : initialState));
+  return { ...state, isStale: useIsResultStale(state) };
 }

@@ -12,7 +12,7 @@ import type { EventId } from '../../../trace/names.ts';
 import { type ClusterCode, type Run, RUN_VERSION } from '../../../trace/run.ts';
 import { loadWords } from '../language.tsx';
 
-export interface StageRun {
+export interface PreviewRun {
   readonly title: string;
   readonly run: Run;
   /** The event at which the run opens, and at which playback stops. */
@@ -22,12 +22,12 @@ export interface StageRun {
 }
 
 /** Returns true for the run of a spec test, in which no timers fire and only messages take time, 10 ms each. */
-const isHops = ({ cluster, network }: Run): boolean =>
+const isSpecTestRun = ({ cluster, network }: Run): boolean =>
   cluster.code?.rule === undefined && network.mode === 'timed' && network.latencyMs.every((ms) => ms === 10);
-const HOPS_SPEED = 1 / 100;
+const SPEC_TEST_SPEED = 1 / 100;
 
 /** The title of the latest preview, and the number of commands that it had when it opened. */
-let shown: { readonly title: string; readonly commands: number } | null = null;
+let lastPreview: { readonly title: string; readonly commands: number } | null = null;
 
 /** The runs that `showPreviewRun` has requested and that haven't opened yet. */
 const opening = new Set<Promise<unknown>>();
@@ -36,7 +36,7 @@ const opening = new Set<Promise<unknown>>();
  * Resolves once all requested previews have opened. Await it before opening another document: a run that opens loads its own
  * source into the editor, so a preview of the previous document would switch the editor back.
  */
-export async function pendingRunsOpened(): Promise<void> {
+export async function waitForPendingPreviews(): Promise<void> {
   while (opening.size > 0) await Promise.allSettled(opening);
 }
 
@@ -45,17 +45,17 @@ export async function pendingRunsOpened(): Promise<void> {
  * notice.
  * @param isOwn false if the code is someone else's and needs the user's consent to run
  */
-export async function showRun(page: Page, { title, run, event, events = event }: StageRun, isOwn = true): Promise<boolean> {
+export async function showPreviewRun(page: Page, { title, run, event, events = event }: PreviewRun, isOwn = true): Promise<boolean> {
   const { version: _version, commands: all, ...setup } = run;
   const commands = all.filter(({ afterEvents }) => afterEvents < events);
   if (isOwn && setup.cluster.code !== undefined) trustCode(setup.cluster.code.text);
   const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: 0, endEvents: events, commands };
-  const story = { ...emptyStory(title, { event, time: 0 }, isHops(run) ? HOPS_SPEED : null), passing: true as const };
+  const story = { ...emptyStory(title, { event, time: 0 }, isSpecTestRun(run) ? SPEC_TEST_SPEED : null), passing: true as const };
   const opened = page.openSavedRun({ setup, title, story, branches: [branch], branch: 0, time: 0, events: event });
   opening.add(opened);
   const failure = await opened.finally(() => opening.delete(opened));
   if (failure === null) {
-    shown = { title, commands: commands.length };
+    lastPreview = { title, commands: commands.length };
     // The event's time is known only after the run has been simulated, and playback stops at the story's end, so set the end now.
     page.first.store.setState(({ frame }) => ({ story: { ...story, end: { event, time: frame.time } } }));
   } else if (isOwn) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
@@ -63,14 +63,19 @@ export async function showRun(page: Page, { title, run, event, events = event }:
 }
 
 /** Returns true if the stage still shows the latest preview and the user hasn't acted in it. */
-export function isStageFree(page: Page): boolean {
+export function isPreviewUntouched(page: Page): boolean {
   const run = page.toSavedRun();
   const [branch, another] = run?.branches ?? [];
-  return shown !== null && run?.title === shown.title && another === undefined && (branch?.commands.length ?? 0) <= shown.commands;
+  return (
+    lastPreview !== null &&
+    run?.title === lastPreview.title &&
+    another === undefined &&
+    (branch?.commands.length ?? 0) <= lastPreview.commands
+  );
 }
 
 /** Returns true if the stage shows exactly this run, at this event. */
-export function isOnStage(page: Page, { title, run, event }: StageRun): boolean {
+export function isPreviewShown(page: Page, { title, run, event }: PreviewRun): boolean {
   const now = page.toSavedRun();
   const given = run.commands.filter(({ afterEvents }) => afterEvents < event);
   const has = now?.branches[0]?.commands.filter(({ afterEvents }) => afterEvents < event);
@@ -78,19 +83,19 @@ export function isOnStage(page: Page, { title, run, event }: StageRun): boolean 
 }
 
 /** How much of a preview is played before its event: this many events, or this many virtual ms in a spec test. */
-const WATCHED = { events: 60, hopsMs: 80 };
+const LEAD_IN = { events: 60, specTestMs: 80 };
 
-export async function playRun(page: Page, run: StageRun): Promise<void> {
-  if (!(await showRun(page, run))) return;
+export async function playPreviewRun(page: Page, run: PreviewRun): Promise<void> {
+  if (!(await showPreviewRun(page, run))) return;
   const { time } = page.first.store.getState().frame;
-  if (!isHops(run.run)) page.first.seekEvent(Math.max(0, run.event - WATCHED.events));
-  else if (time > WATCHED.hopsMs) page.seekTime(time - WATCHED.hopsMs);
+  if (!isSpecTestRun(run.run)) page.first.seekEvent(Math.max(0, run.event - LEAD_IN.events));
+  else if (time > LEAD_IN.specTestMs) page.seekTime(time - LEAD_IN.specTestMs);
   else page.seekStart();
   page.play();
 }
 
 /** Builds a run of five nodes with a client that keeps writing. The node `first` starts an election before the others. */
-export function clusterAtWork(title: string, code: ClusterCode, first: string, takesSnapshots: boolean): StageRun {
+export function createDemoCluster(title: string, code: ClusterCode, first: string, takesSnapshots: boolean): PreviewRun {
   const given: RunCommand[] = [
     { type: 'startClient', client: 'C1', settings: defaultClient },
     { type: 'campaign', node: first },

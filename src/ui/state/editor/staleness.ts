@@ -2,13 +2,13 @@
  * Detects verdicts that are out of date. Each verdict is stored with the source that it was computed for. It therefore becomes
  * stale with the first keystroke, before any new job has started, and a late result for an older source is stale on arrival.
  */
-import { useDesk } from './desk.ts';
+import { useEditorState } from './desk.ts';
 
-export interface AboutText {
+export interface ResultForSource {
   /** The source that was graded, or null if there is no verdict about the editor's code. */
   readonly text: string | null;
 }
 
-export function useIsStale({ text }: AboutText): boolean {
-  return useDesk((desk) => text !== null && desk.open !== null && text !== desk.text);
+export function useIsResultStale({ text }: ResultForSource): boolean {
+  return useEditorState((desk) => text !== null && desk.open !== null && text !== desk.text);
 }

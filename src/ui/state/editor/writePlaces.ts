@@ -7,37 +7,37 @@ import { findCourseStep, courseSteps, type KnownCourseStep } from '../../../grad
 import type { DeclarationsByName, LearnerCodeByStep } from '../../../grader/course/stepTexts.ts';
 import { type ExerciseRuleName, findRuleExercise, type RuleExercise, ruleExercises } from '../../../grader/rules/ruleExercises.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
-import { type Entries, fieldsIn, SharedEntries } from '../shared.ts';
+import { type EntriesByKey, asRecord, PersistentMap } from '../shared.ts';
 
-export interface RulePlace {
+export interface RuleExerciseRef {
   readonly is: 'rule';
   readonly id: string;
   readonly exercise: RuleExercise<ExerciseRuleName>;
 }
 
-export type CoursePlace = RulePlace | { readonly is: 'step'; readonly id: string; readonly step: KnownCourseStep };
+export type CourseExercise = RuleExerciseRef | { readonly is: 'step'; readonly id: string; readonly step: KnownCourseStep };
 
-const RULE = 'rule/';
+const RULE_ID_PREFIX = 'rule/';
 
-export const rulePlaces: readonly string[] = ruleExercises.map(({ rule }) => RULE + rule);
+export const ruleExerciseIds: readonly string[] = ruleExercises.map(({ rule }) => RULE_ID_PREFIX + rule);
 /** All exercise ids in course order: first the rules, then the steps. */
-const allPlaces: readonly string[] = [...rulePlaces, ...courseSteps.map(({ id }) => id)];
+const exerciseIds: readonly string[] = [...ruleExerciseIds, ...courseSteps.map(({ id }) => id)];
 
 /** Returns the exercise with this id, or null if the course has none. */
-export function coursePlaceOf(id: string | undefined): CoursePlace | null {
+export function findCourseExercise(id: string | undefined): CourseExercise | null {
   if (id === undefined) return null;
-  const exercise = id.startsWith(RULE) ? findRuleExercise(id.slice(RULE.length)) : null;
+  const exercise = id.startsWith(RULE_ID_PREFIX) ? findRuleExercise(id.slice(RULE_ID_PREFIX.length)) : null;
   if (exercise !== null) return { is: 'rule', id, exercise };
   const step = findCourseStep(id);
   return step === null ? null : { is: 'step', id, step };
 }
 
 /** Returns the id of the next (1) or previous (−1) exercise, or null at either end of the course. */
-export function placeBeside(id: string, by: 1 | -1): string | null {
-  return allPlaces[allPlaces.indexOf(id) + by] ?? null;
+export function adjacentExerciseId(id: string, by: 1 | -1): string | null {
+  return exerciseIds[exerciseIds.indexOf(id) + by] ?? null;
 }
 
-export interface PlaceProgress {
+export interface ExerciseProgress {
   /** True if the exercise has ever been passed. */
   readonly done: boolean;
   /** The number of hints that the user has revealed. */
@@ -52,37 +52,40 @@ export interface PlaceProgress {
   readonly written?: DeclarationsByName;
 }
 
-function isPlaceProgress(value: unknown): value is PlaceProgress {
-  const { done, hints, at, start = '', written = {} } = fieldsIn(value);
+function isExerciseProgress(value: unknown): value is ExerciseProgress {
+  const { done, hints, at, start = '', written = {} } = asRecord(value);
   const isText = (each: unknown): boolean => typeof each === 'string';
-  const hasTexts = isText(start) && written === fieldsIn(written) && Object.values(fieldsIn(written)).every(isText);
+  const hasTexts = isText(start) && written === asRecord(written) && Object.values(asRecord(written)).every(isText);
   return typeof done === 'boolean' && Number.isInteger(hints) && typeof at === 'number' && hasTexts;
 }
 
-const places = new SharedEntries<PlaceProgress>(deviceStorage('write'), isPlaceProgress);
+const savedProgress = new PersistentMap<ExerciseProgress>(deviceStorage('write'), isExerciseProgress);
 
-export function useWriteProgress(): Entries<PlaceProgress> {
-  return useStore(places.store);
+export function useExerciseProgress(): EntriesByKey<ExerciseProgress> {
+  return useStore(savedProgress.store);
 }
 
-export function progressAt(id: string): PlaceProgress | undefined {
-  return places.store.getState()[id];
+export function exerciseProgressOf(id: string): ExerciseProgress | undefined {
+  return savedProgress.store.getState()[id];
 }
 
-export function keepPlace(id: string, change: Partial<PlaceProgress>): void {
-  places.put(id, (before = { done: false, hints: 0, at: 0 }) => ({ ...before, ...change }));
+export function saveExerciseProgress(id: string, change: Partial<ExerciseProgress>): void {
+  savedProgress.put(id, (before = { done: false, hints: 0, at: 0 }) => ({ ...before, ...change }));
 }
 
-export function writtenSteps(): LearnerCodeByStep {
-  return Object.fromEntries(courseSteps.map(({ id }) => [id, progressAt(id)?.written]));
+export function savedStepSolutions(): LearnerCodeByStep {
+  return Object.fromEntries(courseSteps.map(({ id }) => [id, exerciseProgressOf(id)?.written]));
 }
 
 /** Resets the completion marks and hints of all exercises. The user's code is kept. */
-export function clearWriteProgress(): void {
-  for (const id of Object.keys(places.store.getState())) keepPlace(id, { done: false, hints: 0, at: 0 });
+export function clearExerciseProgress(): void {
+  for (const id of Object.keys(savedProgress.store.getState())) saveExerciseProgress(id, { done: false, hints: 0, at: 0 });
 }
 
 /** Returns the first of `ids` that hasn't been passed, or the first of all if every one has. */
-export function nextOpen(ids: readonly string[], progress: Entries<PlaceProgress> = places.store.getState()): string {
+export function firstUnsolvedExercise(
+  ids: readonly string[],
+  progress: EntriesByKey<ExerciseProgress> = savedProgress.store.getState(),
+): string {
   return ids.find((id) => progress[id]?.done !== true) ?? ids[0] ?? '';
 }

@@ -20,29 +20,29 @@ import { startJob } from '../../../session/sandbox/jobs.ts';
 import { changedLineRange, type Diagnostic } from '../../../trace/code.ts';
 import type { EventId } from '../../../trace/names.ts';
 import { addressBar } from '../address/runHistory.ts';
-import { fieldsIn } from '../shared.ts';
-import { deskAddress, deskStore, openText, showRail, type TextToOpen } from './desk.ts';
-import { keptText, MY_RAFT } from './keptTexts.ts';
+import { asRecord } from '../shared.ts';
+import { editorUrlHash, editorStore, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './desk.ts';
+import { getSavedSource, MY_RAFT_DOCUMENT } from './keptTexts.ts';
 
 /** The delay after the last keystroke. Checking the source and rerunning take the rest of half a second. */
-const REST_MS = 350;
+const DEBOUNCE_MS = 350;
 
 /**
  * The delay after typing `node.`, while the user reads the completions. Together with the next line that is valid JavaScript, and
  * it would stop a node.
  */
-const CHOOSING_MS = 3000;
+const COMPLETION_DEBOUNCE_MS = 3000;
 
-function restAfter(before: string, text: string): number {
+function debounceFor(before: string, text: string): number {
   const [line = 1] = changedLineRange(before, text);
-  return text.split('\n', line).at(-1)?.endsWith('node.') === true ? CHOOSING_MS : REST_MS;
+  return text.split('\n', line).at(-1)?.endsWith('node.') === true ? COMPLETION_DEBOUNCE_MS : DEBOUNCE_MS;
 }
 
-export const myRaft: TextToOpen = { name: MY_RAFT, start: WHOLE_RAFT };
+export const myRaftDocument: EditorDocumentSpec = { name: MY_RAFT_DOCUMENT, start: WHOLE_RAFT };
 /** The name of the document for source that came with a run and isn't the user's. */
-export const GUEST = 'guest';
+export const GUEST_DOCUMENT = 'guest';
 
-export interface CheckedText {
+export interface CheckedSource {
   readonly text: string;
   /** False if the source can't be loaded, in which case the nodes keep their current code. */
   readonly runs: boolean;
@@ -51,26 +51,26 @@ export interface CheckedText {
   readonly stuck?: true;
 }
 
-interface WritingState {
+interface EditorSyncState {
   /** The result of the latest check. Null if the open document hasn't been checked yet. */
-  readonly checked: CheckedText | null;
+  readonly checked: CheckedSource | null;
   /** True while a change is being checked or applied to the run. */
   readonly busy: boolean;
   /** The run's source before the last change, for as long as that change can still be applied "from now on" instead. */
-  readonly before: string | null;
+  readonly previousSource: string | null;
   /** The event that the run was at after its latest rerun. */
-  readonly remadeAt: EventId | null;
+  readonly rerunAtEvent: EventId | null;
 }
 
-const nothing: WritingState = { checked: null, busy: false, before: null, remadeAt: null };
-export const writingStore = createStore<WritingState>(() => nothing);
+const initialState: EditorSyncState = { checked: null, busy: false, previousSource: null, rerunAtEvent: null };
+export const editorSyncStore = createStore<EditorSyncState>(() => initialState);
 
-export function useWriting<T>(selector: (state: WritingState) => T): T {
-  return useStore(writingStore, selector);
+export function useEditorSyncState<T>(selector: (state: EditorSyncState) => T): T {
+  return useStore(editorSyncStore, selector);
 }
 
 /** Returns the `code` commands of the current branch, which replace the nodes' source during the run, in order. */
-export function laterTexts(
+export function codeChangesInRun(
   page: Page,
 ): { readonly text: string; readonly nodes: readonly NodeId[] | undefined; readonly after: EventId }[] {
   const run = page.toSavedRun();
@@ -81,151 +81,164 @@ export function laterTexts(
 }
 
 /** Returns the source that `node` was running at `event`. Without those arguments, returns the latest source given to any node. */
-export function textOfRun(page: Page, node: NodeId | null = null, event: EventId = Infinity): string | undefined {
-  const given = laterTexts(page).findLast(({ nodes, after }) => after < event && (node === null || nodes?.includes(node) !== false));
+export function runningSourceOf(page: Page, node: NodeId | null = null, event: EventId = Infinity): string | undefined {
+  const given = codeChangesInRun(page).findLast(({ nodes, after }) => after < event && (node === null || nodes?.includes(node) !== false));
   return given?.text ?? page.first.store.getState().setup.cluster.code?.text;
 }
 
 /** Saves the open document and rail for this tab, so that a reload restores them. */
-const remembered = tabOnlyStorage('desk');
+const editorStorage = tabOnlyStorage('desk');
 
-function lastDesk(): { readonly text: TextToOpen; readonly rail: string | null } | null {
+function loadLastDocument(): { readonly text: EditorDocumentSpec; readonly rail: string | null } | null {
   try {
-    const { text, rail } = fieldsIn(JSON.parse(remembered.read() ?? 'null'));
-    const { name, start } = fieldsIn(text);
+    const { text, rail } = asRecord(JSON.parse(editorStorage.read() ?? 'null'));
+    const { name, start } = asRecord(text);
     if (typeof name !== 'string' || typeof start !== 'string') return null;
-    return { text: name === MY_RAFT ? myRaft : (text as TextToOpen), rail: typeof rail === 'string' ? rail : null };
+    return {
+      text: name === MY_RAFT_DOCUMENT ? myRaftDocument : (text as EditorDocumentSpec),
+      rail: typeof rail === 'string' ? rail : null,
+    };
   } catch {
     return null;
   }
 }
 
-class Writing {
+class EditorSync {
   readonly #page: Page;
   /** Cancels the work on the previous source. */
-  #work = new AbortController();
+  #job = new AbortController();
   /** The documents that have been open in this page, newest first. Back may return to a run of any of them. */
-  #desks = [lastDesk()].filter((desk) => desk !== null);
+  #recentDocuments = [loadLastDocument()].filter((entry) => entry !== null);
 
   constructor(page: Page) {
     this.#page = page;
-    page.watchRuns({ beforeSwitch: () => this.#work.abort(), opened: () => this.#adopt() });
-    deskStore.subscribe((now, before) => {
+    page.watchRuns({ beforeSwitch: () => this.#job.abort(), opened: () => this.#adopt() });
+    editorStore.subscribe((now, before) => {
       if (now.open !== before.open || now.rail !== before.rail) this.#remember();
       if (now.open?.kept !== before.open?.kept) {
-        writingStore.setState(nothing);
-        this.#take(0, false);
-      } else if (now.text !== before.text) this.#take(restAfter(before.text, now.text), true);
+        editorSyncStore.setState(initialState);
+        this.#scheduleCheck(0, false);
+      } else if (now.text !== before.text) this.#scheduleCheck(debounceFor(before.text, now.text), true);
     });
     this.#remember();
     this.#adopt();
   }
 
   /** Reruns with the editor's source at once, without the usual delay. */
-  runText(): void {
-    this.#take(0, true);
+  rerunNow(): void {
+    this.#scheduleCheck(0, true);
   }
 
   /**
    * Applies the last change only from the current moment, to `nodes` or by default to all nodes with user code. The earlier part
    * of the run gets its old source back.
    */
-  async fromNowOn(nodes?: readonly NodeId[]): Promise<void> {
-    const { before } = writingStore.getState();
-    const { whole } = deskStore.getState();
+  async applyFromNowOn(nodes?: readonly NodeId[]): Promise<void> {
+    const { previousSource } = editorSyncStore.getState();
+    const { lastValidSource } = editorStore.getState();
     const { code } = this.#page.first.store.getState().setup.cluster;
-    if (before === null || whole === null || code === undefined) return;
-    writingStore.setState({ busy: true });
-    const { signal } = this.#work;
+    if (previousSource === null || lastValidSource === null || code === undefined) return;
+    editorSyncStore.setState({ busy: true });
+    const { signal } = this.#job;
     await whileBusy(this.#page.store, async () => {
-      if (code.text !== before && (await (await this.#page.code()).remake({ ...code, text: before })) !== 'done') return;
+      if (code.text !== previousSource && (await (await this.#page.code()).remake({ ...code, text: previousSource })) !== 'done') return;
       const to = nodes ?? code.nodes;
-      await this.#page.first.command({ type: 'code', text: whole, lines: changedLineRange(before, whole), ...(to && { nodes: to }) });
-      if (nodes === undefined) writingStore.setState({ before: null });
-    }).finally(() => this.#rest(signal));
+      await this.#page.first.command({
+        type: 'code',
+        text: lastValidSource,
+        lines: changedLineRange(previousSource, lastValidSource),
+        ...(to && { nodes: to }),
+      });
+      if (nodes === undefined) editorSyncStore.setState({ previousSource: null });
+    }).finally(() => this.#finish(signal));
   }
 
   #remember(): void {
-    const { open, rail } = deskStore.getState();
+    const { open, rail } = editorStore.getState();
     if (open === null) return;
     const { kept: _kept, ...text } = open;
-    this.#desks = [{ text, rail }, ...this.#desks.filter((desk) => desk.text.name !== text.name)];
-    remembered.write(JSON.stringify({ text, rail }));
+    this.#recentDocuments = [{ text, rail }, ...this.#recentDocuments.filter((entry) => entry.text.name !== text.name)];
+    editorStorage.write(JSON.stringify({ text, rail }));
   }
 
   /** Opens the document that a newly opened run's source belongs to: one of the user's, or else the guest document. */
   #adopt(): void {
-    const text = textOfRun(this.#page);
-    writingStore.setState({ before: null, remadeAt: null });
+    const text = runningSourceOf(this.#page);
+    editorSyncStore.setState({ previousSource: null, rerunAtEvent: null });
     if (text === undefined) return;
-    const known = [...this.#desks, { text: myRaft, rail: null }].filter(({ text: { name, start } }) => keptText(name, start).knows(text));
-    const desk = known.find((each) => each.text.name !== GUEST) ?? known[0];
-    if (desk === undefined) {
-      keptText(GUEST, text).replace(text, 'link');
-      openText({ name: GUEST, start: text });
-      showRail(null);
-    } else if (desk.text.name !== deskStore.getState().open?.name) {
-      openText(desk.text);
-      showRail(desk.rail);
+    const known = [...this.#recentDocuments, { text: myRaftDocument, rail: null }].filter(({ text: { name, start } }) =>
+      getSavedSource(name, start).isKnownSource(text),
+    );
+    const entry = known.find((each) => each.text.name !== GUEST_DOCUMENT) ?? known[0];
+    if (entry === undefined) {
+      getSavedSource(GUEST_DOCUMENT, text).replace(text, 'link');
+      openEditorDocument({ name: GUEST_DOCUMENT, start: text });
+      showEditorRail(null);
+    } else if (entry.text.name !== editorStore.getState().open?.name) {
+      openEditorDocument(entry.text);
+      showEditorRail(entry.rail);
     }
-    deskStore.getState().open?.kept.runs(text);
-    this.#take(0, false);
+    editorStore.getState().open?.kept.markAsRun(text);
+    this.#scheduleCheck(0, false);
   }
 
-  #take(afterMs: number, remakes: boolean): void {
-    this.#work.abort();
-    this.#work = new AbortController();
-    const { signal } = this.#work;
+  #scheduleCheck(afterMs: number, remakes: boolean): void {
+    this.#job.abort();
+    this.#job = new AbortController();
+    const { signal } = this.#job;
     const rest = new Promise((resolve) => setTimeout(resolve, afterMs));
-    writingStore.setState({ busy: true });
+    editorSyncStore.setState({ busy: true });
     void whileBusy(this.#page.store, () => rest.then(() => (signal.aborted ? undefined : this.#check(remakes, signal)))).finally(() =>
-      this.#rest(signal),
+      this.#finish(signal),
     );
   }
 
   /** Clears `busy`, unless a newer change is already being handled. */
-  #rest(work: AbortSignal): void {
-    if (work === this.#work.signal) writingStore.setState({ busy: false });
+  #finish(work: AbortSignal): void {
+    if (work === this.#job.signal) editorSyncStore.setState({ busy: false });
   }
 
   async #check(remakes: boolean, signal: AbortSignal): Promise<void> {
-    const { open, text } = deskStore.getState();
+    const { open, text } = editorStore.getState();
     const { code } = this.#page.first.store.getState().setup.cluster;
     if (open === null || code === undefined) return;
-    const known = writingStore.getState().checked;
-    const checked = known?.text === text && known.stuck === undefined ? known : await check(text, code.rule, signal);
+    const known = editorSyncStore.getState().checked;
+    const checked = known?.text === text && known.stuck === undefined ? known : await checkInSandbox(text, code.rule, signal);
     if (signal.aborted) return;
-    writingStore.setState({ checked });
+    editorSyncStore.setState({ checked });
     if (!checked.runs) return;
-    const had = textOfRun(this.#page);
+    const had = runningSourceOf(this.#page);
     const before = open.kept.beforeLastChange();
     if (remakes && open.remakes !== false && (had !== text || code.text !== text)) {
       const end = await (await this.#page.code()).remake({ ...code, text });
-      if (end === 'stopped' && !signal.aborted) writingStore.setState({ checked: { ...checked, runs: false, stuck: true } });
+      if (end === 'stopped' && !signal.aborted) editorSyncStore.setState({ checked: { ...checked, runs: false, stuck: true } });
       if (end !== 'done') return;
       const remadeAt = this.#page.first.store.getState().frame.eventCount;
-      writingStore.setState({ before: before?.ran === true && code.rule === undefined ? before.text : null, remadeAt });
+      editorSyncStore.setState({
+        previousSource: before?.ran === true && code.rule === undefined ? before.text : null,
+        rerunAtEvent: remadeAt,
+      });
       // A link in the address bar no longer describes this run.
-      addressBar.rename(deskAddress() ?? '');
+      addressBar.replaceHash(editorUrlHash() ?? '');
     }
-    open.kept.runs(text);
-    if (!signal.aborted) deskStore.setState({ whole: text });
+    open.kept.markAsRun(text);
+    if (!signal.aborted) editorStore.setState({ lastValidSource: text });
   }
 }
 
 /** Checks whether `text` loads, and returns its diagnostics. Loading runs its top-level code, so this happens in the sandbox. */
-export async function check(text: string, rule: string | undefined, signal?: AbortSignal): Promise<CheckedText> {
+export async function checkInSandbox(text: string, rule: string | undefined, signal?: AbortSignal): Promise<CheckedSource> {
   await openTabs.ready;
   trustCode(text);
   const end = isCodeTrusted(text) ? await startJob('checkCode', { text, rule }, signal && { signal }) : null;
   return end?.is === 'done' ? { text, ...end.result } : { text, runs: false, slips: [], stuck: true };
 }
 
-const writings = new WeakMap<Page, Writing>();
+const syncs = new WeakMap<Page, EditorSync>();
 
 /** Returns the page's `EditorSync`. The first call starts it, and from then on edits are applied to the page's run. */
-export function writingOf(page: Page): Writing {
-  const writing = writings.get(page) ?? new Writing(page);
-  writings.set(page, writing);
-  return writing;
+export function getEditorSync(page: Page): EditorSync {
+  const sync = syncs.get(page) ?? new EditorSync(page);
+  syncs.set(page, sync);
+  return sync;
 }

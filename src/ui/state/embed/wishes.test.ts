@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { embedLines, usualWishes, wishesIn } from './wishes.ts';
+import { buildEmbedSnippet, defaultEmbedOptions, parseEmbedOptions } from './wishes.ts';
 
 it('an address says what is shown, and how', () => {
-  expect(wishesIn('?embed=1')).toEqual({ wishes: usualWishes, defect: null });
-  expect(wishesIn('?embed=1&show=timeline,stage&theme=dark&autoplay=1')).toEqual({
-    wishes: { panels: ['stage', 'timeline'], theme: 'dark', autoplay: true },
-    defect: null,
+  expect(parseEmbedOptions('?embed=1')).toEqual({ options: defaultEmbedOptions, error: null });
+  expect(parseEmbedOptions('?embed=1&show=timeline,stage&theme=dark&autoplay=1')).toEqual({
+    options: { panels: ['stage', 'timeline'], theme: 'dark', autoplay: true },
+    error: null,
   });
 });
 
@@ -13,11 +13,11 @@ it.each([
   ['?show=stage,log', 'show: expected one of "stage", "logs" or "timeline", found "log" (did you mean "logs"?)'],
   ['?theme=black', 'theme: expected one of "light" or "dark", found "black"'],
 ])('%s is answered in a sentence, and the usual is shown', (search, defect) => {
-  expect(wishesIn(search)).toEqual({ wishes: usualWishes, defect });
+  expect(parseEmbedOptions(search)).toEqual({ options: defaultEmbedOptions, error: defect });
 });
 
 it('the lines to paste lead to the run, and a name is text in them', () => {
-  const lines = embedLines('https://example.org/raft/?x#scenario=figure-7&at=c', ['stage'], 'A "run" <script>');
+  const lines = buildEmbedSnippet('https://example.org/raft/?x#scenario=figure-7&at=c', ['stage'], 'A "run" <script>');
   expect(lines).toBe(
     '<iframe src="https://example.org/raft/?embed=1&amp;show=stage#scenario=figure-7&amp;at=c"\n' +
       '  width="720" height="420" loading="lazy" title="A &quot;run&quot; &lt;script>"></iframe>',

@@ -5,7 +5,7 @@ import type { ThemeChoice } from '../../../session/contract/pageState.ts';
 export const embedPanels = ['stage', 'logs', 'timeline'] as const;
 export type EmbedPanel = (typeof embedPanels)[number];
 
-export interface Wishes {
+export interface EmbedOptions {
   /** The panels to show: at least one, in the order of `embedPanels`. */
   readonly panels: readonly EmbedPanel[];
   /** `system` follows the colour scheme of the host page. */
@@ -13,30 +13,30 @@ export interface Wishes {
   readonly autoplay: boolean;
 }
 
-export const usualWishes: Wishes = { panels: ['stage', 'logs'], theme: 'system', autoplay: false };
+export const defaultEmbedOptions: EmbedOptions = { panels: ['stage', 'logs'], theme: 'system', autoplay: false };
 
 /** Parses a query string. If any parameter is invalid, returns the default options and an error message. */
-export function wishesIn(search: string): { readonly wishes: Wishes; readonly defect: string | null } {
-  const said = new URLSearchParams(search);
+export function parseEmbedOptions(search: string): { readonly options: EmbedOptions; readonly error: string | null } {
+  const params = new URLSearchParams(search);
   const word = <W extends string>(key: string, words: readonly W[]): W | null => {
-    const value = said.get(key);
+    const value = params.get(key);
     return value === null ? null : readEnum({ path: key, value }, words);
   };
   try {
-    const shown = said
+    const shown = params
       .get('show')
       ?.split(',')
       .map((value) => readEnum({ path: 'show', value }, embedPanels));
     return {
-      wishes: {
-        panels: shown === undefined ? usualWishes.panels : embedPanels.filter((panel) => shown.includes(panel)),
-        theme: word('theme', ['light', 'dark']) ?? usualWishes.theme,
+      options: {
+        panels: shown === undefined ? defaultEmbedOptions.panels : embedPanels.filter((panel) => shown.includes(panel)),
+        theme: word('theme', ['light', 'dark']) ?? defaultEmbedOptions.theme,
         autoplay: word('autoplay', ['0', '1']) === '1',
       },
-      defect: null,
+      error: null,
     };
   } catch (error) {
-    if (error instanceof ScenarioError) return { wishes: usualWishes, defect: error.message };
+    if (error instanceof ScenarioError) return { options: defaultEmbedOptions, error: error.message };
     throw error;
   }
 }
@@ -45,14 +45,14 @@ export function wishesIn(search: string): { readonly wishes: Wishes; readonly de
 const HEIGHT = { alone: 420, timeline: 200 } as const;
 
 /** Returns the HTML of an iframe that embeds `link` with the given panels. `title` is its accessible name. */
-export function embedLines(link: string, panels: readonly EmbedPanel[], title: string): string {
+export function buildEmbedSnippet(link: string, panels: readonly EmbedPanel[], title: string): string {
   const { origin, pathname, hash } = new URL(link);
-  const show = panels.join() === usualWishes.panels.join() ? '' : `&show=${panels.join()}`;
+  const show = panels.join() === defaultEmbedOptions.panels.join() ? '' : `&show=${panels.join()}`;
   const height = panels.includes('timeline') && panels.length > 1 ? HEIGHT.alone + HEIGHT.timeline : HEIGHT.alone;
-  return `<iframe src="${inQuotes(`${origin}${pathname}?embed=1${show}${hash}`)}"\n  width="720" height="${height}" loading="lazy" title="${inQuotes(title)}"></iframe>`;
+  return `<iframe src="${escapeAttribute(`${origin}${pathname}?embed=1${show}${hash}`)}"\n  width="720" height="${height}" loading="lazy" title="${escapeAttribute(title)}"></iframe>`;
 }
 
 /** Escapes untrusted text, such as a run's name, for a double-quoted HTML attribute. */
-function inQuotes(text: string): string {
+function escapeAttribute(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 }

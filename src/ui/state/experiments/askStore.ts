@@ -33,7 +33,7 @@ import { whileBusy } from '../../../session/page/busy.ts';
 import { addressBar } from '../address/runHistory.ts';
 import { loadWords } from '../language.tsx';
 import { timelineStore } from '../timelineStore.ts';
-import { showOverRun, uiStore } from '../uiStore.ts';
+import { showOverlayPage, uiStore } from '../uiStore.ts';
 
 export interface ExperimentState {
   readonly input: ExperimentInput;
@@ -122,7 +122,7 @@ export function markFieldInvalid(name: ExperimentSettingName): () => void {
 
 function activate(page: Page): void {
   const { input, count } = experimentStore.getState();
-  addressBar.rename(experimentHash(input));
+  addressBar.replaceHash(experimentHash(input));
   if (count === 'waiting') resumeTrials();
   if (input.trial !== null) void showTrial(page, input.trial, false);
   else if (count !== 'waiting') showExampleTrial();
@@ -187,7 +187,7 @@ function showExampleTrial(): void {
 export function selectTrial(page: Page, { column, number }: TrialId, autoplay: boolean): Promise<void> {
   const input = { ...experimentStore.getState().input, trial: { column, number } };
   experimentStore.setState({ input });
-  addressBar.rename(experimentHash(input));
+  addressBar.replaceHash(experimentHash(input));
   return showTrial(page, input.trial, autoplay);
 }
 
@@ -208,7 +208,7 @@ function showTrial(page: Page, trialId: TrialId, autoplay: boolean): Promise<voi
     if (played === null || !isWanted()) return;
     const title = words.runTitle(plan, trialId);
     const story = { ...emptyStory(title, { event: played.endEvents, time: played.endTime }, null), passing: true as const };
-    uiStore.setState({ inSight: true });
+    uiStore.setState({ showsRunBeside: true });
     timelineStore.setState({ stretch: timelineRangeOf(played) });
     pendingOpens += 1;
     const isOpen = await openRun(page, { ...toSavedRun(played, title), story });
@@ -268,8 +268,8 @@ export function attachExperimentPage(page: Page): () => void {
   // If any other run is opened, leave the experiments page so that the user sees that run.
   const stop = page.first.store.subscribe((now, before) => {
     if (now.setup === before.setup || pendingOpens > 0) return;
-    uiStore.setState({ inSight: false });
-    showOverRun(null);
+    uiStore.setState({ showsRunBeside: false });
+    showOverlayPage(null);
   });
   return () => {
     stop();
@@ -279,7 +279,7 @@ export function attachExperimentPage(page: Page): () => void {
     if (experimentStore.getState().count === 'counting') publishTrials('waiting');
     experimentStore.setState({ played: null });
     timelineStore.setState({ stretch: null });
-    uiStore.setState({ inSight: false });
+    uiStore.setState({ showsRunBeside: false });
   };
 }
 
@@ -302,13 +302,13 @@ async function startFromHash(page: Page, hash: string): Promise<boolean> {
  */
 export async function openExperimentHash(page: Page, hash: string): Promise<boolean> {
   if (!(await startFromHash(page, hash))) return false;
-  showOverRun('numbers');
+  showOverlayPage('numbers');
   return page.toSavedRun() !== null;
 }
 
 function showExperiment(input: ExperimentInput): void {
   startExperiment(input);
-  showOverRun('numbers');
+  showOverlayPage('numbers');
 }
 
 export async function openExperimentFromLogs(report: LeaderReport): Promise<void> {

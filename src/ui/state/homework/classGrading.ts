@@ -6,10 +6,10 @@ import { gradeAnswer } from '../../../session/homework/codeGrading.ts';
 import { saveGrades, withGradingConditions } from '../../../session/homework/savedGrades.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { startSandboxThread } from '../../../session/sandbox/sandboxThread.ts';
-import { answersStore, savedAnswers } from './openHomework.ts';
+import { pastedAnswersStore, codeAnswersStorage } from './openHomework.ts';
 
 /** `isSaved` is true if the browser has stored the answers and all grades so far. */
-export const savingStore = createStore(() => ({ isSaved: true }));
+export const gradesSavedStore = createStore(() => ({ isSaved: true }));
 
 let running = new AbortController();
 
@@ -18,40 +18,40 @@ export function stopGrading(): void {
 }
 
 /** Grades the answers that haven't been run under `terms` yet, or regrades the row `only`. Cancels any grading in progress. */
-export async function gradeAnswers(given: CodeAnswerBatch, terms: GradingConditions, only?: CodeAnswerRow): Promise<void> {
+export async function gradeCodeAnswers(given: CodeAnswerBatch, terms: GradingConditions, only?: CodeAnswerRow): Promise<void> {
   running.abort();
   const { signal } = (running = new AbortController());
   let batch = withGradingConditions(given, terms);
   const open = batch.rows.filter((row) =>
     only === undefined ? row.verdict.kind === 'notRun' : row.row === only.row && row.link === only.link,
   );
-  const hasText = savedAnswers.text.write(answersStore.getState().text);
+  const hasText = codeAnswersStorage.text.write(pastedAnswersStore.getState().text);
   const save = (next: CodeAnswerRow | null): void =>
-    savingStore.setState({ isSaved: saveGrades(savedAnswers.grades, batch, next) && hasText });
+    gradesSavedStore.setState({ isSaved: saveGrades(codeAnswersStorage.grades, batch, next) && hasText });
   // If the page is closed normally, record that no answer is running, so that it isn't mistaken for a crash.
   const leave = (): void => save(null);
   addEventListener('pagehide', leave);
-  answersStore.setState({ codeBatch: batch });
+  pastedAnswersStore.setState({ codeBatch: batch });
   for (const [done, row] of open.entries()) {
     const code = row.answer?.code ?? '';
-    answersStore.setState({ progress: { done, of: open.length } });
+    pastedAnswersStore.setState({ progress: { done, of: open.length } });
     save(row);
     // The consent to grade this code also covers "Open code".
     trustCode(code);
     const verdict = await gradeAnswer(batch.task, code, { start: startSandboxThread, seed: terms.seed, signal });
-    if (verdict === null || answersStore.getState().codeBatch !== batch) break;
+    if (verdict === null || pastedAnswersStore.getState().codeBatch !== batch) break;
     batch = { ...batch, rows: batch.rows.map((each) => (each === row ? { ...row, verdict } : each)) };
-    answersStore.setState({ codeBatch: batch });
+    pastedAnswersStore.setState({ codeBatch: batch });
   }
   removeEventListener('pagehide', leave);
   if (running.signal !== signal) return;
   save(null);
-  answersStore.setState({ progress: null });
+  pastedAnswersStore.setState({ progress: null });
 }
 
 /** Returns to the empty form, and deletes the class's answers and grades from this device. */
-export function forgetAnswers(): void {
-  savedAnswers.text.write('');
-  savedAnswers.grades.write('');
-  answersStore.setState({ codeBatch: null });
+export function clearSavedAnswers(): void {
+  codeAnswersStorage.text.write('');
+  codeAnswersStorage.grades.write('');
+  pastedAnswersStore.setState({ codeBatch: null });
 }

@@ -28,25 +28,25 @@ import { LinkError } from '../../../session/links/linkContents.ts';
 import { nodeIdsAfterCommands } from '../../../session/links/version1.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { HomeworkWords } from '../../../i18n/catalogue.ts';
-import { linkOf } from '../address/shareable.ts';
+import { linkContentsOf } from '../address/shareable.ts';
 import { loadWords } from '../language.tsx';
 
 /**
  * Opens a homework link, given from its `#` on. Returns whether that succeeded; if not, a notice explains why and the current run
  * stays open.
  */
-export async function openHomework(page: Page, hash: string): Promise<boolean> {
+export async function openHomeworkLink(page: Page, hash: string): Promise<boolean> {
   const kind = linkKindOf(hash);
-  if (kind === 'w' || kind === 'c') return (await import('../editor/openPlace.ts')).openPlace(page, hash.slice(1));
-  return kind === 'a' ? openAnswer(page, hash) : openTask(page, hash, null);
+  if (kind === 'w' || kind === 'c') return (await import('../editor/openPlace.ts')).openExercise(page, hash.slice(1));
+  return kind === 'a' ? openHomeworkAnswer(page, hash) : openHomeworkTask(page, hash, null);
 }
 
 /** Opens a task at its start for the student `name`, which is null if they haven't entered one yet. */
-export function openTask(page: Page, link: string, name: string | null): Promise<boolean> {
+export function openHomeworkTask(page: Page, link: string, name: string | null): Promise<boolean> {
   return open(page, () => taskToSavedRun(readTaskLink(link), link, name));
 }
 
-export function openAnswer(page: Page, link: string): Promise<boolean> {
+export function openHomeworkAnswer(page: Page, link: string): Promise<boolean> {
   return open(page, () => {
     const answer = readAnswerLink(link);
     return answerToSavedRun(answer, writeTaskLink(answer.task), link);
@@ -68,16 +68,16 @@ async function open(page: Page, make: () => SavedRun | null): Promise<boolean> {
 }
 
 /** Returns the current run up to the playhead, without any undone actions. Null if no run is open yet. */
-export function runNow(page: Page): HomeworkRun | null {
+export function currentHomeworkRun(page: Page): HomeworkRun | null {
   if (page.toSavedRun() === null) return null;
   return truncateRunAtCursor(
-    linkOf(page, { branches: false, moment: true, view: false }),
+    linkContentsOf(page, { branches: false, moment: true, view: false }),
     page.first.store.getState().frame.moment.commands,
   );
 }
 
 /** Returns this page's URL with its hash replaced. */
-export function withHash(hash: string): string {
+export function pageUrlWithHash(hash: string): string {
   const [base = ''] = location.href.split('#');
   return base + hash;
 }
@@ -97,16 +97,16 @@ export interface PastedAnswers {
 }
 
 /** Grading yields to the browser after this many real ms. */
-const TURN_MS = 30;
+const TIME_SLICE_MS = 30;
 
-export const answersStore = createStore<PastedAnswers>(() => ({ text: '', batch: null, codeBatch: null, tookMs: 0, progress: null }));
+export const pastedAnswersStore = createStore<PastedAnswers>(() => ({ text: '', batch: null, codeBatch: null, tookMs: 0, progress: null }));
 
-export function useAnswers(): PastedAnswers {
-  return useStore(answersStore);
+export function usePastedAnswers(): PastedAnswers {
+  return useStore(pastedAnswersStore);
 }
 
 /** Storage for a class's code answers and their grades so far (see classGrading.ts). */
-export const savedAnswers = { text: deviceStorage('codeAnswers'), grades: deviceStorage('codeGrades') };
+export const codeAnswersStorage = { text: deviceStorage('codeAnswers'), grades: deviceStorage('codeGrades') };
 
 async function readCodeAnswers(text: string): Promise<CodeAnswerBatch | null> {
   const [{ parseCodeBatch: codeBatchOf }, { withSavedGrades }] = await Promise.all([
@@ -114,36 +114,36 @@ async function readCodeAnswers(text: string): Promise<CodeAnswerBatch | null> {
     import('../../../session/homework/savedGrades.ts'),
   ]);
   const batch = codeBatchOf(text, null);
-  return batch && withSavedGrades(savedAnswers.grades, batch);
+  return batch && withSavedGrades(codeAnswersStorage.grades, batch);
 }
 
 /** Restores the code answers and grades last saved on this device, unless something has been pasted. It runs no code. */
-export async function restoreAnswers(): Promise<void> {
-  const text = savedAnswers.text.read() ?? '';
-  const codeBatch = text === '' || answersStore.getState().text !== '' ? null : await readCodeAnswers(text);
-  if (codeBatch !== null && answersStore.getState().text === '') answersStore.setState({ text, codeBatch });
+export async function restoreSavedAnswers(): Promise<void> {
+  const text = codeAnswersStorage.text.read() ?? '';
+  const codeBatch = text === '' || pastedAnswersStore.getState().text !== '' ? null : await readCodeAnswers(text);
+  if (codeBatch !== null && pastedAnswersStore.getState().text === '') pastedAnswersStore.setState({ text, codeBatch });
 }
 
 /**
  * Grades the pasted answers against `task`, or against the task found in the text if `task` is null. Code answers are only listed
  * here; `gradeCodeAnswers` runs them.
  */
-export async function judgeText(text: string, task: HomeworkTask | null): Promise<void> {
+export async function gradePastedAnswers(text: string, task: HomeworkTask | null): Promise<void> {
   const codeBatch = /v\d+\.[wc]\./.test(text) ? await readCodeAnswers(text) : null;
-  answersStore.setState({ text, batch: null, codeBatch });
+  pastedAnswersStore.setState({ text, batch: null, codeBatch });
   if (codeBatch !== null) return;
   const began = performance.now();
-  const pieces = gradeBatch(text, task);
+  const grading = gradeBatch(text, task);
   let turn = began;
-  answersStore.setState({ progress: { done: 0, of: 0 } });
+  pastedAnswersStore.setState({ progress: { done: 0, of: 0 } });
   for (;;) {
-    const next = pieces.next();
+    const next = grading.next();
     if (next.done === true) {
-      answersStore.setState({ batch: next.value, tookMs: performance.now() - began, progress: null });
+      pastedAnswersStore.setState({ batch: next.value, tookMs: performance.now() - began, progress: null });
       return;
     }
-    if (performance.now() - turn < TURN_MS) continue;
-    answersStore.setState({ progress: next.value });
+    if (performance.now() - turn < TIME_SLICE_MS) continue;
+    pastedAnswersStore.setState({ progress: next.value });
     await new Promise((resolve) => setTimeout(resolve));
     turn = performance.now();
   }
@@ -164,11 +164,11 @@ export interface TaskDraft {
 
 const store = createStore<{ readonly draft: TaskDraft | null }>(() => ({ draft: null }));
 
-export function useDraft(): TaskDraft | null {
+export function useTaskDraft(): TaskDraft | null {
   return useStore(store, ({ draft }) => draft);
 }
 
-export function changeDraft(change: Partial<TaskDraft>): void {
+export function updateTaskDraft(change: Partial<TaskDraft>): void {
   store.setState(({ draft }) => ({ draft: draft === null ? null : { ...draft, ...change } }));
 }
 
@@ -176,16 +176,16 @@ export function changeDraft(change: Partial<TaskDraft>): void {
  * Starts a draft from the current run: from its task if it has one, or else from its current moment. An existing draft with a
  * title or goals is kept, unless `another` asks for a blank one.
  */
-export function beginDraft(page: Page, another = false): void {
+export function startTaskDraft(page: Page, another = false): void {
   const { draft } = store.getState();
-  const start = runNow(page);
+  const start = currentHomeworkRun(page);
   const isWritten = draft !== null && (draft.title !== '' || draft.goals.length > 0);
   if (start === null || (isWritten && !another)) return;
   const mark = page.first.store.getState().story?.task;
-  store.setState({ draft: mark === undefined || another ? { ...nothing, start } : draftOf(readTaskLink(mark.link)) });
+  store.setState({ draft: mark === undefined || another ? { ...emptyDraft, start } : draftOf(readTaskLink(mark.link)) });
 }
 
-const nothing: Omit<TaskDraft, 'start'> = {
+const emptyDraft: Omit<TaskDraft, 'start'> = {
   title: '',
   text: '',
   allowed: studentActionKinds,
@@ -200,23 +200,23 @@ function draftOf({ most, ...task }: HomeworkTask): TaskDraft {
 }
 
 /** The reason why a draft isn't a valid task yet. */
-export type Lacking = keyof HomeworkWords['form']['needs'];
+export type TaskDraftProblem = keyof HomeworkWords['form']['needs'];
 
-export interface CheckedTask {
+export interface TaskDraftValidation {
   /** The finished task, or null if the draft has a `problem`. */
   readonly task: HomeworkTask | null;
-  readonly lacks: Lacking | null;
+  readonly problem: TaskDraftProblem | null;
   /** True if the task's starting state can also be reached with other seeds, so that each student can get their own. */
   readonly hasSeeds: boolean;
 }
 
 /** Validates a draft, and returns either the task or its first problem. */
-export function checkDraft({ actions, seconds, ...draft }: TaskDraft): CheckedTask {
-  const limits = { actions: limitOf(actions), ms: limitOf(seconds) };
+export function validateTaskDraft({ actions, seconds, ...draft }: TaskDraft): TaskDraftValidation {
+  const limits = { actions: parseLimit(actions), ms: parseLimit(seconds) };
   const { begins, hasSeeds } = startOf(draft.start);
   const most = { actions: limits.actions ?? null, ms: limits.ms ? limits.ms * 1000 : null };
   const task: HomeworkTask = { ...draft, title: draft.title.trim(), text: draft.text.trim(), most, ownSeeds: draft.ownSeeds && hasSeeds };
-  const lacks = ((): Lacking | null => {
+  const problem = ((): TaskDraftProblem | null => {
     if (begins === null) return 'long';
     if (task.title === '') return 'title';
     if (task.goals.length === 0) return 'goal';
@@ -225,7 +225,7 @@ export function checkDraft({ actions, seconds, ...draft }: TaskDraft): CheckedTa
     if (task.goals.some((goal) => 'node' in goal && !ids.includes(goal.node))) return 'node';
     return holdsAtStart(task) ? 'done' : null;
   })();
-  return { task: lacks === null ? task : null, lacks, hasSeeds };
+  return { task: problem === null ? task : null, problem, hasSeeds };
 }
 
 interface Start {
@@ -235,7 +235,7 @@ interface Start {
 
 // Cache the expensive checks, because the start and the goals don't change while the teacher types.
 const starts = new WeakMap<HomeworkRun, Start>();
-const held = new WeakMap<readonly TaskGoal[], { readonly start: HomeworkRun; readonly holds: boolean }>();
+const goalsMetCache = new WeakMap<readonly TaskGoal[], { readonly start: HomeworkRun; readonly holds: boolean }>();
 
 function startOf(start: HomeworkRun): Start {
   let known = starts.get(start);
@@ -250,16 +250,16 @@ function startOf(start: HomeworkRun): Start {
 
 function holdsAtStart(task: HomeworkTask): boolean {
   const { start, goals } = task;
-  let known = held.get(goals);
+  let known = goalsMetCache.get(goals);
   if (known?.start !== start) {
     known = { start, holds: gradeRunAnswer({ task: { ...task, ownSeeds: false }, name: '', run: start }).kind === 'passed' };
-    held.set(goals, known);
+    goalsMetCache.set(goals, known);
   }
   return known.holds;
 }
 
 /** Parses a limit. Returns null for an empty field, and undefined for an invalid value. */
-function limitOf(text: string): number | null | undefined {
+function parseLimit(text: string): number | null | undefined {
   if (text.trim() === '') return null;
   const number = Number(text);
   return number > 0 && number <= 1_000_000 ? number : undefined;

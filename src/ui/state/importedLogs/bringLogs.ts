@@ -13,49 +13,56 @@ import { type LogFormatChoice, type LogImportRequest, importLogsInWorker } from 
 import { deviceStorage, tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { chooseFiles } from '../files.ts';
 import { loadWords } from '../language.tsx';
-import { openDialog, showOverRun, uiStore } from '../uiStore.ts';
-import { foreignStore, type Intake, type LogTab, openRead, selectLine, showTabOfLogs } from './foreignStore.ts';
+import { openDialog, showOverlayPage, uiStore } from '../uiStore.ts';
+import {
+  importedLogsStore,
+  type LogImportState,
+  type ImportedLogsTab,
+  openParsedLogs,
+  selectLogLine,
+  selectLogsTab,
+} from './foreignStore.ts';
 
 // Open logs are compressed into the tab's storage so that they survive a reload, because a page can't read a dropped file a
 // second time. They are discarded with the tab.
 
 /** Logs larger than this aren't even compressed for saving. */
-const SIZE_MOST = 100_000_000;
+const MAX_SAVED_BYTES = 100_000_000;
 /** Maximum size after compression. Browsers give a site about five million characters of storage. */
-const ROOM = 3_500_000;
+const MAX_COMPRESSED_BYTES = 3_500_000;
 
 const storage = tabOnlyStorage('logs');
 const placeStorage = tabOnlyStorage('logs-place');
 
 /** The saved logs. The same tab writes and reads them, so they aren't validated. */
-interface KeptLogs extends Omit<LogImportRequest, 'files'> {
+interface SavedLogs extends Omit<LogImportRequest, 'files'> {
   /** `text` is the file, gzipped and base64url-encoded, or null if it didn't fit. */
   readonly files: readonly { readonly name: string; readonly text: string | null }[];
 }
 
-interface KeptPlace extends LineRef {
-  readonly tab?: LogTab;
+interface SavedPosition extends LineRef {
+  readonly tab?: ImportedLogsTab;
 }
 
-export function hasKeptLogs(): boolean {
+export function hasSavedLogs(): boolean {
   return storage.read() !== null;
 }
 
-let turns = 0;
+let saveCount = 0;
 
-async function keepLogs(wanted: LogImportRequest): Promise<void> {
-  const turn = (turns += 1);
+async function saveLogs(wanted: LogImportRequest): Promise<void> {
+  const saveId = (saveCount += 1);
   const write = (texts: readonly string[] | null): boolean => {
     const files = wanted.files.map(({ name }, i) => ({ name, text: texts?.[i] ?? null }));
-    return storage.write(JSON.stringify({ files, choices: wanted.choices, range: wanted.range } satisfies KeptLogs));
+    return storage.write(JSON.stringify({ files, choices: wanted.choices, range: wanted.range } satisfies SavedLogs));
   };
   // Save only the names first. They are all that remains if compression doesn't finish or the files are too large.
   write(null);
-  const texts = await squeezed(wanted.files);
-  if (texts !== null && turn === turns && !write(texts)) write(null);
+  const texts = await compressFiles(wanted.files);
+  if (texts !== null && saveId === saveCount && !write(texts)) write(null);
 }
 
-function keepPlace(place: KeptPlace): void {
+function savePosition(place: SavedPosition): void {
   placeStorage.write(JSON.stringify(place));
 }
 
@@ -63,14 +70,14 @@ function keepPlace(place: KeptPlace): void {
  * Loads the logs that this tab had open. Returns only the file names if the contents were too large to save, and null if nothing
  * was saved.
  */
-async function keptLogs(): Promise<{ readonly wanted: LogImportRequest; readonly place: KeptPlace } | readonly string[] | null> {
+async function loadSavedLogs(): Promise<{ readonly wanted: LogImportRequest; readonly place: SavedPosition } | readonly string[] | null> {
   try {
-    const { files, choices, range } = JSON.parse(storage.read() ?? '') as KeptLogs;
-    const place = JSON.parse(placeStorage.read() ?? '{"file":0,"line":1}') as KeptPlace;
+    const { files, choices, range } = JSON.parse(storage.read() ?? '') as SavedLogs;
+    const place = JSON.parse(placeStorage.read() ?? '{"file":0,"line":1}') as SavedPosition;
     const whole: File[] = [];
     for (const { name, text } of files) {
       if (text === null) return files.map((each) => each.name);
-      whole.push(await unsqueezed(name, text));
+      whole.push(await decompressFile(name, text));
     }
     return { wanted: { files: whole, choices, range }, place };
   } catch {
@@ -79,38 +86,39 @@ async function keptLogs(): Promise<{ readonly wanted: LogImportRequest; readonly
 }
 
 /** Compresses and encodes the files. Returns null if they are too large. */
-async function squeezed(files: readonly File[]): Promise<readonly string[] | null> {
-  if (files.reduce((sum, { size }) => sum + size, 0) > SIZE_MOST) return null;
+async function compressFiles(files: readonly File[]): Promise<readonly string[] | null> {
+  if (files.reduce((sum, { size }) => sum + size, 0) > MAX_SAVED_BYTES) return null;
   const texts: string[] = [];
-  let room = ROOM;
+  let remaining = MAX_COMPRESSED_BYTES;
   for (const file of files) {
     const bytes = new Uint8Array(await new Response(file.stream().pipeThrough(new CompressionStream('gzip'))).arrayBuffer());
-    room -= bytes.length;
-    if (room < 0) return null;
+    remaining -= bytes.length;
+    if (remaining < 0) return null;
     texts.push(toBase64Url(bytes));
   }
   return texts;
 }
 
-async function unsqueezed(name: string, text: string): Promise<File> {
+async function decompressFile(name: string, text: string): Promise<File> {
   const bytes = new Blob([(fromBase64Url(text) ?? new Uint8Array()) as Uint8Array<ArrayBuffer>]);
   return new File([await new Response(bytes.stream().pipeThrough(new DecompressionStream('gzip'))).blob()], name);
 }
 
-foreignStore.subscribe(
-  (now, before) => (now.place !== before.place || now.tab !== before.tab) && keepPlace({ ...now.place, tab: now.tab }),
+importedLogsStore.subscribe(
+  (now, before) =>
+    (now.selectedLine !== before.selectedLine || now.tab !== before.tab) && savePosition({ ...now.selectedLine, tab: now.tab }),
 );
 
 /** The progress dialog opens only if reading takes longer than this, in real ms. */
-const UNSEEN_MS = 300;
+const DIALOG_DELAY_MS = 300;
 /** The number of lines shown from a file whose format isn't recognised. */
-const SHOWN_LINES = 3;
+const PREVIEW_LINES = 3;
 
 /**
  * Starts importing the files, and shows them once they are parsed. Returns false, having done nothing, if none of them is a log
  * or an archive.
  */
-export async function bringLogs(brought: readonly File[]): Promise<boolean> {
+export async function importLogFiles(brought: readonly File[]): Promise<boolean> {
   const unpacked = await unpackArchives(brought.map((file) => ({ name: file.name, blob: file })));
   const from = commonFolder(unpacked.map(({ name }) => name)).length;
   const files = unpacked.map(({ name, blob }) => (blob instanceof File && from === 0 ? blob : new File([blob], name.slice(from))));
@@ -131,7 +139,7 @@ function commonFolder(paths: readonly string[]): string {
 }
 
 /** Lists the dropped files, including those inside dropped folders. Each is named by its path. */
-export async function filesIn(entries: readonly FileSystemEntry[]): Promise<File[]> {
+export async function listDroppedFiles(entries: readonly FileSystemEntry[]): Promise<File[]> {
   const files: File[] = [];
   for (const entry of entries.filter(({ name }) => !isJunkFile(name))) {
     if (entry.isFile) {
@@ -142,39 +150,39 @@ export async function filesIn(entries: readonly FileSystemEntry[]): Promise<File
     const reader = (entry as FileSystemDirectoryEntry).createReader();
     // Browsers list a folder in batches of a hundred entries.
     const more = (): Promise<FileSystemEntry[]> => new Promise((resolve, reject) => reader.readEntries(resolve, reject));
-    for (let some = await more(); some.length > 0; some = await more()) files.push(...(await filesIn(some)));
+    for (let some = await more(); some.length > 0; some = await more()) files.push(...(await listDroppedFiles(some)));
   }
   return files.toSorted((a, b) => a.name.localeCompare(b.name));
 }
 
 /** Adds dropped files and folders to the open logs. */
-export async function addDropped({ files, items }: DataTransfer): Promise<void> {
+export async function addDroppedLogFiles({ files, items }: DataTransfer): Promise<void> {
   const entries = Array.from(items).flatMap((item) => item.webkitGetAsEntry() ?? []);
-  addLogs(entries.some(({ isDirectory }) => isDirectory) ? await filesIn(entries) : [...files]);
+  addLogFiles(entries.some(({ isDirectory }) => isDirectory) ? await listDroppedFiles(entries) : [...files]);
 }
 
 /** Imports more files together with those that are already open. */
-export function addLogs(files: readonly File[]): void {
-  if (files.length > 0) void bringLogs([...(foreignStore.getState().wanted?.files ?? []), ...files]);
+export function addLogFiles(files: readonly File[]): void {
+  if (files.length > 0) void importLogFiles([...(importedLogsStore.getState().request?.files ?? []), ...files]);
 }
 
 /**
  * Reopens the logs that this tab had open before a reload. Returns whether any are open now. If they were too large to save, a
  * notice asks the user to choose them again.
  */
-export async function logsAgain(page: Page): Promise<boolean> {
-  const { logs, intake } = foreignStore.getState();
-  if (logs !== null || intake !== null) return logs !== null;
-  const kept = await keptLogs();
-  if (kept === null) return false;
-  if ('wanted' in kept) {
-    await read(kept.wanted);
-    selectLine(kept.place);
-    if (kept.place.tab !== undefined) showTabOfLogs(kept.place.tab);
-    return foreignStore.getState().logs !== null;
+export async function restoreImportedLogs(page: Page): Promise<boolean> {
+  const { logs, importState } = importedLogsStore.getState();
+  if (logs !== null || importState !== null) return logs !== null;
+  const saved = await loadSavedLogs();
+  if (saved === null) return false;
+  if ('wanted' in saved) {
+    await read(saved.wanted);
+    selectLogLine(saved.place);
+    if (saved.place.tab !== undefined) selectLogsTab(saved.place.tab);
+    return importedLogsStore.getState().logs !== null;
   }
   const { again } = await loadWords('foreign');
-  page.notify('info', again.closed(kept), { label: again.choose, run: () => chooseFiles((files) => void bringLogs(files)) });
+  page.notify('info', again.closed(saved), { label: again.choose, run: () => chooseFiles((files) => void importLogFiles(files)) });
   return false;
 }
 
@@ -195,21 +203,23 @@ async function isLog(file: File): Promise<boolean> {
 
 async function read(wanted: LogImportRequest): Promise<void> {
   const { files } = wanted;
-  foreignStore.getState().intake?.cancel();
+  importedLogsStore.getState().importState?.cancel();
   // The identity of `choices` distinguishes this import from later ones, even of the same files.
-  const isCurrent = (): boolean => foreignStore.getState().intake?.choices === wanted.choices;
-  const change = (changed: Partial<Intake>): void => {
-    const { intake } = foreignStore.getState();
-    if (intake !== null && isCurrent()) foreignStore.setState({ intake: { ...intake, ...changed } });
+  const isCurrent = (): boolean => importedLogsStore.getState().importState?.choices === wanted.choices;
+  const change = (changed: Partial<LogImportState>): void => {
+    const { importState } = importedLogsStore.getState();
+    if (importState !== null && isCurrent()) importedLogsStore.setState({ importState: { ...importState, ...changed } });
   };
   const reading = importLogsInWorker(wanted, change);
-  const timer = setTimeout(() => openDialog('reading'), UNSEEN_MS);
+  const timer = setTimeout(() => openDialog('reading'), DIALOG_DELAY_MS);
   const cancel = (): void => {
     clearTimeout(timer);
     reading.cancel();
   };
-  foreignStore.setState({ intake: { ...wanted, signs: null, done: files.map(() => 0), state: 'reading', expressing: null, cancel } });
-  const stop = (state: Intake['state']): void => {
+  importedLogsStore.setState({
+    importState: { ...wanted, signs: null, done: files.map(() => 0), state: 'reading', expressionFile: null, cancel },
+  });
+  const stop = (state: LogImportState['state']): void => {
     change({ state });
     openDialog('reading');
   };
@@ -218,10 +228,10 @@ async function read(wanted: LogImportRequest): Promise<void> {
     if (outcome.kind === 'tooMuch') stop({ tooMuch: outcome.tooMuch });
     else if (outcome.kind === 'slow') stop({ slow: outcome });
     else if (outcome.logs.trace.files.some(({ told }) => told > 0) || outcome.logs.trace.why.length > 0) {
-      openRead(outcome.logs, wanted);
-      void keepLogs(wanted);
-      if (isCurrent()) closeIntake();
-      showOverRun('foreign');
+      openParsedLogs(outcome.logs, wanted);
+      void saveLogs(wanted);
+      if (isCurrent()) cancelLogImport();
+      showOverlayPage('foreign');
     } else {
       const heads = await Promise.all(files.map(firstLines));
       stop({ unread: outcome.logs, heads });
@@ -234,56 +244,64 @@ async function read(wanted: LogImportRequest): Promise<void> {
 }
 
 /** Cancels the import in progress and closes its dialog. Logs that are already open stay open. */
-export function closeIntake(): void {
-  foreignStore.getState().intake?.cancel();
+export function cancelLogImport(): void {
+  importedLogsStore.getState().importState?.cancel();
   if (uiStore.getState().dialog === 'reading') openDialog(null);
-  foreignStore.setState({ intake: null });
+  importedLogsStore.setState({ importState: null });
 }
 
 /** Parses the same files again with changed settings. */
-function readAgain(changed: Partial<LogImportRequest> = {}): void {
-  const { intake } = foreignStore.getState();
-  if (intake !== null) void read({ files: intake.files, range: intake.range, choices: [...intake.choices], ...changed });
+function reimport(changed: Partial<LogImportRequest> = {}): void {
+  const { importState } = importedLogsStore.getState();
+  if (importState !== null)
+    void read({ files: importState.files, range: importState.range, choices: [...importState.choices], ...changed });
 }
 
 /** Parses the files again, with other format settings for the file at index `file`. */
-export function readAs(file: number, choice: LogFormatChoice): void {
-  if (choice.expression !== undefined) lastExpression.write(choice.expression);
-  readAgain({ choices: foreignStore.getState().intake?.choices.map((before, i) => (i === file ? choice : before)) ?? [] });
+export function reimportFileAs(file: number, choice: LogFormatChoice): void {
+  if (choice.expression !== undefined) lastExpressionStorage.write(choice.expression);
+  reimport({ choices: importedLogsStore.getState().importState?.choices.map((before, i) => (i === file ? choice : before)) ?? [] });
 }
 
-export function readRange(range: LogRange): void {
-  readAgain({ range });
+export function reimportRange(range: LogRange): void {
+  reimport({ range });
 }
 
 /** Opens the form for a custom parsing expression for the file at index `file`. Null closes the form. */
-export function express(file: number | null): void {
-  const { intake } = foreignStore.getState();
-  if (intake === null) return;
+export function editParseExpression(file: number | null): void {
+  const { importState } = importedLogsStore.getState();
+  if (importState === null) return;
   // Cancel the import in progress, which would close the dialog when it finishes.
-  intake.cancel();
-  if (file === null && intake.state === 'reading') readAgain();
-  else foreignStore.setState({ intake: { ...intake, expressing: file } });
+  importState.cancel();
+  if (file === null && importState.state === 'reading') reimport();
+  else importedLogsStore.setState({ importState: { ...importState, expressionFile: file } });
 }
 
 /**
  * Opens the dialog that shows how the open logs were parsed, and lets the user change that.
  * @param expressing the index of a file for which to open the expression form
  */
-export function showReading(expressing: number | null = null): void {
-  const { logs, wanted } = foreignStore.getState();
-  if (logs === null || wanted === null) return;
-  foreignStore.setState({
-    intake: { ...wanted, signs: logs.read.signs, done: wanted.files.map(() => 1), state: 'open', expressing, cancel: () => undefined },
+export function showImportSettings(expressing: number | null = null): void {
+  const { logs, request } = importedLogsStore.getState();
+  if (logs === null || request === null) return;
+  importedLogsStore.setState({
+    importState: {
+      ...request,
+      signs: logs.read.signs,
+      done: request.files.map(() => 1),
+      state: 'open',
+      expressionFile: expressing,
+      cancel: () => undefined,
+    },
   });
   openDialog('reading');
 }
 
 /** Saves the most recently used parsing expression on this device. */
-export const lastExpression = deviceStorage('log-expression');
+export const lastExpressionStorage = deviceStorage('log-expression');
 
 async function firstLines(file: File): Promise<string[]> {
   const head = new Uint8Array(await file.slice(0, SNIFFED_BYTES).arrayBuffer());
   const lines = detectArchiveKind(head) === null ? decodeFileBytes(head).split(/\r?\n/) : [];
-  return lines.filter((line) => line.trim() !== '').slice(0, SHOWN_LINES);
+  return lines.filter((line) => line.trim() !== '').slice(0, PREVIEW_LINES);
 }

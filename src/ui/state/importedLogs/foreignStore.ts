@@ -18,7 +18,7 @@ import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 
 /** An import in progress or, once the logs are open, the settings that they were parsed with. */
-export interface Intake extends LogImportRequest {
+export interface LogImportState extends LogImportRequest {
   /** The detected format of each file. Null until detection has run. */
   readonly signs: readonly (DetectedFormat | null)[] | null;
   /** The share of each file that has been read, from 0 to 1. */
@@ -32,12 +32,12 @@ export interface Intake extends LogImportRequest {
     | { readonly tooMuch: OversizedLogs }
     | { readonly slow: LineRef };
   /** The index of the file for which the user is writing a parsing expression. */
-  readonly expressing: number | null;
+  readonly expressionFile: number | null;
   cancel(): void;
 }
 
 /** Imported logs together with the simulated run that reproduces their elections. */
-export interface FollowedLogs {
+export interface ReplayedLogs {
   readonly logs: ImportedLogs;
   readonly story: LoggedElectionHistory;
   readonly followed: ElectionReplay;
@@ -45,64 +45,64 @@ export interface FollowedLogs {
   readonly document: string;
 }
 
-export type LogTab = 'leader' | 'text' | 'picture' | 'lanes' | 'history' | 'verdicts';
+export type ImportedLogsTab = 'leader' | 'text' | 'picture' | 'lanes' | 'history' | 'verdicts';
 
-interface ForeignState {
-  readonly intake: Intake | null;
+interface ImportedLogsState {
+  readonly importState: LogImportState | null;
   readonly logs: ImportedLogs | null;
   /** The files and settings that the open logs were parsed with. */
-  readonly wanted: LogImportRequest | null;
-  readonly place: LineRef;
+  readonly request: LogImportRequest | null;
+  readonly selectedLine: LineRef;
   /** True to hide lines from which nothing was parsed. */
-  readonly onlyTold: boolean;
+  readonly onlyParsedLines: boolean;
   /** True to show the playground's run too: beside the logs or, on a phone, instead of them. */
-  readonly beside: boolean;
+  readonly showsRun: boolean;
   /** The selected tab. Wide layouts combine the text, the nodes and the lanes in one view. */
-  readonly tab: LogTab;
+  readonly tab: ImportedLogsTab;
   /** The leader change being explained. Null if the logs describe no cluster. */
-  readonly answer: LeaderChoice | null;
+  readonly leaderSelection: LeaderChangeSelection | null;
   /** The most recent replay of logs in the simulator. */
-  readonly played: FollowedLogs | null;
+  readonly replay: ReplayedLogs | null;
 }
 
-export const foreignStore = createStore<ForeignState>(() => ({
-  intake: null,
+export const importedLogsStore = createStore<ImportedLogsState>(() => ({
+  importState: null,
   logs: null,
-  wanted: null,
-  place: { file: 0, line: 1 },
-  onlyTold: false,
-  beside: false,
+  request: null,
+  selectedLine: { file: 0, line: 1 },
+  onlyParsedLines: false,
+  showsRun: false,
   tab: 'text',
-  answer: null,
-  played: null,
+  leaderSelection: null,
+  replay: null,
 }));
 
-export function useForeign<T>(selector: (state: ForeignState) => T): T {
-  return useStore(foreignStore, selector);
+export function useImportedLogsState<T>(selector: (state: ImportedLogsState) => T): T {
+  return useStore(importedLogsStore, selector);
 }
 
 /** Returns the open logs. Throws if none are open, so call it only inside the imported logs page. */
-export function useLogs(): ImportedLogs {
-  const logs = useForeign((state) => state.logs);
+export function useOpenLogs(): ImportedLogs {
+  const logs = useImportedLogsState((state) => state.logs);
   if (logs === null) throw new Error('no logs are open');
   return logs;
 }
 
-export function selectLine({ file, line }: LineRef): void {
-  foreignStore.setState({ place: { file, line } });
+export function selectLogLine({ file, line }: LineRef): void {
+  importedLogsStore.setState({ selectedLine: { file, line } });
 }
 
 /** Selects the log line of the event at index `at`. */
-export function selectEvent(at: number | null): void {
-  const event = foreignStore.getState().logs?.event(at) ?? null;
-  if (event !== null) selectLine(event);
+export function selectLogEvent(at: number | null): void {
+  const event = importedLogsStore.getState().logs?.event(at) ?? null;
+  if (event !== null) selectLogLine(event);
 }
 
 /**
  * Opens parsed logs at their most important line: a violation if there is one, or else the cause of the main leader change, or
  * else the last election.
  */
-export function openRead(read: LogImportData, wanted: LogImportRequest): void {
+export function openParsedLogs(read: LogImportData, wanted: LogImportRequest): void {
   const logs = new ImportedLogs(read);
   const broken = firstLogViolation(read.verdicts)?.found;
   const place =
@@ -111,127 +111,130 @@ export function openRead(read: LogImportData, wanted: LogImportRequest): void {
       : broken.kind === 'notLinearizable'
         ? read.trace.operations[broken.history.operation]?.answered
         : linesOfViolation(read.trace, broken).at(-1);
-  const answer = mainChoice(read.trace.why);
+  const answer = defaultSelection(read.trace.why);
   const isAnswered = answer !== null && broken === undefined && read.trace.files.some(({ isServerLog }) => isServerLog);
   const tab = isAnswered ? 'leader' : answer !== null || read.trace.lanes.length > 0 ? 'text' : 'history';
-  foreignStore.setState({
+  importedLogsStore.setState({
     logs,
-    wanted,
+    request: wanted,
     tab,
-    answer,
-    place: place === undefined || place === null ? { file: 0, line: 1 } : { file: place.file, line: place.line },
+    leaderSelection: answer,
+    selectedLine: place === undefined || place === null ? { file: 0, line: 1 } : { file: place.file, line: place.line },
   });
-  if (isAnswered) chooseInAnswer({});
+  if (isAnswered) updateLeaderSelection({});
 }
 
 /** Selects a report, a leader change or a sentence of its explanation, and moves to the corresponding line. */
-export function chooseInAnswer(chosen: Partial<LeaderChoice>): void {
-  const { answer: before } = foreignStore.getState();
+export function updateLeaderSelection(chosen: Partial<LeaderChangeSelection>): void {
+  const { leaderSelection: before } = importedLogsStore.getState();
   if (before === null) return;
   const answer = { ...before, ...chosen };
-  foreignStore.setState({ answer });
-  const line = lineOfChoice(answer);
-  if (line !== undefined) selectLine(line);
+  importedLogsStore.setState({ leaderSelection: answer });
+  const line = lineOfSelection(answer);
+  if (line !== undefined) selectLogLine(line);
 }
 
-export function showAround(isAround: boolean): void {
-  foreignStore.setState(({ answer }) => ({ answer: answer && { ...answer, isAround }, onlyTold: false }));
+export function showSurroundingLines(isAround: boolean): void {
+  importedLogsStore.setState(({ leaderSelection }) => ({
+    leaderSelection: leaderSelection && { ...leaderSelection, showsAllLines: isAround },
+    onlyParsedLines: false,
+  }));
 }
 
 /** Selects another cluster's first event and its leader report. */
-export function showCluster(cluster: number): void {
-  const { logs, answer } = foreignStore.getState();
+export function selectLogCluster(cluster: number): void {
+  const { logs, leaderSelection } = importedLogsStore.getState();
   if (logs === null) return;
   const { events, lanes, why } = logs.read.trace;
-  foreignStore.setState({ answer: mainChoice(why.filter((report) => report.cluster === cluster)) ?? answer });
-  selectEvent(events.findIndex(({ lane }) => lanes[lane]?.cluster === cluster));
+  importedLogsStore.setState({ leaderSelection: defaultSelection(why.filter((report) => report.cluster === cluster)) ?? leaderSelection });
+  selectLogEvent(events.findIndex(({ lane }) => lanes[lane]?.cluster === cluster));
 }
 
-export function showOnlyTold(onlyTold: boolean): void {
-  foreignStore.setState({ onlyTold });
+export function showOnlyParsedLines(onlyParsedLines: boolean): void {
+  importedLogsStore.setState({ onlyParsedLines });
 }
 
-export function showBeside(beside: boolean): void {
-  foreignStore.setState({ beside });
+export function showRunBesideLogs(beside: boolean): void {
+  importedLogsStore.setState({ showsRun: beside });
 }
 
-export function showTabOfLogs(tab: LogTab): void {
-  foreignStore.setState({ tab, beside: false });
+export function selectLogsTab(tab: ImportedLogsTab): void {
+  importedLogsStore.setState({ tab, showsRun: false });
 }
 
 /** Selects the next (1) or previous (−1) visible line of the current file. */
-export function stepLine(step: -1 | 1): void {
+export function stepLogLine(step: -1 | 1): void {
   const {
     logs,
-    place: { file, line },
-    onlyTold,
-  } = foreignStore.getState();
+    selectedLine: { file, line },
+    onlyParsedLines,
+  } = importedLogsStore.getState();
   if (logs === null) return;
-  const next = onlyTold
+  const next = onlyParsedLines
     ? logs.parsedLines(file)[step > 0 ? logs.countParsedBefore(file, line + 1) : logs.countParsedBefore(file, line) - 1]
     : line + step;
-  if (next !== undefined && next >= logs.firstLine(file) && next <= logs.lastLine(file)) selectLine({ file, line: next });
+  if (next !== undefined && next >= logs.firstLine(file) && next <= logs.lastLine(file)) selectLogLine({ file, line: next });
 }
 
 /** Selects the next (1) or previous (−1) event across all files. */
-export function stepEvent(step: -1 | 1): void {
-  const { logs, place } = foreignStore.getState();
-  const next = logs?.event(logs.adjacentEvent(place, step)) ?? null;
-  if (next !== null) selectLine(next);
-  else if (logs?.read.trace.events.length === 0) stepLine(step);
+export function stepLogEvent(step: -1 | 1): void {
+  const { logs, selectedLine } = importedLogsStore.getState();
+  const next = logs?.event(logs.adjacentEvent(selectedLine, step)) ?? null;
+  if (next !== null) selectLogLine(next);
+  else if (logs?.read.trace.events.length === 0) stepLogLine(step);
 }
 
 /** Switches to another file, at the line for the same moment. */
-export function showFile(file: number): void {
-  const { logs, place } = foreignStore.getState();
-  if (logs !== null && file < logs.read.trace.files.length) selectLine(logs.correspondingLine(file, place));
+export function selectLogFile(file: number): void {
+  const { logs, selectedLine } = importedLogsStore.getState();
+  if (logs !== null && file < logs.read.trace.files.length) selectLogLine(logs.correspondingLine(file, selectedLine));
 }
 
 /** The leader change that is being explained, and the selected sentence of that explanation. */
-export interface LeaderChoice {
+export interface LeaderChangeSelection {
   readonly report: LeaderReport;
   /** Undefined if the logs show no leader change. */
   readonly change: LeaderChange | undefined;
   readonly sentence: LogStatement | null;
   /** True to show all log lines, not only those that the explanation cites. */
-  readonly isAround: boolean;
+  readonly showsAllLines: boolean;
 }
 
 /** Selects the most important leader change in `reports`. Returns null if there are no reports. */
-function mainChoice(reports: readonly LeaderReport[]): LeaderChoice | null {
+function defaultSelection(reports: readonly LeaderReport[]): LeaderChangeSelection | null {
   const report = mostSevereReport(reports);
-  return report === undefined ? null : { report, change: report.changes[report.main], sentence: null, isAround: false };
+  return report === undefined ? null : { report, change: report.changes[report.main], sentence: null, showsAllLines: false };
 }
 
 /** Returns the sentences of the explanation that cite log lines, in the order in which they are numbered. */
-export function numberedOf({ report, change }: LeaderChoice): LogStatement[] {
+export function numberedStatementsOf({ report, change }: LeaderChangeSelection): LogStatement[] {
   const first = change !== undefined || report.twoLeaders.length > 0 || report.firstLeader === null ? [] : [report.firstLeader];
   const own = change === undefined ? [] : [...change.went, ...change.wasnt];
   return [...first, ...report.twoLeaders, ...own, ...report.closeCalls, ...report.remarks].filter(({ lines }) => lines.length > 0);
 }
 
 /** Returns the line to select: the first line of the selected sentence, or else the line of the outcome. */
-function lineOfChoice(choice: LeaderChoice): LineRef | undefined {
+function lineOfSelection(choice: LeaderChangeSelection): LineRef | undefined {
   const { sentence, change } = choice;
-  const outcome = change?.went.find(({ kind }) => kind === 'elected') ?? change?.went.at(-1) ?? numberedOf(choice)[0];
+  const outcome = change?.went.find(({ kind }) => kind === 'elected') ?? change?.went.at(-1) ?? numberedStatementsOf(choice)[0];
   return sentence?.lines[0] ?? outcome?.lines.at(-1);
 }
 
 /** Playback speed in virtual seconds per real second, slow enough to watch the votes travel. */
-const SPEED = 0.05;
+const REPLAY_SPEED = 0.05;
 
 /**
  * Builds a scenario that reproduces the elections in the open logs, and opens it beside them. The previous run remains available
  * under Recent.
  */
-export async function playHere(page: Page, words: ImportedLogWords): Promise<void> {
-  const { logs, place } = foreignStore.getState();
+export async function replayLogsInSimulator(page: Page, words: ImportedLogWords): Promise<void> {
+  const { logs, selectedLine } = importedLogsStore.getState();
   if (logs === null) return;
-  const moment = logs.momentAt(place);
+  const moment = logs.momentAt(selectedLine);
   const cluster = logs.read.trace.lanes[logs.event(moment)?.lane ?? 0]?.cluster ?? 0;
   const story = extractElectionHistory(logs.read, cluster, moment);
   if (story === null) return page.notify('info', words.played.noElection);
-  showBeside(true);
+  showRunBesideLogs(true);
   let followed: ElectionReplay;
   try {
     followed = await replayElectionsInWorker(story);
@@ -239,16 +242,16 @@ export async function playHere(page: Page, words: ImportedLogWords): Promise<voi
     return page.notify('bad', words.played.failed(error instanceof Error ? error.message : String(error)));
   }
   // Other logs were opened in the meantime.
-  if (foreignStore.getState().logs !== logs) return;
-  const stopped = whyStopped({ logs, story, followed }, words);
+  if (importedLogsStore.getState().logs !== logs) return;
+  const stopped = explainReplayStop({ logs, story, followed }, words);
   if (followed.ends.length === 0) return page.notify('info', stopped ?? words.played.noElection);
   const title = words.played.name(words.title(logs.read.trace.files));
-  const document = JSON.stringify(told(story, followed, title, stopped, words));
-  if (await page.openScenario(document, title)) foreignStore.setState({ played: { logs, story, followed, document } });
+  const document = JSON.stringify(buildReplayScenario(story, followed, title, stopped, words));
+  if (await page.openScenario(document, title)) importedLogsStore.setState({ replay: { logs, story, followed, document } });
 }
 
 /** Says from which line the simulated run stops matching the logs, and why. Null if it matches to the end. */
-export function whyStopped({ logs, story, followed }: Omit<FollowedLogs, 'document'>, words: ImportedLogWords): string | null {
+export function explainReplayStop({ logs, story, followed }: Omit<ReplayedLogs, 'document'>, words: ImportedLogWords): string | null {
   const where = (event: number): string => {
     const at = logs.event(event);
     return at === null ? '' : words.place(logs.read.trace, at);
@@ -258,7 +261,7 @@ export function whyStopped({ logs, story, followed }: Omit<FollowedLogs, 'docume
   return story.twoLeaders === null ? null : words.played.twoLeaders(story.twoLeaders.term, where(story.twoLeaders.at));
 }
 
-function told(
+function buildReplayScenario(
   story: LoggedElectionHistory,
   followed: ElectionReplay,
   name: string,
@@ -269,7 +272,7 @@ function told(
     ...followed.document,
     name,
     description: words.description,
-    speed: SPEED,
+    speed: REPLAY_SPEED,
     chapters: followed.ends.flatMap((step, i) => {
       const election = story.elections[i];
       return election === undefined

@@ -21,10 +21,10 @@ import { goalPreviews, type GoalPreview } from '../../../session/lessons/practic
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { pageTranslation } from '../language.tsx';
 import { useClusterState } from '../PageProvider.tsx';
-import { showLessonMarks } from '../pointing.ts';
-import { roomStore } from '../roomStore.ts';
-import { type Entries, SharedEntries } from '../shared.ts';
-import { goToMoment } from '../storyWalk.ts';
+import { setLessonAnnotations } from '../pointing.ts';
+import { layoutStore } from '../roomStore.ts';
+import { type EntriesByKey, PersistentMap } from '../shared.ts';
+import { goToStoryMoment } from '../storyWalk.ts';
 import { showTab, uiStore } from '../uiStore.ts';
 
 /** A student's progress in one lesson, saved on this device. */
@@ -41,11 +41,11 @@ export interface LessonProgress {
   readonly at: number;
 }
 
-export type CourseProgress = Entries<LessonProgress>;
+export type CourseProgress = EntriesByKey<LessonProgress>;
 
-const lessons = new SharedEntries<LessonProgress>(deviceStorage('lessons'), isProgress);
+const lessons = new PersistentMap<LessonProgress>(deviceStorage('lessons'), isLessonProgress);
 
-export function isProgress(value: unknown): value is LessonProgress {
+export function isLessonProgress(value: unknown): value is LessonProgress {
   if (typeof value !== 'object' || value === null) return false;
   const { done, step, finished, at, actions = 0 } = value as Partial<Record<keyof LessonProgress, unknown>>;
   const isCount = (each: unknown): boolean => Number.isInteger(each) && Number(each) >= 0;
@@ -59,11 +59,11 @@ export function isProgress(value: unknown): value is LessonProgress {
   );
 }
 
-export function useProgress(): CourseProgress {
+export function useCourseProgress(): CourseProgress {
   return useStore(lessons.store);
 }
 
-export function progressOf(lesson: string): LessonProgress | null {
+export function lessonProgressOf(lesson: string): LessonProgress | null {
   return lessons.store.getState()[lesson] ?? null;
 }
 
@@ -71,7 +71,7 @@ export function progressOf(lesson: string): LessonProgress | null {
  * Updates a lesson's saved progress. `step` is the step being viewed, `done` adds a completed step, and `actions` is kept only if
  * it beats the record.
  */
-export function keepProgress(
+export function saveLessonProgress(
   lesson: string,
   change: { readonly step?: number; readonly done?: number; readonly finished?: true; readonly actions?: number },
 ): void {
@@ -83,29 +83,36 @@ export function keepProgress(
   });
 }
 
-export function clearProgress(): void {
+export function clearCourseProgress(): void {
   lessons.clear();
 }
 
 /** A level of help that a student can ask for in a task step. */
-export type Help = 'hint' | 'show' | 'solve';
+export type LessonHelpLevel = 'hint' | 'show' | 'solve';
 
 /** The student's answers and requests for help in one lesson step. They last until the page is reloaded. */
 export interface LessonAttempt {
   /** The selected answer, which may not have been checked yet. Null if none is selected. */
   readonly answer: LessonAnswer | null;
   /** True once the question is closed and its outcome is being shown. */
-  readonly found: boolean;
+  readonly isRevealed: boolean;
   /** True once the outcome has played far enough for its explanation to appear. */
-  readonly told: boolean;
+  readonly isExplained: boolean;
   /** True while the follow-up question about what the student saw is shown. */
-  readonly looks: boolean;
+  readonly showsFollowUp: boolean;
   /** The options tried for that follow-up question, newest last. */
-  readonly saw: readonly number[];
-  readonly help: readonly Help[];
+  readonly followUpTries: readonly number[];
+  readonly help: readonly LessonHelpLevel[];
 }
 
-const nothing: LessonAttempt = { answer: null, found: false, told: false, looks: false, saw: [], help: [] };
+const emptyAttempt: LessonAttempt = {
+  answer: null,
+  isRevealed: false,
+  isExplained: false,
+  showsFollowUp: false,
+  followUpTries: [],
+  help: [],
+};
 
 interface AttemptsState {
   /** Attempts by lesson and step. */
@@ -119,71 +126,71 @@ const store = createStore<AttemptsState>(() => ({ tries: {}, card: null, folded:
 
 const keyOf = (lesson: string, step: number): string => `${lesson} ${step}`;
 
-export function useAttempt(lesson: string, step: number): LessonAttempt {
-  return useStore(store, ({ tries }) => tries[keyOf(lesson, step)] ?? nothing);
+export function useLessonAttempt(lesson: string, step: number): LessonAttempt {
+  return useStore(store, ({ tries }) => tries[keyOf(lesson, step)] ?? emptyAttempt);
 }
 
-export function attemptOf(lesson: string, step: number): LessonAttempt {
-  return store.getState().tries[keyOf(lesson, step)] ?? nothing;
+export function lessonAttemptOf(lesson: string, step: number): LessonAttempt {
+  return store.getState().tries[keyOf(lesson, step)] ?? emptyAttempt;
 }
 
-export function changeAttempt(lesson: string, step: number, change: Partial<LessonAttempt>): void {
-  store.setState(({ tries }) => ({ tries: { ...tries, [keyOf(lesson, step)]: { ...attemptOf(lesson, step), ...change } } }));
+export function updateLessonAttempt(lesson: string, step: number, change: Partial<LessonAttempt>): void {
+  store.setState(({ tries }) => ({ tries: { ...tries, [keyOf(lesson, step)]: { ...lessonAttemptOf(lesson, step), ...change } } }));
 }
 
 /** Discards the attempt at one step, or at all steps of the lesson if `step` is null. */
-export function forgetAttempts(lesson: string, step: number | null): void {
+export function clearLessonAttempts(lesson: string, step: number | null): void {
   store.setState(({ tries }) => {
     const isMeant = (key: string): boolean => (step === null ? key.startsWith(`${lesson} `) : key === keyOf(lesson, step));
     return { tries: Object.fromEntries(Object.entries(tries).filter(([key]) => !isMeant(key))) };
   });
 }
 
-export function useCard(lesson: string): boolean {
+export function useIsSummaryShown(lesson: string): boolean {
   return useStore(store, ({ card }) => card === lesson);
 }
 
 /** Returns true if the lesson's summary card is shown. */
-export function isCardShown(lesson: string): boolean {
+export function isSummaryShown(lesson: string): boolean {
   return store.getState().card === lesson;
 }
 
-function showCard(lesson: string | null): void {
+function showSummary(lesson: string | null): void {
   store.setState({ card: lesson });
 }
 
-export function useFolded(): boolean {
+export function useIsLessonCollapsed(): boolean {
   return useStore(store, ({ folded }) => folded);
 }
 
-export function foldLesson(folded: boolean): void {
+export function setLessonCollapsed(folded: boolean): void {
   store.setState({ folded });
 }
 
 /** Everything in the lesson format, translated into the page's language: course lessons, challenges and find-the-bug exercises. */
-export const lessonsOfKind = {
+export const lessonsByKind = {
   lesson: courseLessons.map(inPageLanguage),
   challenge: challenges.map(inPageLanguage),
   bug: findTheBugLessons.map(inPageLanguage),
 } as const;
-export type LessonKind = keyof typeof lessonsOfKind;
+export type LessonKind = keyof typeof lessonsByKind;
 
 function inPageLanguage(lesson: CourseLesson): CourseLesson {
   return translateLesson(lesson, pageTranslation);
 }
 
-export function lessonOf(id: string): CourseLesson | null {
-  return lessonsOfKind[kindOf(id)].find((lesson) => lesson.id === id) ?? null;
+export function findLesson(id: string): CourseLesson | null {
+  return lessonsByKind[lessonKindOf(id)].find((lesson) => lesson.id === id) ?? null;
 }
 
-export function kindOf(id: string): LessonKind {
-  const kinds = Object.keys(lessonsOfKind) as LessonKind[];
-  return kinds.find((kind) => lessonsOfKind[kind].some((lesson) => lesson.id === id)) ?? 'lesson';
+export function lessonKindOf(id: string): LessonKind {
+  const kinds = Object.keys(lessonsByKind) as LessonKind[];
+  return kinds.find((kind) => lessonsByKind[kind].some((lesson) => lesson.id === id)) ?? 'lesson';
 }
 
 /** Returns the next lesson of the same kind, or null after the last. */
 export function lessonAfter(id: string): CourseLesson | null {
-  const lessons: readonly CourseLesson[] = lessonsOfKind[kindOf(id)];
+  const lessons: readonly CourseLesson[] = lessonsByKind[lessonKindOf(id)];
   return lessons[lessons.findIndex((lesson) => lesson.id === id) + 1] ?? null;
 }
 
@@ -192,27 +199,27 @@ export function lessonAfter(id: string): CourseLesson | null {
  * false if there is no such lesson.
  */
 export async function openLesson(page: Page, id: string, at?: number): Promise<boolean> {
-  const lesson = lessonOf(id);
+  const lesson = findLesson(id);
   if (lesson === null) return false;
-  const left = progressOf(id);
-  if (left?.finished === true && at === undefined) forgetAttempts(id, null);
+  const left = lessonProgressOf(id);
+  if (left?.finished === true && at === undefined) clearLessonAttempts(id, null);
   const step = at ?? (left === null || left.finished ? 0 : left.step);
-  await goToStep(page, lesson, Math.min(step, lesson.steps.length - 1));
+  await goToLessonStep(page, lesson, Math.min(step, lesson.steps.length - 1));
   return true;
 }
 
 /** Opens a step, in the state in which the student left it. */
-export async function goToStep(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+export async function goToLessonStep(page: Page, lesson: CourseLesson, at: number): Promise<void> {
   const step = lesson.steps[at];
   if (step === undefined) return;
-  showCard(null);
-  keepProgress(lesson.id, { step: at });
+  showSummary(null);
+  saveLessonProgress(lesson.id, { step: at });
   // Avoid needless calls: `showTab` opens the side panel, which the calm page should show only in steps that need it.
-  if ((uiStore.getState().tabs.right ?? 'logs') !== step.panel || roomStore.getState().rightFolded) showTab('right', step.panel);
-  changeAttempt(lesson.id, at, { looks: false });
-  const { found, told } = attemptOf(lesson.id, at);
-  if (step.kind === 'reveal' || (step.kind === 'predict' && found)) {
-    const ended = told || isStill();
+  if ((uiStore.getState().tabs.right ?? 'logs') !== step.panel || layoutStore.getState().rightFolded) showTab('right', step.panel);
+  updateLessonAttempt(lesson.id, at, { showsFollowUp: false });
+  const { isRevealed, isExplained } = lessonAttemptOf(lesson.id, at);
+  if (step.kind === 'reveal' || (step.kind === 'predict' && isRevealed)) {
+    const ended = isExplained || prefersReducedMotion();
     await open(page, { lesson, at, shown: 'outcome', ended, segment: simulateLessonSegment(step.run, step.at, step.until) });
     if (!ended) page.play();
     return;
@@ -224,60 +231,60 @@ export async function goToStep(page: Page, lesson: CourseLesson, at: number): Pr
     shown: step.kind === 'predict' ? 'asks' : 'plain',
     segment: simulateLessonSegment(step.run, step.at, until),
   });
-  if (step.kind === 'show') watch(page);
+  if (step.kind === 'show') playSegment(page);
 }
 
 /** Goes to the next step, or to the summary card after the last. If `done`, records the current step as completed. */
-export async function nextStep(page: Page, lesson: CourseLesson, at: number, done: boolean): Promise<void> {
-  if (done) keepProgress(lesson.id, { done: at });
-  if (at + 1 < lesson.steps.length) return goToStep(page, lesson, at + 1);
+export async function goToNextLessonStep(page: Page, lesson: CourseLesson, at: number, done: boolean): Promise<void> {
+  if (done) saveLessonProgress(lesson.id, { done: at });
+  if (at + 1 < lesson.steps.length) return goToLessonStep(page, lesson, at + 1);
   page.pause();
-  keepProgress(lesson.id, { finished: true });
-  showCard(lesson.id);
+  saveLessonProgress(lesson.id, { finished: true });
+  showSummary(lesson.id);
 }
 
 /** Closes a prediction question and plays its outcome, in the following reveal step if there is one. */
-export async function findOut(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+export async function revealOutcome(page: Page, lesson: CourseLesson, at: number): Promise<void> {
   const reveals = lesson.steps[at + 1]?.kind === 'reveal';
-  changeAttempt(lesson.id, at, { found: true, told: false });
+  updateLessonAttempt(lesson.id, at, { isRevealed: true, isExplained: false });
   if (reveals) {
-    changeAttempt(lesson.id, at + 1, { told: false });
-    return nextStep(page, lesson, at, true);
+    updateLessonAttempt(lesson.id, at + 1, { isExplained: false });
+    return goToNextLessonStep(page, lesson, at, true);
   }
-  keepProgress(lesson.id, { done: at });
-  await goToStep(page, lesson, at);
+  saveLessonProgress(lesson.id, { done: at });
+  await goToLessonStep(page, lesson, at);
 }
 
 /** Replays the current step's segment of the run. */
-export function playAgain(page: Page): void {
+export function replayLessonStep(page: Page): void {
   const { story } = page.first.store.getState();
   if (story?.lesson === undefined) return;
-  goToMoment(page, { time: 0, ...story.lesson.begins });
-  watch(page);
+  goToStoryMoment(page, { time: 0, ...story.lesson.begins });
+  playSegment(page);
 }
 
 /** Plays the solution of a task step. */
-export async function solve(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+export async function playStepSolution(page: Page, lesson: CourseLesson, at: number): Promise<void> {
   const step = lesson.steps[at];
   if (step?.kind !== 'do') return;
-  changeAttempt(lesson.id, at, { help: [...attemptOf(lesson.id, at).help, 'solve'] });
+  updateLessonAttempt(lesson.id, at, { help: [...lessonAttemptOf(lesson.id, at).help, 'solve'] });
   await open(page, { lesson, at, shown: 'plain', segment: simulateLessonActions(step.run, step.at, step.solve) });
-  watch(page);
+  playSegment(page);
 }
 
 /** Restarts a step and discards the student's attempt at it. */
-export async function resetStep(page: Page, lesson: CourseLesson, at: number): Promise<void> {
-  forgetAttempts(lesson.id, at);
-  await goToStep(page, lesson, at);
+export async function resetLessonStep(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+  clearLessonAttempts(lesson.id, at);
+  await goToLessonStep(page, lesson, at);
 }
 
-function watch(page: Page): void {
-  if (isStill()) page.seekEnd();
+function playSegment(page: Page): void {
+  if (prefersReducedMotion()) page.seekEnd();
   else page.play();
 }
 
 /** Returns true if the user prefers reduced motion, in which case steps jump to their end instead of playing. */
-function isStill(): boolean {
+function prefersReducedMotion(): boolean {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }
 
@@ -291,35 +298,35 @@ async function open(page: Page, step: OpenStepOptions): Promise<void> {
 }
 
 /** The phase of a lesson's question: waiting for an answer (`asks`), playing the outcome (`plays`), or showing the explanation (`told`). */
-export type Phase = 'asks' | 'plays' | 'told';
+export type QuestionPhase = 'asks' | 'plays' | 'told';
 
 /** Returns the phase of the current step, and records in its attempt when the explanation has been reached. */
-export function usePhase(lesson: string, at: number): Phase {
-  const { told } = useAttempt(lesson, at);
+export function useQuestionPhase(lesson: string, at: number): QuestionPhase {
+  const { isExplained } = useLessonAttempt(lesson, at);
   const phase = useClusterState(phaseNow);
   useEffect(() => {
-    if (phase === 'told' && !told) changeAttempt(lesson, at, { told: true });
-  }, [phase, told, lesson, at]);
+    if (phase === 'told' && !isExplained) updateLessonAttempt(lesson, at, { isExplained: true });
+  }, [phase, isExplained, lesson, at]);
   return phase;
 }
 
-function phaseNow({ story }: ClusterState): Phase {
+function phaseNow({ story }: ClusterState): QuestionPhase {
   if (story?.lesson?.outcome !== true) return 'asks';
   return story.lesson.told === true ? 'told' : 'plays';
 }
 
 /** Marks in the panels where `rules` fired and which entries were removed, for as long as the component is mounted. */
-export function useRevealed(rules: readonly RevealedRule[], gone: readonly RemovedEntry[]): void {
+export function useRevealAnnotations(rules: readonly RevealedRule[], gone: readonly RemovedEntry[]): void {
   useEffect(() => {
-    showLessonMarks({ ghosts: [], rules, gone });
-    return () => showLessonMarks(null);
+    setLessonAnnotations({ ghosts: [], rules, gone });
+    return () => setLessonAnnotations(null);
   }, [rules, gone]);
 }
 
 /** Draws previews of the unmet `goals` in the panels, until `done` is true or the component unmounts. */
-export function useGhosts(goals: readonly LessonCondition[], done: boolean): void {
+export function useGoalPreviews(goals: readonly LessonCondition[], done: boolean): void {
   // Select a JSON string, so that frames with the same previews don't cause a re-render.
   const ghosts = useClusterState((state) => (done ? '[]' : JSON.stringify(goalPreviews(goals, conditionContextOf(state)))));
-  useEffect(() => showLessonMarks({ ghosts: JSON.parse(ghosts) as GoalPreview[], rules: [], gone: [] }), [ghosts]);
-  useEffect(() => () => showLessonMarks(null), []);
+  useEffect(() => setLessonAnnotations({ ghosts: JSON.parse(ghosts) as GoalPreview[], rules: [], gone: [] }), [ghosts]);
+  useEffect(() => () => setLessonAnnotations(null), []);
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { type Notes, notesEnd, roomEnd, type ToNotes } from './notesLine.ts';
+import { type SpeakerNotesContent, openNotesEndpoint, openPresenterEndpoint, type MessageToNotes } from './notesLine.ts';
 
-const notes: Notes = {
+const notes: SpeakerNotesContent = {
   name: 'Lesson 11',
   title: null,
   say: ['S1 leads again.'],
@@ -20,10 +20,10 @@ const notes: Notes = {
 
 it('tells notes that open late what is on show, hears their keys, and says when it ends', async () => {
   const keys: string[] = [];
-  const told: ToNotes[] = [];
-  const room = roomEnd('one', (key) => keys.push(key));
+  const told: MessageToNotes[] = [];
+  const room = openPresenterEndpoint('one', (key) => keys.push(key));
   room.show(notes);
-  const late = notesEnd('one', (each) => told.push(each));
+  const late = openNotesEndpoint('one', (each) => told.push(each));
   await expect.poll(() => told).toEqual([{ is: 'notes', notes }]);
   late.press('PageDown');
   await expect.poll(() => keys).toEqual(['PageDown']);
@@ -33,9 +33,9 @@ it('tells notes that open late what is on show, hears their keys, and says when 
 });
 
 it('keeps two presentations apart', async () => {
-  const [one, other]: ToNotes[][] = [[], []];
-  const rooms = ['one', 'other'].map((id) => roomEnd(id, () => undefined));
-  const ends = [notesEnd('one', (each) => one?.push(each)), notesEnd('other', (each) => other?.push(each))];
+  const [one, other]: MessageToNotes[][] = [[], []];
+  const rooms = ['one', 'other'].map((id) => openPresenterEndpoint(id, () => undefined));
+  const ends = [openNotesEndpoint('one', (each) => one?.push(each)), openNotesEndpoint('other', (each) => other?.push(each))];
   rooms[0]?.show(notes);
   rooms[1]?.show({ ...notes, name: 'Lesson 12' });
   await expect.poll(() => [one?.length, other?.length]).not.toContain(0);

@@ -4,7 +4,7 @@
  */
 
 /** An answer that a student may give: its number (`mark`), its text, the feedback for it (`heard`), and whether it is correct. */
-export interface NotedAnswer {
+export interface ExpectedAnswer {
   readonly mark: string;
   readonly text: string;
   readonly heard: string;
@@ -12,13 +12,13 @@ export interface NotedAnswer {
 }
 
 /** Everything that the speaker notes window displays. It is all ready-made text, because that window has no run of its own. */
-export interface Notes {
+export interface SpeakerNotesContent {
   /** The name of the lesson or story. */
   readonly name: string;
   readonly title: string | null;
   /** The paragraphs for the teacher to say. */
   readonly say: readonly string[];
-  readonly answers: readonly NotedAnswer[];
+  readonly answers: readonly ExpectedAnswer[];
   /** A suggestion for what to do with the class now, or null to simply continue. */
   readonly advice: string | null;
   /** The results of the polls on this question, newest first. */
@@ -36,13 +36,13 @@ export interface Notes {
   readonly theme: 'light' | 'dark';
 }
 
-export type ToNotes = { readonly is: 'notes'; readonly notes: Notes } | { readonly is: 'gone' };
-export type FromNotes = { readonly is: 'hello' } | { readonly is: 'key'; readonly key: string };
+export type MessageToNotes = { readonly is: 'notes'; readonly notes: SpeakerNotesContent } | { readonly is: 'gone' };
+export type MessageFromNotes = { readonly is: 'hello' } | { readonly is: 'key'; readonly key: string };
 
-const nameOf = (id: string): string => `raft-playground.notes.${id}`;
+const channelName = (id: string): string => `raft-playground.notes.${id}`;
 
-export interface RoomEnd {
-  show(notes: Notes): void;
+export interface PresenterEndpoint {
+  show(notes: SpeakerNotesContent): void;
   /** Tells the notes window that the presentation has ended, and closes the channel. */
   close(): void;
 }
@@ -51,36 +51,36 @@ export interface RoomEnd {
  * Opens the presentation window's end of the channel. A notes window that connects later receives the latest notes. `onKey` is
  * called for keys pressed in that window.
  */
-export function roomEnd(id: string, onKey: (key: string) => void): RoomEnd {
-  const line = new BroadcastChannel(nameOf(id));
-  let last: ToNotes | null = null;
-  const send = (told: ToNotes): void => {
-    last = told;
-    line.postMessage(told);
+export function openPresenterEndpoint(id: string, onKey: (key: string) => void): PresenterEndpoint {
+  const channel = new BroadcastChannel(channelName(id));
+  let last: MessageToNotes | null = null;
+  const send = (message: MessageToNotes): void => {
+    last = message;
+    channel.postMessage(message);
   };
-  line.onmessage = ({ data }: MessageEvent<FromNotes>) => {
+  channel.onmessage = ({ data }: MessageEvent<MessageFromNotes>) => {
     if (data.is === 'key') onKey(data.key);
-    else if (last !== null) line.postMessage(last);
+    else if (last !== null) channel.postMessage(last);
   };
   return {
     show: (notes) => send({ is: 'notes', notes }),
     close: () => {
       send({ is: 'gone' });
-      line.close();
+      channel.close();
     },
   };
 }
 
-export interface NotesEnd {
+export interface NotesEndpoint {
   press(key: string): void;
   close(): void;
 }
 
 /** Opens the notes window's end of the channel, and immediately requests the current notes. */
-export function notesEnd(id: string, onTold: (told: ToNotes) => void): NotesEnd {
-  const line = new BroadcastChannel(nameOf(id));
-  const send = (told: FromNotes): void => line.postMessage(told);
-  line.onmessage = ({ data }: MessageEvent<ToNotes>) => onTold(data);
+export function openNotesEndpoint(id: string, onMessage: (message: MessageToNotes) => void): NotesEndpoint {
+  const channel = new BroadcastChannel(channelName(id));
+  const send = (message: MessageFromNotes): void => channel.postMessage(message);
+  channel.onmessage = ({ data }: MessageEvent<MessageToNotes>) => onMessage(data);
   send({ is: 'hello' });
-  return { press: (key) => send({ is: 'key', key }), close: () => line.close() };
+  return { press: (key) => send({ is: 'key', key }), close: () => channel.close() };
 }

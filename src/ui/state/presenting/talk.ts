@@ -10,34 +10,34 @@ import { isPlayingLessonOutcome, showsStory } from '../../../session/facts/story
 import { conditionContextOf } from '../../../session/lessons/holds.ts';
 import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
 import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
-import { entryAtFirst } from '../address/historyEntry.ts';
+import { initialHistoryEntry } from '../address/historyEntry.ts';
 import { loadWords } from '../language.tsx';
 import {
-  attemptOf,
-  changeAttempt,
-  findOut,
-  forgetAttempts,
-  goToStep,
-  isCardShown,
+  lessonAttemptOf,
+  updateLessonAttempt,
+  revealOutcome,
+  clearLessonAttempts,
+  goToLessonStep,
+  isSummaryShown,
   lessonAfter,
-  lessonOf,
-  nextStep,
+  findLesson,
+  goToNextLessonStep,
   openLesson,
-  playAgain,
-  resetStep,
-  solve,
+  replayLessonStep,
+  resetLessonStep,
+  playStepSolution,
 } from '../lessons/walk.ts';
-import { present } from '../roomStore.ts';
-import { stepBack, stepOn } from '../stepping.ts';
-import { nextInStory, previousInStory } from '../storyWalk.ts';
-import { showOverRun } from '../uiStore.ts';
-import { choicesOf, countHands, questionOf, voteAgain } from './hands.ts';
+import { setPresenting } from '../roomStore.ts';
+import { stepBack, stepForward } from '../stepping.ts';
+import { goToNextChapter, goToPreviousChapter } from '../storyWalk.ts';
+import { showOverlayPage } from '../uiStore.ts';
+import { pollOptionsOf, setHandCount, pollKeyOf, startNewPoll } from './hands.ts';
 
 /**
  * An action that a key triggers in presentation mode. The keys are those that clickers send, digits for counting hands, and a few
  * letters.
  */
-export type PresenterAct =
+export type PresenterAction =
   | { readonly is: 'next' | 'previous' | 'again' | 'blank' | 'spotlight' | 'notes' | 'fullScreen' | 'vote' | 'leave' }
   /** Starts typing the hand count for the option with this index, counted from 0. */
   | { readonly is: 'answer'; readonly answer: number }
@@ -45,7 +45,7 @@ export type PresenterAct =
   | { readonly is: 'digit'; readonly digit: number }
   | { readonly is: 'rub' | 'counted' };
 
-const acts = new Map(
+const actionsByKey = new Map(
   Object.entries({
     PageDown: 'next',
     ArrowRight: 'next',
@@ -77,7 +77,7 @@ const acts = new Map(
  * @param counting true if an option has been chosen, so that digits are its count
  * @returns null if the key has no meaning here
  */
-export function presenterAct(key: string, answers: number, counting: boolean): PresenterAct | null {
+export function presenterActionForKey(key: string, answers: number, counting: boolean): PresenterAction | null {
   if (/^\d$/.test(key)) {
     const digit = Number(key);
     if (counting) return { is: 'digit', digit };
@@ -85,11 +85,11 @@ export function presenterAct(key: string, answers: number, counting: boolean): P
   }
   if (counting && key === 'Backspace') return { is: 'rub' };
   if (counting && key === 'Enter') return { is: 'counted' };
-  const act = acts.get(key.length === 1 ? key.toLowerCase() : key);
+  const act = actionsByKey.get(key.length === 1 ? key.toLowerCase() : key);
   return act === undefined ? null : { is: act };
 }
 
-interface TalkState {
+interface PresentationState {
   /** When the presentation began, in ms since 1970. Earlier polls belong to another class. */
   readonly began: number;
   /** The key of the question whose introduction is over, so that the question itself is shown. */
@@ -103,32 +103,34 @@ interface TalkState {
 }
 
 /** The state that is saved so that a presentation survives a reload. */
-interface KeptTalk {
+interface SavedPresentation {
   readonly began: number;
   /** The lecture plan's length, which identifies it. */
   readonly minutes: number | null;
 }
 
 const storage = tabOnlyStorage('talk');
-let goesOn = entryAtFirst?.shows === 'room' ? keptTalk() : null;
+let resumed = initialHistoryEntry?.shows === 'room' ? loadPresentation() : null;
 
-export const talkStore = createStore<TalkState>(() => {
-  const plan = lecturePlans.find(({ minutes }) => minutes === goesOn?.minutes) ?? null;
+export const presentationStore = createStore<PresentationState>(() => {
+  const plan = lecturePlans.find(({ minutes }) => minutes === resumed?.minutes) ?? null;
   return { began: 0, asked: null, counting: null, blank: false, spotlight: false, plan };
 });
-talkStore.subscribe(({ began, plan }) => storage.write(JSON.stringify({ began, minutes: plan?.minutes ?? null } satisfies KeptTalk)));
+presentationStore.subscribe(({ began, plan }) =>
+  storage.write(JSON.stringify({ began, minutes: plan?.minutes ?? null } satisfies SavedPresentation)),
+);
 
-function keptTalk(): KeptTalk | null {
+function loadPresentation(): SavedPresentation | null {
   try {
-    const { began, minutes } = JSON.parse(storage.read() ?? '') as KeptTalk;
+    const { began, minutes } = JSON.parse(storage.read() ?? '') as SavedPresentation;
     return Number.isFinite(began) ? { began, minutes } : null;
   } catch {
     return null;
   }
 }
 
-export function useTalk<T>(selector: (state: TalkState) => T): T {
-  return useStore(talkStore, selector);
+export function usePresentationState<T>(selector: (state: PresentationState) => T): T {
+  return useStore(presentationStore, selector);
 }
 
 interface ShownStep {
@@ -138,58 +140,58 @@ interface ShownStep {
 }
 
 /** Returns the current lesson step, or null if the run doesn't belong to a lesson. */
-function shownOn(page: Page): ShownStep | null {
+function currentLessonStep(page: Page): ShownStep | null {
   const mark = page.first.store.getState().story?.lesson;
-  const lesson = mark === undefined ? null : lessonOf(mark.id);
+  const lesson = mark === undefined ? null : findLesson(mark.id);
   const step = lesson?.steps[mark?.step ?? 0];
   return mark === undefined || lesson === null || step === undefined ? null : { lesson, at: mark.step, step };
 }
 
 /** Returns true if a prediction step should show its question: it has no introduction, or the teacher has moved past it. */
-export function isAsking(lesson: string, at: number, { words }: PredictStep, asked: string | null): boolean {
-  return words === '' || asked === questionOf(lesson, at);
+export function isQuestionShown(lesson: string, at: number, { words }: PredictStep, asked: string | null): boolean {
+  return words === '' || asked === pollKeyOf(lesson, at);
 }
 
 /** Initialises a presentation. It discards earlier answers to the current lesson, so that the class gets to answer its questions. */
-export function beginTalk(page: Page): void {
-  talkStore.setState({ began: goesOn?.began ?? Date.now(), asked: null, counting: null, blank: false });
-  goesOn = null;
-  const shown = shownOn(page);
-  if (shown === null || isCardShown(shown.lesson.id)) return;
-  forgetAttempts(shown.lesson.id, null);
+export function beginPresentation(page: Page): void {
+  presentationStore.setState({ began: resumed?.began ?? Date.now(), asked: null, counting: null, blank: false });
+  resumed = null;
+  const shown = currentLessonStep(page);
+  if (shown === null || isSummaryShown(shown.lesson.id)) return;
+  clearLessonAttempts(shown.lesson.id, null);
   const asks = page.first.store.getState().story?.lesson?.asks === true;
-  if (shown.step.kind === 'predict' && !asks) void goToStep(page, shown.lesson, shown.at);
+  if (shown.step.kind === 'predict' && !asks) void goToLessonStep(page, shown.lesson, shown.at);
 }
 
 /** Starts presenting a lecture plan from its first lesson. */
-export async function giveTalk(page: Page, plan: LecturePlan): Promise<void> {
+export async function startLecture(page: Page, plan: LecturePlan): Promise<void> {
   await beginLesson(page, plan.parts[0]?.lesson ?? '');
-  talkStore.setState({ plan });
-  showOverRun(null);
-  present(true);
+  presentationStore.setState({ plan });
+  showOverlayPage(null);
+  setPresenting(true);
 }
 
-export function endTalk(): void {
-  talkStore.setState({ plan: null });
-  present(false);
+export function endPresentation(): void {
+  presentationStore.setState({ plan: null });
+  setPresenting(false);
 }
 
 /** Returns the lesson after `id`, in the lecture plan if it is part of one and in the course otherwise. Null after the last. */
-export function lessonAhead(id: string, plan: LecturePlan | null): CourseLesson | null {
+export function nextLessonInLecture(id: string, plan: LecturePlan | null): CourseLesson | null {
   const at = plan?.parts.findIndex(({ lesson }) => lesson === id) ?? -1;
-  return plan === null || at === -1 ? lessonAfter(id) : lessonOf(plan.parts[at + 1]?.lesson ?? '');
+  return plan === null || at === -1 ? lessonAfter(id) : findLesson(plan.parts[at + 1]?.lesson ?? '');
 }
 
 async function beginLesson(page: Page, id: string): Promise<void> {
-  forgetAttempts(id, null);
+  clearLessonAttempts(id, null);
   await openLesson(page, id, 0);
 }
 
-let last: Promise<void> = Promise.resolve();
+let queue: Promise<void> = Promise.resolve();
 
 /** Queues `act`, so that each press starts only after the previous one has finished. */
-function inTurn(act: () => Promise<void> | void): void {
-  last = last.then(act).catch((error: unknown) => {
+function enqueue(act: () => Promise<void> | void): void {
+  queue = queue.then(act).catch((error: unknown) => {
     // Report it like any other uncaught error.
     reportError(error);
   });
@@ -199,52 +201,57 @@ function inTurn(act: () => Promise<void> | void): void {
  * Performs the action for a key, and returns whether the key has one. `openNotes` is called synchronously, because browsers allow
  * opening a window only during a key press.
  */
-export function pressKey(page: Page, key: string, openNotes: () => void): boolean {
-  const shown = shownOn(page);
-  const asked = shown?.step.kind === 'predict' && isAsked(shown) ? shown.step : null;
-  const { counting } = talkStore.getState();
-  const act = presenterAct(key, asked === null ? 0 : choicesOf(asked).length, counting !== null);
+export function handlePresenterKey(page: Page, key: string, openNotes: () => void): boolean {
+  const shown = currentLessonStep(page);
+  const asked = shown?.step.kind === 'predict' && isPollOpen(shown) ? shown.step : null;
+  const { counting } = presentationStore.getState();
+  const act = presenterActionForKey(key, asked === null ? 0 : pollOptionsOf(asked).length, counting !== null);
   if (act === null) return false;
   if (act.is === 'notes') openNotes();
-  else if (shown !== null && asked !== null && hear(act, questionOf(shown.lesson.id, shown.at), choicesOf(asked).length)) return true;
-  else perform(page, act.is);
+  else if (shown !== null && asked !== null && handlePollAction(act, pollKeyOf(shown.lesson.id, shown.at), pollOptionsOf(asked).length))
+    return true;
+  else performPresenterAction(page, act.is);
   return true;
 }
 
-function isAsked({ lesson, at, step }: ShownStep): boolean {
-  return step.kind === 'predict' && !attemptOf(lesson.id, at).found && isAsking(lesson.id, at, step, talkStore.getState().asked);
+function isPollOpen({ lesson, at, step }: ShownStep): boolean {
+  return (
+    step.kind === 'predict' &&
+    !lessonAttemptOf(lesson.id, at).isRevealed &&
+    isQuestionShown(lesson.id, at, step, presentationStore.getState().asked)
+  );
 }
 
 /** Handles the actions that count hands. Returns false for all others. */
-function hear(act: PresenterAct, question: string, of: number): boolean {
-  const { counting, began } = talkStore.getState();
+function handlePollAction(act: PresenterAction, question: string, of: number): boolean {
+  const { counting, began } = presentationStore.getState();
   const type = (answer: number, typed: string): void => {
-    talkStore.setState({ counting: { answer, typed } });
-    countHands(question, { answer, of, began }, Number(typed));
+    presentationStore.setState({ counting: { answer, typed } });
+    setHandCount(question, { answer, of, began }, Number(typed));
   };
-  if (act.is === 'answer') talkStore.setState({ counting: { answer: act.answer, typed: '' } });
+  if (act.is === 'answer') presentationStore.setState({ counting: { answer: act.answer, typed: '' } });
   else if (act.is === 'digit' && counting !== null) type(counting.answer, `${counting.typed}${act.digit}`.slice(-3));
   else if (act.is === 'rub' && counting !== null) type(counting.answer, counting.typed.slice(0, -1));
-  else if (act.is === 'counted') talkStore.setState({ counting: null });
+  else if (act.is === 'counted') presentationStore.setState({ counting: null });
   else if (act.is === 'vote') {
-    talkStore.setState({ counting: null });
-    voteAgain(question, began);
+    presentationStore.setState({ counting: null });
+    startNewPoll(question, began);
   } else return false;
   return true;
 }
 
 /** Performs an action that doesn't depend on a poll, such as next, previous or blanking the screen. */
-export function perform(page: Page, act: PresenterAct['is']): void {
-  const { blank } = talkStore.getState();
-  if (act === 'blank') talkStore.setState({ blank: !blank });
-  else if (act === 'spotlight') talkStore.setState(({ spotlight }) => ({ spotlight: !spotlight }));
-  else if (act === 'leave') endTalk();
+export function performPresenterAction(page: Page, act: PresenterAction['is']): void {
+  const { blank } = presentationStore.getState();
+  if (act === 'blank') presentationStore.setState({ blank: !blank });
+  else if (act === 'spotlight') presentationStore.setState(({ spotlight }) => ({ spotlight: !spotlight }));
+  else if (act === 'leave') endPresentation();
   else if (act === 'fullScreen') toggleFullScreen();
-  else if (act === 'again') inTurn(() => again(page));
+  else if (act === 'again') enqueue(() => again(page));
   else if (act === 'next' || act === 'previous') {
-    talkStore.setState({ counting: null, blank: false });
+    presentationStore.setState({ counting: null, blank: false });
     // If the screen was blank, the first press only restores it.
-    if (!blank) inTurn(() => (act === 'next' ? next(page) : previous(page)));
+    if (!blank) enqueue(() => (act === 'next' ? next(page) : previous(page)));
   }
 }
 
@@ -255,11 +262,11 @@ function toggleFullScreen(): void {
 }
 
 /** Handlers for Next and Previous, for content that is neither a lesson nor a story. */
-type ClickerMoves = Readonly<Record<'next' | 'previous', () => Promise<void> | void>>;
-let clicker: ClickerMoves | null = null;
+type ClickerHandlers = Readonly<Record<'next' | 'previous', () => Promise<void> | void>>;
+let clicker: ClickerHandlers | null = null;
 
 /** Routes Next and Previous to `moves`. Returns a function that restores the default behaviour. */
-export function takeClicker(moves: ClickerMoves): () => void {
+export function overrideClicker(moves: ClickerHandlers): () => void {
   clicker = moves;
   return () => {
     if (clicker === moves) clicker = null;
@@ -268,42 +275,42 @@ export function takeClicker(moves: ClickerMoves): () => void {
 
 function next(page: Page): Promise<void> | void {
   if (clicker !== null) return clicker.next();
-  const shown = shownOn(page);
+  const shown = currentLessonStep(page);
   if (shown !== null) return nextInLesson(page, shown);
-  if (showsStory(page.first.store.getState())) nextInStory(page);
-  else stepOn(page);
+  if (showsStory(page.first.store.getState())) goToNextChapter(page);
+  else stepForward(page);
 }
 
 function previous(page: Page): Promise<void> | void {
   if (clicker !== null) return clicker.previous();
-  const shown = shownOn(page);
+  const shown = currentLessonStep(page);
   if (shown !== null) return previousInLesson(page, shown);
-  if (showsStory(page.first.store.getState())) previousInStory(page);
+  if (showsStory(page.first.store.getState())) goToPreviousChapter(page);
   else stepBack(page);
 }
 
 /** Replays the most recent lesson step or story chapter. */
 function again(page: Page): void {
   const state = page.first.store.getState();
-  if (shownOn(page) !== null) {
-    if (state.story?.lesson?.asks === false) playAgain(page);
+  if (currentLessonStep(page) !== null) {
+    if (state.story?.lesson?.asks === false) replayLessonStep(page);
   } else if (showsStory(state)) {
-    previousInStory(page);
+    goToPreviousChapter(page);
     page.play();
   }
 }
 
 async function nextInLesson(page: Page, shown: ShownStep): Promise<void> {
   const { lesson, at, step } = shown;
-  if (isCardShown(lesson.id)) {
-    const ahead = lessonAhead(lesson.id, talkStore.getState().plan);
+  if (isSummaryShown(lesson.id)) {
+    const ahead = nextLessonInLecture(lesson.id, presentationStore.getState().plan);
     if (ahead !== null) await beginLesson(page, ahead.id);
     return;
   }
-  const { found, help } = attemptOf(lesson.id, at);
-  if (step.kind === 'predict' && !found) {
-    if (isAsked(shown)) return findOut(page, lesson, at);
-    talkStore.setState({ asked: questionOf(lesson.id, at) });
+  const { isRevealed, help } = lessonAttemptOf(lesson.id, at);
+  if (step.kind === 'predict' && !isRevealed) {
+    if (isPollOpen(shown)) return revealOutcome(page, lesson, at);
+    presentationStore.setState({ asked: pollKeyOf(lesson.id, at) });
     return;
   }
   if ((page.store.getState().playing && step.kind !== 'play') || isPlayingLessonOutcome(page.first.store.getState())) {
@@ -313,32 +320,32 @@ async function nextInLesson(page: Page, shown: ShownStep): Promise<void> {
     return;
   }
   const solved = step.kind !== 'do' || help.includes('solve') || isPracticeStepDone(step, conditionContextOf(page.first.store.getState()));
-  return solved ? nextStep(page, lesson, at, true) : solve(page, lesson, at);
+  return solved ? goToNextLessonStep(page, lesson, at, true) : playStepSolution(page, lesson, at);
 }
 
 async function previousInLesson(page: Page, { lesson, at, step }: ShownStep): Promise<void> {
-  const { found, help } = attemptOf(lesson.id, at);
-  if (isCardShown(lesson.id)) return goToStep(page, lesson, at);
-  if (step.kind === 'predict' && found) return askAgain(page, lesson, at);
-  if (step.kind === 'predict' && step.words !== '' && talkStore.getState().asked === questionOf(lesson.id, at)) {
-    talkStore.setState({ asked: null });
+  const { isRevealed, help } = lessonAttemptOf(lesson.id, at);
+  if (isSummaryShown(lesson.id)) return goToLessonStep(page, lesson, at);
+  if (step.kind === 'predict' && isRevealed) return askAgain(page, lesson, at);
+  if (step.kind === 'predict' && step.words !== '' && presentationStore.getState().asked === pollKeyOf(lesson.id, at)) {
+    presentationStore.setState({ asked: null });
     return;
   }
-  if (step.kind === 'do' && help.includes('solve')) return resetStep(page, lesson, at);
+  if (step.kind === 'do' && help.includes('solve')) return resetLessonStep(page, lesson, at);
   if (step.kind === 'reveal') return askAgain(page, lesson, at - 1);
-  if (at > 0) await goToStep(page, lesson, at - 1);
+  if (at > 0) await goToLessonStep(page, lesson, at - 1);
 }
 
 async function askAgain(page: Page, lesson: CourseLesson, at: number): Promise<void> {
-  changeAttempt(lesson.id, at, { found: false });
-  talkStore.setState({ asked: questionOf(lesson.id, at) });
-  await goToStep(page, lesson, at);
+  updateLessonAttempt(lesson.id, at, { isRevealed: false });
+  presentationStore.setState({ asked: pollKeyOf(lesson.id, at) });
+  await goToLessonStep(page, lesson, at);
 }
 
 /** Starts the lecture that a URL such as `#talk=50` names by its length in minutes. Returns false and shows a notice if there is none. */
-export async function openTalk(page: Page, minutes: string): Promise<boolean> {
+export async function openLectureByLength(page: Page, minutes: string): Promise<boolean> {
   const talk = lecturePlans.find((each) => String(each.minutes) === minutes);
   if (talk === undefined) page.notify('bad', (await loadWords('first')).story.notFound(minutes));
-  else await giveTalk(page, talk);
+  else await startLecture(page, talk);
   return talk !== undefined;
 }

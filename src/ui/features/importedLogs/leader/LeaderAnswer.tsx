@@ -9,18 +9,18 @@ import { summarizeLogLine } from '../../../../session/importedLogs/logs.ts';
 import { Button } from '../../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../../components/Controls.tsx';
 import { termColorVars } from '../../../components/termInk.ts';
-import { chooseFiles, toClipboard } from '../../../state/files.ts';
-import { addDropped, addLogs } from '../../../state/importedLogs/bringLogs.ts';
+import { chooseFiles, copyToClipboard } from '../../../state/files.ts';
+import { addDroppedLogFiles, addLogFiles } from '../../../state/importedLogs/bringLogs.ts';
 import {
-  chooseInAnswer,
-  type LeaderChoice,
-  numberedOf,
-  selectLine,
-  showAround,
-  useLogs,
+  updateLeaderSelection,
+  type LeaderChangeSelection,
+  numberedStatementsOf,
+  selectLogLine,
+  showSurroundingLines,
+  useOpenLogs,
 } from '../../../state/importedLogs/foreignStore.ts';
-import { useForeignWords } from '../../../state/language.tsx';
-import { useLayout } from '../../../state/roomStore.ts';
+import { useImportedLogWords } from '../../../state/language.tsx';
+import { useLayoutName } from '../../../state/roomStore.ts';
 import { EventIcon, useNodeNames } from '../EventMark.tsx';
 import { formatLogTime } from '../paintForeignLanes.ts';
 import { LogTextPanel } from '../TextColumn.tsx';
@@ -30,8 +30,8 @@ const ROWS = 8;
 const ROW_PX = 32;
 
 /** Lists the leader changes. If there are many, they are grouped by cause, and each group shows its longest outage. */
-function LeaderChanges({ choice }: { choice: LeaderChoice }) {
-  const words = useForeignWords().lostLeader;
+function LeaderChanges({ choice }: { choice: LeaderChangeSelection }) {
+  const words = useImportedLogWords().lostLeader;
   const { changes } = choice.report;
   const [isAll, setAll] = useState(false);
   const isMany = changes.length > ROWS;
@@ -57,7 +57,7 @@ function LeaderChanges({ choice }: { choice: LeaderChoice }) {
   );
 }
 
-function AllChanges({ choice }: { choice: LeaderChoice }) {
+function AllChanges({ choice }: { choice: LeaderChangeSelection }) {
   const { changes } = choice.report;
   const scroller = useRef<HTMLDivElement>(null);
   const list = useVirtualizer({
@@ -82,9 +82,9 @@ function AllChanges({ choice }: { choice: LeaderChoice }) {
   );
 }
 
-function ChangeRow({ choice, group }: { choice: LeaderChoice; group: readonly LeaderChange[] }) {
-  const logs = useLogs();
-  const words = useForeignWords().lostLeader;
+function ChangeRow({ choice, group }: { choice: LeaderChangeSelection; group: readonly LeaderChange[] }) {
+  const logs = useOpenLogs();
+  const words = useImportedLogWords().lostLeader;
   const change = group.find((each) => each === choice.change) ?? group[0];
   if (change === undefined) return null;
   return (
@@ -92,7 +92,7 @@ function ChangeRow({ choice, group }: { choice: LeaderChoice; group: readonly Le
       type="button"
       className={styles.change}
       aria-pressed={change === choice.change}
-      onClick={() => chooseInAnswer({ change, sentence: null })}
+      onClick={() => updateLeaderSelection({ change, sentence: null })}
     >
       <span className={styles.when}>{choice.report.isTimed ? formatLogTime(logs, change.at, false) : ''}</span>{' '}
       <span className={styles.fromTo}>{words.fromTo(change)}</span> <span>{group.length > 1 ? words.group(group) : words.why(change)}</span>{' '}
@@ -129,9 +129,9 @@ function LeaderStrip({ report: { changes, firstLeader, until } }: { report: Lead
 }
 
 /** Shows the log lines that support each numbered statement of the report, or the full log text around the selected one. */
-export function EvidenceLines({ choice }: { choice: LeaderChoice }) {
-  const logs = useLogs();
-  const words = useForeignWords().lostLeader.lines;
+export function EvidenceLines({ choice }: { choice: LeaderChangeSelection }) {
+  const logs = useOpenLogs();
+  const words = useImportedLogWords().lostLeader.lines;
   const { files } = logs.read.trace;
   const count = files.reduce((sum, _, file) => sum + logs.lineCount(file), 0);
   const chosen = useRef<HTMLLIElement>(null);
@@ -143,17 +143,17 @@ export function EvidenceLines({ choice }: { choice: LeaderChoice }) {
         <p>{words.of(count, files.length)}</p>
         <SegmentedControl
           label={words.shown}
-          value={choice.isAround ? 'around' : 'only'}
+          value={choice.showsAllLines ? 'around' : 'only'}
           options={(['only', 'around'] as const).map((value) => ({ value, label: words[value] }))}
-          onChange={(value) => showAround(value === 'around')}
+          onChange={(value) => showSurroundingLines(value === 'around')}
         />
       </header>
-      {choice.isAround ? (
+      {choice.showsAllLines ? (
         <LogTextPanel />
       ) : (
         <>
           <ol>
-            {numberedOf(choice).map((statement, i) => (
+            {numberedStatementsOf(choice).map((statement, i) => (
               <li
                 key={i}
                 ref={statement === choice.sentence ? chosen : null}
@@ -173,8 +173,8 @@ export function EvidenceLines({ choice }: { choice: LeaderChoice }) {
 }
 
 function StatementLines({ statement }: { statement: LogStatement }) {
-  const logs = useLogs();
-  const words = useForeignWords();
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
   const names = useNodeNames();
   const { trace } = logs.read;
   const more = statement.count - statement.lines.length;
@@ -186,8 +186,8 @@ function StatementLines({ statement }: { statement: LogStatement }) {
         const text = logs.text(line);
         const time = event === null ? line.at : event.time;
         const choose = (): void => {
-          chooseInAnswer({ sentence: statement });
-          selectLine(line);
+          updateLeaderSelection({ sentence: statement });
+          selectLogLine(line);
         };
         return (
           <button key={i} type="button" className={styles.line} title={text.slice(0, 2000)} onClick={choose}>
@@ -207,10 +207,10 @@ function StatementLines({ statement }: { statement: LogStatement }) {
 }
 
 /** Shows the leader report: a summary, every leader change, and the statements that explain the selected change. */
-export function LeaderReportView({ choice }: { choice: LeaderChoice }) {
-  const { lostLeader: words, lostEntries } = useForeignWords();
-  const { verdicts } = useLogs().read;
-  const isPhone = useLayout() === 'mobile';
+export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) {
+  const { lostLeader: words, lostEntries } = useImportedLogWords();
+  const { verdicts } = useOpenLogs().read;
+  const isPhone = useLayoutName() === 'mobile';
   const { report, change } = choice;
   const { firstLeader, twoLeaders, closeCalls, clocksApartMs } = report;
   const section = (title: string, statements: readonly LogStatement[]): ReactNode =>
@@ -245,9 +245,9 @@ export function LeaderReportView({ choice }: { choice: LeaderChoice }) {
 }
 
 /** Renders one numbered statement. On a phone, selecting it shows its log lines underneath. */
-function StatementItem({ choice, statement, children }: { choice: LeaderChoice; statement: LogStatement; children?: ReactNode }) {
-  const words = useForeignWords().lostLeader;
-  const isPhone = useLayout() === 'mobile';
+function StatementItem({ choice, statement, children }: { choice: LeaderChangeSelection; statement: LogStatement; children?: ReactNode }) {
+  const words = useImportedLogWords().lostLeader;
+  const isPhone = useLayoutName() === 'mobile';
   const isChosen = choice.sentence === statement;
   if (statement.lines.length === 0) {
     return (
@@ -262,9 +262,10 @@ function StatementItem({ choice, statement, children }: { choice: LeaderChoice; 
         type="button"
         className={styles.sentence}
         aria-pressed={isChosen}
-        onClick={() => chooseInAnswer({ sentence: isChosen ? null : statement })}
+        onClick={() => updateLeaderSelection({ sentence: isChosen ? null : statement })}
       >
-        <span className={styles.number}>{numberedOf(choice).indexOf(statement) + 1}</span> {children ?? words.statement(statement)}
+        <span className={styles.number}>{numberedStatementsOf(choice).indexOf(statement) + 1}</span>{' '}
+        {children ?? words.statement(statement)}
       </button>
       {isPhone && isChosen && <StatementLines statement={statement} />}
     </div>
@@ -272,9 +273,9 @@ function StatementItem({ choice, statement, children }: { choice: LeaderChoice; 
 }
 
 /** Shows the leader's longest silences, each compared with the election timeout. */
-function CloseCalls({ choice }: { choice: LeaderChoice }) {
-  const logs = useLogs();
-  const words = useForeignWords().lostLeader;
+function CloseCalls({ choice }: { choice: LeaderChangeSelection }) {
+  const logs = useOpenLogs();
+  const words = useImportedLogWords().lostLeader;
   const { closeCalls, electionTimeout } = choice.report;
   const longest = Math.max(...closeCalls.map(({ ms }) => ms ?? 0));
   return (
@@ -300,8 +301,8 @@ function CloseCalls({ choice }: { choice: LeaderChoice }) {
 }
 
 /** Offers to run an experiment on the election timeout, using figures from this cluster's logs. */
-function TimeoutExperimentOffer({ choice: { report, change } }: { choice: LeaderChoice }) {
-  const words = useForeignWords().lostLeader.otherTimeout(report, change);
+function TimeoutExperimentOffer({ choice: { report, change } }: { choice: LeaderChangeSelection }) {
+  const words = useImportedLogWords().lostLeader.otherTimeout(report, change);
   const ask = (): void =>
     void import('../../../state/experiments/askStore.ts').then(({ openExperimentFromLogs: askAboutLogs }) => askAboutLogs(report));
   return (
@@ -311,8 +312,8 @@ function TimeoutExperimentOffer({ choice: { report, change } }: { choice: Leader
   );
 }
 
-function OpenQuestions({ choice: { report, change } }: { choice: LeaderChoice }) {
-  const words = useForeignWords().lostLeader;
+function OpenQuestions({ choice: { report, change } }: { choice: LeaderChangeSelection }) {
+  const words = useImportedLogWords().lostLeader;
   const open = words.open(report, change);
   const absent = words.absent(report, change);
   if (open === null && absent === '') return null;
@@ -326,10 +327,10 @@ function OpenQuestions({ choice: { report, change } }: { choice: LeaderChoice })
           className={styles.absent}
           onDrop={(event) => {
             event.preventDefault();
-            void addDropped(event.dataTransfer);
+            void addDroppedLogFiles(event.dataTransfer);
           }}
         >
-          {absent} <Button onClick={() => chooseFiles(addLogs)}>{words.addLogs}</Button> <span>{words.dropHere}</span>
+          {absent} <Button onClick={() => chooseFiles(addLogFiles)}>{words.addLogs}</Button> <span>{words.dropHere}</span>
         </p>
       )}
     </>
@@ -338,10 +339,10 @@ function OpenQuestions({ choice: { report, change } }: { choice: LeaderChoice })
 
 /** Shows a shell command with a copy button. If the browser refuses to copy, a single click selects the command. */
 function CopyableCommand({ command }: { command: string }) {
-  const words = useForeignWords().lostLeader;
+  const words = useImportedLogWords().lostLeader;
   const [isCopied, setCopied] = useState(false);
   const copy = (): void =>
-    void toClipboard(command).then(
+    void copyToClipboard(command).then(
       () => setCopied(true),
       () => setCopied(false),
     );

@@ -7,9 +7,9 @@ import { axisOf, cursorAxisPosition } from '../../../../session/facts/timeline/t
 import { embedRunInPng } from '../../../../session/links/runInPicture.ts';
 import { Button } from '../../../components/Button.tsx';
 import { SegmentedControl } from '../../../components/Controls.tsx';
-import { linkOfRun, type LinkParts } from '../../../state/address/shareable.ts';
-import { runFileName, saveFile, toClipboard } from '../../../state/files.ts';
-import { useAllWords, useAskedWords } from '../../../state/language.tsx';
+import { encodedRunHashOf, type ShareLinkOptions } from '../../../state/address/shareable.ts';
+import { runFileName, downloadBlob, copyToClipboard } from '../../../state/files.ts';
+import { useAllWords, useOnDemandWords } from '../../../state/language.tsx';
 import { usePage } from '../../../state/PageProvider.tsx';
 import {
   fitQrCode,
@@ -32,7 +32,7 @@ interface ImageSettingsFormProps {
 }
 
 function ImageSettingsForm({ choice, onChange, height }: ImageSettingsFormProps) {
-  const words = useAskedWords().pictures;
+  const words = useOnDemandWords().pictures;
   const isWidth = parseWidth(choice) !== null;
   return (
     <div className={styles.choices}>
@@ -89,13 +89,13 @@ const MAX_READABLE_ADDRESS = 72;
 interface ImageExportProps {
   /** The link to encode in the QR code. */
   readonly link: string;
-  readonly held: LinkParts;
+  readonly held: ShareLinkOptions;
   readonly parts: ExportableViews;
 }
 
 /** Lets the user preview, download or copy an image of the current moment, with the run embedded in it. */
 export function ImageExport({ link, held, parts }: ImageExportProps) {
-  const words = useAskedWords().pictures;
+  const words = useOnDemandWords().pictures;
   const { run, name, time, describe, fileOf } = useImageMetadata(held);
   const [choice, setChoice] = useState<ImageSettings>(defaultImageSettings);
   const [picture, setPicture] = useState<SvgImage | null>(null);
@@ -123,12 +123,12 @@ export function ImageExport({ link, held, parts }: ImageExportProps) {
   };
   const save = (): void => {
     make(format).then(
-      (made) => saveFile(made, fileOf(format)),
+      (made) => downloadBlob(made, fileOf(format)),
       () => setStatusText(words.notMade),
     );
   };
   const copy = (): void => {
-    toClipboard(make('png'), 'image/png').then(
+    copyToClipboard(make('png'), 'image/png').then(
       () => setStatusText(words.copied),
       () => setStatusText(words.notCopied),
     );
@@ -181,10 +181,10 @@ function shortAddressOf(link: string, opensAt: (address: string) => string): str
  * Returns the image's caption, alt text, file name and embedded run. `held` says which parts of the run to embed; the moment is
  * always included, since the image shows it.
  */
-function useImageMetadata(held: LinkParts) {
+function useImageMetadata(held: ShareLinkOptions) {
   const page = usePage();
   const all = useAllWords();
-  const words = useAskedWords().pictures;
+  const words = useOnDemandWords().pictures;
   return useMemo(() => {
     const state = page.first.store.getState();
     const { title, setup } = state;
@@ -193,7 +193,7 @@ function useImageMetadata(held: LinkParts) {
     return {
       name,
       time,
-      run: linkOfRun(page, { ...held, moment: true }),
+      run: encodedRunHashOf(page, { ...held, moment: true }),
       describe: (headline: string) => words.alt(headline, name, time),
       fileOf: (format: string) => runFileName(title, setup.seed, format),
     };
