@@ -5,10 +5,10 @@ import { configDefaults, defineConfig } from 'vitest/config';
 import packageFile from './package.json' with { type: 'json' };
 import { chunksPlugin } from './tools/chunks.mjs';
 import { contentPolicyPlugin } from './tools/contentPolicy.mjs';
-import { examplePlugin, offlinePlugin, sketchesPlugin } from './tools/sitePlugins.mjs';
+import { embedExamplePlugin, offlinePlugin, thumbnailsPlugin } from './tools/sitePlugins.mjs';
 import { sandboxPlugin } from './tools/sandbox.mjs';
 import { plainExportsPlugin } from './tools/plainExports.mjs';
-import { moduleResetsLast } from './tools/testOrder.mjs';
+import { unitTestSequence } from './tools/testOrder.mjs';
 
 export default defineConfig({
   define: { 'import.meta.env.PLAYGROUND_VERSION': JSON.stringify(packageFile.version) },
@@ -17,10 +17,10 @@ export default defineConfig({
   plugins: [
     react(),
     contentPolicyPlugin(),
-    sketchesPlugin(),
+    thumbnailsPlugin(),
     sandboxPlugin(),
     chunksPlugin(),
-    examplePlugin(),
+    embedExamplePlugin(),
     offlinePlugin(),
     plainExportsPlugin(),
   ],
@@ -44,7 +44,7 @@ export default defineConfig({
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc', '--no-allocation-site-pretenuring'],
     // Most tests run faster than their imports load, so test files share modules. A test that changes module state must restore it.
     isolate: false,
-    sequence: await moduleResetsLast(),
+    sequence: await unitTestSequence(),
     maxWorkers: '100%',
     // The timeouts only catch hangs. They are long because the tests may share two slow cores with other work.
     testTimeout: 180_000,

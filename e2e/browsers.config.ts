@@ -1,6 +1,6 @@
 /** Configures Playwright to run the browser tests in the system's Firefox and WebKit. */
 import { defineConfig } from 'playwright/test';
-import { findOther, otherBrowsers } from '../tools/browsers/found.mjs';
+import { createBrowserLauncher, nonChromiumBrowsers } from '../tools/browsers/found.mjs';
 import chromium from './playwright.config.ts';
 
 /** The Chromium configuration with one project per browser found. Example: `npm run browsers -- --project=webkit time.spec.ts`. */
@@ -11,8 +11,8 @@ export default defineConfig({
   // These browsers render in software, so they need longer timeouts.
   timeout: 180_000,
   expect: { ...chromium.expect, timeout: 60_000 },
-  projects: otherBrowsers.flatMap((name) => {
-    const executablePath = findOther(name);
+  projects: nonChromiumBrowsers.flatMap((name) => {
+    const executablePath = createBrowserLauncher(name);
     if (executablePath === null) return [];
     // Playwright drives both browsers as a Firefox that speaks WebDriver BiDi (see tools/browsers/).
     return [

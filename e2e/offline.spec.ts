@@ -1,6 +1,6 @@
 /** Browser tests of the page while offline, and while a new version of the site is deployed under an open tab. */
 import { expect, type Page, test as base } from './support/test.ts';
-import { findBrowserWithWindows } from '../tools/browser.mjs';
+import { findFullBrowser } from '../tools/browser.mjs';
 import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
 import { type DeployedSite, deploySite, NON_LOCAL_HOST_ARGUMENTS } from './support/deployed.ts';
 import { ExperimentsPageObject, smallExperiment } from './support/numbers.ts';
@@ -16,7 +16,7 @@ const test = base.extend<{ site: DeployedSite }>({
   launchOptions: [
     async ({ launchOptions }, use) => {
       const args = [...(launchOptions.args ?? []), ...NON_LOCAL_HOST_ARGUMENTS];
-      const withWindows = await findBrowserWithWindows();
+      const withWindows = await findFullBrowser();
       await use({ ...launchOptions, args, ...(withWindows === null ? {} : { executablePath: withWindows }) });
     },
     { scope: 'worker' },

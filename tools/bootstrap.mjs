@@ -76,7 +76,7 @@ export function giveUp(sentence) {
  * on any Node 21.
  * @param {string} version as in `process.versions.node`
  */
-export function nodeIsRecentEnough(version) {
+export function isSupportedNodeVersion(version) {
   const [major = 0, minor = 0] = version.split('.').map(Number);
   return major > 22 || (major === 22 && minor >= 13) || (major === 20 && minor >= 19);
 }
@@ -87,7 +87,7 @@ export function nodeIsRecentEnough(version) {
  * @param {string} [folder] the folder with package.json
  */
 export async function ensureInstalled(folder = root) {
-  if (!nodeIsRecentEnough(process.versions.node)) {
+  if (!isSupportedNodeVersion(process.versions.node)) {
     giveUp(`Raft Playground needs Node 22.13 or later; 20.19 works too. This is Node ${process.versions.node}.`);
   }
   if (isInstalled(folder)) return;
@@ -131,8 +131,8 @@ function writeStamp(folder) {
 /** @param {string} folder */
 function isInstalled(folder) {
   const stamp = stampPath(folder);
-  if (existsSync(stamp)) return readFileSync(stamp, 'utf8').trim() === fingerprint(folder) || adopt(folder);
-  return adopt(folder);
+  if (existsSync(stamp)) return readFileSync(stamp, 'utf8').trim() === fingerprint(folder) || adoptExistingInstall(folder);
+  return adoptExistingInstall(folder);
 }
 
 /**
@@ -140,7 +140,7 @@ function isInstalled(folder) {
  * node_modules agrees with the lock file, writes the stamp and returns true.
  * @param {string} folder
  */
-function adopt(folder) {
+function adoptExistingInstall(folder) {
   const installed = readJson(join(folder, 'node_modules', '.package-lock.json'));
   const wanted = readJson(join(folder, 'package-lock.json'));
   if (installed === null || wanted === null) return false;

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { cacheFolderOf, nodeIsRecentEnough, takeLock } from './bootstrap.mjs';
+import { cacheFolderOf, isSupportedNodeVersion, takeLock } from './bootstrap.mjs';
 
 let folder = '';
 beforeEach(() => {
@@ -21,7 +21,7 @@ test.each([
   ['20.18.3', false],
   ['18.20.0', false],
 ])('Node %s is recent enough: %s', (version, answer) => {
-  expect(nodeIsRecentEnough(version)).toBe(answer);
+  expect(isSupportedNodeVersion(version)).toBe(answer);
 });
 
 test('of two that want the lock, the second has it only after the first gave it back', async () => {

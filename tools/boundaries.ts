@@ -11,17 +11,17 @@ const paths = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8'
   .sort();
 
 /** The number of type import cycles that is tolerated. Never raise it. */
-const mostTypeCircles = 0;
+const maxTypeCycles = 0;
 
 const files = parseSources(new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')])));
 const found = findArchitectureViolations(files);
-const circles = findTypeCycles(files);
+const cycles = findTypeCycles(files);
 for (const { path, line, rule, message } of found) {
   console.log(`${path}${line > 0 ? `:${line}` : ''}  ${rule}: ${message}`);
 }
-const tooMany = circles.length > mostTypeCircles;
+const tooMany = cycles.length > maxTypeCycles;
 if (tooMany)
-  console.log(`${circles.length} circles of types, ${mostTypeCircles} at most:\n${circles.map((circle) => circle.join(' ')).join('\n')}`);
-console.log(`${paths.length} files, ${found.length} violation(s) of the architecture, ${circles.length} circles of types.`);
+  console.log(`${cycles.length} circles of types, ${maxTypeCycles} at most:\n${cycles.map((circle) => circle.join(' ')).join('\n')}`);
+console.log(`${paths.length} files, ${found.length} violation(s) of the architecture, ${cycles.length} circles of types.`);
 // Fail if no files were found, since an empty check would always pass.
 if (found.length > 0 || tooMany || paths.length === 0) process.exitCode = 1;

@@ -45,7 +45,7 @@ export function browserArguments() {
  * @returns {Promise<string | null>} its path, or null if there is none
  */
 export async function findBrowser() {
-  return (await candidates()).find(starts) ?? null;
+  return (await candidates()).find(canStart) ?? null;
 }
 
 /**
@@ -53,8 +53,8 @@ export async function findBrowser() {
  * one for offline use.
  * @returns {Promise<string | null>}
  */
-export async function findBrowserWithWindows() {
-  return (await candidates()).find((path) => !path.includes('headless') && starts(path)) ?? null;
+export async function findFullBrowser() {
+  return (await candidates()).find((path) => !path.includes('headless') && canStart(path)) ?? null;
 }
 
 /**
@@ -73,13 +73,13 @@ export async function ensureBrowser(say) {
   const named = variables.find((name) => process.env[name]);
   const found = await findBrowser();
   if (named && found !== process.env[named]) say(`${named} names ${process.env[named]}, which does not start.`);
-  if (found !== null && (await findBrowserWithWindows()) !== null) return found;
+  if (found !== null && (await findFullBrowser()) !== null) return found;
 
   if (installWithApt(['chromium'], () => say('Installing chromium with apt-get …'))) {
     // Install the headless shell separately, because older Debian releases don't have it.
     installWithApt(['chromium-headless-shell']);
   }
-  if ((await findBrowserWithWindows()) === null) {
+  if ((await findFullBrowser()) === null) {
     say('No Chromium found; trying to download the one that Playwright uses …');
     const download = [join(root, 'node_modules', 'playwright', 'cli.js'), 'install', 'chromium'];
     spawnSync(process.execPath, download, { timeout: 5 * 60_000, stdio: 'ignore' });
@@ -131,7 +131,7 @@ async function candidates() {
  * Checks whether a browser starts. It may exist but lack its shared libraries, as Playwright's does on a bare Debian.
  * @param {string} path
  */
-function starts(path) {
+function canStart(path) {
   // Chrome on Windows answers --version by opening a window.
   if (process.platform === 'win32') return true;
   return spawnSync(path, ['--version'], { timeout: 30_000, stdio: 'ignore' }).status === 0;

@@ -63,7 +63,7 @@ const workerSplitting = {
     { name: 'node', test: pathsEndingIn('src/hosts/worker/nodeProcess.ts'), priority: 1 },
     {
       name: 'worker',
-      test: (/** @type {string} */ id) => isNoEntry(id) && !/nodeWorker\.ts$/.test(id),
+      test: (/** @type {string} */ id) => isNotWorkerEntry(id) && !/nodeWorker\.ts$/.test(id),
       tags: /** @type {['$initial']} */ (['$initial']),
     },
   ],
@@ -81,7 +81,7 @@ export function chunksPlugin() {
           output: { ...fileNames, codeSplitting: { groups: groups.map((group, i) => ({ ...group, priority: groups.length - i })) } },
         },
       },
-      worker: { plugins: () => [entriesPlugin()], rolldownOptions: { output: { codeSplitting: workerSplitting } } },
+      worker: { plugins: () => [workerEntriesPlugin()], rolldownOptions: { output: { codeSplitting: workerSplitting } } },
     }),
     transformIndexHtml: {
       order: /** @type {const} */ ('post'),
@@ -121,7 +121,7 @@ function chunkOf(bundle, name) {
 // A worker that starts other workers includes them in its own build as additional entries, so their shared code is one file and
 // is fetched once.
 
-const mark = '?entry';
+const entrySuffix = '?entry';
 const startedWorker = /new URL\(\s*(['"])(\.[^'"]+)\1,\s*import\.meta\.url\s*\)/g;
 
 /**
@@ -129,18 +129,18 @@ const startedWorker = /new URL\(\s*(['"])(\.[^'"]+)\1,\s*import\.meta\.url\s*\)/
  * @param {string} id of a module
  * @returns {boolean}
  */
-export const isNoEntry = (id) => !id.endsWith(mark);
+export const isNotWorkerEntry = (id) => !id.endsWith(entrySuffix);
 
 /**
  * Returns the Vite plugin that gives each worker a generated entry script, which only imports the worker's real entry.
  * @returns {import('vite').Plugin}
  */
-export function entriesPlugin() {
+export function workerEntriesPlugin() {
   return {
     name: 'entries',
     resolveId: {
       order: 'pre',
-      handler: (id, _importer, { isEntry }) => (isEntry ? `${id}${mark}` : null),
+      handler: (id, _importer, { isEntry }) => (isEntry ? `${id}${entrySuffix}` : null),
     },
     transform: {
       order: 'pre',
@@ -152,7 +152,7 @@ export function entriesPlugin() {
         });
       },
     },
-    load: (id) => (isNoEntry(id) ? null : `import ${JSON.stringify(id.slice(0, -mark.length))};`),
+    load: (id) => (isNotWorkerEntry(id) ? null : `import ${JSON.stringify(id.slice(0, -entrySuffix.length))};`),
     generateBundle(_options, bundle) {
       const chunks = Object.values(bundle).filter((output) => output.type === 'chunk');
       const [entry, rest] = chunks.toSorted((a, b) => Number(b.isEntry) - Number(a.isEntry));
@@ -164,7 +164,7 @@ export function entriesPlugin() {
         return;
       }
       const entries = new Set(chunks.filter(({ isEntry }) => isEntry).map(({ fileName }) => fileName));
-      for (const chunk of chunks) if (chunk.isEntry) importAtOnce(chunk, bundle);
+      for (const chunk of chunks) if (chunk.isEntry) hoistImports(chunk, bundle);
       for (const { fileName, imports, dynamicImports } of chunks) {
         const first = [...imports, ...dynamicImports].find((imported) => entries.has(imported));
         if (first !== undefined) {
@@ -183,7 +183,7 @@ export function entriesPlugin() {
  * @param {import('vite').Rollup.OutputChunk} entry
  * @param {import('vite').Rollup.OutputBundle} bundle
  */
-function importAtOnce(entry, bundle) {
+function hoistImports(entry, bundle) {
   const [main, ...others] = entry.imports;
   const imported = main === undefined ? undefined : bundle[main];
   if (others.length > 0 || imported?.type !== 'chunk' || !/^import\s*"[^"]+";\s*$/.test(entry.code)) return;

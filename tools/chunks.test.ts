@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { entriesPlugin, isNoEntry } from './chunks.mjs';
+import { workerEntriesPlugin, isNotWorkerEntry } from './chunks.mjs';
 
 let folder = '';
 beforeEach(() => {
@@ -26,7 +26,7 @@ async function scriptsOf(test: (id: string) => boolean): Promise<Map<string, str
     configFile: false,
     root: folder,
     logLevel: 'silent',
-    plugins: [entriesPlugin()],
+    plugins: [workerEntriesPlugin()],
     build: { write: false, rolldownOptions: { input: join(folder, 'worker.js'), output } },
   });
   if (!('output' in built)) throw new Error('one build has one output');
@@ -35,13 +35,13 @@ async function scriptsOf(test: (id: string) => boolean): Promise<Map<string, str
 
 test('a worker that fetches nothing later is one script', async () => {
   writeFileSync(join(folder, 'worker.js'), `import { shared } from './shared.js'; self.onmessage = () => postMessage(shared);`);
-  const scripts = await scriptsOf(isNoEntry);
+  const scripts = await scriptsOf(isNotWorkerEntry);
   expect([...scripts.keys()]).toEqual(['worker']);
   expect(scripts.get('worker')).toContain('postMessage');
 });
 
 test('a worker that does begins with a script that is one import', async () => {
-  const scripts = await scriptsOf(isNoEntry);
+  const scripts = await scriptsOf(isNotWorkerEntry);
   expect(scripts.get('worker')).toBe('import"./first.js";');
   expect(scripts.get('late')).toContain('./first.js');
 });
@@ -53,7 +53,7 @@ test('a worker that starts another shares a file with it, and asks for it at onc
     `import { shared } from './shared.js';
      new Worker(new URL('./other.js', import.meta.url), { type: 'module' }).postMessage([shared, 'from the first']);`,
   );
-  const scripts = await scriptsOf((id) => isNoEntry(id) && !id.endsWith('other.js'));
+  const scripts = await scriptsOf((id) => isNotWorkerEntry(id) && !id.endsWith('other.js'));
   expect(scripts.get('worker')).toBe('import"./both.js";import"./first.js";');
   expect(scripts.get('first')).toMatch(/new Worker\(new URL\(.*other\.js/);
   expect(scripts.get('other')).toMatch(/from"\.\/both\.js"/);

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
  * The default policy: only the site's own files, and no network requests at run time. Inline styles are allowed because the
  * dialog libraries set some.
  */
-const usual = {
+const defaultPolicy = {
   'default-src': "'none'",
   'script-src': "'self'",
   'worker-src': "'self'",
@@ -25,7 +25,7 @@ const usual = {
   'trusted-types': 'default',
 };
 
-/** @type {Readonly<Record<string, Partial<typeof usual>>>} */
+/** @type {Readonly<Record<string, Partial<typeof defaultPolicy>>>} */
 const exceptions = {
   // The example of a third-party page with embedded runs.
   'embed.html': { 'base-uri': "'self'" },
@@ -53,7 +53,7 @@ const sandboxed = {
  * @returns {string}
  */
 export function contentPolicy(path, text) {
-  const rules = path === 'sandbox.html' ? sandboxed : { ...usual, ...exceptions[path] };
+  const rules = path === 'sandbox.html' ? sandboxed : { ...defaultPolicy, ...exceptions[path] };
   const scripts = path.endsWith('.html') ? [rules['script-src'], ...inlineHashes(text)].join(' ') : rules['script-src'];
   return Object.entries({ ...rules, 'script-src': scripts })
     .map((rule) => rule.join(' '))

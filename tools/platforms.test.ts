@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { root } from './bootstrap.mjs';
-import { ensureOthers } from './browsers/found.mjs';
+import { ensureNonChromiumBrowsers } from './browsers/found.mjs';
 import { chunksPlugin } from './chunks.mjs';
 import { contentPolicy } from './contentPolicy.mjs';
 
@@ -48,7 +48,7 @@ it('on Windows nobody is told to install a browser that the tests wouldn’t use
   Object.defineProperty(process, 'platform', { value: 'win32' });
   onTestFinished(() => void Object.defineProperty(process, 'platform', { value: platform }));
   const said: string[] = [];
-  const missing = ensureOthers((line) => said.push(line));
+  const missing = ensureNonChromiumBrowsers((line) => said.push(line));
   expect(said).toEqual([]);
   expect(missing).toEqual(['Firefox', 'WebKit'].map((title) => ({ title, packages: [] })));
 });

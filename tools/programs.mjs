@@ -67,7 +67,7 @@ export async function bundle(entries, outDir, { minify = false, external = [] } 
     root,
     configFile: false,
     logLevel: 'error',
-    plugins: [{ name: 'tools-stay', enforce: 'pre', resolveId: leaveTools }],
+    plugins: [{ name: 'tools-stay', enforce: 'pre', resolveId: externalizeTools }],
     // Include the dependencies, which may not be installed where the bundle runs.
     ssr: { noExternal: true, external },
     build: {
@@ -92,7 +92,7 @@ export async function bundle(entries, outDir, { minify = false, external = [] } 
  * @param {string} id
  * @param {string | undefined} importer
  */
-function leaveTools(id, importer) {
+function externalizeTools(id, importer) {
   if (importer === undefined || !/^\..*\/tools\/[\w-]+\.mjs$/.test(id) || id.endsWith('/signals.mjs')) return null;
   return { id: pathToFileURL(resolve(dirname(importer), id)).href, external: true };
 }

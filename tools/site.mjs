@@ -6,7 +6,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, r
 import { join, relative } from 'node:path';
 import { cacheFolder, root, takeLock } from './bootstrap.mjs';
 
-const keptBuilds = 4;
+const maxCachedBuilds = 4;
 
 const siteSources = [
   'index.html',
@@ -71,16 +71,16 @@ export async function builtOnce(kind, fingerprint, build) {
     rmSync(unfinished, { recursive: true, force: true });
     release();
   }
-  forgetOldBuilds(parent);
+  removeOldBuilds(parent);
   return folder;
 }
 
 /** @param {string} parent */
-function forgetOldBuilds(parent) {
+function removeOldBuilds(parent) {
   const ageOf = (/** @type {string} */ name) => statSync(join(parent, name), { throwIfNoEntry: false })?.mtimeMs ?? 0;
   const finished = readdirSync(parent).filter((name) => !name.includes('.'));
   const newestFirst = finished.sort((a, b) => ageOf(b) - ageOf(a));
-  for (const name of newestFirst.slice(keptBuilds)) rmSync(join(parent, name), { recursive: true, force: true });
+  for (const name of newestFirst.slice(maxCachedBuilds)) rmSync(join(parent, name), { recursive: true, force: true });
 }
 
 /**

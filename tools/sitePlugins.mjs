@@ -9,7 +9,7 @@ import { build } from 'vite';
 import { root } from './bootstrap.mjs';
 
 /** Returns the Vite plugin that copies docs/embed.html, an example page with embedded runs, into the built site. */
-export function examplePlugin() {
+export function embedExamplePlugin() {
   return {
     name: 'example',
     apply: /** @type {const} */ ('build'),
@@ -28,7 +28,7 @@ const resolved = `\0${name}`;
 const program = 'src/cli/sketches.ts';
 
 /** Returns the Vite plugin that provides the module `virtual:sketches`. */
-export function sketchesPlugin() {
+export function thumbnailsPlugin() {
   return {
     name: 'sketches',
     /** @param {string} id */
@@ -65,7 +65,7 @@ export async function addServiceWorker(folder) {
     configFile: false,
     root,
     logLevel: 'warn',
-    define: { SITE: JSON.stringify(siteIn(folder)) },
+    define: { SITE: JSON.stringify(manifestOf(folder)) },
     build: {
       outDir: folder,
       emptyOutDir: false,
@@ -81,7 +81,7 @@ export async function addServiceWorker(folder) {
  * @param {string} folder
  * @returns {import('../src/session/offline/siteCopy.ts').SiteManifest}
  */
-function siteIn(folder) {
+function manifestOf(folder) {
   const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) =>

@@ -14,28 +14,32 @@ const limitsKb = { needed: 225, whole: 352, editor: 200 };
 const page = ['thread', 'index', 'firstWords'];
 const workers = ['engineWorker', 'nodeWorker'];
 /** The additional chunks of the full layout: the layout itself, its first panels, and the messages that describe events. */
-const beside = ['layouts', 'picture', 'laterWords'];
+const fullLayout = ['layouts', 'picture', 'laterWords'];
 /** The chunks of the "Write Raft" editor, including CodeMirror, which load on demand. The sandbox's script isn't counted. */
-const writing = ['WriteFrame', 'openWrite', 'editorWords'];
+const editorChunks = ['WriteFrame', 'openWrite', 'editorWords'];
 
 const site = await builtSite();
 /** @type {Record<string, { file: string, name?: string, imports?: string[] }>} */
 const manifest = JSON.parse(readFileSync(join(site, '.vite', 'manifest.json'), 'utf8'));
 
 const needed = new Set([...page.flatMap(withImports), ...workers.flatMap(workerFiles)]);
-const whole = new Set([...needed, ...beside.flatMap(withImports)]);
-tell('Until five nodes are up and the stage answers', needed, limitsKb.needed);
-tell('With everything on show', whole, limitsKb.whole);
+const whole = new Set([...needed, ...fullLayout.flatMap(withImports)]);
+reportSize('Until five nodes are up and the stage answers', needed, limitsKb.needed);
+reportSize('With everything on show', whole, limitsKb.whole);
 // Every visit prefetches the panels after the first paint, so they don't count towards the editor.
 const anyway = new Set([...whole, ...withImports('panels')]);
-tell('The editor, when it is wanted', new Set(writing.flatMap(withImports).filter((file) => !anyway.has(file))), limitsKb.editor);
+reportSize(
+  'The editor, when it is wanted',
+  new Set(editorChunks.flatMap(withImports).filter((file) => !anyway.has(file))),
+  limitsKb.editor,
+);
 
 /**
  * @param {string} what
  * @param {Set<string>} files
  * @param {number} limitKb
  */
-function tell(what, files, limitKb) {
+function reportSize(what, files, limitKb) {
   let bytes = 0;
   for (const file of files) bytes += gzipSync(readFileSync(join(site, file))).length;
   const kb = bytes / 1000;

@@ -12,12 +12,12 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { ensureInstalled, giveUp } from './bootstrap.mjs';
 import { planOf } from './testRunner/plan.mjs';
-import { prepare } from './testRunner/prerequisites.mjs';
-import { Progress } from './testRunner/progress.mjs';
+import { prepareSuite } from './testRunner/prerequisites.mjs';
+import { ProgressDisplay } from './testRunner/progress.mjs';
 import { runSuite } from './testRunner/runSuite.mjs';
 import { suites } from './testRunner/suites.mjs';
-import { failureText, leftOutSentence, suiteLine, timeLines } from './testRunner/summary.mjs';
-import { bothTiers, isFailed, skipsAsFailures, totalLine } from './testRunner/tally.mjs';
+import { failureText, describeSkippedTests, suiteLine, formatTimings } from './testRunner/summary.mjs';
+import { mergeTierResults, isFailed, skipsAsFailures, totalLine } from './testRunner/tally.mjs';
 
 /** @typedef {import('./testRunner/suites.mjs').Suite} Suite */
 /** @typedef {import('./testRunner/tally.mjs').TestResult} TestResult */
@@ -38,14 +38,14 @@ process.stdout.on('error', () => process.exit(1));
 await ensureInstalled();
 const group = after !== undefined ? 'added' : which === 'check' ? 'check' : isFull ? 'full' : 'quick';
 const plan = single === undefined ? planOf(group, availableParallelism()) : [[[{ suite: single, args: extra }]]];
-const progress = new Progress();
+const progress = new ProgressDisplay();
 
 /** The environment of each suite that can run. @type {Map<Suite, Record<string, string>>} */
 const environments = new Map();
 /** @type {import('./browser.mjs').MissingBrowser[]} */
 const missingBrowsers = [];
 for (const { suite } of plan.flat(2)) {
-  const { env, missing, canRun } = await prepare(suite, isFull, (line) => progress.print(line));
+  const { env, missing, canRun } = await prepareSuite(suite, isFull, (line) => progress.print(line));
   missingBrowsers.push(...missing);
   if (canRun) environments.set(suite, { ...env, ...(isFull ? { FULL: '1' } : {}) });
 }
@@ -72,12 +72,12 @@ const results = [
   }),
 ];
 if (save !== undefined) writeFileSync(save, JSON.stringify(results));
-const all = bothTiers(quickResults, results);
+const all = mergeTierResults(quickResults, results);
 // Both frameworks report a test that a filter leaves out as skipped, so only an unfiltered run can forbid skips.
 const forbidsSkips = isFull && (single === undefined || extra.every((argument) => argument.startsWith('--shard')));
-const leftOut = single === undefined || forbidsSkips || missingBrowsers.length > 0 ? leftOutSentence(missingBrowsers, all) : null;
+const leftOut = single === undefined || forbidsSkips || missingBrowsers.length > 0 ? describeSkippedTests(missingBrowsers, all) : null;
 const lines = [
-  ...(single === undefined ? timeLines(runs, (performance.now() - started) / 1000) : []),
+  ...(single === undefined ? formatTimings(runs, (performance.now() - started) / 1000) : []),
   ...(leftOut === null ? [] : [forbidsSkips ? `${leftOut} In the full tier that is a failure.` : leftOut]),
 ];
 const counted = forbidsSkips ? skipsAsFailures(all) : all;

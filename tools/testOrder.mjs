@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
  * Returns Vitest's `sequence` option. It is empty outside Vitest, so that a build, which reads the same configuration, doesn't
  * load Vitest.
  */
-export async function moduleResetsLast() {
+export async function unitTestSequence() {
   if (process.env.VITEST === undefined) return {};
   const { BaseSequencer } = await import('vitest/node');
   class ModuleResetsLast extends BaseSequencer {

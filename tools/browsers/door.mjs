@@ -13,7 +13,7 @@ import { WebSocketServer } from 'ws';
  * Listens on a free local port, and exits the process when the client disconnects.
  * @param {(client: Client) => void} welcome called for each new connection
  */
-export function openDoor(welcome) {
+export function startBidiServer(welcome) {
   const server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
   server.on('listening', () => {
     const address = server.address();
@@ -34,7 +34,7 @@ export function openDoor(welcome) {
  * The source of a preload script that makes Playwright fill fields by inserting text. Playwright's own method sets the field's
  * value, which React doesn't recognise as user input.
  */
-export const typing = `() => {
+export const insertTextScript = `() => {
   const type = (text) => {
     if (document.activeElement instanceof HTMLIFrameElement) return document.activeElement;
     document.execCommand('insertText', false, text);

@@ -3,13 +3,13 @@
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { WebSocket } from 'ws';
-import { openDoor, typing } from './door.mjs';
+import { startBidiServer, insertTextScript } from './door.mjs';
 
 const program = process.env.FIREFOX_PATH;
 if (program === undefined) throw new Error('FIREFOX_PATH names no Firefox.');
 
 /** The first id for the proxy's own commands, above any that Playwright uses. */
-const OWN = 2 ** 40;
+const FIRST_PROXY_ID = 2 ** 40;
 
 const firefox = spawn(program, ['--remote-allow-system-access', ...process.argv.slice(2)], { stdio: ['ignore', 'ignore', 'pipe'] });
 firefox.on('error', (error) => process.stderr.write(`${error.message}\n`));
@@ -18,7 +18,7 @@ process.on('exit', () => firefox.kill('SIGKILL'));
 createInterface({ input: firefox.stderr }).on('line', (line) => {
   const [, address] = /WebDriver BiDi listening on (ws:\S+)/.exec(line) ?? [];
   if (address === undefined) process.stderr.write(`${line}\n`);
-  else openDoor((client) => relay(client, new WebSocket(`${address}/session`)));
+  else startBidiServer((client) => relay(client, new WebSocket(`${address}/session`)));
 });
 
 /** @param {import('./door.mjs').Client} client @param {WebSocket} browser */
@@ -28,7 +28,7 @@ function relay(client, browser) {
   /** @type {(method: string, params: object) => Promise<any>} */
   const ask = (method, params) =>
     new Promise((resolve) => {
-      const id = OWN + own.size;
+      const id = FIRST_PROXY_ID + own.size;
       own.set(id, resolve);
       browser.send(JSON.stringify({ id, method, params }));
     });
@@ -46,7 +46,7 @@ function relay(client, browser) {
     const command = asked.get(message.id);
     asked.delete(message.id);
     if (command?.method === 'session.new' && message.type === 'success') await prepare(ask);
-    const isDone = message.error === 'unknown command' && command !== undefined && asksForNothing(command);
+    const isDone = message.error === 'unknown command' && command !== undefined && canIgnore(command);
     client.tell(isDone ? { type: 'success', id: message.id, result: {} } : message);
   };
   browser.on('message', (data) => {
@@ -67,7 +67,7 @@ async function prepare(ask) {
   const expression = `ChromeUtils.importESModule('${listener}').unregisterWebDriverWorkerListenerActor()`;
   // An older Firefox has no such listener and returns an error, which is ignored.
   await ask('script.evaluate', { expression, target: { context }, awaitPromise: false });
-  await ask('script.addPreloadScript', { functionDeclaration: typing });
+  await ask('script.addPreloadScript', { functionDeclaration: insertTextScript });
 }
 
 /**
@@ -75,7 +75,7 @@ async function prepare(ask) {
  * matches the browser's defaults.
  * @param {import('./door.mjs').Command} command a command that this Firefox doesn't know
  */
-function asksForNothing({ method, params }) {
+function canIgnore({ method, params }) {
   if (method === 'emulation.setMediaFeaturesOverride') return [undefined, null, 'light'].includes(params.features['prefers-color-scheme']);
   return method === 'emulation.setScreenOrientationOverride' || method === 'emulation.setScreenSettingsOverride';
 }

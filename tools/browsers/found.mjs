@@ -17,7 +17,7 @@ const browsers = {
     find: () => {
       const usual = '/Applications/Firefox.app/Contents/MacOS/firefox';
       const found = process.env.FIREFOX_PATH ?? onPath('firefox-esr') ?? onPath('firefox') ?? (existsSync(usual) ? usual : null);
-      return found !== null && starts(found, '--version') ? { FIREFOX_PATH: found } : null;
+      return found !== null && canStart(found, '--version') ? { FIREFOX_PATH: found } : null;
     },
   },
   webkit: {
@@ -27,14 +27,14 @@ const browsers = {
   },
 };
 
-export const otherBrowsers = /** @type {OtherBrowser[]} */ (Object.keys(browsers));
+export const nonChromiumBrowsers = /** @type {OtherBrowser[]} */ (Object.keys(browsers));
 
 /**
  * Writes a shell script that Playwright can launch as if it were Firefox, and that starts the proxy for this browser.
  * @param {OtherBrowser} name
  * @returns {string | null} the script's path, or null if the browser isn't available
  */
-export function findOther(name) {
+export function createBrowserLauncher(name) {
   if (process.platform === 'win32') return null;
   const variables = browsers[name].find();
   if (variables === null) return null;
@@ -56,13 +56,13 @@ export function findOther(name) {
  * @param {(line: string) => void} say receives progress messages
  * @returns {import('../browser.mjs').MissingBrowser[]} the browsers that are still missing
  */
-export function ensureOthers(say) {
-  return otherBrowsers.flatMap((name) => {
-    if (findOther(name) !== null) return [];
+export function ensureNonChromiumBrowsers(say) {
+  return nonChromiumBrowsers.flatMap((name) => {
+    if (createBrowserLauncher(name) !== null) return [];
     const { title, packages } = browsers[name];
     if (process.platform === 'win32') return [{ title, packages: [] }];
     installWithApt(packages, () => say(`Installing ${packages.join(' and ')} with apt-get …`));
-    return findOther(name) === null ? [missingBrowser(title, packages)] : [];
+    return createBrowserLauncher(name) === null ? [missingBrowser(title, packages)] : [];
   });
 }
 
@@ -73,6 +73,6 @@ function onPath(program) {
 }
 
 /** @param {string} program @param {string} argument */
-function starts(program, argument) {
+function canStart(program, argument) {
   return spawnSync(program, [argument], { timeout: 60_000, stdio: 'ignore' }).status === 0;
 }

@@ -18,7 +18,7 @@
  */
 
 /** How long a call may block other calls, in ms. After that it returns a ticket and is polled. */
-const PATIENCE = 100;
+const MAX_BLOCKING_MS = 100;
 
 /**
  * Creates the realm of a document. This function is sent to the page as source text, so it can't refer to anything outside
@@ -153,10 +153,10 @@ function makeRealm(id, context, patience) {
 // result callback. The result is null if the page has since navigated to another document.
 
 /** A script that creates the realm once the document has loaded. Its second argument is the window's id. */
-export const enter = `
+export const createRealmScript = `
   const [id, context, done] = arguments;
   const begin = () => {
-    Object.defineProperty(window, '__bidi', { configurable: true, value: (${makeRealm.toString()})(id, context, ${PATIENCE}) });
+    Object.defineProperty(window, '__bidi', { configurable: true, value: (${makeRealm.toString()})(id, context, ${MAX_BLOCKING_MS}) });
     done(location.href);
   };
   if (document.readyState === 'complete') begin();
@@ -167,22 +167,22 @@ export const enter = `
  * Returns a script that calls a function in the page. Its second argument is a `Call`.
  * @param {string} code an expression that evaluates to the function
  */
-export const run = (code) => within(`realm.run(given, (${code}\n)).then(done)`);
+export const callFunctionScript = (code) => scriptInRealm(`realm.run(given, (${code}\n)).then(done)`);
 
 /** A script that keeps waiting for an unfinished call. Its second argument is the call's ticket. */
-export const wait = within('realm.wait(given).then(done)');
+export const awaitCallScript = scriptInRealm('realm.wait(given).then(done)');
 
 /**
  * Returns a script that registers code for the page's replacement `eval`. Its second argument is the same code as a string.
  * @param {string} code an expression
  */
-export const learn = (code) => within(`done(realm.learn(given, () => (${expressionIn(code)}\n)))`);
+export const registerCodeScript = (code) => scriptInRealm(`done(realm.learn(given, () => (${toExpression(code)}\n)))`);
 
 /** A script that returns the element for a handle or frame name, which is its second argument. */
-export const element = within('done(realm.held(given) ?? realm.frame(given))');
+export const findElementScript = scriptInRealm('done(realm.held(given) ?? realm.frame(given))');
 
 /** @param {string} statement */
-function within(statement) {
+function scriptInRealm(statement) {
   return `
     const [id, given, done] = arguments;
     const realm = window.__bidi;
@@ -196,6 +196,6 @@ function within(statement) {
  * @param {string} program
  * @returns {string}
  */
-export function expressionIn(program) {
+export function toExpression(program) {
   return program.replace(/;?\s*$/, '');
 }

@@ -1,7 +1,7 @@
 // Models WebKit's windows and frames as WebDriver BiDi browsing contexts. WebKit's driver has no events, so after every call a
 // view checks how the page has changed and emits the matching events before replying.
 
-import { element, enter, learn, run, wait } from './realm.mjs';
+import { findElementScript, createRealmScript, registerCodeScript, callFunctionScript, awaitCallScript } from './realm.mjs';
 
 /**
  * @typedef {import('./realm.mjs').Call} Call
@@ -15,10 +15,10 @@ let count = 0;
  * Returns a unique id with the prefix `what`.
  * @param {string} what
  */
-export const newName = (what) => `${what}-${(count += 1)}`;
+export const uniqueId = (what) => `${what}-${(count += 1)}`;
 
 /** A BiDi user context, implemented as a separate browser session so that each test has its own storage. */
-export class Visit {
+export class UserContext {
   /** @type {Map<string, View>} */
   views = new Map();
   /** @type {{ width: number, height: number } | null} */
@@ -69,7 +69,7 @@ export class Visit {
   async open() {
     const handle =
       this.views.size === 0 ? await this.call('GET', '/window') : (await this.call('POST', '/window/new', { type: 'tab' })).handle;
-    const view = new View(this, newName('window'), null, handle);
+    const view = new View(this, uniqueId('window'), null, handle);
     await view.fit();
     await view.enter();
     return view;
@@ -81,7 +81,7 @@ class View {
   url = 'about:blank';
   #realm = '';
 
-  /** @param {Visit} visit @param {string} id @param {View | null} parent @param {string} handle the driver's name for the window */
+  /** @param {UserContext} visit @param {string} id @param {View | null} parent @param {string} handle the driver's name for the window */
   constructor(visit, id, parent, handle) {
     this.visit = visit;
     this.id = id;
@@ -111,7 +111,7 @@ class View {
     else if (visit.at !== window) await visit.call('POST', '/frame', { id: null });
     visit.at = window;
     if (window === this) return;
-    const frame = await visit.script(element, window.#realm, this.id);
+    const frame = await visit.script(findElementScript, window.#realm, this.id);
     if (frame === null) throw new Error('no such frame');
     await visit.call('POST', '/frame', { id: frame });
     visit.at = this;
@@ -123,10 +123,11 @@ class View {
     const { visit, id: context } = this;
     for (const frame of this.#frames()) frame.leave();
     if (this.#realm !== '') visit.emit('script.realmDestroyed', { realm: this.#realm });
-    this.#realm = newName('realm');
-    this.url = await visit.script(enter, this.#realm, context);
-    for (const code of visit.preloads.values()) await visit.script(run(code), this.#realm, { args: [], keep: false, deep: false });
-    const came = { context, navigation: newName('navigation'), url: this.url, timestamp: Date.now() };
+    this.#realm = uniqueId('realm');
+    this.url = await visit.script(createRealmScript, this.#realm, context);
+    for (const code of visit.preloads.values())
+      await visit.script(callFunctionScript(code), this.#realm, { args: [], keep: false, deep: false });
+    const came = { context, navigation: uniqueId('navigation'), url: this.url, timestamp: Date.now() };
     visit.emit('browsingContext.navigationStarted', came);
     visit.emit('browsingContext.navigationCommitted', came);
     visit.emit('script.realmCreated', { realm: this.#realm, origin: this.url, type: 'window', context });
@@ -154,10 +155,10 @@ class View {
     return this.visit.inTurn(async () => {
       await this.focus();
       await this.visit.call('POST', path, body);
-      const told = await this.visit.script(run('() => null'), this.#realm, { args: [], keep: false, deep: false });
-      if (told === null) return this.enter();
-      const moved = { context: this.id, navigation: newName('navigation'), url: told.url, timestamp: Date.now() };
-      this.url = told.url;
+      const outcome = await this.visit.script(callFunctionScript('() => null'), this.#realm, { args: [], keep: false, deep: false });
+      if (outcome === null) return this.enter();
+      const moved = { context: this.id, navigation: uniqueId('navigation'), url: outcome.url, timestamp: Date.now() };
+      this.url = outcome.url;
       this.visit.emit('browsingContext.fragmentNavigated', moved);
       return moved;
     });
@@ -170,21 +171,21 @@ class View {
    */
   async run(code, call) {
     const realm = this.#realm;
-    const begin = () => this.visit.script(run(code), realm, call);
-    let told = await this.#ask(realm, begin);
-    while ('ticket' in told || 'unknown' in told) {
-      const before = told;
-      told = await this.#ask(realm, async () => {
-        if ('ticket' in before) return this.visit.script(wait, realm, before.ticket);
-        await this.visit.script(learn(before.unknown), realm, before.unknown);
+    const begin = () => this.visit.script(callFunctionScript(code), realm, call);
+    let outcome = await this.#ask(realm, begin);
+    while ('ticket' in outcome || 'unknown' in outcome) {
+      const before = outcome;
+      outcome = await this.#ask(realm, async () => {
+        if ('ticket' in before) return this.visit.script(awaitCallScript, realm, before.ticket);
+        await this.visit.script(registerCodeScript(before.unknown), realm, before.unknown);
         return begin();
       });
     }
-    if ('result' in told) return { type: 'success', realm, result: told.result };
+    if ('result' in outcome) return { type: 'success', realm, result: outcome.result };
     return {
       type: 'exception',
       realm,
-      exceptionDetails: { text: told.thrown, lineNumber: 0, columnNumber: 0, stackTrace: { callFrames: [] } },
+      exceptionDetails: { text: outcome.thrown, lineNumber: 0, columnNumber: 0, stackTrace: { callFrames: [] } },
     };
   }
 
@@ -194,7 +195,7 @@ class View {
    */
   async element(handle) {
     await this.focus();
-    return this.visit.script(element, this.#realm, handle);
+    return this.visit.script(findElementScript, this.#realm, handle);
   }
 
   /** Resizes the window so that its viewport has the requested size. */
@@ -215,10 +216,10 @@ class View {
   #ask(realm, ask) {
     return this.visit.inTurn(async () => {
       await this.focus();
-      const told = realm === this.#realm ? await ask() : null;
-      if (told !== null) {
-        await this.#notice(told);
-        return told;
+      const outcome = realm === this.#realm ? await ask() : null;
+      if (outcome !== null) {
+        await this.#notice(outcome);
+        return outcome;
       }
       if (realm === this.#realm) await this.enter();
       throw new Error('no such realm');

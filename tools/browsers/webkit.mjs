@@ -3,15 +3,15 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { openDoor, typing } from './door.mjs';
-import { expressionIn } from './realm.mjs';
-import { newName, Visit } from './views.mjs';
+import { startBidiServer, insertTextScript } from './door.mjs';
+import { toExpression } from './realm.mjs';
+import { uniqueId, UserContext } from './views.mjs';
 import { startDriver } from './webDriver.mjs';
 
 const home = process.argv[process.argv.indexOf('--profile') + 1] ?? '.';
 const call = await startDriver(home);
 
-openDoor((client) => {
+startBidiServer((client) => {
   const commands = commandsFor((method, params) => client.tell({ type: 'event', method, params }));
   client.onCommand(async ({ id, method, params }) => {
     try {
@@ -27,7 +27,7 @@ openDoor((client) => {
 
 /** @param {import('./views.mjs').Emit} emit @returns {Record<string, (params: any) => unknown>} */
 function commandsFor(emit) {
-  /** @type {Map<string, Visit>} */
+  /** @type {Map<string, UserContext>} */
   const visits = new Map();
 
   /** @param {string | undefined} id */
@@ -59,11 +59,11 @@ function commandsFor(emit) {
       const { sessionId } = await call('POST', '/session', {
         capabilities: { alwaysMatch: { 'webkitgtk:browserOptions': { binary: miniBrowser(), args: ['--automation'] } } },
       });
-      const userContext = newName('visit');
-      const visit = new Visit(userContext, (method, path, body) => call(method, `/session/${sessionId}${path}`, body), emit);
+      const userContext = uniqueId('visit');
+      const visit = new UserContext(userContext, (method, path, body) => call(method, `/session/${sessionId}${path}`, body), emit);
       // Tests have time limits of their own.
       await visit.call('POST', '/timeouts', { script: 600_000, pageLoad: 600_000 });
-      visit.preloads.set('typing', typing);
+      visit.preloads.set('typing', insertTextScript);
       visits.set(userContext, visit);
       return { userContext };
     },
@@ -116,11 +116,11 @@ function commandsFor(emit) {
       return { nodes: 'result' in found ? [found.result] : [] };
     },
 
-    'script.evaluate': (params) => viewOf(params.target).run(`() => (${expressionIn(params.expression)}\n)`, callOf(params)),
+    'script.evaluate': (params) => viewOf(params.target).run(`() => (${toExpression(params.expression)}\n)`, callOf(params)),
     'script.callFunction': (params) => viewOf(params.target).run(params.functionDeclaration, callOf(params)),
     'script.disown': nothing,
     'script.addPreloadScript': ({ functionDeclaration, userContexts = [] }) => {
-      const script = newName('script');
+      const script = uniqueId('script');
       for (const id of userContexts) visitOf(id).preloads.set(script, functionDeclaration);
       return { script };
     },
@@ -143,8 +143,8 @@ function commandsFor(emit) {
     },
 
     // Playwright sends these before every test. They can be ignored, because the defaults already fit.
-    'network.addIntercept': () => ({ intercept: newName('intercept') }),
-    'network.addDataCollector': () => ({ collector: newName('collector') }),
+    'network.addIntercept': () => ({ intercept: uniqueId('intercept') }),
+    'network.addDataCollector': () => ({ collector: uniqueId('collector') }),
     'network.setCacheBehavior': nothing,
     'emulation.setLocaleOverride': nothing,
     'emulation.setMediaFeaturesOverride': nothing,

@@ -21,14 +21,14 @@ import * as chai from 'chai';
  * The modules that the bundle may require. They can be shared because they have no state that a mutant could change.
  * @type {Record<string, unknown>}
  */
-const outside = { 'node:util': util, '@vitest/expect': expect, chai };
+const externalModules = { 'node:util': util, '@vitest/expect': expect, chai };
 
 class CoreRunner {
   /** @type {Script | null} */
   #program = null;
 
   async init() {
-    const file = await bundled();
+    const file = await buildTestBundle();
     this.#program = new Script(`(function (exports, require) {${readFileSync(file, 'utf8')}\n})`, { filename: file });
   }
 
@@ -90,7 +90,7 @@ class CoreRunner {
   #start() {
     /** @type {{ coreTests?: readonly CoreTest[] }} */
     const exports = {};
-    this.#program?.runInThisContext()(exports, (/** @type {string} */ name) => outside[name]);
+    this.#program?.runInThisContext()(exports, (/** @type {string} */ name) => externalModules[name]);
     if (exports.coreTests === undefined || exports.coreTests.length === 0) throw new Error('the bundle has no tests');
     return exports.coreTests;
   }
@@ -116,7 +116,7 @@ async function failureOf(run) {
 }
 
 /** Returns the path of the test bundle, which the first process builds in Stryker's copy of the project. */
-async function bundled() {
+async function buildTestBundle() {
   const folder = join(process.cwd(), 'core-tests');
   const file = join(folder, 'main.cjs');
   if (existsSync(file)) return file;

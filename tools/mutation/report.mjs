@@ -18,7 +18,7 @@
  * @property {string | undefined} [replacement]
  */
 
-const longest = 90;
+const maxCodeLength = 90;
 
 /**
  * Converts one of Stryker's results into a `Mutant`, with the original code read from the file's lines.
@@ -35,22 +35,22 @@ export function describeMutant(file, lines, { status, location: { start, end }, 
     file,
     place: `${file.split('/').slice(2).join('/')}:${start.line}`,
     line: (lines[start.line - 1] ?? '').trim(),
-    mutation: `${short(covered.join(' '))} → ${short(replacement ?? '')}`,
+    mutation: `${abbreviate(covered.join(' '))} → ${abbreviate(replacement ?? '')}`,
     status,
   };
 }
 
 /** @param {string} code */
-function short(code) {
+function abbreviate(code) {
   const flat = code.replaceAll(/\s+/g, ' ').trim();
-  return flat.length > longest ? `${flat.slice(0, longest)}…` : flat;
+  return flat.length > maxCodeLength ? `${flat.slice(0, maxCodeLength)}…` : flat;
 }
 
 /**
  * Checks whether the tests detected a mutant, by failing or timing out.
  * @param {Mutant} mutant
  */
-function isNoticed({ status }) {
+function isDetected({ status }) {
   return status === 'Killed' || status === 'Timeout';
 }
 
@@ -58,8 +58,8 @@ function isNoticed({ status }) {
  * Checks whether a mutant counts towards the score. One that couldn't be run says nothing about the tests.
  * @param {Mutant} mutant
  */
-export function counts(mutant) {
-  return isNoticed(mutant) || isSurvivor(mutant);
+export function countsTowardsScore(mutant) {
+  return isDetected(mutant) || isSurvivor(mutant);
 }
 
 /** @param {Mutant} mutant */
@@ -73,8 +73,8 @@ function isSurvivor({ status }) {
  * @returns {number}
  */
 export function scoreOf(mutants) {
-  const counted = mutants.filter(counts);
-  return counted.length === 0 ? 0 : (100 * counted.filter(isNoticed).length) / counted.length;
+  const counted = mutants.filter(countsTowardsScore);
+  return counted.length === 0 ? 0 : (100 * counted.filter(isDetected).length) / counted.length;
 }
 
 /**
@@ -85,7 +85,7 @@ export function scoreOf(mutants) {
 export function scoresByFile(mutants) {
   /** @type {Map<string, FileScore>} */
   const scores = new Map();
-  for (const mutant of mutants.filter(counts)) {
+  for (const mutant of mutants.filter(countsTowardsScore)) {
     const score = scores.get(mutant.file) ?? { file: mutant.file, killed: 0, timedOut: 0, survived: 0 };
     scores.set(mutant.file, score);
     if (isSurvivor(mutant)) score.survived += 1;
@@ -100,7 +100,7 @@ export function scoresByFile(mutants) {
  * @param {readonly FileScore[]} scores
  * @returns {string}
  */
-export function figuresTable(scores) {
+export function formatScoreTable(scores) {
   const all = { file: '', killed: 0, timedOut: 0, survived: 0 };
   for (const { killed, timedOut, survived } of scores) {
     all.killed += killed;
@@ -126,7 +126,7 @@ export function figuresTable(scores) {
  * @param {readonly Reason[]} reasons
  * @returns {{ explained: (Mutant & { reason: Reason })[], unexplained: Mutant[], outdated: Reason[] }}
  */
-export function explain(mutants, reasons) {
+export function matchSurvivorReasons(mutants, reasons) {
   const key = (/** @type {{ file: string, line: string, mutation: string }} */ { file, line, mutation }) => `${file}\n${line}\n${mutation}`;
   const given = new Map(reasons.filter(({ why }) => why !== '').map((reason) => [key(reason), reason]));
   /** @type {(Mutant & { reason: Reason })[]} */
@@ -148,7 +148,7 @@ export function explain(mutants, reasons) {
  * @param {readonly (Mutant & { reason: Reason })[]} explained
  * @returns {string}
  */
-export function survivorsTable(explained) {
+export function formatSurvivorTable(explained) {
   const inOrder = [...explained].sort((a, b) => a.place.localeCompare(b.place, 'en', { numeric: true }));
   return [
     '| where | mutation | kind | why no test notices |',
@@ -174,7 +174,7 @@ function asCode(mutation) {
  * @param {Readonly<Record<string, string>>} tables by name
  * @throws {Error} if a marker is missing
  */
-export function withTables(text, tables) {
+export function replaceTables(text, tables) {
   return Object.entries(tables).reduce((soFar, [name, table]) => {
     const [begin, end] = [`<!-- ${name} -->`, `<!-- /${name} -->`];
     const from = soFar.indexOf(begin);

@@ -1,5 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { describeMutant, explain, figuresTable, scoreOf, scoresByFile, survivorsTable, withTables, type Mutant } from './report.mjs';
+import {
+  describeMutant,
+  matchSurvivorReasons,
+  formatScoreTable,
+  scoreOf,
+  scoresByFile,
+  formatSurvivorTable,
+  replaceTables,
+  type Mutant,
+} from './report.mjs';
 
 const mutant = (status: string, is: Partial<Mutant> = {}): Mutant => ({
   file: 'src/raft/quorum.ts',
@@ -33,7 +42,7 @@ describe('the score', () => {
 
   test('stands by file, with a sum', () => {
     const mutants = [mutant('Survived'), mutant('Killed', { file: 'src/raft/log.ts' }), mutant('Timeout')];
-    expect(figuresTable(scoresByFile(mutants)).split('\n').slice(2)).toEqual([
+    expect(formatScoreTable(scoresByFile(mutants)).split('\n').slice(2)).toEqual([
       '| `log.ts` | 1 | 1 | 0 | 0 | 100.0 % |',
       '| `quorum.ts` | 2 | 0 | 1 | 1 | 50.0 % |',
       '| **all** | 3 | 1 | 1 | 1 | 66.7 % |',
@@ -62,31 +71,31 @@ describe('a mutant', () => {
 
 describe('reasons', () => {
   test('belong to the mutant of that line and that change', () => {
-    const { explained, unexplained } = explain([mutant('Survived'), mutant('Survived', { line: 'return a || c;' })], [reason]);
+    const { explained, unexplained } = matchSurvivorReasons([mutant('Survived'), mutant('Survived', { line: 'return a || c;' })], [reason]);
     expect(explained.map(({ place }) => place)).toEqual(['quorum.ts:2']);
     expect(unexplained).toHaveLength(1);
   });
 
   test('a reason without words is none, and one that nothing needs is named', () => {
-    expect(explain([mutant('Survived')], [{ ...reason, why: '' }]).unexplained).toHaveLength(1);
-    expect(explain([mutant('Killed')], [reason]).outdated).toEqual([reason]);
-    expect(explain([mutant('NoCoverage')], [reason])).toMatchObject({ unexplained: [], outdated: [] });
+    expect(matchSurvivorReasons([mutant('Survived')], [{ ...reason, why: '' }]).unexplained).toHaveLength(1);
+    expect(matchSurvivorReasons([mutant('Killed')], [reason]).outdated).toEqual([reason]);
+    expect(matchSurvivorReasons([mutant('NoCoverage')], [reason])).toMatchObject({ unexplained: [], outdated: [] });
   });
 
   test('stand in a table, whose cells no bar of the code ends', () => {
-    const { explained } = explain([mutant('Survived')], [reason]);
-    expect(survivorsTable(explained).split('\n')[2]).toBe('| quorum.ts:2 | `a \\|\\| b` → `a && b` | equivalent | b is never true |');
+    const { explained } = matchSurvivorReasons([mutant('Survived')], [reason]);
+    expect(formatSurvivorTable(explained).split('\n')[2]).toBe('| quorum.ts:2 | `a \\|\\| b` → `a && b` | equivalent | b is never true |');
   });
 });
 
 describe('the table of survivors', () => {
   test('goes by file and line', () => {
     const places = ['quorum.ts:12', 'log.ts:3', 'quorum.ts:4'];
-    const { explained } = explain(
+    const { explained } = matchSurvivorReasons(
       places.map((place) => mutant('Survived', { place })),
       [reason],
     );
-    const rows = survivorsTable(explained).split('\n').slice(2);
+    const rows = formatSurvivorTable(explained).split('\n').slice(2);
     expect(rows.map((row) => row.split(' ')[1])).toEqual(['log.ts:3', 'quorum.ts:4', 'quorum.ts:12']);
   });
 });
@@ -94,7 +103,7 @@ describe('the table of survivors', () => {
 describe('the document', () => {
   test('takes each table between its marks and keeps the rest', () => {
     const text = 'one\n<!-- figures -->\nold\n<!-- /figures -->\ntwo\n';
-    expect(withTables(text, { figures: 'new' })).toBe('one\n<!-- figures -->\nnew\n<!-- /figures -->\ntwo\n');
-    expect(() => withTables('one', { figures: 'new' })).toThrow('no place for figures');
+    expect(replaceTables(text, { figures: 'new' })).toBe('one\n<!-- figures -->\nnew\n<!-- /figures -->\ntwo\n');
+    expect(() => replaceTables('one', { figures: 'new' })).toThrow('no place for figures');
   });
 });

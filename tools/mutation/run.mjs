@@ -12,8 +12,17 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { ensureInstalled, giveUp, root } from '../bootstrap.mjs';
-import { counts, describeMutant, explain, figuresTable, scoreOf, scoresByFile, survivorsTable, withTables } from './report.mjs';
-import { strykerOptions, wantedScore } from './settings.mjs';
+import {
+  countsTowardsScore,
+  describeMutant,
+  matchSurvivorReasons,
+  formatScoreTable,
+  scoreOf,
+  scoresByFile,
+  formatSurvivorTable,
+  replaceTables,
+} from './report.mjs';
+import { strykerOptions, minMutationScore } from './settings.mjs';
 
 /** @typedef {import('./report.mjs').Mutant} Mutant */
 
@@ -26,8 +35,8 @@ const mutants = await runStryker();
 rmSync(join(root, options.tempDirName ?? ''), { recursive: true, force: true });
 
 const reasons = JSON.parse(readFileSync(join(root, 'tools/mutation/reasons.json'), 'utf8'));
-const { explained, unexplained, outdated } = explain(mutants, reasons);
-const figures = figuresTable(scoresByFile(mutants));
+const { explained, unexplained, outdated } = matchSurvivorReasons(mutants, reasons);
+const figures = formatScoreTable(scoresByFile(mutants));
 process.stdout.write(`\n${figures}\n`);
 if (explained.length > 0) process.stdout.write(`\nSurvived, with a reason in tools/mutation/reasons.json: ${explained.length}\n`);
 for (const { place, mutation } of unexplained) process.stdout.write(`\nSurvived, and nobody has said why: ${place}  ${mutation}\n`);
@@ -37,16 +46,16 @@ if (files === null) {
 }
 if (write) {
   const path = join(root, 'docs/mutation.md');
-  writeFileSync(path, withTables(readFileSync(path, 'utf8'), { figures, survivors: survivorsTable(explained) }));
+  writeFileSync(path, replaceTables(readFileSync(path, 'utf8'), { figures, survivors: formatSurvivorTable(explained) }));
 }
 
 const score = scoreOf(mutants);
 const minutes = ((Date.now() - started) / 60_000).toFixed(1);
 process.stdout.write(
-  `\nMutation score ${score.toFixed(1)} % of ${mutants.filter(counts).length} mutants, ${unexplained.length} survivors without a reason, ${minutes} min\n`,
+  `\nMutation score ${score.toFixed(1)} % of ${mutants.filter(countsTowardsScore).length} mutants, ${unexplained.length} survivors without a reason, ${minutes} min\n`,
 );
 // Stryker's workers may keep handles open after their work is done.
-process.exit(score < wantedScore || unexplained.length > 0 ? 1 : 0);
+process.exit(score < minMutationScore || unexplained.length > 0 ? 1 : 0);
 
 function readArguments() {
   try {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { root } from '../bootstrap.mjs';
 
 /** The percentage of mutants that the tests must detect. */
-export const wantedScore = 85;
+export const minMutationScore = 85;
 
 /** The files to mutate: src/raft without its tests, its test helpers, and the files that contain only types or text. */
 const core = [
@@ -44,6 +44,6 @@ export function strykerOptions(files, concurrency) {
     reporters: ['progress-append-only'],
     allowConsoleColors: false,
     allowEmpty: false,
-    thresholds: { high: wantedScore, low: wantedScore, break: null },
+    thresholds: { high: minMutationScore, low: minMutationScore, break: null },
   };
 }

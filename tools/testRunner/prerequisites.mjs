@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { ensureBrowser, hasApt, installWithApt, missingBrowser } from '../browser.mjs';
-import { ensureOthers, otherBrowsers } from '../browsers/found.mjs';
+import { ensureNonChromiumBrowsers, nonChromiumBrowsers } from '../browsers/found.mjs';
 
 /** The full tier's unit tests run a real etcd, etcd's Raft library, and the example nodes in Go and Python. */
 const fullTierPackages = ['etcd-server', 'golang-go', 'golang-etcd-server-dev', 'python3'];
@@ -14,15 +14,15 @@ const fullTierPackages = ['etcd-server', 'golang-go', 'golang-etcd-server-dev', 
  * @param {(line: string) => void} say receives progress messages
  * @returns {Promise<{ env: Record<string, string>, missing: import('../browser.mjs').MissingBrowser[], canRun: boolean }>}
  */
-export async function prepare(suite, isFull, say) {
+export async function prepareSuite(suite, isFull, say) {
   if (suite.needsBrowser === 'chromium') {
     const path = await ensureBrowser(say).catch(() => null);
     if (path === null) return { env: {}, missing: [missingBrowser('Chromium', ['chromium'])], canRun: false };
     return { env: { CHROMIUM_PATH: path }, missing: [], canRun: true };
   }
   if (suite.needsBrowser === 'others') {
-    const missing = ensureOthers(say);
-    return { env: {}, missing, canRun: missing.length < otherBrowsers.length };
+    const missing = ensureNonChromiumBrowsers(say);
+    return { env: {}, missing, canRun: missing.length < nonChromiumBrowsers.length };
   }
   if (suite.name === 'unit' && isFull) installFullTierPackages(say);
   return { env: {}, missing: [], canRun: true };

@@ -2,7 +2,7 @@
 
 import { minutesAndSeconds } from './summary.mjs';
 
-export class Progress {
+export class ProgressDisplay {
   /** What each running suite reports, by its name. @type {Map<string, () => string>} */
   running = new Map();
   #started = performance.now();

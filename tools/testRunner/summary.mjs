@@ -30,7 +30,7 @@ export function failureText({ suite, output }) {
  * @param {number} seconds of the whole run, by the clock
  * @returns {string[]}
  */
-export function timeLines(runs, seconds) {
+export function formatTimings(runs, seconds) {
   const measured = runs.flatMap(({ suite, processorSeconds }) => (processorSeconds === null ? [] : [{ ...suite, processorSeconds }]));
   const total = measured.reduce((sum, { processorSeconds }) => sum + processorSeconds, 0);
   const each = measured.map(({ name, processorSeconds }) => `${name} ${processorSeconds.toFixed(0)}`).join(', ');
@@ -53,7 +53,7 @@ export function timeLines(runs, seconds) {
  * @param {TestResult[]} results
  * @returns {string | null} one sentence about everything that wasn't tested; null if everything was
  */
-export function leftOutSentence(browsers, results) {
+export function describeSkippedTests(browsers, results) {
   const parts = [];
   if (browsers.length > 0) {
     const packages = browsers.flatMap((browser) => browser.packages);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { suites } from './suites.mjs';
-import { leftOutSentence } from './summary.mjs';
+import { describeSkippedTests } from './summary.mjs';
 
 function progressOf(name: string, output: string) {
   const framework = suites.find((suite) => suite.name === name)?.framework;
@@ -12,7 +12,7 @@ test('one sentence names every browser and test that was left out, and what woul
     { title: 'Firefox', packages: ['firefox-esr'] },
     { title: 'WebKit', packages: ['webkit2gtk-driver', 'xvfb'] },
   ];
-  const sentence = leftOutSentence(browsers, [
+  const sentence = describeSkippedTests(browsers, [
     { id: 'a', outcome: 'skipped', file: 'signals.test.ts' },
     { id: 'b', outcome: 'skipped', file: 'signals.test.ts' },
     { id: 'c', outcome: 'passed', file: 'log.test.ts' },
@@ -23,8 +23,8 @@ test('one sentence names every browser and test that was left out, and what woul
 });
 
 test('nothing is said when everything ran, and apt-get is not named where it would not help', () => {
-  expect(leftOutSentence([], [{ id: 'a', outcome: 'passed', file: 'log.test.ts' }])).toBeNull();
-  expect(leftOutSentence([{ title: 'WebKit', packages: [] }], [])).toMatch(/WebKit.*tools\/README\.md/);
+  expect(describeSkippedTests([], [{ id: 'a', outcome: 'passed', file: 'log.test.ts' }])).toBeNull();
+  expect(describeSkippedTests([{ title: 'WebKit', packages: [] }], [])).toMatch(/WebKit.*tools\/README\.md/);
 });
 
 test('progress counts finished files and tests, and names those that failed', () => {

@@ -85,7 +85,7 @@ export function skipsAsFailures(results) {
  * @param {TestResult[]} quick
  * @param {TestResult[]} added
  */
-export function bothTiers(quick, added) {
+export function mergeTierResults(quick, added) {
   const repeated = new Set(added.map(({ id }) => id));
   return [...quick.filter(({ id, outcome }) => outcome !== 'passed' || !repeated.has(id)), ...added];
 }

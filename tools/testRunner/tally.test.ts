@@ -1,5 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { bothTiers, resultsOfPlaywright, resultsOfVitest, skipsAsFailures, type TestResult, totalLine, withExitCode } from './tally.mjs';
+import {
+  mergeTierResults,
+  resultsOfPlaywright,
+  resultsOfVitest,
+  skipsAsFailures,
+  type TestResult,
+  totalLine,
+  withExitCode,
+} from './tally.mjs';
 
 const passed = (id: string): TestResult => ({ id, outcome: 'passed' });
 const failed = (id: string): TestResult => ({ id, outcome: 'failed' });
@@ -36,11 +44,11 @@ describe('nothing that went wrong looks right', () => {
 
 describe('the total of both tiers', () => {
   test('counts a test that ran in both once', () => {
-    expect(totalLine(bothTiers([passed('a'), passed('b')], [passed('b'), passed('c')]))).toBe('3 passed, 0 failed');
+    expect(totalLine(mergeTierResults([passed('a'), passed('b')], [passed('b'), passed('c')]))).toBe('3 passed, 0 failed');
   });
 
   test('keeps a failure of either tier, also when the same test passed in the other', () => {
-    expect(totalLine(bothTiers([failed('a'), passed('b')], [passed('a'), failed('b')]))).toBe('1 passed, 2 failed');
+    expect(totalLine(mergeTierResults([failed('a'), passed('b')], [passed('a'), failed('b')]))).toBe('1 passed, 2 failed');
   });
 });
 
