@@ -51,7 +51,7 @@ function RunBesideLogs({ panels, pill, transport }: RunPreviewProps) {
   );
 }
 
-export { ImportedLogsBar as ForeignBar } from '../features/importedLogs/ForeignView.tsx';
+export { ImportedLogsBar } from '../features/importedLogs/ForeignView.tsx';
 
 /** Renders the imported logs and, on request, the playground's run beside them. */
 export function ImportedLogsPage(run: RunPreviewProps) {

@@ -9,16 +9,12 @@ import { useClusterState, usePageState } from '../state/PageProvider.tsx';
 
 // These re-exports serve views that draw the logs at their own size: exported images, embedded pages and the presenter. As a
 // separate chunk they would add to every visitor's download.
-export {
-  visibleLegendItems as keyItems,
-  legendSampleTerms as keyTerms,
-  encodeRowStatuses as rowFates,
-} from '../features/logs/matrixModel.ts';
-export { logColumnsOf as axisOf, chooseCellWidth as cellWidth, matrixSizesFor as sizesFor } from '../features/logs/geometry.ts';
-export { LogLegend as LogKey } from '../features/logs/LogKey.tsx';
+export { visibleLegendItems, legendSampleTerms, encodeRowStatuses } from '../features/logs/matrixModel.ts';
+export { logColumnsOf, chooseCellWidth, matrixSizesFor } from '../features/logs/geometry.ts';
+export { LogLegend } from '../features/logs/LogKey.tsx';
 export { LogMatrix } from '../features/logs/LogMatrix.tsx';
-export { ColumnHeaders as MatrixHeads } from '../features/logs/MatrixOverlay.tsx';
-export { buildMatrixModel as matrixModel } from '../features/logs/matrixModel.ts';
+export { ColumnHeaders } from '../features/logs/MatrixOverlay.tsx';
+export { buildMatrixModel } from '../features/logs/matrixModel.ts';
 export { MatrixOverlay } from '../features/logs/MatrixOverlay.tsx';
 export { MatrixRow } from '../features/logs/MatrixRow.tsx';
 

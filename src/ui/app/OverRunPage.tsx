@@ -105,6 +105,6 @@ const overlayPages: Readonly<Record<OverlayPageName, OverlayPageEntry>> = {
   numbers: { View: lazyComponent(async () => (await import('./NumbersPage.tsx')).ExperimentsPage) },
   foreign: {
     View: lazyComponent(async () => (await loadImportedLogsPage()).ImportedLogsPage),
-    Bar: lazyComponent(async () => (await loadImportedLogsPage()).ForeignBar),
+    Bar: lazyComponent(async () => (await loadImportedLogsPage()).ImportedLogsBar),
   },
 };

@@ -12,10 +12,10 @@ export function libraryPaletteItems({ page, asked: { find } }: Pick<PaletteConte
   return [
     ...buildLibrarySections(words)
       .flatMap(({ items }) => items)
-      .map(({ key, title, searchTexts, offered }) => ({
+      .map(({ key, title, texts, offered }) => ({
         id: key,
         label: find.open(title),
-        also: searchTexts.slice(1),
+        also: texts.slice(1),
         run: () => void openBuiltInRun(page, words, offered),
       })),
     ...Object.values(lessonsByKind)

@@ -28,7 +28,7 @@ export function useActionContext(): ActionContext {
   const page = usePage();
   const words = useWords();
   const files = useRunFiles();
-  const schedule = useDownloadSchedule();
+  const downloadSchedule = useDownloadSchedule();
   return useMemo(
     () => ({
       page,
@@ -38,7 +38,7 @@ export function useActionContext(): ActionContext {
       words,
       openDialog,
       files,
-      schedule,
+      downloadSchedule,
       focusClient: () => {
         showTab('phone', 'logs');
         const { everything, layout } = layoutStore.getState();
@@ -56,7 +56,7 @@ export function useActionContext(): ActionContext {
         afterFrame(() => document.querySelector<HTMLElement>('[data-region=inspector]')?.focus());
       },
     }),
-    [page, words, files, schedule],
+    [page, words, files, downloadSchedule],
   );
 }
 

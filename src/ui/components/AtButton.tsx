@@ -65,7 +65,7 @@ export function AnchoredPopover({
   );
 }
 
-interface TopBarPopoverProps extends Pick<AnchoredPopoverProps, 'anchor' | 'covers' | 'onClose'> {
+interface TopBarPopoverProps extends Pick<AnchoredPopoverProps, 'anchor' | 'coversButton' | 'onClose'> {
   readonly title: string;
   readonly width: number;
   readonly children: ReactNode;

@@ -95,8 +95,8 @@ async function tryOpenExperiment(page: Page, file: File): Promise<boolean> {
   return true;
 }
 
-export { listDroppedFiles as filesIn } from './importedLogs/bringLogs.ts';
-export { readFileText as fileText } from '../../session/importedLogs/decodeBytes.ts';
+export { listDroppedFiles } from './importedLogs/bringLogs.ts';
+export { readFileText } from '../../session/importedLogs/decodeBytes.ts';
 
 /**
  * Opens a single code file; or the first file if it is an image, a saved run, an experiment or homework answers; or else all

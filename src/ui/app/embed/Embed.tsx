@@ -104,17 +104,17 @@ const PITCH = { min: 42, max: 51 } as const;
 
 /** Shows every node's log as stored on its disk, with rows as tall as the space allows. */
 const Logs = lazy(async () => {
-  const { axisOf, LogMatrix, sizesFor } = await import('../LogsView.tsx');
+  const { logColumnsOf, LogMatrix, matrixSizesFor } = await import('../LogsView.tsx');
   return {
     default: function Logs() {
       const frame = useFrameIgnoringTimers();
       const place = useRef<HTMLDivElement>(null);
       const height = useElementSize(place)?.height ?? 0;
       const count = frame.nodes.length;
-      const { base, last } = axisOf(frame.nodes);
+      const { base, last } = logColumnsOf(frame.nodes);
       const cell = last - base <= FEW ? CELL.few : CELL.many;
       const sizes = useMemo(() => {
-        const usual = sizesFor(count, cell, 'usual');
+        const usual = matrixSizesFor(count, cell, 'usual');
         const room = Math.floor((height - usual.columnHeaderHeight - usual.footerHeight) / count);
         return { ...usual, rowPitch: Math.min(PITCH.max, Math.max(PITCH.min, room)) };
       }, [count, cell, height]);

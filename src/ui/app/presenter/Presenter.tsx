@@ -104,24 +104,24 @@ const MAX_TWO_LINE_ROWS = 6;
 const [TERM, HEAD, GAP] = [20, 92, 3];
 
 /** Renders the logs as stored on disk. The leader's view of them is too much detail for a lecture. */
-function Logs({ parts: { axisOf, cellWidth, sizesFor, LogMatrix } }: { parts: LogParts }) {
+function Logs({ parts: { logColumnsOf, chooseCellWidth, matrixSizesFor, LogMatrix } }: { parts: LogParts }) {
   const words = useWords().app.panels.logs;
   const frame = useFrameIgnoringTimers();
   const place = useRef<HTMLElement>(null);
-  const { base, last, hasSnapshot } = axisOf(frame.nodes);
+  const { base, last, hasSnapshot } = logColumnsOf(frame.nodes);
   const count = frame.nodes.length;
   const width = (useElementSize(place)?.width ?? 0) - 2 * PADDING;
   const columns = last - base + (hasSnapshot ? 1 : 0);
   const dense = count > MAX_TWO_LINE_ROWS;
-  const wide = cellWidth(width, columns, false);
+  const wide = chooseCellWidth(width, columns, false);
   // Cells that show only a term can be narrow, which the twelve columns of Figure 7 need.
   const cell = dense ? Math.max(TERM, Math.min(wide, Math.floor((width - HEAD) / columns) - GAP)) : wide;
   const sizes = useMemo(
     (): MatrixSizes => ({
-      ...sizesFor(count, cell, 'usual'),
+      ...matrixSizesFor(count, cell, 'usual'),
       ...(dense ? { columnHeaderHeight: 26, rowPitch: 28, cellHeight: 24 } : { rowPitch: 42 }),
     }),
-    [sizesFor, count, cell, dense],
+    [matrixSizesFor, count, cell, dense],
   );
   return (
     <section ref={place} className={styles.logs} aria-label={words.label} data-dense={dense || undefined}>

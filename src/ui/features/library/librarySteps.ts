@@ -31,7 +31,7 @@ export interface LibraryItem {
   /** The real implementations that had the bug. */
   readonly seenIn: string | null;
   /** The texts to search, most relevant first. */
-  readonly searchTexts: readonly string[];
+  readonly texts: readonly string[];
 }
 
 /** A titled group of runs in the library. */
@@ -73,7 +73,7 @@ function itemOf(words: LibraryWords, { offered, text, number = null, breaks = []
     level,
     breaks,
     seenIn,
-    searchTexts: texts,
+    texts: texts,
   };
 }
 

@@ -42,7 +42,7 @@ async function openFiles(page: Page, words: FileWords, given: readonly File[], e
   const files = inFolders !== undefined && inFolders.length > 0 ? inFolders : given;
   const [file] = files;
   if (file === undefined || (await others?.openNonScenarioFiles(page, files).catch(() => false)) === true) return;
-  await openText(page, words, escapeAndTruncate(file.name, MAX_NAME_LENGTH), file.size, () => others?.fileText(file) ?? file.text());
+  await openText(page, words, escapeAndTruncate(file.name, MAX_NAME_LENGTH), file.size, () => others?.readFileText(file) ?? file.text());
 }
 
 /** Opens the files of a drop or paste, or else its text. Returns whether there was anything to open. */

@@ -178,13 +178,13 @@ function lossesOf(event: TraceEvent): LostMessage[] {
     .filter((envelope) => envelope.lost !== null)
     .map((envelope) => {
       const travel = (envelope.deliverAt ?? envelope.sentAt) - envelope.sentAt;
-      return { id: envelope.id, envelope, at: LOST_MESSAGE_PROGRESS, diedAt: envelope.sentAt + LOST_MESSAGE_PROGRESS * travel };
+      return { id: envelope.id, envelope, progress: LOST_MESSAGE_PROGRESS, lostAt: envelope.sentAt + LOST_MESSAGE_PROGRESS * travel };
     });
   const { message: envelope } = event;
   if (envelope === null) return losses;
-  if (event.kind === 'lost') losses.push({ id: envelope.id, envelope, at: 1, diedAt: event.time });
+  if (event.kind === 'lost') losses.push({ id: envelope.id, envelope, progress: 1, lostAt: event.time });
   if (event.command?.type === 'drop') {
-    losses.push({ id: envelope.id, envelope, at: messageProgressAt(envelope, event.time), diedAt: event.time });
+    losses.push({ id: envelope.id, envelope, progress: messageProgressAt(envelope, event.time), lostAt: event.time });
   }
   return losses;
 }

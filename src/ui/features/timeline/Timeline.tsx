@@ -77,7 +77,7 @@ const ZOOM_STEP = 1.5;
 
 // TimelinePicture.tsx gets the parts that it needs from this module. Importing them separately would split this chunk.
 
-export { LaneLabels as LaneHeads };
+export { LaneLabels };
 
 /** Renders the timeline: each node's roles and terms over time, and the messages between the nodes. */
 export function Timeline() {

@@ -44,7 +44,7 @@ function Drawing({
   return (
     <div style={{ position: 'relative', width, height }}>
       <svg ref={svg} width={width} height={height} />
-      <parts.LaneHeads layout={layout} />
+      <parts.LaneLabels layout={layout} />
     </div>
   );
 }
