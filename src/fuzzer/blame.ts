@@ -10,8 +10,8 @@
 import type { CodeTracePoint, CodeTrace } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
-import type { Divergence, BlamedLine, SavedCounterexample, StepAspect } from './huntFind.ts';
-import { replayCounterexample } from './replayFind.ts';
+import type { Divergence, BlamedLine, SavedCounterexample, StepAspect } from './fuzzTypes.ts';
+import { replayCounterexample } from './replayCounterexample.ts';
 
 /** The tools that the fuzzer needs to blame a failure on a line of user code. */
 export interface BlameContext {

@@ -11,11 +11,11 @@ import type { ObservedMemory } from '../checking/logView.ts';
 import type { LogIndex, NodeId } from '../raft/types.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { repairAllFaults, newestLeader } from './converge.ts';
-import type { CatchUpGoal } from './huntFind.ts';
+import type { CatchUpGoal } from './fuzzTypes.ts';
 import { chance, pick, randomSetup } from './randomSetup.ts';
 import { randomCommandMix, randomIntBetween, runSwarm } from './swarm.ts';
-import { FaultScriptDriver } from './teller.ts';
-import type { CheckedRun } from './watchedRun.ts';
+import { FaultScriptDriver } from './faultScriptDriver.ts';
+import type { CheckedRun } from './checkedRun.ts';
 
 /** The batch size from which the write rate is derived if `maxEntriesPerAppend` is unlimited. */
 const NOMINAL_BATCH = 3;

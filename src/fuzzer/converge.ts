@@ -8,8 +8,8 @@ import { lastIndex, lastTerm } from '../raft/log.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { Command, LogIndex, NodeId } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
-import type { ClusterLag, NodeStatePart } from './huntFind.ts';
-import type { CheckedRun } from './watchedRun.ts';
+import type { ClusterLag, NodeStatePart } from './fuzzTypes.ts';
+import type { CheckedRun } from './checkedRun.ts';
 
 /**
  * After all faults are repaired, a leader must emerge within this many maximum election timeouts. The limit is generous because

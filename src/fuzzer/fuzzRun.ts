@@ -13,11 +13,11 @@ import { requireConvergence, repairAllFaults } from './converge.ts';
 import { requireLeaderInRandomMajority } from './liveness.ts';
 import { randomFault, randomRequest, randomSlowness } from './randomCommand.ts';
 import { chance, pick, randomSetup } from './randomSetup.ts';
-import { reportedBugSetup, reportedBugScripts } from './reportedStories.ts';
-import { electDuringLease, faultScripts } from './stories.ts';
+import { reportedBugSetup, reportedBugScripts } from './reportedBugScripts.ts';
+import { electDuringLease, faultScripts } from './faultScripts.ts';
 import { SMALL_CLUSTER_SIZES, randomCommandMix, randomIntBetween, runSwarm } from './swarm.ts';
-import { FaultScriptDriver } from './teller.ts';
-import { type DetectedFailure, type CheckedRunOptions, type LivenessCheckStart, CheckedRun } from './watchedRun.ts';
+import { FaultScriptDriver } from './faultScriptDriver.ts';
+import { type DetectedFailure, type CheckedRunOptions, type LivenessCheckStart, CheckedRun } from './checkedRun.ts';
 
 /**
  * The strategies by which a fuzz run is generated. There are several because no single mix of faults finds every bug.

@@ -8,7 +8,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import type { Run } from '../trace/run.ts';
-import type { ScheduledArm, FuzzProgress } from './huntFind.ts';
+import type { ScheduledArm, FuzzProgress } from './fuzzTypes.ts';
 import { chance, pick } from './randomSetup.ts';
 
 /** The relative share of events that each arm gets before rewards are taken into account. */

@@ -4,7 +4,7 @@ import { paperRules } from '../raft/rules.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
 import { randomFault, randomManualCommand, randomRequest, randomSlowness } from './randomCommand.ts';
 import { swarmCommandPolicy } from './swarm.ts';
-import { CheckedRun } from './watchedRun.ts';
+import { CheckedRun } from './checkedRun.ts';
 
 it('chance draws every kind of command that it is said to', () => {
   const run = new CheckedRun({ seed: 1, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk }, paperRules);

@@ -19,8 +19,8 @@
  */
 import type { Resumable } from '../base/pieces.ts';
 import type { RunSetup } from '../trace/run.ts';
-import { type FailureKind, violatedPropertyName } from './huntFind.ts';
-import { severityOf, MAX_SEVERITY, createReferenceRun, type FuzzTarget } from './quarry.ts';
+import { type FailureKind, violatedPropertyName } from './fuzzTypes.ts';
+import { severityOf, MAX_SEVERITY, createReferenceRun, type FuzzTarget } from './fuzzTarget.ts';
 import {
   reduceClusterSize,
   simplifyStartState,
@@ -31,9 +31,9 @@ import {
   simplifyTimes,
   type Simplifier,
   removeRoutineMoves,
-} from './simpler.ts';
-import { type FailedRun, playCandidate, timedCandidate, type ShrinkCandidate, manualCandidates } from './shrinkTrial.ts';
-import { type CheckedRunOptions, CheckedRun } from './watchedRun.ts';
+} from './simplifiers.ts';
+import { type FailedRun, playCandidate, timedCandidate, type ShrinkCandidate, manualCandidates } from './shrinkCandidate.ts';
+import { type CheckedRunOptions, CheckedRun } from './checkedRun.ts';
 
 /** Starting a run costs about as much as this many events, and is charged to the budget accordingly. */
 const RUN_START_COST = 30;

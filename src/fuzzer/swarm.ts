@@ -8,7 +8,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
 import { randomManualCommand, randomFault, randomRequest } from './randomCommand.ts';
 import { chance, pick, usesLeaseReads } from './randomSetup.ts';
-import type { CheckedRun } from './watchedRun.ts';
+import type { CheckedRun } from './checkedRun.ts';
 
 export const SMALL_CLUSTER_SIZES: readonly number[] = [3, 3, 3, 3, 4, 5];
 

@@ -6,9 +6,9 @@
 import type { Resumable } from '../base/pieces.ts';
 import { createNodeProgram } from '../hosts/nodeProgram.ts';
 import { type BlameContext, findFaultyChange } from '../fuzzer/blame.ts';
-import { runFuzzer } from '../fuzzer/hunt.ts';
-import { type FailureKind, type FuzzRunCounts, isConclusive } from '../fuzzer/huntFind.ts';
-import { replayCounterexample } from '../fuzzer/replayFind.ts';
+import { runFuzzer } from '../fuzzer/fuzzer.ts';
+import { type FailureKind, type FuzzRunCounts, isConclusive } from '../fuzzer/fuzzTypes.ts';
+import { replayCounterexample } from '../fuzzer/replayCounterexample.ts';
 import { loadRaftCached } from '../userCode/loadCode.ts';
 import { checkUserCode } from '../userCode/runCode.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../userCode/texts/variants.ts';

@@ -1,5 +1,5 @@
 /** Defines the grader's requests and results as plain data. `i18n/en/ownTests.ts` turns them into sentences. */
-import type { FailureKind, FuzzRunCounts, SavedCounterexample } from '../fuzzer/huntFind.ts';
+import type { FailureKind, FuzzRunCounts, SavedCounterexample } from '../fuzzer/fuzzTypes.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { Diagnostic } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';

@@ -3,7 +3,7 @@
  * it is bounded (paper §7).
  */
 import { describe, expect, it } from 'vitest';
-import { CheckedRun } from '../fuzzer/watchedRun.ts';
+import { CheckedRun } from '../fuzzer/checkedRun.ts';
 import type { ObservedMemory } from '../checking/logView.ts';
 import type { NoteKind, NoteValues } from '../raft/notes.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';

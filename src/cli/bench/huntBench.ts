@@ -1,6 +1,6 @@
 /** How soon the hunt finds each bug of the zoo and how short it makes the run, in processor time. */
 import { type Bug, bugZoo } from '../../bugs/zoo.ts';
-import { runFuzzer } from '../../fuzzer/hunt.ts';
+import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { type BenchRow, median } from './benchTable.ts';

@@ -7,7 +7,7 @@ import { type CallAnswer, type DictCall, dictModel } from '../../checking/linear
 import { fuzzSeed } from '../../fuzzer/fuzzRun.ts';
 import { randomSetup } from '../../fuzzer/randomSetup.ts';
 import { SMALL_CLUSTER_SIZES, randomCommandMix, randomIntBetween, runSwarm } from '../../fuzzer/swarm.ts';
-import { CheckedRun } from '../../fuzzer/watchedRun.ts';
+import { CheckedRun } from '../../fuzzer/checkedRun.ts';
 import { exploreCore, testedBounds } from '../../model/exploration.ts';
 
 // How fast the exhaustive search goes through states of the real core, every invariant checked and the model beside it.

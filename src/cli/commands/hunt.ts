@@ -1,16 +1,16 @@
 /** `raft-playground hunt`: fuzzes a target, reduces the first counterexample, and prints it. docs/hunt.md */
-import type { FuzzProgress } from '../../fuzzer/huntFind.ts';
+import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import { formatWithCommas } from '../../base/numberText.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { bugZoo } from '../../bugs/zoo.ts';
-import { runFuzzer } from '../../fuzzer/hunt.ts';
+import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import {
   DEFAULT_FUZZ_EVENT_BUDGET,
   FAULT_CATEGORIES,
   type FuzzCounterexample,
   type FuzzTargetSpec,
   isConclusive,
-} from '../../fuzzer/huntFind.ts';
+} from '../../fuzzer/fuzzTypes.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { fuzzWords } from '../../i18n/en/huntWords.ts';
 import { formatDiagnostic } from '../../i18n/en/slips.ts';

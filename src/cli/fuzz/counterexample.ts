@@ -2,9 +2,9 @@
 import { runToCompletion } from '../../base/pieces.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
-import { createFuzzTarget } from '../../fuzzer/quarry.ts';
+import { createFuzzTarget } from '../../fuzzer/fuzzTarget.ts';
 import { createReproductionRun, shrinkFailedRun } from '../../fuzzer/shrink.ts';
-import { playCandidate } from '../../fuzzer/shrinkTrial.ts';
+import { playCandidate } from '../../fuzzer/shrinkCandidate.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
 import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { EventId } from '../../trace/names.ts';

@@ -11,7 +11,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
-import type { DetectedFailure } from '../../fuzzer/watchedRun.ts';
+import type { DetectedFailure } from '../../fuzzer/checkedRun.ts';
 import { describeFailure } from '../../i18n/en/huntWords.ts';
 import { englishReasonFormatter } from '../../i18n/en/steps.ts';
 import { plainText } from '../../i18n/text.ts';

@@ -1,6 +1,6 @@
 /** Counts the fuzzer's runs, and says what they come to. */
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
-import { isConclusive } from '../../fuzzer/huntFind.ts';
+import { isConclusive } from '../../fuzzer/fuzzTypes.ts';
 
 export class FuzzTally {
   failures = 0;

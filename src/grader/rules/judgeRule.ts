@@ -4,8 +4,8 @@
  */
 import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/pieces.ts';
-import { runFuzzer } from '../../fuzzer/hunt.ts';
-import { type FailureKind, isConclusive } from '../../fuzzer/huntFind.ts';
+import { runFuzzer } from '../../fuzzer/fuzzer.ts';
+import { type FailureKind, isConclusive } from '../../fuzzer/fuzzTypes.ts';
 import { UserCodeError } from '../../userCode/guards.ts';
 import { checkUserCode, loadUserRule } from '../../userCode/runCode.ts';
 import { paperRules } from '../../raft/rules.ts';

@@ -15,7 +15,7 @@ import {
   isConclusive,
   type NodeStatePart,
   type StepAspect,
-} from '../../fuzzer/huntFind.ts';
+} from '../../fuzzer/fuzzTypes.ts';
 import { mainNoteOf } from '../../trace/reasonRanks.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { plainText, say, type TextArgument, type SentenceTable, type RichText, sentenceFor } from '../text.ts';

@@ -2,7 +2,7 @@
  * Generates the source of a Playwright test that reproduces a scenario, for the *Copy as Playwright test* action (see
  * docs/playwright.md).
  */
-import type { FuzzCounterexample } from '../../fuzzer/huntFind.ts';
+import type { FuzzCounterexample } from '../../fuzzer/fuzzTypes.ts';
 import type { ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Turns a counterexample from the fuzzer into a run or a share link. Both the page and the command line use it. */
-import type { FuzzCounterexample } from '../../fuzzer/huntFind.ts';
+import type { FuzzCounterexample } from '../../fuzzer/fuzzTypes.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import { writeRunLink } from './link.ts';

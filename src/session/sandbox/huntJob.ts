@@ -1,9 +1,9 @@
 /** Defines the sandbox jobs that fuzz user code and that recheck a counterexample after the code has changed. */
 import type { Resumable } from '../../base/pieces.ts';
 import type { BlameContext } from '../../fuzzer/blame.ts';
-import { recheckCounterexample } from '../../fuzzer/explainFind.ts';
-import { runFuzzer } from '../../fuzzer/hunt.ts';
-import type { FuzzBudget, FuzzCounterexample, FuzzProgress, FuzzTargetSpec } from '../../fuzzer/huntFind.ts';
+import { recheckCounterexample } from '../../fuzzer/explainCounterexample.ts';
+import { runFuzzer } from '../../fuzzer/fuzzer.ts';
+import type { FuzzBudget, FuzzCounterexample, FuzzProgress, FuzzTargetSpec } from '../../fuzzer/fuzzTypes.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { traceUserCodeAt } from '../../userCode/traceCode.ts';

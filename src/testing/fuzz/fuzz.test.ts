@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { armForSeed, FUZZ_ARMS, fuzzSeed, runBroadFaults, type FuzzArm } from '../../fuzzer/fuzzRun.ts';
-import { DEFAULT_MAX_RUN_EVENTS } from '../../fuzzer/watchedRun.ts';
+import { DEFAULT_MAX_RUN_EVENTS } from '../../fuzzer/checkedRun.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { replayRun } from '../replayRun.ts';

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { allowUserCode, createNodeProgram } from '../../hosts/nodeProgram.ts';
-import { runFuzzer } from '../../fuzzer/hunt.ts';
+import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { checkDeterminism } from '../../grader/lab/playLab.ts';
 import { specCasesByTest } from '../../grader/specTests/judgeSentences.ts';

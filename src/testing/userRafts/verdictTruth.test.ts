@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { isPassed, judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowUserCode, createNodeProgram } from '../../hosts/nodeProgram.ts';
-import { runFuzzer } from '../../fuzzer/hunt.ts';
+import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { labTests } from '../../grader/lab/labTests.ts';
 import { runLabTest } from '../../grader/lab/playLab.ts';

@@ -8,8 +8,8 @@ import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vites
 import { runToCompletion } from '../../base/pieces.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { runFuzzer } from '../../fuzzer/hunt.ts';
-import type { FuzzProgress } from '../../fuzzer/huntFind.ts';
+import { runFuzzer } from '../../fuzzer/fuzzer.ts';
+import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { createUserCodeProgram } from '../../userCode/runCode.ts';
 import type { EngineCall } from '../../session/contract/engineProtocol.ts';

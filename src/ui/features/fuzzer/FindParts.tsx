@@ -5,7 +5,7 @@
 import { ChevronDown, Play } from 'lucide-react';
 import { use } from 'react';
 import { findBug } from '../../../bugs/zoo.ts';
-import type { KeyMoment, FuzzCounterexample } from '../../../fuzzer/huntFind.ts';
+import type { KeyMoment, FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
 import { formatScenario } from '../../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../../session/driving/testText.ts';
 import { counterexampleToLink } from '../../../session/links/findExports.ts';

@@ -4,7 +4,7 @@
  */
 import { Check, CircleAlert, X } from 'lucide-react';
 import { Fragment, useEffect } from 'react';
-import type { FuzzCounterexample } from '../../../fuzzer/huntFind.ts';
+import type { FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';

@@ -13,7 +13,7 @@ import {
   type FuzzProgress,
   isConclusive,
   ZERO_RUN_COUNTS,
-} from '../../../fuzzer/huntFind.ts';
+} from '../../../fuzzer/fuzzTypes.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';

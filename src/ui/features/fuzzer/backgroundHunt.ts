@@ -5,7 +5,13 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { type FuzzRunCounts, type FuzzCounterexample, type FuzzProgress, ZERO_RUN_COUNTS, addRunCounts } from '../../../fuzzer/huntFind.ts';
+import {
+  type FuzzRunCounts,
+  type FuzzCounterexample,
+  type FuzzProgress,
+  ZERO_RUN_COUNTS,
+  addRunCounts,
+} from '../../../fuzzer/fuzzTypes.ts';
 import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { ClusterCode } from '../../../trace/run.ts';

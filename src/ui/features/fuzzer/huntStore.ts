@@ -10,7 +10,7 @@ import {
   type FuzzCounterexample,
   type FuzzProgress,
   type FuzzTargetSpec,
-} from '../../../fuzzer/huntFind.ts';
+} from '../../../fuzzer/fuzzTypes.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { counterexampleToSavedRun } from '../../../session/links/findExports.ts';

@@ -3,7 +3,7 @@
  * the editor document.
  */
 import { useStore } from 'zustand';
-import type { SavedCounterexample } from '../../../fuzzer/huntFind.ts';
+import type { SavedCounterexample } from '../../../fuzzer/fuzzTypes.ts';
 import type { RegressionTest } from '../../../grader/testVerdict.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { asRecord, PersistentMap } from '../shared.ts';

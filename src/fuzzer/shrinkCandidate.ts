@@ -17,9 +17,9 @@ import type { EventId, VirtualMs } from '../trace/names.ts';
 import { defaultDisk, defaultNetwork, type Run, type RunSetup } from '../trace/run.ts';
 import { requireCatchUp } from './catchUp.ts';
 import { requireConvergence, repairAllFaults } from './converge.ts';
-import type { LivenessGoal } from './huntFind.ts';
+import type { LivenessGoal } from './fuzzTypes.ts';
 import { requireLeaderInMajority } from './liveness.ts';
-import { type DetectedFailure, type LivenessCheckStart, CheckedRun } from './watchedRun.ts';
+import { type DetectedFailure, type LivenessCheckStart, CheckedRun } from './checkedRun.ts';
 
 export type ShrinkMove =
   /** Applies a command. In a timed run, `afterEvents` fixes its position among the events of the same instant. */

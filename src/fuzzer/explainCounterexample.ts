@@ -20,11 +20,11 @@ import {
   lineOfKeyMoment,
   type ReferenceCheck,
 } from './blame.ts';
-import type { Divergence, BlamedLine, KeyMoment, FailureKind, FuzzCounterexample, SavedCounterexample, StepAspect } from './huntFind.ts';
-import { type FuzzTarget, createFuzzTarget } from './quarry.ts';
-import { playSavedSteps, replayAsCheckedRun } from './replayFind.ts';
+import type { Divergence, BlamedLine, KeyMoment, FailureKind, FuzzCounterexample, SavedCounterexample, StepAspect } from './fuzzTypes.ts';
+import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
+import { playSavedSteps, replayAsCheckedRun } from './replayCounterexample.ts';
 import { createReproductionRun } from './shrink.ts';
-import type { CheckedRun } from './watchedRun.ts';
+import type { CheckedRun } from './checkedRun.ts';
 
 type NodeValues = Partial<Record<StepAspect, Divergence['is']>>;
 

@@ -12,8 +12,8 @@ import { Simulation } from '../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../trace/command.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { RunSetup } from '../trace/run.ts';
-import { compareStepsWithFigure2, compareStepsWithCore, compareRulesWithPaper } from './departure.ts';
-import { type Divergence, type LivenessGoal, type FailureKind, violatedPropertyName } from './huntFind.ts';
+import { compareStepsWithFigure2, compareStepsWithCore, compareRulesWithPaper } from './divergence.ts';
+import { type Divergence, type LivenessGoal, type FailureKind, violatedPropertyName } from './fuzzTypes.ts';
 
 /**
  * A failure together with the event and the virtual time at which it was detected. `property` names the violated property, and

@@ -7,8 +7,8 @@ import { paperRules, type Rules } from '../raft/rules.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
 import { type ClusterCode, freshCluster, type RunSetup } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
-import { type FailureKind, FAULT_CATEGORIES, type FaultCategory, type FuzzTargetSpec } from './huntFind.ts';
-import { CheckedRun } from './watchedRun.ts';
+import { type FailureKind, FAULT_CATEGORIES, type FaultCategory, type FuzzTargetSpec } from './fuzzTypes.ts';
+import { CheckedRun } from './checkedRun.ts';
 
 export interface FuzzTarget {
   readonly rules: Rules;

@@ -9,11 +9,11 @@ import { buildSchedule } from '../scenarios/schedule/schedule.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
-import type { FailureKind, SavedCounterexample } from './huntFind.ts';
-import { type FuzzTarget, createFuzzTarget } from './quarry.ts';
+import type { FailureKind, SavedCounterexample } from './fuzzTypes.ts';
+import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
 import { isSameFailure, createReproductionRun } from './shrink.ts';
-import { checkLivenessGoal, playCandidate, type ShrinkCandidate } from './shrinkTrial.ts';
-import { CheckedRun } from './watchedRun.ts';
+import { checkLivenessGoal, playCandidate, type ShrinkCandidate } from './shrinkCandidate.ts';
+import { CheckedRun } from './checkedRun.ts';
 
 /** The outcome of replaying a saved counterexample. */
 export interface ReplayResult {

@@ -8,8 +8,8 @@ import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../tra
 import { requireConvergence } from './converge.ts';
 import { requireLeaderInRandomMajority, requireLeaderInMajority } from './liveness.ts';
 import { chance, pick } from './randomSetup.ts';
-import type { FaultScript } from './stories.ts';
-import type { FaultScriptDriver } from './teller.ts';
+import type { FaultScript } from './faultScripts.ts';
+import type { FaultScriptDriver } from './faultScriptDriver.ts';
 
 export interface ReportedBugScript {
   readonly sizes: readonly number[];

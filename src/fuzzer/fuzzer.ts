@@ -25,7 +25,7 @@ import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import type { EventId } from '../trace/names.ts';
 import { defaultRaftOptions, type RunSetup } from '../trace/run.ts';
 import type { BlameContext } from './blame.ts';
-import { explainCounterexample } from './explainFind.ts';
+import { explainCounterexample } from './explainCounterexample.ts';
 import { runArm, type FuzzRunOptions, branchRun } from './fuzzRun.ts';
 import { ArmScheduler, Corpus, StateCoverage } from './guidance.ts';
 import {
@@ -35,13 +35,13 @@ import {
   type FuzzCounterexample,
   type FuzzProgress,
   type FuzzTargetSpec,
-} from './huntFind.ts';
-import { severityOf, MAX_SEVERITY, type FuzzTarget, createFuzzTarget } from './quarry.ts';
+} from './fuzzTypes.ts';
+import { severityOf, MAX_SEVERITY, type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
 import { chance, pick } from './randomSetup.ts';
-import { toSavedSteps } from './replayFind.ts';
+import { toSavedSteps } from './replayCounterexample.ts';
 import { shrinkFailedRun } from './shrink.ts';
-import type { FailedRun } from './shrinkTrial.ts';
-import type { DetectedFailure } from './watchedRun.ts';
+import type { FailedRun } from './shrinkCandidate.ts';
+import type { DetectedFailure } from './checkedRun.ts';
 
 /** The default `polish` budget takes a second or two. */
 const DEFAULT_BUDGET = { runs: Infinity, events: DEFAULT_FUZZ_EVENT_BUDGET, polish: 100_000 };

@@ -8,7 +8,7 @@ import type { NodeId } from '../raft/types.ts';
 import type { Envelope } from '../trace/event.ts';
 import { chance, pick, usesLeaseReads } from './randomSetup.ts';
 import { claimedLeaders } from './swarm.ts';
-import type { FaultScriptDriver } from './teller.ts';
+import type { FaultScriptDriver } from './faultScriptDriver.ts';
 
 /** A scripted sequence of faults and requests, for a cluster whose current leader is `leader`. */
 export type FaultScript = (driver: FaultScriptDriver, leader: NodeId) => void;

@@ -6,8 +6,8 @@ import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { Entry, NodeId, RaftOptions } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
 import { defaultDisk, defaultNetwork, defaultRaftOptions, freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
-import { playCandidate, type ShrinkCandidate, type ShrinkMove } from './shrinkTrial.ts';
-import type { CheckedRun } from './watchedRun.ts';
+import { playCandidate, type ShrinkCandidate, type ShrinkMove } from './shrinkCandidate.ts';
+import type { CheckedRun } from './checkedRun.ts';
 
 /** Proposes simpler variants of a shrink candidate, the most aggressive first. */
 export type Simplifier = (candidate: ShrinkCandidate) => Iterable<ShrinkCandidate>;

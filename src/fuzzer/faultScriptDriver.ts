@@ -10,7 +10,7 @@ import type { Envelope, ObservedNode } from '../trace/event.ts';
 import { followsLeader } from './converge.ts';
 import { chance, pick, shuffledCopy } from './randomSetup.ts';
 import { claimedLeaders, sendLinearizableRead, writeAndWait } from './swarm.ts';
-import type { CheckedRun } from './watchedRun.ts';
+import type { CheckedRun } from './checkedRun.ts';
 
 /** The default limit for waiting on a condition, in maximum election timeouts. */
 const MAX_WAIT_TIMEOUTS = 12;

@@ -15,7 +15,7 @@ import { step } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
-import type { Divergence, StepAspect } from './huntFind.ts';
+import type { Divergence, StepAspect } from './fuzzTypes.ts';
 
 type AnyRule = (...facts: readonly unknown[]) => unknown;
 
