@@ -11,7 +11,7 @@ import type { PortHandover, NodeWorkerRequest } from './hosts/worker/protocol.ts
 import { WorkerHost } from './hosts/worker/workerHost.ts';
 import { createGradingHandler } from './grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
-import { createUserCodeProgram } from './userCode/runCode.ts';
+import { createUserCodeProgram } from './userCode/userCodeProgram.ts';
 import type { EngineReply, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { Engine } from './session/engine/engine.ts';
 import { createUserCodeHandler } from './session/engine/handlerRun.ts';

@@ -10,7 +10,7 @@ import { runFuzzer } from '../fuzzer/fuzzer.ts';
 import { type FailureKind, type FuzzRunCounts, isConclusive } from '../fuzzer/fuzzTypes.ts';
 import { replayCounterexample } from '../fuzzer/replayCounterexample.ts';
 import { loadRaftCached } from '../userCode/loadCode.ts';
-import { checkUserCode } from '../userCode/runCode.ts';
+import { checkUserCode } from '../userCode/userCodeProgram.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import { traceUserCodeAt } from '../userCode/traceCode.ts';

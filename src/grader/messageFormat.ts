@@ -2,7 +2,7 @@
  * Detects whether user code's messages differ from those of the built-in core. If they do, a failure in a mixed cluster proves
  * nothing about the code: it may be waiting for a field that built-in nodes never send.
  */
-import { extraFieldNamesOf } from '../userCode/ownMessages.ts';
+import { extraFieldNamesOf } from '../userCode/userMessages.ts';
 import { type ProgramUnderTest, TestEndedSignal } from './judgedRun.ts';
 import { voterCases } from './specTests/electionScenes.ts';
 import { snapshotCases } from './specTests/lastingScenes.ts';

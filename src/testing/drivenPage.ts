@@ -6,7 +6,7 @@ import { vi } from 'vitest';
 import { scenarioCommand as command } from '../cli/commands/scenario.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
-import { createUserCodeProgram } from '../userCode/runCode.ts';
+import { createUserCodeProgram } from '../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';

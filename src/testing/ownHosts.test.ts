@@ -7,7 +7,7 @@ import { createNodeProcess } from '../hosts/worker/nodeProcess.ts';
 import type { PortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
 import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
-import { createUserCodeProgram } from '../userCode/runCode.ts';
+import { createUserCodeProgram } from '../userCode/userCodeProgram.ts';
 import { editReferenceRaft, applyEdits } from '../userCode/code.testkit.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';

@@ -4,7 +4,7 @@ import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
 import { compareSchedule } from '../cli/fuzz/schedules.ts';
 import { runUntil } from '../hosts/inline/inlineHost.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
-import { createUserCodeProgram } from '../userCode/runCode.ts';
+import { createUserCodeProgram } from '../userCode/userCodeProgram.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { exportScenario, formatScenario } from '../scenarios/export/export.ts';
 import { captureRunForExport, type ExportedRun } from '../scenarios/export/exportedRun.ts';

@@ -10,7 +10,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import { defaultNetwork, freshCluster, type ClusterCode } from '../trace/run.ts';
-import { createUserCodeProgram } from './runCode.ts';
+import { createUserCodeProgram } from './userCodeProgram.ts';
 import { WHOLE_RAFT } from './texts/wholeRaft.ts';
 
 /**

@@ -16,11 +16,11 @@ import type { Command, LocalMs, NodeId, Snapshot } from '../raft/types.ts';
 import type { Diagnostic } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
-import { truncateText, describeValue, UserCodeError, type DiagnosticWithoutLine } from './guards.ts';
+import { truncateText, describeValue, UserCodeError, type DiagnosticWithoutLine } from './runtimeChecks.ts';
 import type { UserObject, UserRaftModule } from './loadCode.ts';
-import { extractCommand, isRecord, isWholeNumber } from './ownEntries.ts';
+import { extractCommand, isRecord, isWholeNumber } from './userEntries.ts';
 import { NO_CONSTANTS, packValue } from './packedValue.ts';
-import { UserCodeProgram } from './runCode.ts';
+import { UserCodeProgram } from './userCodeProgram.ts';
 
 /**
  * Writes a line to the process that runs `node`, and returns the line that it replies with. `input` names the kind of input for

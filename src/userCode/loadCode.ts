@@ -19,10 +19,10 @@ import {
   throwDiagnostic,
   UserCodeError,
   type RuntimeCheckSite,
-} from './guards.ts';
+} from './runtimeChecks.ts';
 import { NotSerializableError, packValue, type TopLevelConstants } from './packedValue.ts';
-import { parseSource } from './parseText.ts';
-import { identifierNameOf, Instrumenter } from './rewrite.ts';
+import { parseSource } from './parseSource.ts';
+import { identifierNameOf, Instrumenter } from './instrument.ts';
 import { unwrapExpression, childNodesOf, startLineOf } from './scopes.ts';
 import { NODE_HANDLERS, NODE_API_MEMBERS } from './texts/nodeInterface.ts';
 

@@ -1,6 +1,6 @@
 /** Provides syntax tree helpers and scope analysis for the instrumenter, and lists the globals that user code may and may not use. */
 import type { Node } from '@babel/types';
-import type { DiagnosticWithoutLine } from './guards.ts';
+import type { DiagnosticWithoutLine } from './runtimeChecks.ts';
 
 /** A variable that is declared in user source. */
 export interface VariableBinding {

@@ -5,7 +5,7 @@ import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { isSpecTest } from '../../grader/testList.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
-import { createUserCodeProgram } from '../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { type BenchRow, count, median } from './benchTable.ts';

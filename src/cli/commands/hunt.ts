@@ -22,7 +22,7 @@ import { counterexampleToPlaywrightTest } from '../../session/driving/testText.t
 import { counterexampleToLink } from '../../session/links/findExports.ts';
 import { createBlameContext } from '../../session/sandbox/huntJob.ts';
 import type { ClusterCode } from '../../trace/run.ts';
-import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
+import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { huntTableHead, huntTableRow, timeHunts } from '../bench/huntBench.ts';
 import { bugName } from '../fuzz/bugName.ts';
 import { SEED_OPTIONS, seedRange, type SeedRange, seedsIn } from '../fuzz/seeds.ts';

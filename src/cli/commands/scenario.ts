@@ -59,7 +59,7 @@ export const scenarioCommand = defineCommand(
     const scenario = decodeScenario(typeof source === 'string' ? source : source.text);
     if (holdsCode(scenario)) {
       if (!options['run-code']) throw codeNotAllowed(file);
-      allowUserCode((await import('../../userCode/runCode.ts')).createUserCodeProgram);
+      allowUserCode((await import('../../userCode/userCodeProgram.ts')).createUserCodeProgram);
     }
     return runAndReport(scenario, options, terminal);
   },

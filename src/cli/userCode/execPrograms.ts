@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { ExecTransport } from '../../userCode/execNode.ts';
-import { UserCodeError } from '../../userCode/guards.ts';
+import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 
 /** `says`: the end of standard error. */
 type PipeAnswer = string | { readonly status: string | null; readonly says: string; readonly pid?: number; readonly surplus?: string };

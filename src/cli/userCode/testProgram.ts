@@ -4,7 +4,7 @@ import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { formatDiagnostic } from '../../i18n/en/slips.ts';
 import { ExecRunner } from '../../userCode/execNode.ts';
-import { UserCodeError } from '../../userCode/guards.ts';
+import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { userPath } from '../io/invocation.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
 import { EXIT } from '../parser/command.ts';

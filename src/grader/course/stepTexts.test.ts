@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { checkUserCode, createUserCodeProgram } from '../../userCode/runCode.ts';
+import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import { gradeUserCode } from '../judgeCode.ts';
 import { type CoursePart, courseParts } from '../testList.ts';

@@ -6,8 +6,8 @@
  * comparison with a value of another type is always false and would hide a violation.
  */
 import type { MemoryPatch } from '../../hosts/worker/memoryPatch.ts';
-import { extractCommand, isRecord, isWholeNumber } from '../../userCode/ownEntries.ts';
-import { standardFieldNamesOf } from '../../userCode/ownMessages.ts';
+import { extractCommand, isRecord, isWholeNumber } from '../../userCode/userEntries.ts';
+import { standardFieldNamesOf } from '../../userCode/userMessages.ts';
 import type { Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Entry } from '../../raft/types.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { createUserCodeProgram } from '../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
 import { gradeRule, type RuleVerdict } from './judgeRule.ts';
 import { ruleArgumentsByName, checkAllRuleCases, type RuleImplementation } from './ruleCases.ts';

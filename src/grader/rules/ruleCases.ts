@@ -1,5 +1,5 @@
 /** Compares a learner's implementation of a rule with the reference implementation, case by case. */
-import { UserCodeError } from '../../userCode/guards.ts';
+import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Json } from '../../trace/scenario.ts';
 import type { RuleExercise } from './ruleExercises.ts';

@@ -10,7 +10,7 @@
  * code needs, it doesn't count against the code.
  */
 import type { Resumable } from '../../base/pieces.ts';
-import type { UserLogEntry } from '../../userCode/ownEntries.ts';
+import type { UserLogEntry } from '../../userCode/userEntries.ts';
 import { type ProgramUnderTest, TestEndedSignal } from '../judgedRun.ts';
 import { toFormatSkipFinding } from '../messageFormat.ts';
 import { type CoursePart, courseParts, type SpecTestId, specTestsByPart, coursePartOfTest } from '../testList.ts';

@@ -8,7 +8,7 @@ import { gradeUserCode } from '../../grader/judgeCode.ts';
 import { gradeRule, type RuleGradeRequest } from '../../grader/rules/judgeRule.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { runRecheckJob, runFuzzJob } from './huntJob.ts';
-import { checkUserCode } from '../../userCode/runCode.ts';
+import { checkUserCode } from '../../userCode/userCodeProgram.ts';
 
 /**
  * A cancellable background job that runs in the sandbox. Its input, progress and result are plain data, and `now` returns real

@@ -10,7 +10,7 @@ import { createGraderHandler } from '../../grader/grading/graderSide.ts';
 import type { GraderReport } from '../../grader/grading/gradingProtocol.ts';
 import { javaScriptInspector, gradeUserCode } from '../../grader/judgeCode.ts';
 import { type GradeRequest, tallyVerdicts } from '../../grader/testVerdict.ts';
-import { createUserCodeProgram } from '../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { UserCodeRun, editReferenceRaft } from '../../userCode/code.testkit.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';

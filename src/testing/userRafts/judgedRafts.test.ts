@@ -12,7 +12,7 @@ import { checkDeterminism } from '../../grader/lab/playLab.ts';
 import { specCasesByTest } from '../../grader/specTests/judgeSentences.ts';
 import { type CoursePart, courseParts, type SpecTestId, specTestsByPart, coursePartOfTest } from '../../grader/testList.ts';
 import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../grader/testVerdict.ts';
-import { createUserCodeProgram } from '../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { graderWords } from '../../i18n/en/ownTests.ts';

@@ -10,7 +10,7 @@ import * as hunts from '../../fuzzer/fuzzer.ts';
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import { gradeUserCode } from '../../grader/judgeCode.ts';
 import * as lab from '../../grader/lab/playLab.ts';
-import { createUserCodeProgram } from '../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 
 allowUserCode(createUserCodeProgram);

@@ -12,7 +12,7 @@ import { labTests } from '../../grader/lab/labTests.ts';
 import { runLabTest } from '../../grader/lab/playLab.ts';
 import type { CoursePart, GraderTestId } from '../../grader/testList.ts';
 import { type CodeGradeResult, tallyVerdicts, type TestVerdict } from '../../grader/testVerdict.ts';
-import { createUserCodeProgram } from '../../userCode/runCode.ts';
+import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { summarizeTestVerdicts } from '../../session/homework/codeHomework.ts';
 import { graderWords } from '../../i18n/en/ownTests.ts';

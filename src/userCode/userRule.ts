@@ -4,9 +4,9 @@
  */
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { ExpectedValueKind } from '../trace/code.ts';
-import { resetRuntimeChecks, describeValue, runtimeState, callUserCode, UserCodeError } from './guards.ts';
+import { resetRuntimeChecks, describeValue, runtimeState, callUserCode, UserCodeError } from './runtimeChecks.ts';
 import { OPERATION_BUDGET, findDeclarationLines, type UserFunction, type LoadedUserCode } from './loadCode.ts';
-import { isRecord, isWholeNumber } from './ownEntries.ts';
+import { isRecord, isWholeNumber } from './userEntries.ts';
 import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
 
 /** A user's implementation of one Raft rule, wrapped in runtime checks and result validation. */

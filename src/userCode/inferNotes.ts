@@ -10,7 +10,7 @@ import { note, type Note, type NoteValues } from '../raft/notes.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { UserStep } from './ownProcess.ts';
+import type { UserStep } from './userProcess.ts';
 
 /** The parts of a node's state before a step that are needed to infer its notes. */
 interface StateBefore {

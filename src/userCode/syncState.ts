@@ -17,7 +17,7 @@ import { addNote } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raft/types.ts';
 import { closestWord } from '../base/nearest.ts';
 import type { ExpectedValueKind } from '../trace/code.ts';
-import { describeValue, throwDiagnostic } from './guards.ts';
+import { describeValue, throwDiagnostic } from './runtimeChecks.ts';
 import {
   entryFromUserCode,
   isRecord,
@@ -26,8 +26,8 @@ import {
   isSameUserEntry,
   parseUserSnapshot,
   entryForUserCode,
-} from './ownEntries.ts';
-import { lineThatSetField, packOrThrowDiagnostic, type UserProcess, type UserStep } from './ownProcess.ts';
+} from './userEntries.ts';
+import { lineThatSetField, packOrThrowDiagnostic, type UserProcess, type UserStep } from './userProcess.ts';
 import { packValue } from './packedValue.ts';
 
 const ROLES = ['follower', 'candidate', 'leader', 'preCandidate'];

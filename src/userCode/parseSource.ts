@@ -6,7 +6,7 @@ import { parse, type ParseError } from '@babel/parser';
 import type { Program } from '@babel/types';
 import type { Diagnostic, SyntaxProblem } from '../trace/code.ts';
 import { CODE_MAX } from '../trace/inputLimits.ts';
-import { UserCodeError } from './guards.ts';
+import { UserCodeError } from './runtimeChecks.ts';
 
 /**
  * Parses user source. Also returns the normalised `source` to which the tree's positions refer; it has the same line numbers as

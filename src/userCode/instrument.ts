@@ -40,7 +40,7 @@ import type {
 } from '@babel/types';
 import { closestWord } from '../base/nearest.ts';
 import type { Diagnostic } from '../trace/code.ts';
-import { truncateText, UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './guards.ts';
+import { truncateText, UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './runtimeChecks.ts';
 import {
   unwrapExpression,
   diagnoseForbiddenGlobal,

@@ -15,13 +15,13 @@ import { encodeSnapshotState } from '../raft/snapshotState.ts';
 import type { RaftNode } from '../raft/state.ts';
 import { addNote, beginStep, nextDeadline } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, RequestOp, SessionFields } from '../raft/types.ts';
-import { resetRuntimeChecks, describeValue, runtimeState, callUserCode, throwDiagnostic } from './guards.ts';
+import { resetRuntimeChecks, describeValue, runtimeState, callUserCode, throwDiagnostic } from './runtimeChecks.ts';
 import { OPERATION_BUDGET, type UserObject, type UserRaftModule } from './loadCode.ts';
-import { extractCommand, isSameCommand, parseUserSnapshot } from './ownEntries.ts';
-import { isFromUserCode, messageFromUserCode, messageForUserCode } from './ownMessages.ts';
-import { inferNotes, captureStateBefore } from './ownNotes.ts';
-import { startProcess, storeProcess, restoreProcess, type StateMachineOperation, type UserProcess, type UserStep } from './ownProcess.ts';
-import { savePersistentState, syncFromUserState, syncPersistentState, startElectionTimer } from './shownState.ts';
+import { extractCommand, isSameCommand, parseUserSnapshot } from './userEntries.ts';
+import { isFromUserCode, messageFromUserCode, messageForUserCode } from './userMessages.ts';
+import { inferNotes, captureStateBefore } from './inferNotes.ts';
+import { startProcess, storeProcess, restoreProcess, type StateMachineOperation, type UserProcess, type UserStep } from './userProcess.ts';
+import { savePersistentState, syncFromUserState, syncPersistentState, startElectionTimer } from './syncState.ts';
 
 /** Receives a callback for each handler call, sent message and other action of user code while a step is traced. */
 export interface UserStepObserver {

@@ -9,11 +9,11 @@ import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeCode, RaftNode } from '../raft/state.ts';
 import type { SourceCheckResult, Diagnostic } from '../trace/code.ts';
 import type { ClusterCode } from '../trace/run.ts';
-import { findLintWarnings } from './doubts.ts';
-import { UserCodeError } from './guards.ts';
+import { findLintWarnings } from './lintWarnings.ts';
+import { UserCodeError } from './runtimeChecks.ts';
 import { loadSourceCached, loadRaftCached, type UserRaftModule } from './loadCode.ts';
-import { stepUserNode, switchToUserCode } from './ownNode.ts';
-import { extractUserRule, type UserRuleFunction } from './ownRule.ts';
+import { stepUserNode, switchToUserCode } from './userNode.ts';
+import { extractUserRule, type UserRuleFunction } from './userRule.ts';
 
 /** Loads user source as a complete Raft or as a single rule. Both methods throw `UserCodeError`. */
 export interface UserCodeLoader {

@@ -24,9 +24,9 @@ import type { Note } from '../raft/notes.ts';
 import type { UserCodeState, PackedValue, RaftNode } from '../raft/state.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
 import { isStateTooLarge } from './allocation.ts';
-import { lastLineThatModified, throwOutOfMemory, throwDiagnostic } from './guards.ts';
+import { lastLineThatModified, throwOutOfMemory, throwDiagnostic } from './runtimeChecks.ts';
 import type { UserObject, UserRaftModule } from './loadCode.ts';
-import { isRecord, entryForUserCode } from './ownEntries.ts';
+import { isRecord, entryForUserCode } from './userEntries.ts';
 import { NotSerializableError, packValue, unpackValue } from './packedValue.ts';
 
 /** The state in the latest disk write. Entries from `changedFrom` onwards have changed since then; null if none have. */

@@ -1,7 +1,7 @@
 /** Tests that each kind of mistake in user code is reported with the right diagnostic and line, and stops at most one node. */
 import { describe, expect, it } from 'vitest';
 import type { Diagnostic } from '../trace/code.ts';
-import { checkUserCode, loadUserRule } from './runCode.ts';
+import { checkUserCode, loadUserRule } from './userCodeProgram.ts';
 import { UserCodeRun, findLineContaining, editReferenceRaft } from './code.testkit.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './texts/variants.ts';
 import { WHOLE_RAFT } from './texts/wholeRaft.ts';

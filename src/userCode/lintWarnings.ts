@@ -7,7 +7,7 @@ import { closestWord } from '../base/nearest.ts';
 import type { Diagnostic } from '../trace/code.ts';
 import { findDeclarationLines, type LoadedUserCode, type UserObject, type UserRaftModule } from './loadCode.ts';
 import { unpackValue } from './packedValue.ts';
-import { identifierNameOf, rootVariableOf } from './rewrite.ts';
+import { identifierNameOf, rootVariableOf } from './instrument.ts';
 import { unwrapExpression, childNodesOf, isFunctionNode, startLineOf } from './scopes.ts';
 import { NODE_HANDLERS, MESSAGE_FIELDS, NODE_API_MEMBERS } from './texts/nodeInterface.ts';
 

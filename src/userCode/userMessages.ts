@@ -16,7 +16,7 @@ import type { AppendEntries, Message, MessageType } from '../raft/messages.ts';
 import type { PackedValue } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { ExpectedValueKind } from '../trace/code.ts';
-import { describeValue, throwDiagnostic } from './guards.ts';
+import { describeValue, throwDiagnostic } from './runtimeChecks.ts';
 import type { UserObject } from './loadCode.ts';
 import {
   entryFromUserCode,
@@ -26,8 +26,8 @@ import {
   parseUserSnapshot,
   entryForUserCode,
   type UserLogEntry,
-} from './ownEntries.ts';
-import { packOrThrowDiagnostic, type UserProcess, type UserStep } from './ownProcess.ts';
+} from './userEntries.ts';
+import { packOrThrowDiagnostic, type UserProcess, type UserStep } from './userProcess.ts';
 import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
 
 /**

@@ -7,7 +7,7 @@
  *   $$branched(point0, $$compared(point1, term, node.currentTerm))
  */
 import type { Function as FunctionNode, Node } from '@babel/types';
-import { identifierNameOf, Instrumenter } from './rewrite.ts';
+import { identifierNameOf, Instrumenter } from './instrument.ts';
 import { unwrapExpression, childNodesOf, isFunctionNode, startLineOf, patternIdentifiers } from './scopes.ts';
 
 /** Describes a trace point: its line, and what the instrumenter knows about the syntax there. */
