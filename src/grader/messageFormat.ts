@@ -3,11 +3,11 @@
  * nothing about the code: it may be waiting for a field that built-in nodes never send.
  */
 import { extraFieldNamesOf } from '../userCode/userMessages.ts';
-import { type ProgramUnderTest, TestEndedSignal } from './judgedRun.ts';
-import { voterCases } from './specTests/electionScenes.ts';
-import { snapshotCases } from './specTests/lastingScenes.ts';
-import { logRepairCases } from './specTests/logScenes.ts';
-import { SpecTestCluster } from './specTests/smallCluster.ts';
+import { type ProgramUnderTest, TestEndedSignal } from './testRun.ts';
+import { voterCases } from './specTests/electionCases.ts';
+import { snapshotCases } from './specTests/durabilityCases.ts';
+import { logRepairCases } from './specTests/replicationCases.ts';
+import { SpecTestCluster } from './specTests/specCluster.ts';
 import type { MessageFormatDifference, TestFinding } from './testVerdict.ts';
 
 /** Fields from Figure 2 that built-in nodes don't send, but that are added to their messages before user code receives them. */

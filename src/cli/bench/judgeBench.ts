@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { runToCompletion } from '../../base/pieces.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { gradeUserCode } from '../../grader/judgeCode.ts';
+import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { isSpecTest } from '../../grader/testList.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';

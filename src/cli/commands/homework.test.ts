@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepTexts.ts';
+import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepSources.ts';
 import type { CoursePart } from '../../grader/testList.ts';
 import { editReferenceRaft, applyEdits, UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';

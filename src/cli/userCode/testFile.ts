@@ -1,7 +1,7 @@
 /** The tests of one file, in the child process of `raft-playground test` (codeProcess.ts). What they print goes to the parent. */
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { gradeUserCode } from '../../grader/judgeCode.ts';
+import { gradeUserCode } from '../../grader/gradeCode.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';

@@ -1,6 +1,6 @@
 /** `test --exec`: tests a program in any language. It has no source lines to point at, so what it read and wrote is shown instead. */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { gradeUserCode } from '../../grader/judgeCode.ts';
+import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { formatDiagnostic } from '../../i18n/en/slips.ts';
 import { ExecRunner } from '../../userCode/execNode.ts';

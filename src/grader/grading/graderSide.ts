@@ -10,7 +10,7 @@ import { createNode, type NodeStartParams } from '../../raft/node.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { ClusterCode } from '../../trace/run.ts';
-import { gradeUserCode } from '../judgeCode.ts';
+import { gradeUserCode } from '../gradeCode.ts';
 import type { CodeGradeResult, GradeRequest } from '../testVerdict.ts';
 import {
   type SubmissionTraits,

@@ -12,7 +12,7 @@
 import type { NodeInput } from '../../raft/contract.ts';
 import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeId } from '../../raft/types.ts';
-import type { UserCodeInspector } from '../judgeCode.ts';
+import type { UserCodeInspector } from '../gradeCode.ts';
 import type { GradeRequest, TestVerdict } from '../testVerdict.ts';
 
 /** The features of a student's code that the grader needs to know, but can't inspect because it never loads the code. */

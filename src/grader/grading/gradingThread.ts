@@ -1,5 +1,5 @@
 /** Provides the entry point for a worker or process that runs one side of homework grading. */
-import { lockDownThread, createSubmissionHandler } from './answerSide.ts';
+import { lockDownThread, createSubmissionHandler } from './submissionSide.ts';
 import { createGraderHandler } from './graderSide.ts';
 
 /**

@@ -12,7 +12,7 @@ import type { Message } from '../../raft/messages.ts';
 import type { Entry, NodeId } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { freshCluster, type RunSetup } from '../../trace/run.ts';
-import { appendedValueOf, type ProgramUnderTest, GraderTestRun, TEST_LIST_KEY } from '../judgedRun.ts';
+import { appendedValueOf, type ProgramUnderTest, GraderTestRun, TEST_LIST_KEY } from '../testRun.ts';
 import type { TestMismatch } from '../testVerdict.ts';
 
 /** The MIT lab's `RaftElectionTimeout`: the time within which a new leader should have been elected. */

@@ -6,7 +6,7 @@ import { sampleOf, sweep } from '../../testing/sweep.ts';
 import { type LabTestId, labTestsByPart } from '../testList.ts';
 import type { LabCluster } from './labCluster.ts';
 import { type LabTest, labTests } from './labTests.ts';
-import { runLabTest } from './playLab.ts';
+import { runLabTest } from './runLabTest.ts';
 
 const core = { program: createNodeProgram({ bugs: [] }) };
 

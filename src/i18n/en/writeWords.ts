@@ -4,10 +4,10 @@
  */
 import { formatWithCommas } from '../../base/numberText.ts';
 import { stepsOfPart } from '../../grader/course/courseSteps.ts';
-import type { RuleFuzzProgress, RuleExampleRun } from '../../grader/rules/judgeRule.ts';
+import type { RuleFuzzProgress, RuleExampleRun } from '../../grader/rules/gradeRule.ts';
 import type { RuleCase } from '../../grader/rules/ruleCases.ts';
 import type { RealBugReference } from '../../grader/rules/ruleExercises.ts';
-import type { ObservedRuleCall } from '../../grader/rules/ruleHarm.ts';
+import type { ObservedRuleCall } from '../../grader/rules/ruleFailure.ts';
 import { type CoursePart, courseParts } from '../../grader/testList.ts';
 import type { TestTally } from '../../grader/testVerdict.ts';
 import type { RequestOp } from '../../raft/types.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
-import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepTexts.ts';
+import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepSources.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { LinkError } from '../links/linkContents.ts';
 import { gradeBatch } from './batch.ts';

@@ -5,7 +5,7 @@
  * In version 1 of the link format, a task is `[title, text, stage]` and an answer is `[task, name, lines of code]`. An answer
  * contains no grade; whoever opens it grades the code again.
  */
-import { declaresManualSave } from '../../grader/course/stepTexts.ts';
+import { declaresManualSave } from '../../grader/course/stepSources.ts';
 import { type CoursePart, courseParts } from '../../grader/testList.ts';
 import { type GradeRequest, tallyVerdicts, type TestVerdict } from '../../grader/testVerdict.ts';
 import { readSourceCode } from '../../scenarios/decode/readSetup.ts';

@@ -4,8 +4,8 @@
  */
 import type { Resumable } from '../../base/pieces.ts';
 import { formatErrorWithStack } from '../../base/assert.ts';
-import { gradeUserCode } from '../../grader/judgeCode.ts';
-import { gradeRule, type RuleGradeRequest } from '../../grader/rules/judgeRule.ts';
+import { gradeUserCode } from '../../grader/gradeCode.ts';
+import { gradeRule, type RuleGradeRequest } from '../../grader/rules/gradeRule.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { runRecheckJob, runFuzzJob } from './huntJob.ts';
 import { checkUserCode } from '../../userCode/userCodeProgram.ts';

@@ -16,7 +16,7 @@ import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { recheckCounterexample } from '../../fuzzer/explainCounterexample.ts';
 import { fuzzSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
 import * as replayFind from '../../fuzzer/replayCounterexample.ts';
-import { gradeUserCode } from '../../grader/judgeCode.ts';
+import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { createBlameContext } from '../../session/sandbox/huntJob.ts';

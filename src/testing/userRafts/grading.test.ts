@@ -5,10 +5,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/pieces.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { createSubmissionHandler } from '../../grader/grading/answerSide.ts';
+import { createSubmissionHandler } from '../../grader/grading/submissionSide.ts';
 import { createGraderHandler } from '../../grader/grading/graderSide.ts';
 import type { GraderReport } from '../../grader/grading/gradingProtocol.ts';
-import { javaScriptInspector, gradeUserCode } from '../../grader/judgeCode.ts';
+import { javaScriptInspector, gradeUserCode } from '../../grader/gradeCode.ts';
 import { type GradeRequest, tallyVerdicts } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { UserCodeRun, editReferenceRaft } from '../../userCode/code.testkit.ts';

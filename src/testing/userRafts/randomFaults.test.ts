@@ -8,8 +8,8 @@ import { judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import * as hunts from '../../fuzzer/fuzzer.ts';
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
-import { gradeUserCode } from '../../grader/judgeCode.ts';
-import * as lab from '../../grader/lab/playLab.ts';
+import { gradeUserCode } from '../../grader/gradeCode.ts';
+import * as lab from '../../grader/lab/runLabTest.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 

@@ -3,7 +3,7 @@
  * presentation mode.
  */
 import { useEffect, useState } from 'react';
-import { declarationLineRanges } from '../../../grader/course/stepTexts.ts';
+import { declarationLineRanges } from '../../../grader/course/stepSources.ts';
 import { LazyBoundary } from '../../components/lazyPart.tsx';
 import { RichTextView } from '../../components/Said.tsx';
 import { UserCodeEditor } from '../../features/editor/DeskEditor.tsx';

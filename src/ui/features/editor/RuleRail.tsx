@@ -5,7 +5,7 @@
 import { Check, Circle, PencilLine, TriangleAlert, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { ruleArgumentsByName, type RuleCase, formatRuleValue } from '../../../grader/rules/ruleCases.ts';
-import type { ObservedRuleCall } from '../../../grader/rules/ruleHarm.ts';
+import type { ObservedRuleCall } from '../../../grader/rules/ruleFailure.ts';
 import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
 import { RichTextView } from '../../components/Said.tsx';
 import { setEditorMarks } from '../../state/editor/desk.ts';

@@ -10,7 +10,7 @@ import {
   solutionSourceOfStep,
   starterSourceOfPart,
   starterSourceOfStep,
-} from '../../../grader/course/stepTexts.ts';
+} from '../../../grader/course/stepSources.ts';
 import { buildRuleSource } from '../../../grader/rules/ruleExercises.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { readCodeAnswerLink, readCodeTaskLink } from '../../../session/homework/codeHomework.ts';

@@ -9,7 +9,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { usesMixedCluster } from '../../../grader/course/courseSteps.ts';
-import { extractLearnerDeclarations } from '../../../grader/course/stepTexts.ts';
+import { extractLearnerDeclarations } from '../../../grader/course/stepSources.ts';
 import { type CoursePart, longRunningTests } from '../../../grader/testList.ts';
 import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../../grader/testVerdict.ts';
 import type { Page } from '../../../session/contract/page.ts';

@@ -1,7 +1,7 @@
 /** Grades a one-rule exercise as the user types, and shows on the stage a run that demonstrates the effect of their rule. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { RuleExampleRun, RuleVerdict } from '../../../grader/rules/judgeRule.ts';
+import type { RuleExampleRun, RuleVerdict } from '../../../grader/rules/gradeRule.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';

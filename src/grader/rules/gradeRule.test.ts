@@ -4,10 +4,10 @@ import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
-import { gradeRule, type RuleVerdict } from './judgeRule.ts';
+import { gradeRule, type RuleVerdict } from './gradeRule.ts';
 import { ruleArgumentsByName, checkAllRuleCases, type RuleImplementation } from './ruleCases.ts';
 import { findRuleExercise, type RuleExercise, ruleExercises, buildRuleSource } from './ruleExercises.ts';
-import { findFirstRuleFailure } from './ruleHarm.ts';
+import { findFirstRuleFailure } from './ruleFailure.ts';
 
 allowUserCode(createUserCodeProgram);
 

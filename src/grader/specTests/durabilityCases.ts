@@ -4,9 +4,9 @@
  */
 import type { NodeId } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
-import { expectRivalRefused, expectVote, repeatTerm } from './electionScenes.ts';
-import { replicateTo, establishLeader } from './logScenes.ts';
-import { defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './smallCluster.ts';
+import { expectRivalRefused, expectVote, repeatTerm } from './electionCases.ts';
+import { replicateTo, establishLeader } from './replicationCases.ts';
+import { defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
 
 /** Proposes the commands to the leader, and waits until the given nodes have applied them. */
 function commitCommands(c: SpecTestCluster, leader: NodeId, commands: string[], nodes: readonly NodeId[] = c.ids): void {

@@ -6,7 +6,7 @@ import { lastIndex } from '../../raft/log.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import type { FindingSeverity } from '../testVerdict.ts';
-import { isSameList, defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './smallCluster.ts';
+import { isSameList, defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
 
 /** Elects `leader`, and runs until its first messages as leader have been answered. A failure here counts as a setup failure. */
 export function establishLeader(c: SpecTestCluster, leader: NodeId, voters?: NodeId[]): void {

@@ -17,9 +17,9 @@ import type { NodeId, Role, Term } from '../../raft/types.ts';
 import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/names.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
-import { appendedValueOf, type ProgramUnderTest, GraderTestRun, TEST_LIST_KEY } from '../judgedRun.ts';
+import { appendedValueOf, type ProgramUnderTest, GraderTestRun, TEST_LIST_KEY } from '../testRun.ts';
 import type { FindingSeverity, TestFinding, TestMismatch, TestSkipReason } from '../testVerdict.ts';
-import { preparedCommandsOf, SPEC_TEST_LATENCY_MS, buildRunSetup, type SpecTestSetup } from './smallStart.ts';
+import { preparedCommandsOf, SPEC_TEST_LATENCY_MS, buildRunSetup, type SpecTestSetup } from './specSetup.ts';
 
 /** One case of a spec test: the cluster that it starts with, and the script that drives it. */
 export interface SpecTestCase {

@@ -16,7 +16,7 @@ import { createNode } from '../../raft/node.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { ClusterCode } from '../../trace/run.ts';
-import { javaScriptInspector, gradeUserCode } from '../judgeCode.ts';
+import { javaScriptInspector, gradeUserCode } from '../gradeCode.ts';
 import { type SubmissionThreadMessage, type SubmissionTraits, inputLabelOf, inspectorFromTraits } from './gradingProtocol.ts';
 import { ReplyWriter } from './writeReplies.ts';
 

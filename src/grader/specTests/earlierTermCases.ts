@@ -4,10 +4,10 @@
  */
 import type { MessageId } from '../../trace/names.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
-import { repeatTerm } from './electionScenes.ts';
-import { lateMessageCommitCases, awaitAcknowledgement, replicateTo, establishLeader, makeCandidateHearLeader } from './logScenes.ts';
-import { defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './smallCluster.ts';
-import { preparedCommandsOf } from './smallStart.ts';
+import { repeatTerm } from './electionCases.ts';
+import { lateMessageCommitCases, awaitAcknowledgement, replicateTo, establishLeader, makeCandidateHearLeader } from './replicationCases.ts';
+import { defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { preparedCommandsOf } from './specSetup.ts';
 
 function expectNoOldCommit(c: SpecTestCluster): void {
   const violation = c.violations.find(({ detail }) => detail.kind === 'commitsOfOldTerm' && detail.node === TESTED_NODE);

@@ -11,16 +11,16 @@
  */
 import type { Resumable } from '../../base/pieces.ts';
 import type { UserLogEntry } from '../../userCode/userEntries.ts';
-import { type ProgramUnderTest, TestEndedSignal } from '../judgedRun.ts';
+import { type ProgramUnderTest, TestEndedSignal } from '../testRun.ts';
 import { toFormatSkipFinding } from '../messageFormat.ts';
 import { type CoursePart, courseParts, type SpecTestId, specTestsByPart, coursePartOfTest } from '../testList.ts';
 import type { MessageFormatDifference, TestFinding, TestVerdict } from '../testVerdict.ts';
-import { candidateCases, voterCases } from './electionScenes.ts';
-import { earlierTermCases } from './forgottenScenes.ts';
-import { persistenceCases, stressCases, snapshotCases } from './lastingScenes.ts';
-import { replicateTo, replicationCases, establishLeader, logRepairCases } from './logScenes.ts';
-import { SpecTestCluster, type SpecTestCase, TESTED_NODE } from './smallCluster.ts';
-import { preparedCommandsOf } from './smallStart.ts';
+import { candidateCases, voterCases } from './electionCases.ts';
+import { earlierTermCases } from './earlierTermCases.ts';
+import { persistenceCases, stressCases, snapshotCases } from './durabilityCases.ts';
+import { replicateTo, replicationCases, establishLeader, logRepairCases } from './replicationCases.ts';
+import { SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { preparedCommandsOf } from './specSetup.ts';
 
 /** The test cases of every spec test, by test id. */
 export const specCasesByTest: Readonly<Record<SpecTestId, readonly SpecTestCase[]>> = {

@@ -17,14 +17,14 @@ import { traceUserCodeAt } from '../userCode/traceCode.ts';
 import type { CodeTracePoint, CodeTrace } from '../trace/code.ts';
 import type { EventId } from '../trace/names.ts';
 import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run, RUN_VERSION } from '../trace/run.ts';
-import { stripCommentsAndSpace } from './course/stepTexts.ts';
+import { stripCommentsAndSpace } from './course/stepSources.ts';
 import { findFaultyFunctionLine } from './faultyFunction.ts';
-import { severityOfViolation, isMoreSevere, type ProgramUnderTest } from './judgedRun.ts';
+import { severityOfViolation, isMoreSevere, type ProgramUnderTest } from './testRun.ts';
 import { labTests } from './lab/labTests.ts';
-import { runLabTest, checkDeterminism } from './lab/playLab.ts';
+import { runLabTest, checkDeterminism } from './lab/runLabTest.ts';
 import { detectFormatDifference, toFormatSkipFinding } from './messageFormat.ts';
-import { gradeSpecTests, type FormatFallback, passesSpecCase } from './specTests/judgeSentences.ts';
-import { TESTED_NODE } from './specTests/smallCluster.ts';
+import { gradeSpecTests, type FormatFallback, passesSpecCase } from './specTests/gradeSpecTests.ts';
+import { TESTED_NODE } from './specTests/specCluster.ts';
 import {
   isSpecTest,
   courseParts,

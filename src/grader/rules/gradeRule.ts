@@ -12,10 +12,10 @@ import { paperRules } from '../../raft/rules.ts';
 import type { Diagnostic } from '../../trace/code.ts';
 import type { EventId } from '../../trace/names.ts';
 import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run } from '../../trace/run.ts';
-import { stripCommentsAndSpace } from '../course/stepTexts.ts';
+import { stripCommentsAndSpace } from '../course/stepSources.ts';
 import { type RuleCaseSummary, checkAllRuleCases, type RuleImplementation } from './ruleCases.ts';
 import { findRuleExercise, type RuleExercise } from './ruleExercises.ts';
-import { type ObservedRuleCall, findInstructiveRuleCall, findFirstRuleFailure, type RuleFailure } from './ruleHarm.ts';
+import { type ObservedRuleCall, findInstructiveRuleCall, findFirstRuleFailure, type RuleFailure } from './ruleFailure.ts';
 
 /** Asks to grade a learner's source, `text`, as the implementation of `rule`. */
 export interface RuleGradeRequest {

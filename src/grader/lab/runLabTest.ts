@@ -4,7 +4,7 @@ import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/in
 import { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { type ProgramUnderTest, TestEndedSignal } from '../judgedRun.ts';
+import { type ProgramUnderTest, TestEndedSignal } from '../testRun.ts';
 import type { TestFinding } from '../testVerdict.ts';
 import { LabCluster } from './labCluster.ts';
 import { type LabTest, labTests } from './labTests.ts';

@@ -1,7 +1,7 @@
 /** Builds the cluster that a spec test starts with, from a short description of each node's log, term and vote. */
 import type { Entry, NodeId, RaftOptions, Term } from '../../raft/types.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
-import { TEST_LIST_KEY } from '../judgedRun.ts';
+import { TEST_LIST_KEY } from '../testRun.ts';
 
 /** The initial state of the nodes in a spec test. */
 export interface SpecTestSetup {

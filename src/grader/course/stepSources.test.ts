@@ -3,7 +3,7 @@ import { runToCompletion } from '../../base/pieces.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
-import { gradeUserCode } from '../judgeCode.ts';
+import { gradeUserCode } from '../gradeCode.ts';
 import { type CoursePart, courseParts } from '../testList.ts';
 import type { TestVerdict } from '../testVerdict.ts';
 import { type CourseStep, findCourseStep, courseSteps, usesMixedCluster } from './courseSteps.ts';
@@ -17,7 +17,7 @@ import {
   starterSourceOfStep,
   extractLearnerDeclarations,
   type LearnerCodeByStep,
-} from './stepTexts.ts';
+} from './stepSources.ts';
 
 allowUserCode(createUserCodeProgram);
 
