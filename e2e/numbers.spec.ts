@@ -1,7 +1,7 @@
 /** Browser tests of experiments. Most use a small custom experiment file, because the built-in experiments simulate thousands of runs. */
 import { readFile } from 'node:fs/promises';
 import { expect, test } from './support/test.ts';
-import { runTrials } from '../src/experiments/askDots.ts';
+import { runTrials } from '../src/experiments/trials.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
 import { extractRunFromImage } from '../src/session/links/runInPicture.ts';
 import { experimentHash, createExperimentInput, planForPage } from '../src/session/experiments/asking.ts';

@@ -8,8 +8,8 @@ import type { NodeId } from '../raft/types.ts';
 import { type ClientSettings, defaultClient } from '../trace/client.ts';
 import type { LinkEnd } from '../trace/command.ts';
 import type { RequestRecord } from '../trace/event.ts';
-import type { MeasureName } from './askQuestion.ts';
-import type { MsSpan } from './askSettings.ts';
+import type { MeasureName } from './experimentDefinition.ts';
+import type { MsSpan } from './experimentSettings.ts';
 import type { ElectionHistory, TrialRun } from './trialRun.ts';
 
 /** Explains the time that a trial measured, as data from which the page builds a sentence. */

@@ -2,7 +2,7 @@
  * Describes the real Raft systems that experiments can model: how each one's timers behave, which election timeouts it accepts,
  * and its default. docs/numbers.md names the sources.
  */
-import { type ExperimentSettings, type SettingValues, resolveTiming } from './askSettings.ts';
+import { type ExperimentSettings, type SettingValues, resolveTiming } from './experimentSettings.ts';
 
 export const MODELLED_SYSTEMS = ['etcd', 'Consul', 'Vault', 'Nomad', 'hashicorp/raft', 'TiKV'] as const;
 export type ModelledSystem = (typeof MODELLED_SYSTEMS)[number];

@@ -11,7 +11,7 @@ import type { RunCommand, Slowness } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { VirtualMs } from '../trace/names.ts';
 import { defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
-import { settingDefinitions, type ExperimentSettings, type ClusterTiming, type MsSpan, resolveTiming } from './askSettings.ts';
+import { settingDefinitions, type ExperimentSettings, type ClusterTiming, type MsSpan, resolveTiming } from './experimentSettings.ts';
 
 /**
  * An election that produced no leader. `by` is the reason:

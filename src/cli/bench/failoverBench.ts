@@ -1,7 +1,7 @@
 /** The failover that "Which election timeout?" predicts for a system, against that system itself. docs/numbers.md has the method. */
-import { summarizeTrials } from '../../experiments/askAnswer.ts';
-import { runTrials, planExperiment } from '../../experiments/askDots.ts';
-import { builtInExperiment } from '../../experiments/askLibrary.ts';
+import { summarizeTrials } from '../../experiments/experimentResult.ts';
+import { runTrials, planExperiment } from '../../experiments/trials.ts';
+import { builtInExperiment } from '../../experiments/builtInExperiments.ts';
 import type { ModelledSystem } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { type BenchRow, count, median, ratio } from './benchTable.ts';

@@ -1,18 +1,18 @@
 /** `raft-playground experiment`: measures a cluster over many simulated trials. docs/numbers.md */
 import { didYouMean } from '../../base/nearest.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { summarizeTrials, type ExperimentResult } from '../../experiments/askAnswer.ts';
-import { type ExperimentPlan, planExperiment, runTrial } from '../../experiments/askDots.ts';
-import { experimentDocuments } from '../../experiments/askLibrary.ts';
+import { summarizeTrials, type ExperimentResult } from '../../experiments/experimentResult.ts';
+import { type ExperimentPlan, planExperiment, runTrial } from '../../experiments/trials.ts';
+import { experimentDocuments } from '../../experiments/builtInExperiments.ts';
 import {
   advisesTimeout,
   type ExperimentDefinition,
   decodeExperiment,
   TRIAL_COUNT_RANGE,
   parseFieldInput,
-} from '../../experiments/askQuestion.ts';
-import type { SettingValues } from '../../experiments/askSettings.ts';
-import { advisedSystemConfig } from '../../experiments/systemFlags.ts';
+} from '../../experiments/experimentDefinition.ts';
+import type { SettingValues } from '../../experiments/experimentSettings.ts';
+import { advisedSystemConfig } from '../../experiments/systemConfig.ts';
 import { MODELLED_SYSTEMS } from '../../experiments/systems.ts';
 import { experimentWords as words } from '../../i18n/en/askWords.ts';
 import { plainText } from '../../i18n/text.ts';

@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { formatWithCommas } from '../../base/numberText.ts';
-import { type ExperimentTrial, type ExperimentPlan, trialBatches, runTrials } from '../../experiments/askDots.ts';
+import { type ExperimentTrial, type ExperimentPlan, trialBatches, runTrials } from '../../experiments/trials.ts';
 import { childEntry } from '../io/packageFolder.ts';
 import { type Terminal, yieldToEventLoop } from '../io/terminal.ts';
 

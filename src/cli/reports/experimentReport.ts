@@ -2,10 +2,10 @@
 import { assertDefined } from '../../base/assert.ts';
 import { formatWithCommas } from '../../base/numberText.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { ExperimentResult } from '../../experiments/askAnswer.ts';
-import type { ExperimentPlan } from '../../experiments/askDots.ts';
-import { builtInExperiment, experimentDocuments } from '../../experiments/askLibrary.ts';
-import { advisedSystemConfig } from '../../experiments/systemFlags.ts';
+import type { ExperimentResult } from '../../experiments/experimentResult.ts';
+import type { ExperimentPlan } from '../../experiments/trials.ts';
+import { builtInExperiment, experimentDocuments } from '../../experiments/builtInExperiments.ts';
+import { advisedSystemConfig } from '../../experiments/systemConfig.ts';
 import { experimentWords as words } from '../../i18n/en/askWords.ts';
 import type { Style } from '../io/style.ts';
 

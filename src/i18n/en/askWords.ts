@@ -5,23 +5,23 @@
  * An experiment runs many trials for each column of its plot, and a column is one combination of settings. The parameter `place`
  * is always the index of a column.
  */
-import type { ExperimentAdvice, ExperimentResult, ColumnSummary } from '../../experiments/askAnswer.ts';
+import type { ExperimentAdvice, ExperimentResult, ColumnSummary } from '../../experiments/experimentResult.ts';
 import {
   type ExperimentTrial,
   type ExperimentPlan,
   baselineIsSystemDefault,
   type TrialCause,
   type ReplayableTrial,
-} from '../../experiments/askDots.ts';
-import type { ExperimentField, MeasureName, PublishedStatistics } from '../../experiments/askQuestion.ts';
+} from '../../experiments/trials.ts';
+import type { ExperimentField, MeasureName, PublishedStatistics } from '../../experiments/experimentDefinition.ts';
 import {
   settingDefinitions,
   type ExperimentSettingName,
   type SettingValue,
   hasLeaderLease,
   resolveTiming,
-} from '../../experiments/askSettings.ts';
-import type { AdvisedSystemConfig } from '../../experiments/systemFlags.ts';
+} from '../../experiments/experimentSettings.ts';
+import type { AdvisedSystemConfig } from '../../experiments/systemConfig.ts';
 import { usesTimeoutMultiplier, minAdvisedTimeout } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { formatWithCommas } from '../../base/numberText.ts';

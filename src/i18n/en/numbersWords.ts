@@ -1,9 +1,9 @@
 /** Defines the labels of the experiments page. The text that it shares with the command line is in experimentWords.ts. */
-import type { ExperimentResult, ColumnSummary } from '../../experiments/askAnswer.ts';
-import type { ExperimentPlan, ReplayableTrial } from '../../experiments/askDots.ts';
-import type { MeasureName } from '../../experiments/askQuestion.ts';
-import type { ExperimentSettingName, ExperimentSettings } from '../../experiments/askSettings.ts';
-import { advisedSystemConfig } from '../../experiments/systemFlags.ts';
+import type { ExperimentResult, ColumnSummary } from '../../experiments/experimentResult.ts';
+import type { ExperimentPlan, ReplayableTrial } from '../../experiments/trials.ts';
+import type { MeasureName } from '../../experiments/experimentDefinition.ts';
+import type { ExperimentSettingName, ExperimentSettings } from '../../experiments/experimentSettings.ts';
+import { advisedSystemConfig } from '../../experiments/systemConfig.ts';
 import type { ModelledSystem } from '../../experiments/systems.ts';
 import { formatWithCommas } from '../../base/numberText.ts';
 import type { LeaderReport } from '../../importers/why/leaderReport.ts';

@@ -2,10 +2,10 @@
  * Defines what experiments say about real systems such as etcd and Consul: their timeout limits, what their models leave out, and
  * the warnings that accompany an exported configuration.
  */
-import type { ExperimentPlan } from '../../experiments/askDots.ts';
-import { advisesTimeout } from '../../experiments/askQuestion.ts';
-import { type ExperimentSettings, maxToleratedStallMs } from '../../experiments/askSettings.ts';
-import type { AdvisedSystemConfig } from '../../experiments/systemFlags.ts';
+import type { ExperimentPlan } from '../../experiments/trials.ts';
+import { advisesTimeout } from '../../experiments/experimentDefinition.ts';
+import { type ExperimentSettings, maxToleratedStallMs } from '../../experiments/experimentSettings.ts';
+import type { AdvisedSystemConfig } from '../../experiments/systemConfig.ts';
 import {
   type ModelledSystem,
   usesTimeoutMultiplier,

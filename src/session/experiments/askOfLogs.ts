@@ -2,8 +2,8 @@
  * Prepares the election-timeout experiment with values taken from a real cluster's imported logs, to answer "Would a shorter
  * timeout do?".
  */
-import { experimentDocuments } from '../../experiments/askLibrary.ts';
-import type { ExperimentSettingName } from '../../experiments/askSettings.ts';
+import { experimentDocuments } from '../../experiments/builtInExperiments.ts';
+import type { ExperimentSettingName } from '../../experiments/experimentSettings.ts';
 import type { ModelledSystem } from '../../experiments/systems.ts';
 import type { LeaderReport, ServerProduct, LeaderLossCause } from '../../importers/why/leaderReport.ts';
 import type { Json } from '../../trace/scenario.ts';

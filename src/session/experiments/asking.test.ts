@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type ExperimentTrial, runTrials } from '../../experiments/askDots.ts';
-import { experimentDocuments } from '../../experiments/askLibrary.ts';
+import { type ExperimentTrial, runTrials } from '../../experiments/trials.ts';
+import { experimentDocuments } from '../../experiments/builtInExperiments.ts';
 import { importSamples } from '../../importers/read.testkit.ts';
 import { mostSevereReport } from '../../importers/why/leaderReport.ts';
 import { assertDefined } from '../../base/assert.ts';

@@ -2,16 +2,16 @@
  * Represents an experiment together with the user's choices for it (field values, system and selected trial), and converts that
  * to and from a URL hash.
  */
-import { type ExperimentPlan, planExperiment } from '../../experiments/askDots.ts';
-import { builtInExperiment, experimentDocuments } from '../../experiments/askLibrary.ts';
+import { type ExperimentPlan, planExperiment } from '../../experiments/trials.ts';
+import { builtInExperiment, experimentDocuments } from '../../experiments/builtInExperiments.ts';
 import {
   type ExperimentDefinition,
   validateFieldValue,
   reproducesPublication,
   readExperiment,
   readFieldValues,
-} from '../../experiments/askQuestion.ts';
-import type { ExperimentSettingName, SettingValues } from '../../experiments/askSettings.ts';
+} from '../../experiments/experimentDefinition.ts';
+import type { ExperimentSettingName, SettingValues } from '../../experiments/experimentSettings.ts';
 import { MODELLED_SYSTEMS, type ModelledSystem } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { type DocumentValue, readNullable, readInteger, readList, readEnum } from '../../scenarios/decode/reader.ts';

@@ -6,7 +6,7 @@ import {
   runTrials,
   runTrial,
   type ReplayableTrial,
-} from '../../experiments/askDots.ts';
+} from '../../experiments/trials.ts';
 
 /** Identifies a trial by its column index and its number within that column. */
 export type TrialId = Pick<ExperimentTrial, 'column' | 'number'>;

@@ -5,7 +5,7 @@ import {
   type TrialBatch,
   trialBatches,
   type ReplayableTrial,
-} from '../../experiments/askDots.ts';
+} from '../../experiments/trials.ts';
 import '../page/channel/ownScripts.ts';
 import type { TrialResponse, TrialRequest, TrialId } from './dotCalls.ts';
 

@@ -1,7 +1,7 @@
 /** The Experiments page: the experiment's settings on the left, its results on the right, and the run of the selected trial below. */
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import type { ReplayableTrial } from '../../experiments/askDots.ts';
+import type { ReplayableTrial } from '../../experiments/trials.ts';
 import { plainText } from '../../i18n/text.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { RichTextView, LiveAnnouncement } from '../components/Said.tsx';

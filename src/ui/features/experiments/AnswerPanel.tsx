@@ -1,7 +1,7 @@
 /** Shows the result of an experiment: the advice, the plot or table, and buttons to export or link to them. */
 import { Copy, Download, Link } from 'lucide-react';
 import { Suspense, useState } from 'react';
-import { advisesTimeout, reproducesPublication } from '../../../experiments/askQuestion.ts';
+import { advisesTimeout, reproducesPublication } from '../../../experiments/experimentDefinition.ts';
 import { experimentLink } from '../../../session/experiments/asking.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';

@@ -4,7 +4,7 @@
  */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { advisedSystemConfig } from '../../../experiments/systemFlags.ts';
+import { advisedSystemConfig } from '../../../experiments/systemConfig.ts';
 import { MODELLED_SYSTEMS, type ModelledSystem } from '../../../experiments/systems.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';

@@ -4,9 +4,9 @@
  */
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
-import { builtInExperiment, experimentDocuments } from '../../../experiments/askLibrary.ts';
-import { advisesTimeout, type ExperimentField, reproducesPublication, parseFieldInput } from '../../../experiments/askQuestion.ts';
-import type { SettingValue } from '../../../experiments/askSettings.ts';
+import { builtInExperiment, experimentDocuments } from '../../../experiments/builtInExperiments.ts';
+import { advisesTimeout, type ExperimentField, reproducesPublication, parseFieldInput } from '../../../experiments/experimentDefinition.ts';
+import type { SettingValue } from '../../../experiments/experimentSettings.ts';
 import { MODELLED_SYSTEMS } from '../../../experiments/systems.ts';
 import { assertDefined } from '../../../base/assert.ts';
 import { switchExperiment } from '../../../session/experiments/asking.ts';

@@ -2,7 +2,7 @@
  * Exports an experiment as a file: all trials as CSV, the plot with its advice and assumptions as SVG or PNG, or the experiment's
  * definition as JSON. Images embed a link to the experiment.
  */
-import { experimentDocuments } from '../../../experiments/askLibrary.ts';
+import { experimentDocuments } from '../../../experiments/builtInExperiments.ts';
 import { embedRunInPng } from '../../../session/links/runInPicture.ts';
 import { experimentLink } from '../../../session/experiments/asking.ts';
 import type { Json } from '../../../trace/scenario.ts';

@@ -1,6 +1,6 @@
 /** Draws the plot of an experiment onto a canvas or into an SVG. Both use this code, so exported images look like the page. */
-import type { ColumnSummary } from '../../../experiments/askAnswer.ts';
-import type { PublishedStatistics } from '../../../experiments/askQuestion.ts';
+import type { ColumnSummary } from '../../../experiments/experimentResult.ts';
+import type { PublishedStatistics } from '../../../experiments/experimentDefinition.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { advisedColumn } from '../../state/experiments/askStore.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';

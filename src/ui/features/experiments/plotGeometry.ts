@@ -3,7 +3,7 @@
  * columns of dots, or as one cumulative distribution curve per column, as papers print them.
  */
 import { scaleLinear, scaleLog } from 'd3';
-import type { ExperimentTrial } from '../../../experiments/askDots.ts';
+import type { ExperimentTrial } from '../../../experiments/trials.ts';
 import type { TrialId } from '../../../session/experiments/dotCalls.ts';
 import { advisedColumn, type ExperimentState } from '../../state/experiments/askStore.ts';
 import type { Box, Point } from '../../viz/plane.ts';

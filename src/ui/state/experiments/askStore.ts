@@ -4,10 +4,10 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { summarizeTrials, type ExperimentResult } from '../../../experiments/askAnswer.ts';
-import type { ExperimentTrial, ExperimentPlan, ReplayableTrial } from '../../../experiments/askDots.ts';
-import { parseExperimentJson } from '../../../experiments/askQuestion.ts';
-import type { ExperimentSettingName, SettingValue } from '../../../experiments/askSettings.ts';
+import { summarizeTrials, type ExperimentResult } from '../../../experiments/experimentResult.ts';
+import type { ExperimentTrial, ExperimentPlan, ReplayableTrial } from '../../../experiments/trials.ts';
+import { parseExperimentJson } from '../../../experiments/experimentDefinition.ts';
+import type { ExperimentSettingName, SettingValue } from '../../../experiments/experimentSettings.ts';
 import type { ModelledSystem } from '../../../experiments/systems.ts';
 import type { LeaderReport } from '../../../importers/why/leaderReport.ts';
 import type { CardExperimentLink } from '../../../scenarios/lesson/lessonDocument.ts';

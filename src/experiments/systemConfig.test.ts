@@ -6,11 +6,11 @@ import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
 import { createPrng, nextIntBelow, nextFloat } from '../base/prng.ts';
 import { sweep } from '../testing/sweep.ts';
-import { advisedTimeoutColumn, summarizeTrials } from './askAnswer.ts';
-import { type ExperimentTrial, type ExperimentPlan, runTrials, planExperiment } from './askDots.ts';
-import { builtInExperiment } from './askLibrary.ts';
-import { type SettingValues, maxToleratedStallMs, minStallSafeTimeoutMs, defaultExperimentSettings } from './askSettings.ts';
-import { advisedSystemConfig } from './systemFlags.ts';
+import { advisedTimeoutColumn, summarizeTrials } from './experimentResult.ts';
+import { type ExperimentTrial, type ExperimentPlan, runTrials, planExperiment } from './trials.ts';
+import { builtInExperiment } from './builtInExperiments.ts';
+import { type SettingValues, maxToleratedStallMs, minStallSafeTimeoutMs, defaultExperimentSettings } from './experimentSettings.ts';
+import { advisedSystemConfig } from './systemConfig.ts';
 import { MODELLED_SYSTEMS, type ModelledSystem } from './systems.ts';
 
 /** `only`: the timeouts to run. */

@@ -6,7 +6,7 @@
 import { assertDefined } from '../base/assert.ts';
 import { type ExportedRun, captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { roundToMicros } from '../simulation/clock.ts';
-import { advisesTimeout, type ExperimentColumn, type ExperimentDefinition } from './askQuestion.ts';
+import { advisesTimeout, type ExperimentColumn, type ExperimentDefinition } from './experimentDefinition.ts';
 import {
   type ExperimentSettings,
   type SettingValues,
@@ -14,7 +14,7 @@ import {
   minStallSafeTimeoutMs,
   resolveTiming,
   defaultExperimentSettings,
-} from './askSettings.ts';
+} from './experimentSettings.ts';
 import { type TrialReason, type Measurement, measureFunctions } from './measures.ts';
 import { type ModelledSystem, usesTimeoutMultiplier, minAdvisedTimeout, nextAcceptedTimeout, systemProfiles } from './systems.ts';
 import { TrialRun, TrialTooLong } from './trialRun.ts';

@@ -5,11 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
 import { fullOnly, sampleOf, sweep } from '../testing/sweep.ts';
-import { summarizeTrials } from './askAnswer.ts';
-import { type ExperimentTrial, trialBatches, runTrials, planExperiment } from './askDots.ts';
-import { builtInExperiment } from './askLibrary.ts';
-import type { ExperimentDefinition } from './askQuestion.ts';
-import type { SettingValues } from './askSettings.ts';
+import { summarizeTrials } from './experimentResult.ts';
+import { type ExperimentTrial, trialBatches, runTrials, planExperiment } from './trials.ts';
+import { builtInExperiment } from './builtInExperiments.ts';
+import type { ExperimentDefinition } from './experimentDefinition.ts';
+import type { SettingValues } from './experimentSettings.ts';
 
 const question = (id: string): ExperimentDefinition => assertDefined(builtInExperiment(id), id);
 

@@ -9,7 +9,7 @@ import slowNodes from '../scenarios/questions/slow-nodes.json' with { type: 'jso
 import staleReads from '../scenarios/questions/stale-reads.json' with { type: 'json' };
 import wideArea from '../scenarios/questions/wide-area.json' with { type: 'json' };
 import type { Json } from '../trace/scenario.ts';
-import { type ExperimentDefinition, readExperiment } from './askQuestion.ts';
+import { type ExperimentDefinition, readExperiment } from './experimentDefinition.ts';
 
 /** The JSON documents of the built-in experiments, keyed by file name, in the order in which they are offered to the user. */
 export const experimentDocuments: Readonly<Record<string, unknown>> = {

@@ -3,9 +3,9 @@
  * detects what its operator should be warned about.
  */
 import { assertDefined } from '../base/assert.ts';
-import { advisedTimeoutColumn, type ExperimentResult } from './askAnswer.ts';
-import type { ExperimentPlan } from './askDots.ts';
-import { type ExperimentSettings, resolveTiming } from './askSettings.ts';
+import { advisedTimeoutColumn, type ExperimentResult } from './experimentResult.ts';
+import type { ExperimentPlan } from './trials.ts';
+import { type ExperimentSettings, resolveTiming } from './experimentSettings.ts';
 import { etcdHeartbeatMs, type ModelledSystem, configuredRoundTripMs, systemProfiles } from './systems.ts';
 
 export interface AdvisedSystemConfig {

@@ -3,15 +3,15 @@
  * the trials doesn't affect the result.
  */
 import { assertDefined } from '../base/assert.ts';
-import type { ExperimentTrial, ExperimentPlan, TrialCause } from './askDots.ts';
-import type { AdviceRule } from './askQuestion.ts';
+import type { ExperimentTrial, ExperimentPlan, TrialCause } from './trials.ts';
+import type { AdviceRule } from './experimentDefinition.ts';
 import {
   type ExperimentSettingName,
   type ExperimentSettings,
   longestStallMs,
   minStallSafeTimeoutMs,
   resolveTiming,
-} from './askSettings.ts';
+} from './experimentSettings.ts';
 import { systemAcceptsTimeout, minAdvisedTimeout, type MinAdvisedTimeout } from './systems.ts';
 
 /**

@@ -31,7 +31,7 @@ import {
   type SettingValues,
   readSettingValue,
   parseSettingText,
-} from './askSettings.ts';
+} from './experimentSettings.ts';
 
 const CLUSTER_SETTINGS: readonly ExperimentSettingName[] = [
   'nodes',

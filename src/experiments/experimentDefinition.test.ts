@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
-import { planExperiment } from './askDots.ts';
-import { builtInExperiment, experimentDocuments } from './askLibrary.ts';
-import { decodeExperiment, reproducesPublication, readFieldValues, parseFieldInput } from './askQuestion.ts';
+import { planExperiment } from './trials.ts';
+import { builtInExperiment, experimentDocuments } from './builtInExperiments.ts';
+import { decodeExperiment, reproducesPublication, readFieldValues, parseFieldInput } from './experimentDefinition.ts';
 
 const LEAST = { version: 1, name: 'More nodes?', measure: 'failover', vary: { nodes: [3, 5] } };
 const read = (changes: object) => decodeExperiment(JSON.stringify({ ...LEAST, ...changes }));
