@@ -2,7 +2,7 @@
 // similar one from a broken cluster must fail.
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../testing/sweep.ts';
-import { nodeStatesAfter } from './known.ts';
+import { nodeStatesAfter } from './knownState.ts';
 import {
   leadersAndViolations,
   decode,
@@ -14,7 +14,7 @@ import {
   sampleBytes,
   describeSpans,
 } from './read.testkit.ts';
-import type { ImportedTrace } from './foreignTrace.ts';
+import type { ImportedTrace } from './importedTrace.ts';
 
 const cases = loadExcerpts();
 const read = (name: string): ImportedTrace => importNamedTexts(cases.get(name) ?? []);

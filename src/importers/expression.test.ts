@@ -3,7 +3,7 @@ import { runToCompletion } from '../base/pieces.ts';
 import { validateExpression, LogLineRegex } from './formats/expression.ts';
 import { importLogs } from './read.ts';
 import { decode, checkResults, describeMessages, describeSpans } from './read.testkit.ts';
-import type { ImportedTrace } from './foreignTrace.ts';
+import type { ImportedTrace } from './importedTrace.ts';
 
 /** Each text is a file, called a.log, b.log and so on. */
 function readWith(source: string, ...texts: readonly string[]): ImportedTrace {

@@ -3,7 +3,7 @@
  * reading a large file can be paused or cancelled between blocks.
  */
 import type { Resumable } from '../base/pieces.ts';
-import type { TextEncoding, ImportedFile } from './foreignTrace.ts';
+import type { TextEncoding, ImportedFile } from './importedTrace.ts';
 
 /**
  * Decodes bytes to text, replacing invalid bytes with U+FFFD and dropping a byte order mark. The caller supplies this function,

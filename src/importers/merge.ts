@@ -21,8 +21,8 @@
 // Only the order changes: timestamps are never corrected. If streams wait for each other in a cycle, some line must be wrong, and
 // the receive that closes the cycle is emitted before its send.
 
-import type { ImportedEvent, NodeLane, LaneSpan, ProcessLifetime } from './foreignTrace.ts';
-import { NodeStateTracker } from './known.ts';
+import type { ImportedEvent, NodeLane, LaneSpan, ProcessLifetime } from './importedTrace.ts';
+import { NodeStateTracker } from './knownState.ts';
 import type { ImportedEventDraft, KeyedMessageEndpoint } from './recorder.ts';
 
 /** A sequence of events whose order is known to be correct, and which merging never reorders. */

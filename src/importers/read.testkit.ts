@@ -1,11 +1,11 @@
 /** Test helpers that import sample files and inline logs with the same code as the page and the command line, and summarise the results. */
 import { readFileSync } from 'node:fs';
 import { runToCompletion } from '../base/pieces.ts';
-import { checkImportedTrace } from './checks/checkForeign.ts';
+import { checkImportedTrace } from './checks/checkImportedTrace.ts';
 import type { CheckVerdict } from './checks/checkVerdict.ts';
 import { groupBy, findLeaderTerms, importLogs } from './read.ts';
 import type { DecodeBytes } from './lines.ts';
-import type { ImportedTrace } from './foreignTrace.ts';
+import type { ImportedTrace } from './importedTrace.ts';
 
 const decoders = new Map(['utf-8', 'utf-16le', 'utf-16be', 'windows-1252'].map((encoding) => [encoding, new TextDecoder(encoding)]));
 export const decode: DecodeBytes = (bytes, encoding) => decoders.get(encoding)?.decode(bytes) ?? '';

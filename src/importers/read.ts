@@ -3,15 +3,15 @@
 
 import type { Resumable } from '../base/pieces.ts';
 import type { NodeId, Term } from '../raft/types.ts';
-import type { ImportedEvent, ImportedFile, ImportedMessage, ImportedTrace, NodeLane, ProcessLifetime } from './foreignTrace.ts';
-import { NodeStateTracker } from './known.ts';
+import type { ImportedEvent, ImportedFile, ImportedMessage, ImportedTrace, NodeLane, ProcessLifetime } from './importedTrace.ts';
+import { NodeStateTracker } from './knownState.ts';
 import type { DecodeBytes } from './lines.ts';
 import { type LogSource, LogFileReader, parseRotatedName } from './logFile.ts';
 import { buildLanes, mergeStreams, pairMessageEndpoints, type EventStream, buildNodeStream } from './merge.ts';
 import { type ImportedEventDraft, SharedImportState, type KeyedMessageEndpoint, LogRecorder } from './recorder.ts';
-import type { LogTimeMs } from './stamps.ts';
+import type { LogTimeMs } from './timestamps.ts';
 import { shareTimeZones } from './timeZones.ts';
-import { WarningCollector } from './trouble.ts';
+import { WarningCollector } from './importWarnings.ts';
 import { explainLeaderChanges } from './why/explainLeaders.ts';
 
 /**

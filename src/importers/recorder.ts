@@ -10,10 +10,10 @@ import type {
   ImportedMessageType,
   ImportedOperation,
   ReportedState,
-} from './foreignTrace.ts';
-import type { LogFormatId, LogTimeMs, Timestamp } from './stamps.ts';
-import type { WarningCollector } from './trouble.ts';
-import { EvidenceCollector } from './why/witness.ts';
+} from './importedTrace.ts';
+import type { LogFormatId, LogTimeMs, Timestamp } from './timestamps.ts';
+import type { WarningCollector } from './importWarnings.ts';
+import { EvidenceCollector } from './why/evidenceCollector.ts';
 
 /** The send or the receipt of a message, as one log line reports it. `pairMessageEndpoints` later joins the two into a message. */
 export interface MessageEndpoint {

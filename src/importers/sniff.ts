@@ -5,12 +5,12 @@ import { etcdFormat } from './formats/etcd.ts';
 import { etcdTlaFormat } from './formats/etcdTla.ts';
 import { hashicorpFormat } from './formats/hashicorp.ts';
 import { jepsenFormat } from './formats/jepsen.ts';
-import { mitLabFormat } from './formats/lab.ts';
-import { playgroundTraceFormat } from './formats/ownTrace.ts';
+import { mitLabFormat } from './formats/mitLab.ts';
+import { playgroundTraceFormat } from './formats/playgroundTrace.ts';
 import { raftLineFormat } from './formats/raftLine.ts';
 import { type DecodeBytes, scanLines, detectEncoding } from './lines.ts';
 import type { DetectableFormat } from './recorder.ts';
-import type { LogFormatId } from './stamps.ts';
+import type { LogFormatId } from './timestamps.ts';
 import { detectTableColumns, unwrapLine } from './wrappers/unwrap.ts';
 
 /** The result of format detection: the format, and the line that identified it. */

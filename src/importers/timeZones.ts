@@ -1,7 +1,7 @@
 // Infers the time zone and year of timestamps that lack them, from nearby lines or from the other files. This is needed because a
 // Raft library and the program that embeds it often use different timestamp formats.
 
-import { clockKindOf, moveToNearestYear, type LogTimeMs, type Timestamp } from './stamps.ts';
+import { clockKindOf, moveToNearestYear, type LogTimeMs, type Timestamp } from './timestamps.ts';
 
 const MINUTE_MS = 60_000;
 

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../base/pieces.ts';
 import { bugZoo } from '../bugs/zoo.ts';
-import { checkImportedTrace } from '../importers/checks/checkForeign.ts';
+import { checkImportedTrace } from '../importers/checks/checkImportedTrace.ts';
 import type { LogCheckId } from '../importers/checks/checkVerdict.ts';
 import { type LogCheckOutcome, overallLogOutcome } from '../importers/checks/coverage.ts';
 import { importTexts } from '../importers/read.testkit.ts';

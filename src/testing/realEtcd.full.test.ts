@@ -2,9 +2,9 @@
 // etcd installed.
 import { describe, it } from 'vitest';
 import { runToCompletion } from '../base/pieces.ts';
-import { checkImportedTrace } from '../importers/checks/checkForeign.ts';
+import { checkImportedTrace } from '../importers/checks/checkImportedTrace.ts';
 import { importTexts } from '../importers/read.testkit.ts';
-import type { ImportedTrace } from '../importers/foreignTrace.ts';
+import type { ImportedTrace } from '../importers/importedTrace.ts';
 import { EtcdCluster, type EtcdMember } from '../cli/bench/etcdCluster.ts';
 import { requireProgram } from './installed.ts';
 

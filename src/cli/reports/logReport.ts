@@ -5,9 +5,9 @@ import { importerWords } from '../../i18n/en/importerWords.ts';
 import { lostLeaderWords as leaderWords } from '../../i18n/en/lostLeader.ts';
 import { type CheckVerdict, linesOfViolation } from '../../importers/checks/checkVerdict.ts';
 import { overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
-import type { ImportedTrace } from '../../importers/foreignTrace.ts';
+import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { findLeaderTerms } from '../../importers/read.ts';
-import { clockKindOf } from '../../importers/stamps.ts';
+import { clockKindOf } from '../../importers/timestamps.ts';
 import {
   groupChangesByCause,
   type LeaderChange,

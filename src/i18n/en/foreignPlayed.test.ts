@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { importSamples, importTexts } from '../../importers/read.testkit.ts';
-import type { ImportedTrace } from '../../importers/foreignTrace.ts';
+import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { buildTimeAxis } from '../../session/importedLogs/axis.ts';
 import { replayElections } from '../../session/importedLogs/played/follow.ts';
 import { extractElectionHistory } from '../../session/importedLogs/played/electionsFromLogs.ts';

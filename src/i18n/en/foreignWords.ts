@@ -6,8 +6,14 @@ import { escapeAndTruncate } from '../../base/quote.ts';
 import type { DictCall } from '../../checking/linearizability/objectModel.ts';
 import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
 import type { LogCheckOutcome } from '../../importers/checks/coverage.ts';
-import type { ImportedEvent, ImportedFile, ImportedMessage, ImportedMessageType, ImportedOperation } from '../../importers/foreignTrace.ts';
-import type { KnownNodeState } from '../../importers/known.ts';
+import type {
+  ImportedEvent,
+  ImportedFile,
+  ImportedMessage,
+  ImportedMessageType,
+  ImportedOperation,
+} from '../../importers/importedTrace.ts';
+import type { KnownNodeState } from '../../importers/knownState.ts';
 import type { Role } from '../../raft/types.ts';
 import { logReplayWords } from './foreignPlayed.ts';
 import { importerWords, importDialogWords } from './importerWords.ts';

@@ -14,10 +14,10 @@ import type {
   UndecidedReason,
 } from '../../importers/checks/checkVerdict.ts';
 import { firstLogViolation, overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
-import type { ImportedOperation, ImportedTrace } from '../../importers/foreignTrace.ts';
+import type { ImportedOperation, ImportedTrace } from '../../importers/importedTrace.ts';
 import { type ExpressionError, type ExpressionGroupName, EXPRESSION_GROUP_NAMES } from '../../importers/formats/expression.ts';
-import type { LogFormatId, LineRef } from '../../importers/stamps.ts';
-import type { ImportWarning } from '../../importers/trouble.ts';
+import type { LogFormatId, LineRef } from '../../importers/timestamps.ts';
+import type { ImportWarning } from '../../importers/importWarnings.ts';
 import { countWithNoun } from './nouns.ts';
 
 // Names of formats and checks, import warnings, and verdicts.

@@ -7,7 +7,7 @@
  */
 import { formatWithCommas } from '../../base/numberText.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { clockKindOf } from '../../importers/stamps.ts';
+import { clockKindOf } from '../../importers/timestamps.ts';
 import {
   isInitialElection,
   type LeaderChange,

@@ -1,8 +1,8 @@
 // Decides how skipped or unreadable input weakens the verdicts, and combines all verdicts into one overall outcome.
 
-import type { ImportedTrace } from '../foreignTrace.ts';
+import type { ImportedTrace } from '../importedTrace.ts';
 import { lastLineNumber } from '../lines.ts';
-import type { ImportWarning, ImportWarningKind } from '../trouble.ts';
+import type { ImportWarning, ImportWarningKind } from '../importWarnings.ts';
 import type { CheckVerdict, LogViolation } from './checkVerdict.ts';
 
 /**

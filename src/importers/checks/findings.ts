@@ -1,6 +1,6 @@
 // Accumulates the result of one check on imported logs: it counts the comparisons, stores the first violations and derives the verdict.
 
-import type { ImportedTrace } from '../foreignTrace.ts';
+import type { ImportedTrace } from '../importedTrace.ts';
 import { lastLineNumber } from '../lines.ts';
 import { type LogCheckId, type CheckVerdict, MAX_STORED_VIOLATIONS, type LogViolation, type UncheckedReason } from './checkVerdict.ts';
 

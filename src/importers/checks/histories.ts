@@ -8,7 +8,7 @@
 import type { Resumable } from '../../base/pieces.ts';
 import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { dictModel, type ObjectModel } from '../../checking/linearizability/objectModel.ts';
-import type { ImportedFile, ImportedOperation, ImportedTrace, HistoryPosition, VersionedRegisterCall } from '../foreignTrace.ts';
+import type { ImportedFile, ImportedOperation, ImportedTrace, HistoryPosition, VersionedRegisterCall } from '../importedTrace.ts';
 import type { CheckVerdict, NonLinearizableHistory, InitialRegisterValue, LogViolation, UndecidedReason } from './checkVerdict.ts';
 import { firstUnreadLines } from './coverage.ts';
 import { jepsenRegisterModel } from './historyRegister.ts';

@@ -2,7 +2,7 @@
 // also count versions as etcd does, where each write and each successful compare-and-set adds one.
 
 import { type ObjectModel, registerModel } from '../../checking/linearizability/objectModel.ts';
-import type { VersionedRegisterCall } from '../foreignTrace.ts';
+import type { VersionedRegisterCall } from '../importedTrace.ts';
 
 const NIL = 'nil';
 /** A response that no client ever receives, so that a call with the wrong version fits no linearization. */

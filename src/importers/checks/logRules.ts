@@ -7,7 +7,7 @@
 // never proves a violation.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { ImportedTrace } from '../foreignTrace.ts';
+import type { ImportedTrace } from '../importedTrace.ts';
 import {
   firstConflictIndex,
   firstNewTermIndex,

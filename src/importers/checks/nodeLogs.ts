@@ -10,7 +10,7 @@
 // - Nothing is carried across a restart, which may lose unsynced entries, or from one file to the next.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { ImportedEvent, ImportedTrace, ReportedLog } from '../foreignTrace.ts';
+import type { ImportedEvent, ImportedTrace, ReportedLog } from '../importedTrace.ts';
 import { firstConflictIndex, type ObservedRaftLog, type RunLengthLog, encodeTermRuns } from '../termRuns.ts';
 import { firstUnreadLines } from './coverage.ts';
 import type { LogRuleChecker } from './logRules.ts';

@@ -5,7 +5,7 @@
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { ImportedEventDraft, MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
 import { parseJsonObject } from '../jsonFields.ts';
-import type { ImportedMessageType, ReportedLog, ReportedState } from '../foreignTrace.ts';
+import type { ImportedMessageType, ReportedLog, ReportedState } from '../importedTrace.ts';
 import { extractRaftMessage, etcdLineTimestamp } from './etcdMessages.ts';
 
 export const etcdFormat: DetectableFormat = {

@@ -3,7 +3,7 @@
  * raft-rs uses a different logger, so this file normalises them all to etcd's wording.
  */
 import { asName, parseJsonObject } from '../jsonFields.ts';
-import { parseUnixTimestamp, timestampFromParts, type Timestamp, parseDateTimeAt } from '../stamps.ts';
+import { parseUnixTimestamp, timestampFromParts, type Timestamp, parseDateTimeAt } from '../timestamps.ts';
 
 /** The text that etcd's Raft library or raft-rs logged in one line, without the logger's additions. */
 export interface EtcdLogMessage {

@@ -5,7 +5,7 @@
 import type { NodeId, Role } from '../../raft/types.ts';
 import type { MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
 import { asWholeNumber, asObject, type JsonFields, omitUndefined, asArray, asName, parseJsonObject } from '../jsonFields.ts';
-import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../foreignTrace.ts';
+import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../importedTrace.ts';
 import { etcdLineTimestamp } from './etcdMessages.ts';
 import { TlaLogTracker } from './etcdTlaLogs.ts';
 

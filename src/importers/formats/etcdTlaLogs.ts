@@ -8,7 +8,7 @@
 // If a log changes in any other way, the terms of its uncommitted entries become unknown.
 
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
-import type { ReportedLog } from '../foreignTrace.ts';
+import type { ReportedLog } from '../importedTrace.ts';
 import { asWholeNumber, type JsonFields } from '../jsonFields.ts';
 import { firstChangedIndex, knownTermSpans, type RunLengthLog, termOfEntry, truncateLogAfter, withTermInRange } from '../termRuns.ts';
 

@@ -6,8 +6,8 @@
 import { closestWord } from '../../base/nearest.ts';
 import type { MessageEndpoint, LineFormat, LineReader, LogRecorder } from '../recorder.ts';
 import { asWholeNumber, omitUndefined } from '../jsonFields.ts';
-import { parseTimestamp } from '../stamps.ts';
-import type { ReportedState } from '../foreignTrace.ts';
+import { parseTimestamp } from '../timestamps.ts';
+import type { ReportedState } from '../importedTrace.ts';
 import { chooseEventKind, parseRole, parseMessageType } from './raftLine.ts';
 
 /** The group names that a user's regular expression may use. */

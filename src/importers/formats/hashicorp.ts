@@ -5,10 +5,10 @@
 // lines reveal. So the reader stores the lines first, and turns them into events after all files have been read.
 
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { ImportedEventKind } from '../foreignTrace.ts';
+import type { ImportedEventKind } from '../importedTrace.ts';
 import { type JsonFields, asName, parseJsonObject } from '../jsonFields.ts';
 import type { SharedImportState, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
-import { type LogTimeMs, type Timestamp, parseDateTimeAt } from '../stamps.ts';
+import { type LogTimeMs, type Timestamp, parseDateTimeAt } from '../timestamps.ts';
 
 /** The text that hashicorp/raft logged in one line, split into the message and its key-value pairs. */
 export interface HashicorpLogMessage {

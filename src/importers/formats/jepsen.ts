@@ -1,9 +1,9 @@
 // Parses the client histories of Jepsen and Maelstrom, and pairs each invocation with its completion. A history can consist of
 // text lines, or of EDN or JSON maps in any layout.
 
-import type { HistoryPosition } from '../foreignTrace.ts';
+import type { HistoryPosition } from '../importedTrace.ts';
 import type { LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
-import { type Timestamp, parseDateTimeAt } from '../stamps.ts';
+import { type Timestamp, parseDateTimeAt } from '../timestamps.ts';
 import { type EdnValue, type EdnMap, EdnReader, formatEdn, isEdnList, isEdnMap, toEdnKeyword } from './edn.ts';
 import { type JepsenEntry, type JepsenEntryPair, decodeJepsenOperations } from './jepsenOperations.ts';
 

@@ -4,7 +4,7 @@
 // Jepsen's etcd test adds `[version …]` in between, with nil as the version in requests. The layout of a history is inferred from
 // all its requests together.
 
-import type { ClientCall, ImportedOperation, HistoryPosition } from '../foreignTrace.ts';
+import type { ClientCall, ImportedOperation, HistoryPosition } from '../importedTrace.ts';
 import { type EdnValue, formatEdn, isEdnList } from './edn.ts';
 
 /** One entry of a Jepsen history: an invocation or a completion. `f` is Jepsen's name for the operation, such as `read` or `cas`. */

@@ -5,8 +5,8 @@
 import type { NodeId, Role } from '../../raft/types.ts';
 import type { ImportedEventDraft, MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
 import { asWholeNumber, asObject, type JsonFields, omitUndefined, asArray, asName, asNumber, parseJsonObject } from '../jsonFields.ts';
-import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../foreignTrace.ts';
-import { RaftLogDiffer } from '../known.ts';
+import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../importedTrace.ts';
+import { RaftLogDiffer } from '../knownState.ts';
 
 const MARKER = /@raft\s*(?=\{)/;
 

@@ -1,6 +1,6 @@
 /** Determines whether a cluster member was down at a given time, from its own last lines or from other members' connection errors. */
-import type { LogTimeMs } from '../stamps.ts';
-import type { EvidenceIndex, MemberEvidence } from './chronicle.ts';
+import type { LogTimeMs } from '../timestamps.ts';
+import type { EvidenceIndex, MemberEvidence } from './evidenceIndex.ts';
 
 /** A cluster member that the logs show to have been down, with the evidence for it. */
 export interface DownMember {

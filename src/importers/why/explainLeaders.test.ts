@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { importSamples, importTexts } from '../read.testkit.ts';
-import type { ImportedTrace } from '../foreignTrace.ts';
+import type { ImportedTrace } from '../importedTrace.ts';
 import { groupChangesByCause, mostSevereReport } from './leaderReport.ts';
 
 const filesOf = (name: string): string[] =>

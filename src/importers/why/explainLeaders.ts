@@ -13,9 +13,9 @@
  * then reports the cause `disk`. It is certain only if the leader logged other lines during the sync, because a frozen process
  * would also report a slow sync. See docs/lost-leader.md.
  */
-import { type EvidenceIndex, buildStatement } from './chronicle.ts';
+import { type EvidenceIndex, buildStatement } from './evidenceIndex.ts';
 import { detectDownMember } from './downMembers.ts';
-import { buildEvidenceIndexes, type TraceWithoutReports, type FileEvidence } from './gatherSigns.ts';
+import { buildEvidenceIndexes, type TraceWithoutReports, type FileEvidence } from './buildEvidenceIndexes.ts';
 import { estimateLeaderGap, isChangeUnlogged, type LeaderGap, findVotesForLeader } from './leaderGap.ts';
 import {
   groupChangesByCause,
@@ -36,10 +36,10 @@ import {
   findLeaderLosses,
   ledSameTerm,
   electionAttempts,
-} from './losses.ts';
+} from './leaderLosses.ts';
 import { isNoticedAfterSkippedTerms, isStepDownLogged } from './lossEvidence.ts';
 import { longestHeartbeatDelays, findOtherProblems } from './otherFindings.ts';
-import * as plain from './plainCauses.ts';
+import * as plain from './explicitCauses.ts';
 import { type SkippedTerms, findSkippedTerms } from './skippedTerms.ts';
 import * as timing from './timingCauses.ts';
 

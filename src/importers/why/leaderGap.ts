@@ -7,14 +7,14 @@
  * at 10.0 s, the leader may have fallen silent as early as 8.0 s. If it wins at 10.1 s, the upper bound is 2.1 s. Missing logs
  * and skipped terms reduce the lower bound, because an unseen leader may have led in between.
  */
-import type { LogTimeMs } from '../stamps.ts';
-import { type EvidenceIndex, type MemberEvidence, distinctAuthors } from './chronicle.ts';
+import type { LogTimeMs } from '../timestamps.ts';
+import { type EvidenceIndex, type MemberEvidence, distinctAuthors } from './evidenceIndex.ts';
 import { detectDownMember, type DownMember } from './downMembers.ts';
 import type { LeaderChange, LogStatement, LossDiagnosis } from './leaderReport.ts';
 import { membersToBlockMajority, logCoverageOf } from './logCoverage.ts';
-import { isElectionLogged, type LeaderLoss, findLeaderlessEvidence, type LeaderTenure } from './losses.ts';
+import { isElectionLogged, type LeaderLoss, findLeaderlessEvidence, type LeaderTenure } from './leaderLosses.ts';
 import { isNoticedAfterSkippedTerms, isLossNoticedPromptly, lastKnownLeadingTime } from './lossEvidence.ts';
-import { type LossContext, membersAtLoss } from './plainCauses.ts';
+import { type LossContext, membersAtLoss } from './explicitCauses.ts';
 
 /** The fields of a `LeaderChange` that describe the time without a leader. */
 export type LeaderGap = Pick<LeaderChange, 'at' | 'withoutLeaderMs' | 'isDated' | 'leaderlessUntil' | 'leaderless'>;

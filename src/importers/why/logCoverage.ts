@@ -2,7 +2,7 @@
  * Works out how much of a cluster the imported logs cover: whose logs are missing or filtered, and how many members it takes to
  * block a majority.
  */
-import type { EvidenceIndex } from './chronicle.ts';
+import type { EvidenceIndex } from './evidenceIndex.ts';
 import type { LogCoverage } from './leaderReport.ts';
 
 /** Returns the number of voters. If the logs name fewer than three, three are assumed unless a line shows that the cluster is smaller. */

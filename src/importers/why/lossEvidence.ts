@@ -2,11 +2,11 @@
  * Determines how well the logs cover one loss of a leader: whether they show the leader stepping down, and how long before that
  * the loss can have started.
  */
-import type { LogTimeMs } from '../stamps.ts';
-import type { MemberEvidence } from './chronicle.ts';
+import type { LogTimeMs } from '../timestamps.ts';
+import type { MemberEvidence } from './evidenceIndex.ts';
 import { membersToBlockMajority } from './logCoverage.ts';
-import { isElectionLogged } from './losses.ts';
-import type { LossContext } from './plainCauses.ts';
+import { isElectionLogged } from './leaderLosses.ts';
+import type { LossContext } from './explicitCauses.ts';
 
 /** The lines about one event are all logged within this time. */
 const SAME_EVENT_MS = 100;

@@ -1,7 +1,7 @@
 /** Finds what is worth reporting in logs that show no lost leader: the longest heartbeat delays, and other problems. */
-import { activityStartTime, type EvidenceIndex, type MemberEvidence, buildStatement } from './chronicle.ts';
+import { activityStartTime, type EvidenceIndex, type MemberEvidence, buildStatement } from './evidenceIndex.ts';
 import type { LogStatement } from './leaderReport.ts';
-import { type LeaderTenure, electionAttempts } from './losses.ts';
+import { type LeaderTenure, electionAttempts } from './leaderLosses.ts';
 
 const MAX_HEARTBEAT_DELAYS = 5;
 /** For this long after a start, a member may be replaying the membership changes in its log. */

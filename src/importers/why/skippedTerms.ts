@@ -1,6 +1,6 @@
 /** Finds the terms between two leaders that no log line mentions, as happens with excerpts that are hours apart. */
-import type { EvidenceIndex, MemberEvidence } from './chronicle.ts';
-import type { LeaderLoss } from './losses.ts';
+import type { EvidenceIndex, MemberEvidence } from './evidenceIndex.ts';
+import type { LeaderLoss } from './leaderLosses.ts';
 
 /** A range of terms that no log line mentions. Each of them may have had a leader. */
 export interface SkippedTerms {

@@ -6,11 +6,11 @@
  * a slow disk, it keeps logging other lines during the sync. If it is frozen, it logs nothing and steps down far too late. If it
  * is partitioned, it steps down on time, and both sides report connection errors.
  */
-import { activityStartTime, type MemberLine, type MemberEvidence, buildStatement, distinctAuthors } from './chronicle.ts';
+import { activityStartTime, type MemberLine, type MemberEvidence, buildStatement, distinctAuthors } from './evidenceIndex.ts';
 import type { LogStatement } from './leaderReport.ts';
 import { membersToBlockMajority, logIncludesStepDowns } from './logCoverage.ts';
-import { type CauseRule, connectionErrorsTo, type LossContext, membersAtLoss } from './plainCauses.ts';
-import type { EvidenceKind } from './signs.ts';
+import { type CauseRule, connectionErrorsTo, type LossContext, membersAtLoss } from './explicitCauses.ts';
+import type { EvidenceKind } from './evidence.ts';
 
 /** A line that explains a loss can be logged up to this long after it. */
 const MAX_REPORT_DELAY_MS = 600_000;

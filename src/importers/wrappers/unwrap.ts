@@ -7,7 +7,7 @@
 // whole file, such as table columns or reversed order.
 
 import type { LineFormat } from '../recorder.ts';
-import { type Timestamp, parseWrapperTimestamp } from '../stamps.ts';
+import { type Timestamp, parseWrapperTimestamp } from '../timestamps.ts';
 import { TimeZoneResolver } from '../timeZones.ts';
 import {
   findTableHeader,
@@ -16,7 +16,7 @@ import {
   unwrapTableRow,
   type UnwrappedLine,
   writerFromLokiLabels,
-} from './envelopes.ts';
+} from './storeRecords.ts';
 import { UniqueWriterNames } from './writers.ts';
 
 const CLOCK = String.raw`\d\d:\d\d:\d\d(?:[.,]\d{1,9})?`;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sampleOf } from '../../testing/sweep.ts';
 import { importTexts } from '../read.testkit.ts';
-import { looksLikeLogExport, exportToJsonLines } from './envelopes.ts';
+import { looksLikeLogExport, exportToJsonLines } from './storeRecords.ts';
 import { logWrappers, formatSampleLog, sampleLogLines } from './wrappers.testkit.ts';
 
 const ofVault = [

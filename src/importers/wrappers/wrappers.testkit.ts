@@ -1,5 +1,5 @@
 /** Test data for unwrapping: a short etcd log, and the many forms in which people save or export logs. */
-import { parseDateTimeAt } from '../stamps.ts';
+import { parseDateTimeAt } from '../timestamps.ts';
 
 const sampleLog = [
   ['17:44:46.328', 'is starting a new election at term 1'],

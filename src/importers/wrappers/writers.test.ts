@@ -1,7 +1,7 @@
 // Tests that the lines of three hashicorp/raft nodes in one export are told apart, without which their votes can't be checked.
 import { expect, it } from 'vitest';
 import { checkResults, importTexts } from '../read.testkit.ts';
-import { looksLikeLogExport, exportToJsonLines } from './envelopes.ts';
+import { looksLikeLogExport, exportToJsonLines } from './storeRecords.ts';
 
 const NODES = [1, 2, 3];
 const story = [

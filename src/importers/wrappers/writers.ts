@@ -1,7 +1,7 @@
 // Distinguishes log writers that share a name in an export: containers with the same name on several hosts, or several processes
 // of one program on one host.
 
-import type { UnwrappedLine } from './envelopes.ts';
+import type { UnwrappedLine } from './storeRecords.ts';
 
 /** Makes the writer names in one file unique, by adding the host or the process id where needed. */
 export class UniqueWriterNames {

@@ -7,7 +7,7 @@ import { ARCHIVE_LIMITS, detectArchiveKind, type ArchiveLimit, archiveLimitMarke
 import { splitHistoryIntoLines, isHistoryOnOneLine } from '../../importers/formats/jepsen.ts';
 import { detectEncoding } from '../../importers/lines.ts';
 import { SNIFFED_BYTES } from '../../importers/sniff.ts';
-import { looksLikeLogExport, exportToJsonLines } from '../../importers/wrappers/envelopes.ts';
+import { looksLikeLogExport, exportToJsonLines } from '../../importers/wrappers/storeRecords.ts';
 import { decodeFileBytes } from './decodeBytes.ts';
 import { readBytes, type SliceableFile } from './fileRanges.ts';
 

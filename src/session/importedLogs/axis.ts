@@ -1,5 +1,5 @@
 /** Computes the position of each event of an imported trace on the time axis that the page draws. */
-import type { ImportedTrace } from '../../importers/foreignTrace.ts';
+import type { ImportedTrace } from '../../importers/importedTrace.ts';
 
 export interface TimeAxis {
   /** `order` means that the axis counts events, because some event has no time or the files' times can't be compared. */

@@ -1,6 +1,6 @@
 /** Decodes the bytes of users' files to text, and cleans up pasted source code. */
 import { type DecodeBytes, detectEncoding } from '../../importers/lines.ts';
-import type { TextEncoding } from '../../importers/foreignTrace.ts';
+import type { TextEncoding } from '../../importers/importedTrace.ts';
 
 const decoders: Partial<Record<TextEncoding, TextDecoder>> = {};
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { parseDateTimeAt, parseTimestamp } from '../../importers/stamps.ts';
-import type { TextEncoding } from '../../importers/foreignTrace.ts';
+import { parseDateTimeAt, parseTimestamp } from '../../importers/timestamps.ts';
+import type { TextEncoding } from '../../importers/importedTrace.ts';
 import { type SeekableLogFile, type LogRange, selectFileRanges, parseLogRange, formatLogTime, findFullRange } from './fileRanges.ts';
 
 /** Counts what is read at once, as a file of gigabytes must never be held. */

@@ -7,8 +7,8 @@
  * of a file is held in memory at a time.
  */
 import { MAX_LINES, bytesPerCodeUnit } from '../../importers/lines.ts';
-import { clockKindOf, type LogTimeMs, type Timestamp, parseTimestamp } from '../../importers/stamps.ts';
-import type { TextEncoding } from '../../importers/foreignTrace.ts';
+import { clockKindOf, type LogTimeMs, type Timestamp, parseTimestamp } from '../../importers/timestamps.ts';
+import type { TextEncoding } from '../../importers/importedTrace.ts';
 import { decodeBytes } from './decodeBytes.ts';
 
 /** The maximum number of bytes and lines to read, for all files of an import together. */

@@ -7,10 +7,10 @@
 
 import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/pulse.ts';
 import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
-import type { ImportedTrace } from '../../importers/foreignTrace.ts';
+import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import type { ExpressionMatch } from '../../importers/formats/expression.ts';
 import type { DetectedFormat } from '../../importers/sniff.ts';
-import type { LogFormatId } from '../../importers/stamps.ts';
+import type { LogFormatId } from '../../importers/timestamps.ts';
 import type { TimeAxis } from './axis.ts';
 import type { LogRange, OversizedLogs } from './fileRanges.ts';
 import type { LoggedElectionHistory } from './played/electionsFromLogs.ts';

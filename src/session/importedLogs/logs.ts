@@ -3,11 +3,11 @@
 
 import type { Resumable } from '../../base/pieces.ts';
 import { linesOfViolation } from '../../importers/checks/checkVerdict.ts';
-import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../importers/foreignTrace.ts';
+import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../importers/importedTrace.ts';
 import { asName, parseJsonObject } from '../../importers/jsonFields.ts';
-import { type KnownNodeState, NodeStateTracker } from '../../importers/known.ts';
+import { type KnownNodeState, NodeStateTracker } from '../../importers/knownState.ts';
 import { lineText } from '../../importers/lines.ts';
-import type { LineRef } from '../../importers/stamps.ts';
+import type { LineRef } from '../../importers/timestamps.ts';
 import { unwrapLine } from '../../importers/wrappers/unwrap.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import type { LogImportData } from './logReader.ts';

@@ -4,7 +4,7 @@
  * directly are inferred, and kept distinguishable from logged ones.
  */
 import type { NodeId, Term } from '../../../raft/types.ts';
-import type { ImportedTrace, NodeLane, ProcessLifetime } from '../../../importers/foreignTrace.ts';
+import type { ImportedTrace, NodeLane, ProcessLifetime } from '../../../importers/importedTrace.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { TimeAxis } from '../axis.ts';
 

@@ -2,7 +2,7 @@
 // and from which line it deviates.
 import { expect, it } from 'vitest';
 import { importSamples, importTexts } from '../../../importers/read.testkit.ts';
-import type { ImportedTrace } from '../../../importers/foreignTrace.ts';
+import type { ImportedTrace } from '../../../importers/importedTrace.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { runScenario } from '../../../scenarios/runner.ts';
 import { kindOnlyFormatter } from '../../../scenarios/decodedScenario.ts';

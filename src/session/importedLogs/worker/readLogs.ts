@@ -3,7 +3,7 @@
  * request, after which the page terminates it.
  */
 import type { Resumable } from '../../../base/pieces.ts';
-import { checkImportedTrace } from '../../../importers/checks/checkForeign.ts';
+import { checkImportedTrace } from '../../../importers/checks/checkImportedTrace.ts';
 import { type ImportProgress, importLogs } from '../../../importers/read.ts';
 import { buildTimeAxis } from '../axis.ts';
 import { decodeBytes } from '../decodeBytes.ts';

@@ -2,9 +2,9 @@
 // at the selected line, and display names for nodes.
 
 import { type ReactNode, useMemo } from 'react';
-import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../../importers/foreignTrace.ts';
-import type { KnownNodeState } from '../../../importers/known.ts';
-import type { LineRef } from '../../../importers/stamps.ts';
+import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../../importers/importedTrace.ts';
+import type { KnownNodeState } from '../../../importers/knownState.ts';
+import type { LineRef } from '../../../importers/timestamps.ts';
 import type { Role } from '../../../raft/types.ts';
 import type { MessageKind } from '../../../session/facts/messageKind.ts';
 import { RoleIcon } from '../../components/NodeMarks.tsx';

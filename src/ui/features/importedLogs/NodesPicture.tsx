@@ -2,8 +2,8 @@
 // the lines reveal them.
 
 import { useRef } from 'react';
-import type { ImportedMessage } from '../../../importers/foreignTrace.ts';
-import type { KnownNodeState } from '../../../importers/known.ts';
+import type { ImportedMessage } from '../../../importers/importedTrace.ts';
+import type { KnownNodeState } from '../../../importers/knownState.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
 import { termColorVars } from '../../components/termInk.ts';
 import { useImportedLogsState, useOpenLogs } from '../../state/importedLogs/foreignStore.ts';

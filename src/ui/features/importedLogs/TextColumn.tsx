@@ -2,7 +2,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { Search } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
-import type { ImportedMessage } from '../../../importers/foreignTrace.ts';
+import type { ImportedMessage } from '../../../importers/importedTrace.ts';
 import { searchLogLines, type ImportedLogs, compactJsonLogLine } from '../../../session/importedLogs/logs.ts';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { showImportSettings } from '../../state/importedLogs/bringLogs.ts';

@@ -2,8 +2,8 @@
 // had no leader.
 
 import { scaleUtc, ticks } from 'd3';
-import type { ImportedMessage, ProcessLifetime } from '../../../importers/foreignTrace.ts';
-import { clockKindOf } from '../../../importers/stamps.ts';
+import type { ImportedMessage, ProcessLifetime } from '../../../importers/importedTrace.ts';
+import { clockKindOf } from '../../../importers/timestamps.ts';
 import type { ImportedLogs } from '../../../session/importedLogs/logs.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 import { type LeaderChangeSelection, numberedStatementsOf } from '../../state/importedLogs/foreignStore.ts';

@@ -3,9 +3,9 @@
  * "did n2 log a slow sync in these ten seconds?". It also knows when each member logged any line at all, because silence can be
  * evidence too.
  */
-import type { LogTimeMs } from '../stamps.ts';
+import type { LogTimeMs } from '../timestamps.ts';
 import type { EvidenceLine, LeaderReport, ServerProduct, LogStatement, ReportedMember, StatementKind } from './leaderReport.ts';
-import type { LogEvidence, EvidenceKind } from './signs.ts';
+import type { LogEvidence, EvidenceKind } from './evidence.ts';
 
 /** A log line that the member `by` wrote. Timestamps can be coarse, so the real time is somewhere from `at` to `latest`. */
 export interface MemberLine extends EvidenceLine {

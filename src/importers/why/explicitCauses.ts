@@ -2,13 +2,13 @@
  * Defines the rules for causes of a lost leader that log lines state explicitly: a stop signal, a leadership transfer, a dead
  * process, a wrong address or certificate, and a membership change.
  */
-import type { LogTimeMs } from '../stamps.ts';
-import { type EvidenceIndex, type MemberEvidence, buildStatement } from './chronicle.ts';
+import type { LogTimeMs } from '../timestamps.ts';
+import { type EvidenceIndex, type MemberEvidence, buildStatement } from './evidenceIndex.ts';
 import type { DownMember } from './downMembers.ts';
 import type { LogStatement, LossDiagnosis } from './leaderReport.ts';
 import { membersToBlockMajority, estimateClusterSize, logIncludesStepDowns } from './logCoverage.ts';
-import type { LeaderLoss } from './losses.ts';
-import type { ConnectionError, EvidenceKind } from './signs.ts';
+import type { LeaderLoss } from './leaderLosses.ts';
+import type { ConnectionError, EvidenceKind } from './evidence.ts';
 import type { SkippedTerms } from './skippedTerms.ts';
 
 /** One loss of a leader, together with the facts about it that all cause rules need. */

@@ -6,7 +6,7 @@
  * leader and term is merged into one tenure. A loss is then dated by the first line that shows it: the leader stepping down or
  * being told to stop, or a follower reporting that it lost the leader.
  */
-import type { LogTimeMs } from '../stamps.ts';
+import type { LogTimeMs } from '../timestamps.ts';
 import {
   activityStartTime,
   type EvidenceIndex,
@@ -14,8 +14,8 @@ import {
   type MemberLine,
   type MemberEvidence,
   distinctAuthors,
-} from './chronicle.ts';
-import type { EvidenceKind } from './signs.ts';
+} from './evidenceIndex.ts';
+import type { EvidenceKind } from './evidence.ts';
 
 /** One member's period as leader, as far as the logs show it. */
 export interface LeaderTenure {

@@ -2,9 +2,9 @@
  * Scans every line of a server log, not only Raft's, and keeps what may explain a lost leader: when each writer logged, the
  * evidence in its lines, the addresses of members, and whether the log looks filtered.
  */
-import type { LogTimeMs, Timestamp } from '../stamps.ts';
+import type { LogTimeMs, Timestamp } from '../timestamps.ts';
 import type { ServerProduct } from './leaderReport.ts';
-import { type LogEvidence, MAX_EVIDENCE_LINE_LENGTH, parseEvidence } from './signs.ts';
+import { type LogEvidence, MAX_EVIDENCE_LINE_LENGTH, parseEvidence } from './evidence.ts';
 
 /**
  * The lines of one writer (a host, pod or container) in one file, in reading order. `lines`, `times`, `slacks` and `evidence` are

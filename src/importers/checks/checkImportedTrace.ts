@@ -7,8 +7,8 @@
 
 import type { Resumable } from '../../base/pieces.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../foreignTrace.ts';
-import { NodeStateTracker } from '../known.ts';
+import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../importedTrace.ts';
+import { NodeStateTracker } from '../knownState.ts';
 import { leaderProvenBy } from '../read.ts';
 import type { CheckVerdict } from './checkVerdict.ts';
 import { firstUnreadLines, downgradeForUnreadInput } from './coverage.ts';

@@ -5,8 +5,8 @@
  */
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
-import type { Timestamp } from '../stamps.ts';
-import type { ImportedEventKind, ReportedState } from '../foreignTrace.ts';
+import type { Timestamp } from '../timestamps.ts';
+import type { ImportedEventKind, ReportedState } from '../importedTrace.ts';
 
 export const mitLabFormat: DetectableFormat = {
   id: 'lab',

@@ -1,7 +1,7 @@
 // Accumulates the partial state that each log line reports into everything that is known about a node at a given line.
 
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { ImportedTrace, ReportedLog, ReportedState } from './foreignTrace.ts';
+import type { ImportedTrace, ReportedLog, ReportedState } from './importedTrace.ts';
 import { encodeTermRuns, type TermRun } from './termRuns.ts';
 
 /** Everything that the logs have revealed about a node's state up to some line. A null field is unknown, except for `vote`. */

@@ -1,11 +1,11 @@
 // Builds each cluster's `EvidenceIndex` from two sources: the trace's Raft events, and the other relevant lines that each file's
 // `EvidenceCollector` kept. It also gives each member a single name, whether lines refer to it by id, address or host.
 
-import type { ImportedEvent, ImportedTrace } from '../foreignTrace.ts';
-import { EvidenceIndex, type MemberEvidence, type TimestampedLines } from './chronicle.ts';
+import type { ImportedEvent, ImportedTrace } from '../importedTrace.ts';
+import { EvidenceIndex, type MemberEvidence, type TimestampedLines } from './evidenceIndex.ts';
 import type { ServerProduct, ReportedMember } from './leaderReport.ts';
-import type { LogEvidence, EvidenceKind } from './signs.ts';
-import type { EvidenceCollector, WriterLog } from './witness.ts';
+import type { LogEvidence, EvidenceKind } from './evidence.ts';
+import type { EvidenceCollector, WriterLog } from './evidenceCollector.ts';
 
 /** An imported trace before its leader changes have been explained. */
 export type TraceWithoutReports = Omit<ImportedTrace, 'why'>;

@@ -10,9 +10,9 @@ import type { CallAnswer, DictCall, RegisterCall } from '../checking/linearizabi
 import type { Message } from '../raft/messages.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { StateCheckFindings } from './checks/traceStates.ts';
-import type { LogClockKind, LogFormatId, LineRef, LogTimeMs } from './stamps.ts';
+import type { LogClockKind, LogFormatId, LineRef, LogTimeMs } from './timestamps.ts';
 import type { TermRun } from './termRuns.ts';
-import type { ImportWarning } from './trouble.ts';
+import type { ImportWarning } from './importWarnings.ts';
 import type { LeaderReport } from './why/leaderReport.ts';
 
 /** Describes one input file of an import: its format, its line offsets and the time span that it covers. */

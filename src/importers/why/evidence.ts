@@ -1,7 +1,7 @@
 // Recognises the server log lines that are evidence about a lost leader, such as slow syncs, stop signals and connection errors.
 // Each kind is found by a fixed phrase in the line. A line's own guess at the cause ("likely from slow disk") is ignored.
 
-import { parseDateTimeAt } from '../stamps.ts';
+import { parseDateTimeAt } from '../timestamps.ts';
 
 /** The number of characters that the phrase search hashes at a time. */
 const GRAM_LENGTH = 3;

@@ -1,7 +1,7 @@
 // Extracts the client operations from one of the playground's own full traces, so that they can be checked for linearizability.
 
 import { type CallAnswer, type DictCall, dictModel, encodeKeyState } from '../../checking/linearizability/objectModel.ts';
-import type { ImportedOperation, HistoryPosition } from '../foreignTrace.ts';
+import type { ImportedOperation, HistoryPosition } from '../importedTrace.ts';
 import { asWholeNumber, asObject, type JsonFields, asArray, asName } from '../jsonFields.ts';
 import type { LogRecorder } from '../recorder.ts';
 

@@ -3,11 +3,11 @@
 
 import type { NodeId, Role } from '../../raft/types.ts';
 import { TraceStateChecker } from '../checks/traceStates.ts';
-import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../foreignTrace.ts';
+import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../importedTrace.ts';
 import { asWholeNumber, asObject, type JsonFields, omitUndefined, asArray, asName, asNumber, parseJsonObject } from '../jsonFields.ts';
-import { RaftLogDiffer } from '../known.ts';
+import { RaftLogDiffer } from '../knownState.ts';
 import type { MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
-import { PlaygroundOperationReader } from './ownOperations.ts';
+import { PlaygroundOperationReader } from './playgroundOperations.ts';
 
 export const playgroundTraceFormat: DetectableFormat = {
   id: 'playground',
