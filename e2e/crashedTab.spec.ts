@@ -4,7 +4,7 @@ import { answerLinksOf, raftWithTimeoutCode, openHomeworkAnswers } from './suppo
 import { disableLongTimers } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
 import { expect, type Page, test } from './support/test.ts';
-import { EditorPageObject } from './support/writeDesk.ts';
+import { EditorPageObject } from './support/editorPage.ts';
 
 test.use({ fresh: true });
 

@@ -8,12 +8,12 @@ import { courseLessons } from '../src/scenarios/course.ts';
 import { experimentHash, createExperimentInput } from '../src/session/experiments/asking.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { keyboardInput, answerPrediction } from './support/lessons.ts';
-import { ExperimentsPageObject, smallExperiment } from './support/numbers.ts';
+import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
 import { paceFrames } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
 import { playStory, shippedStory } from './support/stories.ts';
 import { Visitor } from './support/visitor.ts';
-import { builtInRaftLineOf, STUDENT_VOTE_HANDLER, EditorPageObject } from './support/writeDesk.ts';
+import { builtInRaftLineOf, STUDENT_VOTE_HANDLER, EditorPageObject } from './support/editorPage.ts';
 
 test.use({ everything: true });
 

@@ -7,7 +7,7 @@ import { extractRunFromImage } from '../src/session/links/runInPicture.ts';
 import { experimentHash, createExperimentInput, planForPage } from '../src/session/experiments/asking.ts';
 import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { keyboardInput, answerPrediction, scrollToEndOfText } from './support/lessons.ts';
-import { ExperimentsPageObject, smallExperiment } from './support/numbers.ts';
+import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
 import { Playground } from './support/playground.ts';
 
 test.use({ everything: true });

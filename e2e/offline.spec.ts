@@ -2,8 +2,8 @@
 import { expect, type Page, test as base } from './support/test.ts';
 import { findFullBrowser } from '../tools/browser.mjs';
 import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
-import { type DeployedSite, deploySite, NON_LOCAL_HOST_ARGUMENTS } from './support/deployed.ts';
-import { ExperimentsPageObject, smallExperiment } from './support/numbers.ts';
+import { type DeployedSite, deploySite, NON_LOCAL_HOST_ARGUMENTS } from './support/deployedSite.ts';
+import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
 import { Playground } from './support/playground.ts';
 
 const test = base.extend<{ site: DeployedSite }>({

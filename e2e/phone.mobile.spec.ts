@@ -1,7 +1,7 @@
 import { expect, test, type Page } from './support/test.ts';
 import { experimentHash, createExperimentInput } from '../src/session/experiments/asking.ts';
 import { accessibilityViolationsInBothThemes } from './support/axe.ts';
-import { ExperimentsPageObject, smallExperiment } from './support/numbers.ts';
+import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
 import { Playground } from './support/playground.ts';
 
 const view = (page: Page, name: string) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name, exact: true }).tap();

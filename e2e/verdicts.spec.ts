@@ -2,7 +2,7 @@
 import { legalRaftVariants } from '../src/testing/userRafts/legalVariants.ts';
 import { accessibilityViolations } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
-import { EditorPageObject } from './support/writeDesk.ts';
+import { EditorPageObject } from './support/editorPage.ts';
 
 const VERDICTS = ['passed', 'remark', 'failed'].map((status) => `[data-status=${status}], [data-tests=${status}]`).join();
 

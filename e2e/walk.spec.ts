@@ -6,7 +6,7 @@ import { expect, type Page, test } from './support/test.ts';
 import { libraryScenarios } from '../src/scenarios/library.ts';
 import { zooScenarios } from '../src/scenarios/scenarioZoo.ts';
 import { Playground } from './support/playground.ts';
-import { momentKindOf, type ExpectedMoment, distinctMomentsOf, type ExpectedNodeState } from './support/truth.ts';
+import { momentKindOf, type ExpectedMoment, distinctMomentsOf, type ExpectedNodeState } from './support/expectedState.ts';
 
 test.use({ everything: true });
 

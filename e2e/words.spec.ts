@@ -3,7 +3,7 @@
  * in brackets.
  */
 import { expect, test } from './support/test.ts';
-import { findUntranslatedTexts } from './support/unbracketed.ts';
+import { findUntranslatedTexts } from './support/untranslatedTexts.ts';
 
 /** What a run itself holds: commands, node names, the lab’s file names, units. */
 const data = /^(\(Ctrl\+K\)|[\d–]+ ms|tail -f|\.log|\.storage|\.state_machine|x|ms|s|kB)$/;

@@ -2,7 +2,7 @@
 import { accessibilityViolations } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
-import { builtInRaftLineOf, EditorPageObject } from './support/writeDesk.ts';
+import { builtInRaftLineOf, EditorPageObject } from './support/editorPage.ts';
 
 test.use({ everything: true });
 

@@ -2,7 +2,7 @@
 import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
 import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
-import { builtInRaftLineOf, EditorPageObject } from './support/writeDesk.ts';
+import { builtInRaftLineOf, EditorPageObject } from './support/editorPage.ts';
 
 test.use({ everything: true });
 

@@ -5,7 +5,7 @@
 import { accessibilityViolations } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
-import { STUDENT_VOTE_HANDLER, EditorPageObject } from './support/writeDesk.ts';
+import { STUDENT_VOTE_HANDLER, EditorPageObject } from './support/editorPage.ts';
 
 test.use({ everything: true });
 
