@@ -5,7 +5,7 @@
  * On local addresses such as localhost, a service worker would hide the next project that is served there. In that case this
  * worker only replaces the one that an earlier version installed, and then unregisters itself.
  */
-import { isLoopbackHost } from './base/localName.ts';
+import { isLoopbackHost } from './base/loopback.ts';
 import { type SiteManifest, SiteCache, SKIP_WAITING_MESSAGE } from './session/offline/siteCopy.ts';
 
 declare const self: ServiceWorkerGlobalScope;

@@ -1,5 +1,5 @@
 /** Computes the state that the page should show for a built-in run, by simulating the same scenario in the test process. */
-import { runToCompletion } from '../../src/base/pieces.ts';
+import { runToCompletion } from '../../src/base/resumable.ts';
 import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../src/scenarios/runner.ts';
 import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';

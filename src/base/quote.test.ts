@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { didYouMean, closestWord } from './nearest.ts';
+import { didYouMean, closestWord } from './spelling.ts';
 import { escapeAndTruncate, quote, quoteList } from './quote.ts';
 
 describe('quote', () => {

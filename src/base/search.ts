@@ -6,7 +6,7 @@
  * query `log`, an item named "Logs" comes first, then "Compact the log", then an item that only has "log" as a keyword. If
  * nothing matches, the search corrects the spelling of the query and returns the few most similar items.
  */
-import { closestWord } from './nearest.ts';
+import { closestWord } from './spelling.ts';
 
 export interface Searchable {
   /** The item's texts in order of importance: name, keywords, summary, then everything else. */

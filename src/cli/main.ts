@@ -1,6 +1,6 @@
 /** Chooses the command that a command line names, and runs it. */
 import { existsSync } from 'node:fs';
-import { didYouMean } from '../base/nearest.ts';
+import { didYouMean } from '../base/spelling.ts';
 import { quote } from '../base/quote.ts';
 import { bundledLessons, bundledScenarios, mayBeName } from './io/bundled.ts';
 import { PROGRAM, userPath } from './io/invocation.ts';

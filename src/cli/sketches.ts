@@ -2,7 +2,7 @@
  * Runs all that the page's library offers, and prints what it shows of each run beside its name: how long it takes and
  * its picture. The build asks (tools/sitePlugins.mjs), so that no visitor has to wait for a hundred runs.
  */
-import { runToCompletion } from '../base/pieces.ts';
+import { runToCompletion } from '../base/resumable.ts';
 import type { RaftOptions } from '../raft/types.ts';
 import { comparisonPresets } from '../scenarios/comparisons.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';

@@ -3,7 +3,7 @@
  * explain the failure, and for user code finds the line to blame and a known bug that behaves the same way.
  */
 import { assertDefined } from '../base/assert.ts';
-import type { Resumable } from '../base/pieces.ts';
+import type { Resumable } from '../base/resumable.ts';
 import { bugZoo } from '../bugs/zoo.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';

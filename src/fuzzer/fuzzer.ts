@@ -20,7 +20,7 @@
  *   while (!next.done) next = test.next(); // the caller can show progress or cancel here
  *   next.value.counterexample?.scenario; // the steps that reproduce the failure
  */
-import type { Resumable } from '../base/pieces.ts';
+import type { Resumable } from '../base/resumable.ts';
 import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import type { EventId } from '../trace/names.ts';
 import { defaultRaftOptions, type RunSetup } from '../trace/run.ts';

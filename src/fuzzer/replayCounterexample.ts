@@ -1,5 +1,5 @@
 /** Converts a shrunk run into a readable scenario, and replays such a saved counterexample with the same or with different user code. */
-import type { Resumable } from '../base/pieces.ts';
+import type { Resumable } from '../base/resumable.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { exportScenario } from '../scenarios/export/export.ts';
 import { captureRunForExport } from '../scenarios/export/exportedRun.ts';

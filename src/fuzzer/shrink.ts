@@ -17,7 +17,7 @@
  *   crash S2, restart S2                                        // S2 forgets its vote
  *   campaign S3, deliver its request to S2, deliver the reply   // S3 leads term 1 too
  */
-import type { Resumable } from '../base/pieces.ts';
+import type { Resumable } from '../base/resumable.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { type FailureKind, violatedPropertyName } from './fuzzTypes.ts';
 import { severityOf, MAX_SEVERITY, createReferenceRun, type FuzzTarget } from './fuzzTarget.ts';

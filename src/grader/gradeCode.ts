@@ -3,7 +3,7 @@
  * finds the line to blame for each failure. The verdicts depend only on the request, never on a real clock or unseeded
  * randomness.
  */
-import type { Resumable } from '../base/pieces.ts';
+import type { Resumable } from '../base/resumable.ts';
 import { createNodeProgram } from '../hosts/nodeProgram.ts';
 import { type BlameContext, findFaultyChange } from '../fuzzer/blame.ts';
 import { runFuzzer } from '../fuzzer/fuzzer.ts';

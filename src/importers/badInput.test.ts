@@ -1,6 +1,6 @@
 // Tests that importing any input, however damaged, finishes quickly and reports problems as warnings instead of throwing.
 import { describe, expect, it } from 'vitest';
-import { runToCompletion } from '../base/pieces.ts';
+import { runToCompletion } from '../base/resumable.ts';
 import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import { sampleOf, sweep } from '../testing/sweep.ts';
 import { importLogs } from './read.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletion } from '../base/pieces.ts';
+import { runToCompletion } from '../base/resumable.ts';
 import { validateExpression, LogLineRegex } from './formats/expression.ts';
 import { importLogs } from './read.ts';
 import { decode, checkResults, describeMessages, describeSpans } from './read.testkit.ts';

@@ -2,7 +2,7 @@
  * Splits a file's bytes into lines and detects their text encoding. The bytes are processed in blocks of about 1 MB, so that
  * reading a large file can be paused or cancelled between blocks.
  */
-import type { Resumable } from '../base/pieces.ts';
+import type { Resumable } from '../base/resumable.ts';
 import type { TextEncoding, ImportedFile } from './importedTrace.ts';
 
 /**

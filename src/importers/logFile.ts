@@ -2,7 +2,7 @@
  * Reads one log file. It detects the file's format, strips wrappers such as journald prefixes, rejoins hard-wrapped lines, and
  * passes the lines to the format's reader from oldest to newest.
  */
-import type { Resumable } from '../base/pieces.ts';
+import type { Resumable } from '../base/resumable.ts';
 import { detectArchiveKind } from './archiveKind.ts';
 import type { LineFormat, LineReader, LogRecorder } from './recorder.ts';
 import type { LogLineRegex } from './formats/expression.ts';

@@ -1,6 +1,6 @@
 /** Test helpers that import sample files and inline logs with the same code as the page and the command line, and summarise the results. */
 import { readFileSync } from 'node:fs';
-import { runToCompletion } from '../base/pieces.ts';
+import { runToCompletion } from '../base/resumable.ts';
 import { checkImportedTrace } from './checks/checkImportedTrace.ts';
 import type { CheckVerdict } from './checks/checkVerdict.ts';
 import { groupBy, findLeaderTerms, importLogs } from './read.ts';

@@ -1,7 +1,7 @@
 // The entry point of the importers. `importLogs` parses a set of log files, merges their events, assigns the nodes to clusters
 // and returns one `ImportedTrace`. This file also works out which node led which term.
 
-import type { Resumable } from '../base/pieces.ts';
+import type { Resumable } from '../base/resumable.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import type { ImportedEvent, ImportedFile, ImportedMessage, ImportedTrace, NodeLane, ProcessLifetime } from './importedTrace.ts';
 import { NodeStateTracker } from './knownState.ts';

@@ -2,7 +2,7 @@
 // commands, so a scenario's run can be replayed like one that a user made.
 
 import { unreachable } from '../base/assert.ts';
-import { runToCompletion, type Resumable } from '../base/pieces.ts';
+import { runToCompletion, type Resumable } from '../base/resumable.ts';
 import type { NodeId } from '../raft/types.ts';
 import { roundToMicros } from '../simulation/clock.ts';
 import { LimitReached } from '../simulation/limits.ts';

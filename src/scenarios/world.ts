@@ -1,7 +1,7 @@
 // Defines the environment ("world") that a scenario runs in, and the building blocks of its steps: applying commands, running
 // events, filtering messages, and capturing the state that `expect` compares.
 
-import type { Resumable } from '../base/pieces.ts';
+import type { Resumable } from '../base/resumable.ts';
 import { configAt } from '../raft/configAt.ts';
 import { lastIndex } from '../raft/log.ts';
 import type { Message } from '../raft/messages.ts';

@@ -1,7 +1,7 @@
 // A live run and the `judge` command use separate checkers. These tests check that `judge`, given the run's exported trace,
 // reaches the same safety verdict.
 import { describe, expect, it } from 'vitest';
-import { runToCompletion } from '../base/pieces.ts';
+import { runToCompletion } from '../base/resumable.ts';
 import { bugZoo } from '../bugs/zoo.ts';
 import { checkImportedTrace } from '../importers/checks/checkImportedTrace.ts';
 import type { LogCheckId } from '../importers/checks/checkVerdict.ts';

@@ -1,7 +1,7 @@
 // Injects faults into a real three-member etcd cluster, and checks that the diagnosis of its logs names the right fault. Needs
 // etcd installed.
 import { describe, it } from 'vitest';
-import { runToCompletion } from '../base/pieces.ts';
+import { runToCompletion } from '../base/resumable.ts';
 import { checkImportedTrace } from '../importers/checks/checkImportedTrace.ts';
 import { importTexts } from '../importers/read.testkit.ts';
 import type { ImportedTrace } from '../importers/importedTrace.ts';

@@ -3,7 +3,7 @@
  * suggested runs exist. Text lengths are checked by the scenario parser instead.
  */
 import { describe, expect, it } from 'vitest';
-import { runToCompletion } from '../base/pieces.ts';
+import { runToCompletion } from '../base/resumable.ts';
 import { comparisonPresets } from '../scenarios/comparisons.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';

@@ -38,7 +38,7 @@ import type {
   Node,
   Program,
 } from '@babel/types';
-import { closestWord } from '../base/nearest.ts';
+import { closestWord } from '../base/spelling.ts';
 import type { Diagnostic } from '../trace/code.ts';
 import { truncateText, UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './runtimeChecks.ts';
 import {

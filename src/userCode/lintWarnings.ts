@@ -3,7 +3,7 @@
  * that no other node will see.
  */
 import type { Node } from '@babel/types';
-import { closestWord } from '../base/nearest.ts';
+import { closestWord } from '../base/spelling.ts';
 import type { Diagnostic } from '../trace/code.ts';
 import { findDeclarationLines, type LoadedUserCode, type UserObject, type UserRaftModule } from './loadCode.ts';
 import { unpackValue } from './packedValue.ts';

@@ -5,7 +5,7 @@
  * therefore share the loaded code, and none of them can leave state behind for another.
  */
 import type { Program } from '@babel/types';
-import { closestWord } from '../base/nearest.ts';
+import { closestWord } from '../base/spelling.ts';
 import type { PackedValue } from '../raft/state.ts';
 import type { Diagnostic } from '../trace/code.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';

@@ -5,7 +5,7 @@
  * Loops and calls are counted instead of timed, and the current line is tracked in a variable instead of being read from a stack
  * trace. The same mistake therefore gives the same diagnostic on the same line in every JavaScript engine and every replay.
  */
-import { closestWord } from '../base/nearest.ts';
+import { closestWord } from '../base/spelling.ts';
 import type { Diagnostic } from '../trace/code.ts';
 import { chargeArrayCopy, chargeAllocation, MEMORY_LIMIT_MB, resetAllocation } from './allocation.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';

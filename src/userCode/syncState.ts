@@ -15,7 +15,7 @@ import { decodeSnapshotState } from '../raft/snapshotState.ts';
 import type { Progress, RaftNode } from '../raft/state.ts';
 import { addNote } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raft/types.ts';
-import { closestWord } from '../base/nearest.ts';
+import { closestWord } from '../base/spelling.ts';
 import type { ExpectedValueKind } from '../trace/code.ts';
 import { describeValue, throwDiagnostic } from './runtimeChecks.ts';
 import {

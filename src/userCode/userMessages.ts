@@ -10,7 +10,7 @@
  *   network:   { type, from, to, term: 2, forTerm: 2, voteGranted: true, filled: 0b110, extra: packed({ ok: true }) }
  *   received:  { type: 'RequestVoteReply', from: 'S2', term: 2, ok: true }
  */
-import { closestWord } from '../base/nearest.ts';
+import { closestWord } from '../base/spelling.ts';
 import { entryAt, firstIndexOfTerm, lastIndex, lastTerm, termAt } from '../raft/log.ts';
 import type { AppendEntries, Message, MessageType } from '../raft/messages.ts';
 import type { PackedValue } from '../raft/state.ts';

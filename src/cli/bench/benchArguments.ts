@@ -1,5 +1,5 @@
 /** The command line of `raft-playground bench`, which only a clone has. */
-import { didYouMean } from '../../base/nearest.ts';
+import { didYouMean } from '../../base/spelling.ts';
 import { quote } from '../../base/quote.ts';
 import type { ParsedArguments } from '../parser/options.ts';
 import { ArgumentError } from '../parser/usageError.ts';

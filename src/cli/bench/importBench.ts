@@ -1,7 +1,7 @@
 /** How fast the log of a real cluster is read: etcd's own lines, repeated until there are a million. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { importLogs } from '../../importers/read.ts';
 import { decodeBytes } from '../../session/importedLogs/decodeBytes.ts';
 

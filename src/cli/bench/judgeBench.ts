@@ -1,6 +1,6 @@
 /** How long the verdicts on somebody's Raft take, in processor time, and whether they're the same the second time. */
 import { isDeepStrictEqual } from 'node:util';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { isSpecTest } from '../../grader/testList.ts';

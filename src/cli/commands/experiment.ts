@@ -1,5 +1,5 @@
 /** `raft-playground experiment`: measures a cluster over many simulated trials. docs/numbers.md */
-import { didYouMean } from '../../base/nearest.ts';
+import { didYouMean } from '../../base/spelling.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { summarizeTrials, type ExperimentResult } from '../../experiments/experimentResult.ts';
 import { type ExperimentPlan, planExperiment, runTrial } from '../../experiments/trials.ts';

@@ -1,6 +1,6 @@
 /** `raft-playground hunt`: fuzzes a target, reduces the first counterexample, and prints it. docs/hunt.md */
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';

@@ -1,6 +1,6 @@
 /** `raft-playground scenario`: runs a scenario and prints its final state. docs/scenario-format.md */
 import { writeFileSync } from 'node:fs';
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { formatProgress } from '../../i18n/en/appWords.ts';
 import { englishReasonFormatter } from '../../i18n/en/steps.ts';

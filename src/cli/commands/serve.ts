@@ -1,7 +1,7 @@
 /** `raft-playground serve`, which also runs when no command is named. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
-import { didYouMean } from '../../base/nearest.ts';
+import { didYouMean } from '../../base/spelling.ts';
 import { quote } from '../../base/quote.ts';
 import { bundledLessons, bundledScenarios, mayBeName } from '../io/bundled.ts';
 import { filesBelow } from '../io/fileSlices.ts';

@@ -1,7 +1,7 @@
 /** Runs an experiment's trials on several threads. Each thread takes the next batch that no other has taken. */
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { type ExperimentTrial, type ExperimentPlan, trialBatches, runTrials } from '../../experiments/trials.ts';
 import { childEntry } from '../io/packageFolder.ts';
 import { type Terminal, yieldToEventLoop } from '../io/terminal.ts';

@@ -1,7 +1,7 @@
 /** Parses a bug of the zoo on the command line. */
 import { bugNames } from '../../bugs/registry.ts';
 import { findBug } from '../../bugs/zoo.ts';
-import { didYouMean } from '../../base/nearest.ts';
+import { didYouMean } from '../../base/spelling.ts';
 import { quote } from '../../base/quote.ts';
 import { PROGRAM } from '../io/invocation.ts';
 import { UsageError } from '../parser/usageError.ts';

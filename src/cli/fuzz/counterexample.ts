@@ -1,5 +1,5 @@
 /** Reduces a run that the fuzzer found, and writes it as a scenario. */
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { createFuzzTarget } from '../../fuzzer/fuzzTarget.ts';

@@ -1,6 +1,6 @@
 /** The scenarios and lessons that come with the package, and arguments that name either one of them or a file. */
 import { existsSync } from 'node:fs';
-import { didYouMean } from '../../base/nearest.ts';
+import { didYouMean } from '../../base/spelling.ts';
 import { quote } from '../../base/quote.ts';
 import type { LessonWithId } from '../../scenarios/lesson/readLesson.ts';
 import { UsageError } from '../parser/usageError.ts';

@@ -1,7 +1,7 @@
 /** A command's access to standard output, standard error and Ctrl+C. */
 import { writeSync } from 'node:fs';
 import { isatty } from 'node:tty';
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { createStyle, type Style, supportsColor } from './style.ts';
 
 export interface Terminal {

@@ -1,6 +1,6 @@
 /** Declares options, and parses a command line against such a declaration. */
 import { parseArgs } from 'node:util';
-import { didYouMean } from '../../base/nearest.ts';
+import { didYouMean } from '../../base/spelling.ts';
 import { quote } from '../../base/quote.ts';
 import { ArgumentError } from './usageError.ts';
 

@@ -1,6 +1,6 @@
 /** Parsers for the values of options. They all word their errors as `--x takes …, not "…".` */
-import { didYouMean } from '../../base/nearest.ts';
-import { formatWithCommas } from '../../base/numberText.ts';
+import { didYouMean } from '../../base/spelling.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { quote } from '../../base/quote.ts';
 import type { ValueParser } from './options.ts';
 import { ArgumentError } from './usageError.ts';

@@ -1,6 +1,6 @@
 /** Formats the result of `experiment` as text or JSON. */
 import { assertDefined } from '../../base/assert.ts';
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { ExperimentResult } from '../../experiments/experimentResult.ts';
 import type { ExperimentPlan } from '../../experiments/trials.ts';

@@ -1,6 +1,6 @@
 /** Formats the outcome of `scenario` for people. */
 import { countWithNoun } from '../../i18n/en/nouns.ts';
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import {
   MAX_REPORT_LINE_LENGTH,

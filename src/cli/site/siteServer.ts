@@ -8,7 +8,7 @@ import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import compression from '@polka/compression';
 import sirv from 'sirv';
-import { isLoopbackHost } from '../../base/localName.ts';
+import { isLoopbackHost } from '../../base/loopback.ts';
 import { catchingErrors } from './requestErrors.ts';
 
 export interface SiteServer {

@@ -2,7 +2,7 @@
  * Implements the thread that grades homework. It runs the simulation, disks and checkers and produces the verdicts, but never
  * loads the student's code: nodes act out the replies that the submission thread recorded.
  */
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { allowUserCode, BuiltInRaftProgram, type NodeProgram } from '../../hosts/nodeProgram.ts';
 import { applyPatch } from '../../hosts/worker/memoryPatch.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';

@@ -2,7 +2,7 @@
  * Implements the thread that runs a student's submission during homework grading. It runs the tests only to generate the nodes'
  * inputs, and records each node's reply for the grader thread. Its own verdicts are discarded.
  */
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { clonePrng } from '../../base/prng.ts';
 import { toNodeFailure } from '../../hosts/host.ts';
 import { allowUserCode, type NodeProgram } from '../../hosts/nodeProgram.ts';

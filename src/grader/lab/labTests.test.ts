@@ -1,6 +1,6 @@
 /** Runs the MIT lab's tests on the built-in core, which must also stay within the lab's limits on time and messages. */
 import { expect, test } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
 import { type LabTestId, labTestsByPart } from '../testList.ts';

@@ -1,5 +1,5 @@
 /** Runs one test of the MIT lab, and checks that user code is deterministic by replaying such a run. */
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';

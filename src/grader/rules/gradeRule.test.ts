@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';

@@ -3,7 +3,7 @@
  * then looks for a run that shows the consequence of any difference. It executes user code, so the page runs it as a sandbox job.
  */
 import { assertDefined } from '../../base/assert.ts';
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { type FailureKind, isConclusive } from '../../fuzzer/fuzzTypes.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';

@@ -9,7 +9,7 @@
  * that another node ran. If it passes once all nodes use the code's message format, or if the prepared disk lacks fields that the
  * code needs, it doesn't count against the code.
  */
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import type { UserLogEntry } from '../../userCode/userEntries.ts';
 import { type ProgramUnderTest, TestEndedSignal } from '../testRun.ts';
 import { toFormatSkipFinding } from '../messageFormat.ts';

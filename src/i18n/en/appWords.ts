@@ -1,6 +1,6 @@
 // Defines the messages of the application shell: top bar, menus, panel names, engine failures, progress, form validation and file handling.
 
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { LongWorkStatus } from '../../session/contract/pageState.ts';
 import type { FailureReason } from '../../session/contract/refused.ts';

@@ -24,7 +24,7 @@ import {
 import type { AdvisedSystemConfig } from '../../experiments/systemConfig.ts';
 import { usesTimeoutMultiplier, minAdvisedTimeout } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { RichText } from '../text.ts';
 import { explainTrial, formatMeasuredTime } from './dotReasons.ts';

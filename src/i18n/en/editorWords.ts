@@ -2,7 +2,7 @@
  * Defines the messages of the code editor: its menus, version history and diagnostics, and the annotations on the lines that ran
  * in an event.
  */
-import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
+import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { type MessageKind, messageKind } from '../../session/facts/messageKind.ts';

@@ -1,7 +1,7 @@
 // Defines the page's messages for logs imported from other systems: the labels of their views, a sentence for each event, and the
 // history of client operations.
 
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { DictCall } from '../../checking/linearizability/objectModel.ts';
 import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';

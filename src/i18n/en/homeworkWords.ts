@@ -2,7 +2,7 @@
  * Defines the messages for homework: the teacher's task form, the student's panel, the verdict on an answer, and the table of
  * graded answers.
  */
-import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
+import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { GradedRow, UngradableAnswer } from '../../session/homework/batch.ts';
 import { type DuplicateRef, isCountedRow } from '../../session/homework/duplicates.ts';

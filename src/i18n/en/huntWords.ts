@@ -2,7 +2,7 @@
  * Defines the fuzzer's messages for the page and the command line: descriptions of failures and counterexamples, progress, and
  * the labels of its panel.
  */
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import {
   type ClusterLag,
   type Divergence,

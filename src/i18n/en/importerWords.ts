@@ -1,6 +1,6 @@
 // Defines the messages about importing and checking other systems' logs that the page and the command line share.
 
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate, quote, quoteList } from '../../base/quote.ts';
 import { ARCHIVE_LIMITS } from '../../importers/archiveKind.ts';
 import type {

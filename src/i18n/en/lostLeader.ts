@@ -5,7 +5,7 @@
  * may settle it, and a note on missing logs. Logs are often incomplete, so the wording separates what the lines prove from what
  * is only probable. The sentences for single statements and causes are in lostLeaderClauses.ts.
  */
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { clockKindOf } from '../../importers/timestamps.ts';
 import {

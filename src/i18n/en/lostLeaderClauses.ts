@@ -2,7 +2,7 @@
  * Provides the building blocks of the report on lost leaders (lostLeader.ts): a sentence for each fact found in the logs, and a
  * clause for each possible cause.
  */
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { LeaderChange, LogStatement, LeaderLossCause, StatementKind } from '../../importers/why/leaderReport.ts';
 import { plainText } from '../text.ts';

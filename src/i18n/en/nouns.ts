@@ -1,7 +1,7 @@
 // Provides the building blocks of English sentences: clickable references to nodes, terms and entries, plurals, lists, durations,
 // and citations of the Raft paper.
 
-import { formatMsAsSeconds } from '../../base/numberText.ts';
+import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { Configuration, LogIndex, NodeId, ReadMode, RequestOp, Role, Term } from '../../raft/types.ts';
 import type { VoteCount } from '../../session/facts/entryCopies.ts';
 import type { TimelineAxis } from '../../session/facts/timeline/timelineData.ts';

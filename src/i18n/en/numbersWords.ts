@@ -5,7 +5,7 @@ import type { MeasureName } from '../../experiments/experimentDefinition.ts';
 import type { ExperimentSettingName, ExperimentSettings } from '../../experiments/experimentSettings.ts';
 import { advisedSystemConfig } from '../../experiments/systemConfig.ts';
 import type { ModelledSystem } from '../../experiments/systems.ts';
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { LeaderReport } from '../../importers/why/leaderReport.ts';
 import type { LogExperimentWords } from '../../session/experiments/askOfLogs.ts';
 import type { FieldValueOrigin } from '../../session/experiments/asking.ts';

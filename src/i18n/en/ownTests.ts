@@ -2,7 +2,7 @@
  * Puts the results of grading user code into words, for the page and the command line: what each failed test expected and
  * observed, how severe that is, and the overall score.
  */
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { isSpecTest, type CoursePart, type GraderTestId } from '../../grader/testList.ts';
 import {
   type FindingSeverity,

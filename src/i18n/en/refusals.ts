@@ -1,6 +1,6 @@
 // Explains why something was refused or failed: a run command, a scenario step, a client's request, or a run that reached a limit.
 
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { FailureReason, RefusalReason, RequestRefusal } from '../../session/contract/refused.ts';

@@ -1,6 +1,6 @@
 // Defines the messages for sharing a run as a link, as an image, or as HTML to embed in another page.
 
-import { formatWithCommas, formatMsAsSeconds } from '../../base/numberText.ts';
+import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
 import type { RunFingerprint, LinkErrorReason } from '../../session/links/linkContents.ts';

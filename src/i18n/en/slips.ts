@@ -1,5 +1,5 @@
 /** Defines the error and warning messages for user code. Each message says what happened, and then how to fix it. */
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { Diagnostic, SyntaxProblem, ExpectedValueKind } from '../../trace/code.ts';
 
 const didYouMean = (near: string | null): string => (near === null ? '' : ` Did you mean ${near}?`);

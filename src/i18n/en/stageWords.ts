@@ -1,6 +1,6 @@
 // Defines the text on the stage, the picture of the cluster: the labels of nodes, messages and clients, the toolbar, and the context menus.
 
-import { formatMsAsSeconds } from '../../base/numberText.ts';
+import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { InstallSnapshot, Message } from '../../raft/messages.ts';
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { ClientActivity, ClientView } from '../../session/facts/clientFacts.ts';

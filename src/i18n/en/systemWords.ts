@@ -13,7 +13,7 @@ import {
   systemProfiles,
   type MinAdvisedTimeout,
 } from '../../experiments/systems.ts';
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { formatMeasuredTime } from './dotReasons.ts';
 
 const ms = (count: number): string => `${formatWithCommas(count)} ms`;

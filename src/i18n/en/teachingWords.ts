@@ -2,7 +2,7 @@
  * Defines the labels of the lesson player, the course overview and presentation mode. The text of each lesson or story is in its
  * own file.
  */
-import { formatMsAsSeconds } from '../../base/numberText.ts';
+import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { LessonStep } from '../../scenarios/lesson/lessonDocument.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import { homeworkWords } from './homeworkWords.ts';

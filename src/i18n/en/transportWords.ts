@@ -1,5 +1,5 @@
 /** Defines the labels of the playback controls: play, step, speed, the clock and branches. */
-import { formatMsAsSeconds, roundToSignificantDigits } from '../../base/numberText.ts';
+import { formatMsAsSeconds, roundToSignificantDigits } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
 import type { StepUnit } from '../../trace/grain.ts';

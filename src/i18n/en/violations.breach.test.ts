@@ -1,5 +1,5 @@
 import { expect, it, test } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../scenarios/runner.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';

@@ -2,7 +2,7 @@
  * Defines the messages of the course "Write Raft": its navigation and test list, the verdict on a single-rule exercise, and
  * homework in which students submit code.
  */
-import { formatWithCommas } from '../../base/numberText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { stepsOfPart } from '../../grader/course/courseSteps.ts';
 import type { RuleFuzzProgress, RuleExampleRun } from '../../grader/rules/gradeRule.ts';
 import type { RuleCase } from '../../grader/rules/ruleCases.ts';

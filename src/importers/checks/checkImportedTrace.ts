@@ -5,7 +5,7 @@
 // example, a node that logs term 7, crashes and restarts in term 6 may simply not have synced its disk. It violates a rule only
 // if another line proves that term 7 was durable.
 
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../importedTrace.ts';
 import { NodeStateTracker } from '../knownState.ts';

@@ -5,7 +5,7 @@
 // completes, then `write 2` completes, and then a read returns 1, the read is that response. The shrinker then removes the
 // operations that the violation doesn't need.
 
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { dictModel, type ObjectModel } from '../../checking/linearizability/objectModel.ts';
 import type { ImportedFile, ImportedOperation, ImportedTrace, HistoryPosition, VersionedRegisterCall } from '../importedTrace.ts';

@@ -3,7 +3,7 @@
  * the node, term, role and so on. It is applied repeatedly along each line, so `(?<node>S\d)|term (?<term>\d+)` finds both values
  * in either order. The first match of each group counts. See docs/foreign-traces.md.
  */
-import { closestWord } from '../../base/nearest.ts';
+import { closestWord } from '../../base/spelling.ts';
 import type { MessageEndpoint, LineFormat, LineReader, LogRecorder } from '../recorder.ts';
 import { asWholeNumber, omitUndefined } from '../jsonFields.ts';
 import { parseTimestamp } from '../timestamps.ts';

@@ -1,7 +1,7 @@
 // Reads the steps of a scenario document. Each step has exactly one action. Unknown keys are rejected, so that a typo can't be
 // silently ignored.
 
-import { didYouMean } from '../../base/nearest.ts';
+import { didYouMean } from '../../base/spelling.ts';
 import { quoteList } from '../../base/quote.ts';
 import { listUnionMembers } from '../../base/typeLevel.ts';
 import type { Configuration, NodeId, ReadMode } from '../../raft/types.ts';

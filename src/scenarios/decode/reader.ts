@@ -4,7 +4,7 @@
 // They are written by hand instead of with a schema library, because half of the format's rules relate several values (terms
 // never decrease, node ids must exist, one action per step) and because the wording of the errors matters.
 
-import { didYouMean } from '../../base/nearest.ts';
+import { didYouMean } from '../../base/spelling.ts';
 import { escapeAndTruncate, quote, quoteList } from '../../base/quote.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { NODE_ID_MAX } from '../../trace/inputLimits.ts';

@@ -11,7 +11,7 @@
 // user seeks to event 40 of 100 and crashes a node, the engine starts a new branch after event 40 and keeps the old one.
 
 import { assertDefined } from '../../base/assert.ts';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { driveOneEvent, EventLost } from '../../hosts/drive.ts';
 import type { NodeHost } from '../../hosts/host.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';

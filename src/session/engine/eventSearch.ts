@@ -2,7 +2,7 @@
  * Searches a run for the next or previous event that matches a step unit, such as the next commit or the previous election. The
  * search simulates a copy on this thread, so the run being shown does not change.
  */
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import type { Checker } from '../../checking/checker.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';

@@ -2,7 +2,7 @@
  * Finds out which lines of the user's code ran in a given event, by replaying a copy of the run up to that event and tracing the
  * step. This file also dispatches the requests that only a sandboxed engine supports.
  */
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { traceUserStep } from '../../userCode/traceCode.ts';

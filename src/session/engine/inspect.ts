@@ -2,7 +2,7 @@
  * Answers the queries that tests and other programs send to the engine (see contract/inspection.ts). Steps and expectations go
  * through the scenario runner on a copy of the run, so they behave as they do in the `scenario` command.
  */
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { ReasonFormatter } from '../../scenarios/decodedScenario.ts';

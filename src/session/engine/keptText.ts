@@ -1,5 +1,5 @@
 /** Exports a saved run as a scenario document without using an engine, so that it works even when the engine's worker is dead. */
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { startInlineRun } from '../../hosts/inline/inlineHost.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';

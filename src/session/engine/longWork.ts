@@ -6,7 +6,7 @@
 //
 //   await work.runToEnd(replayResumably(simulation, host, bound)); // throws WorkCancelledError if cancelled
 
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { RefusalReason } from '../contract/refused.ts';
 

@@ -1,7 +1,7 @@
 // Test helpers that run an engine and a minimal page on one thread.
 
 import { assertDefined } from '../../base/assert.ts';
-import { runToCompletion, type Resumable } from '../../base/pieces.ts';
+import { runToCompletion, type Resumable } from '../../base/resumable.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
 import { startInlineRun, InlineHost } from '../../hosts/inline/inlineHost.ts';
 import { type NodeProgram, createNodeProgram } from '../../hosts/nodeProgram.ts';

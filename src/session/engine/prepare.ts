@@ -1,7 +1,7 @@
 // Builds runs on this thread before they are shown, so that the previous run stays on screen until the new one is complete. Also
 // advances a run to the moment that corresponds to one in another run with the same commands.
 
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { startInlineRun, type InlineHost } from '../../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';

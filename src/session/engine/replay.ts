@@ -2,7 +2,7 @@
 // Also attaches the checker, the metrics counter and history recording to a simulation, whether live or replayed.
 
 import { assertDefined } from '../../base/assert.ts';
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { type Checker, createChecker } from '../../checking/checker.ts';
 import { InlineHost, restoreInlineRun, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';

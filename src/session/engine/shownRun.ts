@@ -3,7 +3,7 @@
 // death as a crash.
 
 import { assertDefined } from '../../base/assert.ts';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { driveUntil, driveOneEvent, EventLost, restoreOnHost } from '../../hosts/drive.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
 import type { NodeId } from '../../raft/types.ts';

@@ -3,7 +3,7 @@
 
 import { dsvFormat } from 'd3';
 import { assertDefined } from '../../base/assert.ts';
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { linkKindOf } from '../links/link.ts';
 import { LinkError, type LinkErrorReason } from '../links/linkContents.ts';
 import { taskStartWithSeed, isStudentSeed, normalizeStudentName } from './beginning.ts';

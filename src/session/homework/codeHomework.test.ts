@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepSources.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { LinkError } from '../links/linkContents.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { LinkError } from '../links/linkContents.ts';
 import { prependChecksum } from '../links/link.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { checkImportedTrace } from '../../importers/checks/checkImportedTrace.ts';
 import type { LineRef } from '../../importers/timestamps.ts';
 import { importSamples, importTexts, sampleBytes } from '../../importers/read.testkit.ts';

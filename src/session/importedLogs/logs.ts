@@ -1,7 +1,7 @@
 // Gives the page access to imported logs: the text of each line, its events and violations, and each node's known state at that
 // point. It also has text search, and helpers that shorten lines for display.
 
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { linesOfViolation } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../importers/importedTrace.ts';
 import { asName, parseJsonObject } from '../../importers/jsonFields.ts';

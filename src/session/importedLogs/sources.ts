@@ -1,7 +1,7 @@
 // Prepares files for `importLogs`: detects each file's format and loads the selected range of its bytes. The page and the command
 // line share this code. It also previews a user's regular expression.
 
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { detectArchiveKind } from '../../importers/archiveKind.ts';
 import { LogLineRegex } from '../../importers/formats/expression.ts';
 import { scanLines, detectEncoding } from '../../importers/lines.ts';

@@ -1,7 +1,7 @@
 // Simulates parts of a lesson's run on the calling thread, to evaluate the lesson's conditions and to turn a step into a run that
 // the page can open.
 
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import type { CourseLesson } from '../../scenarios/course.ts';
 import { kindOnlyFormatter, type Scenario, type ScenarioStep } from '../../scenarios/decodedScenario.ts';
 import { runScenarioResumable } from '../../scenarios/runner.ts';

@@ -1,5 +1,5 @@
 /** Defines the sandbox jobs that fuzz user code and that recheck a counterexample after the code has changed. */
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import type { BlameContext } from '../../fuzzer/blame.ts';
 import { recheckCounterexample } from '../../fuzzer/explainCounterexample.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';

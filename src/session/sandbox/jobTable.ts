@@ -2,7 +2,7 @@
  * Lists the background jobs that the page can run in the sandbox, and implements the worker's side of running them. The page's
  * side is in jobs.ts.
  */
-import type { Resumable } from '../../base/pieces.ts';
+import type { Resumable } from '../../base/resumable.ts';
 import { formatErrorWithStack } from '../../base/assert.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { gradeRule, type RuleGradeRequest } from '../../grader/rules/gradeRule.ts';

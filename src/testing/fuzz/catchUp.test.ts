@@ -3,7 +3,7 @@
  * compacts entries which a follower still needs.
  */
 import { describe, expect, it } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { firstFailure } from '../../cli/fuzz/firstFailure.ts';
 import { runLoadArm } from '../../fuzzer/catchUp.ts';
 import { armForSeed, fuzzSeed } from '../../fuzzer/fuzzRun.ts';

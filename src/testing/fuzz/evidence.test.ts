@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { FUZZ_OPTIONS, fuzzSettings } from '../../cli/fuzz/settings.ts';

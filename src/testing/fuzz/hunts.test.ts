@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { huntCommand } from '../../cli/commands/hunt.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';

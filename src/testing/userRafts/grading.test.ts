@@ -3,7 +3,7 @@
  * them. src/cli/homeworkProgram.test.ts uses real processes.
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { createSubmissionHandler } from '../../grader/grading/submissionSide.ts';
 import { createGraderHandler } from '../../grader/grading/graderSide.ts';

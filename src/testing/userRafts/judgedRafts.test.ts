@@ -3,7 +3,7 @@
  * random faults.
  */
 import { describe, expect, test } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { allowUserCode, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';

@@ -3,7 +3,7 @@
  * really checked to their end.
  */
 import { afterEach, expect, it, vi } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import * as hunts from '../../fuzzer/fuzzer.ts';

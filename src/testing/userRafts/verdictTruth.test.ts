@@ -3,7 +3,7 @@
  * happen, and no failure for a harmless deviation.
  */
 import { describe, expect, test } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { isPassed, judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowUserCode, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';

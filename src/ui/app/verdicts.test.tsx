@@ -5,7 +5,7 @@
 import type { ReactNode } from 'react';
 import { prerender } from 'react-dom/static';
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { runToCompletion } from '../../base/pieces.ts';
+import { runToCompletion } from '../../base/resumable.ts';
 import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';

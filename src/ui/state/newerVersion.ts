@@ -2,7 +2,7 @@
  * Caches the site for offline use once the browser is idle, and offers a newer version when one is available. The page never
  * updates without the user's click.
  */
-import { isLoopbackHost } from '../../base/localName.ts';
+import { isLoopbackHost } from '../../base/loopback.ts';
 import { removeOfflineCopy, registerServiceWorker, offlineStatusStore, reloadWithNewVersion } from '../../session/offline/keptSite.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { whenBrowserIdle } from '../../session/page/idle.ts';

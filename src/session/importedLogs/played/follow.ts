@@ -6,7 +6,7 @@
  * The scenario is therefore run, and each result is compared with the logs. For example, if the logged winner of the third
  * election gets no majority here, the scenario is rebuilt with only the first two, and the reason is reported.
  */
-import { runToCompletion } from '../../../base/pieces.ts';
+import { runToCompletion } from '../../../base/resumable.ts';
 import { lastIndex, lastTerm } from '../../../raft/log.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import { isLogUpToDate } from '../../../raft/upToDate.ts';

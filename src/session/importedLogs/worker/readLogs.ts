@@ -2,7 +2,7 @@
  * The entry point of the Web Worker that imports logs, previews a regular expression or replays elections. It handles one
  * request, after which the page terminates it.
  */
-import type { Resumable } from '../../../base/pieces.ts';
+import type { Resumable } from '../../../base/resumable.ts';
 import { checkImportedTrace } from '../../../importers/checks/checkImportedTrace.ts';
 import { type ImportProgress, importLogs } from '../../../importers/read.ts';
 import { buildTimeAxis } from '../axis.ts';

@@ -4,7 +4,7 @@
  */
 import { Check } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { formatWithCommas } from '../../../base/numberText.ts';
+import { formatWithCommas } from '../../../base/numberFormat.ts';
 import { bugZoo, findBug } from '../../../bugs/zoo.ts';
 import {
   DEFAULT_FUZZ_EVENT_BUDGET,

@@ -2,7 +2,7 @@
 
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
-import { formatWithCommas } from '../../../base/numberText.ts';
+import { formatWithCommas } from '../../../base/numberFormat.ts';
 import type { Selection } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { isLinkHash } from '../../../session/links/link.ts';

@@ -1,7 +1,7 @@
 // Paints one complete frame of the timeline: the background, messages, lanes, marks, the causes of the selection, and the axis.
 
 import { ticks } from 'd3';
-import { formatMsAsSeconds } from '../../../base/numberText.ts';
+import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
 import { type CauseEdge, type CausePoint, drawnMessageFraction } from '../../../session/facts/timeline/timelineCauses.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
 import type { TimelineMessageFilter } from '../../state/timelineStore.ts';

@@ -2,7 +2,7 @@
 
 import { ChevronsRight, GitBranch } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
-import { formatMsAsSeconds, roundToSignificantDigits } from '../../../base/numberText.ts';
+import { formatMsAsSeconds, roundToSignificantDigits } from '../../../base/numberFormat.ts';
 import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../../session/contract/pageState.ts';

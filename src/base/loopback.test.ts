@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isLoopbackHost } from './localName.ts';
+import { isLoopbackHost } from './loopback.ts';
 
 it.each(['localhost', 'LOCALHOST', 'localhost.', 'raft.localhost', 'a.b.localhost', '127.0.0.1', '127.8.9.10', '[::1]', '::1'])(
   '%s is this machine alone',
