@@ -10,7 +10,7 @@ import {
   violatedProperties,
   syncToDisk,
   CheckedCluster,
-} from './watch.testkit.ts';
+} from './checkedCluster.testkit.ts';
 
 describe('createChecker', () => {
   it('gives the same empty list for every event that breaks nothing', () => {

@@ -10,7 +10,7 @@ import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
 import type { ClusterSetup } from '../trace/run.ts';
 import type { ViolationDetail, Violation } from '../trace/verdict.ts';
-import { GhostState } from './ghost.ts';
+import { GhostState } from './ghostState.ts';
 import type { InvariantName } from './invariants.ts';
 import { checkCommitRule, checkLeaderCompleteness, checkEveryLeader } from './invariants/completeness.ts';
 import { checkConfigurations, recordPreparedConfigurations } from './invariants/configurations.ts';
@@ -41,7 +41,7 @@ import {
   isMemoryUnchanged,
   type CheckContext,
   PreviousNodeState,
-} from './shadow.ts';
+} from './checkContext.ts';
 
 export interface CheckerOptions {
   /** Compares whole logs and dictionaries after every event, instead of only what changed. Slow, so meant for tests. */

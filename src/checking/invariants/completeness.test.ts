@@ -18,7 +18,7 @@ import {
   syncToDisk,
   CheckedCluster,
   makeDiskWrite,
-} from '../watch.testkit.ts';
+} from '../checkedCluster.testkit.ts';
 
 describe('Leader Completeness', () => {
   it('holds for a leader with every committed entry', () => {

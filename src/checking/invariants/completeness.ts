@@ -1,9 +1,9 @@
 // Checks the two invariants about committed entries: Leader Completeness (5) and the Commit Rule (9).
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { CommittedEntry, GhostState, ElectedLeader } from '../ghost.ts';
+import type { CommittedEntry, GhostState, ElectedLeader } from '../ghostState.ts';
 import { hasQuorum, type ObservedLog, type ObservedMemory, termAt } from '../logView.ts';
-import type { CheckContext, PreviousNodeState } from '../shadow.ts';
+import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
 
 // Invariant 5: Leader Completeness (paper §5.4.3, Figure 3).
 //

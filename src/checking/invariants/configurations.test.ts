@@ -17,7 +17,7 @@ import {
   syncToDisk,
   CheckedCluster,
   makeDiskWrite,
-} from '../watch.testkit.ts';
+} from '../checkedCluster.testkit.ts';
 
 /** What S1, which leads and has committed entry 3, breaks by appending a configuration. */
 function appending(voters: readonly NodeId[], outgoing: readonly NodeId[] = []): string[] {

@@ -14,7 +14,7 @@ import {
   type ObservedMemory,
   termAt,
 } from '../logView.ts';
-import type { CheckContext, PreviousNodeState } from '../shadow.ts';
+import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
 
 interface ActiveConfig {
   readonly config: ObservedConfig;

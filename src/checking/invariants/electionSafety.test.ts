@@ -13,7 +13,7 @@ import {
   violatedProperties,
   syncToDisk,
   CheckedCluster,
-} from '../watch.testkit.ts';
+} from '../checkedCluster.testkit.ts';
 
 describe('Election Safety', () => {
   it('holds when another node leads a later term', () => {

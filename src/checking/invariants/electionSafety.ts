@@ -5,7 +5,7 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { VoteEvidenceSource } from '../../trace/verdict.ts';
 import { hasQuorum, lastEntryOf, lastIndexOf, type ObservedMemory } from '../logView.ts';
-import type { CheckContext, PreviousNodeState } from '../shadow.ts';
+import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
 
 // Invariants 1 and 12: Election Safety and Votes For Oneself (paper §5.2).
 

@@ -9,7 +9,7 @@ import {
   violatedProperties,
   syncToDisk,
   CheckedCluster,
-} from '../watch.testkit.ts';
+} from '../checkedCluster.testkit.ts';
 
 const nothing = (): void => undefined;
 const hardState = (term: number, votedFor: string) =>

@@ -16,7 +16,7 @@ import {
   syncToDisk,
   CheckedCluster,
   makeDiskWrite,
-} from '../watch.testkit.ts';
+} from '../checkedCluster.testkit.ts';
 
 describe('Log Matching', () => {
   it('lets logs conflict where their terms differ (Figure 7)', () => {

@@ -1,9 +1,9 @@
 // Checks the invariants about log contents and truncation: Leader Append-Only (3), Log Matching (4) and Truncation Safety (14).
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { GhostState, RecordedEntry, PastLog } from '../ghost.ts';
+import type { GhostState, RecordedEntry, PastLog } from '../ghostState.ts';
 import { entryAt, lastIndexOf, sameEntry, type ObservedEntry, type ObservedLog, type ObservedMemory, termAt } from '../logView.ts';
-import type { CheckContext, PreviousNodeState } from '../shadow.ts';
+import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
 
 // Invariant 4: Log Matching (paper §5.3, Figure 3), checked across all logs and all times.
 //

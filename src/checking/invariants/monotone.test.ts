@@ -16,7 +16,7 @@ import {
   replaceLogWithSnapshot,
   syncToDisk,
   type CheckedCluster,
-} from '../watch.testkit.ts';
+} from '../checkedCluster.testkit.ts';
 
 /** What the change, as one event of S1, is found to break. */
 function broken(watch: CheckedCluster, change: (node: RaftNode, disk: Disk) => void): string[] {

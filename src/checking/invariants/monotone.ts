@@ -3,7 +3,7 @@
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { MonotonicField } from '../../trace/verdict.ts';
 import { lastEntryOf, lastIndexOf, type ObservedDisk, type ObservedMemory, termAt } from '../logView.ts';
-import type { CheckContext, PreviousNodeState } from '../shadow.ts';
+import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
 
 // Invariants 7 and 8: Monotone State and State Order (paper §5.1, Figure 2).
 

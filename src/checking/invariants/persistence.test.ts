@@ -17,7 +17,7 @@ import {
   replaceLogWithSnapshot,
   syncToDisk,
   CheckedCluster,
-} from '../watch.testkit.ts';
+} from '../checkedCluster.testkit.ts';
 
 const nothing = (): void => undefined;
 

@@ -8,7 +8,7 @@ import type { DiskShortfall } from '../../trace/verdict.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import { entryAt, lastIndexOf, termAt } from '../logView.ts';
 import { recordBindingVote, isSelfVoteWithdrawn, recordPreVoteRound } from './electionSafety.ts';
-import type { CheckContext } from '../shadow.ts';
+import type { CheckContext } from '../checkContext.ts';
 
 /** Checks each message that a node sent in `event` against the node's disk, and records the votes that the messages reveal. */
 export function checkPersistBeforeSend(context: CheckContext, at: number, sender: ObservedNode, event: TraceEvent): void {

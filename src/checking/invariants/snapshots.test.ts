@@ -14,7 +14,7 @@ import {
   replaceLogWithSnapshot,
   syncToDisk,
   CheckedCluster,
-} from '../watch.testkit.ts';
+} from '../checkedCluster.testkit.ts';
 
 /** Three nodes that have set x and committed it: entries 1 and 2 of term 1. */
 function started(): CheckedCluster {

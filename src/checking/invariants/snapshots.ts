@@ -5,10 +5,10 @@
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
 import { decodeSnapshotState } from '../../raft/snapshotState.ts';
 import type { DictValue, LogIndex, NodeId } from '../../raft/types.ts';
-import type { RecordedSnapshot } from '../ghost.ts';
+import type { RecordedSnapshot } from '../ghostState.ts';
 import { entryAt, type ObservedEntry, type ObservedLog, type ObservedMemory, type ObservedSnapshot } from '../logView.ts';
-import { ReferenceState } from '../replica.ts';
-import type { CheckContext } from '../shadow.ts';
+import { ReferenceState } from '../referenceState.ts';
+import type { CheckContext } from '../checkContext.ts';
 
 /** Checks a node's snapshot after the start of its log has moved: its last term, its data, and the entry that follows it. */
 export function checkSnapshot(context: CheckContext, id: NodeId, log: ObservedLog, snapshot: ObservedSnapshot | null): void {

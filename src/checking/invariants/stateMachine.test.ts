@@ -14,7 +14,7 @@ import {
   violatedProperties,
   replaceLogWithSnapshot,
   CheckedCluster,
-} from '../watch.testkit.ts';
+} from '../checkedCluster.testkit.ts';
 
 const applied = (from: number, to: number): { readonly notes: readonly Note[] } => ({
   notes: [{ what: 'applied', rule: 'appliesInOrder', values: { from, to } }],

@@ -6,8 +6,8 @@
 import type { DictValue, LogIndex } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { entryAt, lastIndexOf, sameEntry, type ObservedEntry, type ObservedMemory } from '../logView.ts';
-import { type EntryEffect, matchesSummary } from '../replica.ts';
-import type { CheckContext, PreviousNodeState } from '../shadow.ts';
+import { type EntryEffect, matchesSummary } from '../referenceState.ts';
+import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
 import { checkLaterLeaders } from './completeness.ts';
 import { compactedEntries } from './snapshots.ts';
 

@@ -3,7 +3,7 @@ import type { ClientReply } from '../../raft/contract.ts';
 import type { ReadMode } from '../../raft/types.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
-import { appendToLog, commitUpTo, makeEntry, logWithTerms, CheckedCluster } from '../watch.testkit.ts';
+import { appendToLog, commitUpTo, makeEntry, logWithTerms, CheckedCluster } from '../checkedCluster.testkit.ts';
 
 /** S1 has committed x = 7; S2 has it and doesn't know. */
 function started(): CheckedCluster {

@@ -9,8 +9,8 @@ import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { ClusterSetup } from '../../trace/run.ts';
 import type { OperationWithOrigin, ViolationDetail } from '../../trace/verdict.ts';
-import { CopyOnWriteMap, CopyOnWriteIntMap } from '../cow.ts';
-import { matchesSummary, summarizeValue, ReferenceState } from '../replica.ts';
+import { CopyOnWriteMap, CopyOnWriteIntMap } from '../copyOnWrite.ts';
+import { matchesSummary, summarizeValue, ReferenceState } from '../referenceState.ts';
 import {
   type CallRecord,
   createLinearizabilityChecker,

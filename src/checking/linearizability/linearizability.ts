@@ -2,7 +2,7 @@
 // between its invocation and its return. The check is incremental and treats each key separately. It follows Wing & Gong's
 // algorithm with Lowe's improvements ("Testing for linearizability", 2017).
 
-import { CopyOnWriteMap } from '../cow.ts';
+import { CopyOnWriteMap } from '../copyOnWrite.ts';
 import { KeyHistory, type ExceededLimit } from './keyHistory.ts';
 import { type CallAnswer, defaultHistoryLimits, type HistoryLimits, type ObjectModel } from './objectModel.ts';
 

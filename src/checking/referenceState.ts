@@ -5,7 +5,7 @@
  */
 import type { ClientId, Configuration, DictCommand, DictValue, LogIndex } from '../raft/types.ts';
 import type { ValueSummary } from '../trace/verdict.ts';
-import { CopyOnWriteMap } from './cow.ts';
+import { CopyOnWriteMap } from './copyOnWrite.ts';
 import type { ObservedCommand, ObservedConfig, ObservedEntry } from './logView.ts';
 
 /** The result of applying a log entry, as it is returned to the client. */

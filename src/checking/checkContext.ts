@@ -4,7 +4,7 @@
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import type { ViolationDetail } from '../trace/verdict.ts';
-import type { GhostState } from './ghost.ts';
+import type { GhostState } from './ghostState.ts';
 import type { InvariantName } from './invariants.ts';
 import {
   lastEntryOf,

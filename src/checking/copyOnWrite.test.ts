@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CopyOnWriteArray, CopyOnWriteMap, CopyOnWriteIntMap } from './cow.ts';
+import { CopyOnWriteArray, CopyOnWriteMap, CopyOnWriteIntMap } from './copyOnWrite.ts';
 
 describe('CowArray', () => {
   it('keeps what is put in, across chunks and with holes', () => {

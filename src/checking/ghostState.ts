@@ -3,9 +3,9 @@
  * term, each node's votes, every entry that was ever in a log, and the committed entries.
  */
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
-import { CopyOnWriteArray, CopyOnWriteMap, CopyOnWriteIntMap } from './cow.ts';
+import { CopyOnWriteArray, CopyOnWriteMap, CopyOnWriteIntMap } from './copyOnWrite.ts';
 import { type ObservedConfig, type ObservedEntry, type ObservedLog, termAt } from './logView.ts';
-import { type EntryEffect, ReferenceState } from './replica.ts';
+import { type EntryEffect, ReferenceState } from './referenceState.ts';
 
 /** Identifies an earlier state of a log by its last index and term. By the Log Matching property, these determine all its entries. */
 export interface PastLog {
