@@ -1,5 +1,5 @@
 /** Lets a test drive the watchdog timers with which the page and the engine measure how long a worker has been silent. */
-import { WATCHDOG_BEAT_MS } from '../../src/hosts/worker/pulse.ts';
+import { WATCHDOG_BEAT_MS } from '../../src/hosts/worker/watchdogTimer.ts';
 import type { Page, Worker } from './test.ts';
 
 interface Beating {

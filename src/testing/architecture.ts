@@ -106,7 +106,7 @@ const workerOnlyExceptions: readonly { path: string; why: string }[] = [
   { path: 'src/raft/ruleBook.ts', why: 'sentences of the paper, which the page quotes' },
   { path: 'src/raft/quorum.ts', why: 'lists the voters of a configuration' },
   { path: 'src/raft/upToDate.ts', why: 'compares two logs, as the mark of an endless election does' },
-  { path: 'src/hosts/worker/pulse.ts', why: 'tells a beat in time from one that came late, on every thread that waits' },
+  { path: 'src/hosts/worker/watchdogTimer.ts', why: 'tells a beat in time from one that came late, on every thread that waits' },
 ];
 
 const uiPackages = ['react', 'react-dom', 'framer-motion', 'radix-ui', 'lucide-react', 'cmdk', '@tanstack/react-virtual'];

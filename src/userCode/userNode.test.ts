@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dryRunEvent } from '../hosts/inline/foretell.ts';
+import { dryRunEvent } from '../hosts/inline/dryRunEvent.ts';
 import { cloneNode } from '../raft/clone.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';

@@ -8,7 +8,7 @@ import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { ProcessLost } from '../host.ts';
 import { createNodeProcess } from './nodeProcess.ts';
 import type { PortHandover, NodeWorkerRequest } from './protocol.ts';
-import { WATCHDOG_BEAT_MS } from './pulse.ts';
+import { WATCHDOG_BEAT_MS } from './watchdogTimer.ts';
 import { WorkerHost } from './workerHost.ts';
 
 /** The real node process over the real port, which may be struck dumb. */

@@ -21,7 +21,7 @@ import {
   type NodeStepResult,
   type NodeWorkerRequest,
 } from './protocol.ts';
-import { WATCHDOG_BEAT_MS, WatchdogTimer } from './pulse.ts';
+import { WATCHDOG_BEAT_MS, WatchdogTimer } from './watchdogTimer.ts';
 
 /** The timeout for a response, 4 seconds. A step takes well under a millisecond, and a large snapshot tens of milliseconds. */
 const RESPONSE_TIMEOUT_BEATS = 8;

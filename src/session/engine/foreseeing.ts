@@ -7,7 +7,7 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
-import { dryRunEvent, type EventDryRun } from '../../hosts/inline/foretell.ts';
+import { dryRunEvent, type EventDryRun } from '../../hosts/inline/dryRunEvent.ts';
 import { InlineHost, restoreInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { createNodeProgram } from '../../hosts/nodeProgram.ts';
 import type { NodeInput } from '../../raft/contract.ts';

@@ -5,7 +5,7 @@
 // expression is in use, the worker reports progress after every block of lines, and a watchdog terminates it after 2 s without a
 // report. A second worker then repeats the unfinished block line by line, to find the line to name in the error.
 
-import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/pulse.ts';
+import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
 import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import type { ExpressionMatch } from '../../importers/formats/expression.ts';

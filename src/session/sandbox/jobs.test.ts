@@ -3,7 +3,7 @@
  * this thread.
  */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { WATCHDOG_BEAT_MS } from '../../hosts/worker/pulse.ts';
+import { WATCHDOG_BEAT_MS } from '../../hosts/worker/watchdogTimer.ts';
 import { SandboxJobQueue } from './jobs.ts';
 import { type JobRequest, type SandboxJob, createJobHandler } from './jobTable.ts';
 import { startSandboxThread } from './sandboxThread.ts';

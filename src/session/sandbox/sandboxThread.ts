@@ -6,7 +6,7 @@
  * probe: a second worker with a fixed amount of work. Only if the probe finishes while the first worker is still silent does that
  * worker count as stuck. It is then terminated by removing its frame.
  */
-import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/pulse.ts';
+import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
 
 /** Why a sandbox worker was terminated. `stuck` means that it owed a reply and was silent for too long. */
 export type SandboxFailure = { readonly is: 'stuck' } | { readonly is: 'failed'; readonly error: string };

@@ -227,7 +227,7 @@ function createFieldPicker(send: (request: EngineRequest) => Promise<DecodedEngi
 /**
  * Creates the watchdog that reports a silent engine. Long work doesn't count as silence: the engine answers pings whenever it
  * yields, and any message resets the count. A late beat resets it too, because then the page itself was starved (see
- * hosts/worker/pulse.ts).
+ * hosts/worker/watchdogTimer.ts).
  */
 function createWatchdog(line: EngineChannel, events: EngineListener) {
   let silentBeats = 0;

@@ -1,7 +1,7 @@
 // Starts and ends the second cluster of a side-by-side comparison, and decides which of the two clusters has the next event. This
 // file also tracks reruns of a run with a changed setup.
 
-import { WATCHDOG_BEAT_MS } from '../../../hosts/worker/pulse.ts';
+import { WATCHDOG_BEAT_MS } from '../../../hosts/worker/watchdogTimer.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
 import { applySetupChange, type PlayedRun, type SetupChange } from '../../contract/comparing.ts';
 import type { EngineChannel, UpdateRequest } from '../../contract/engineProtocol.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { WATCHDOG_BEAT_MS, WatchdogTimer } from './pulse.ts';
+import { WATCHDOG_BEAT_MS, WatchdogTimer } from './watchdogTimer.ts';
 
 it('counts beats that come in time, and none after a time in which this thread stood still itself', () => {
   const pulse = new WatchdogTimer();
