@@ -18,7 +18,7 @@ import { createUserCodeHandler } from './session/engine/handlerRun.ts';
 import { createRequestHandler } from './session/engine/handle.ts';
 import { type JobRequest, jobTable, createJobHandler } from './session/sandbox/jobTable.ts';
 import { runProbeWorkload, createSlowWorkerCheck } from './hosts/worker/probe.ts';
-import { englishReasonFormatter } from './i18n/en/steps.ts';
+import { englishReasonFormatter } from './i18n/en/scenarioReasons.ts';
 
 const ALIVE_INTERVAL_MS = 200;
 /** Number of 500 ms timer beats after which a node's step counts as stuck, which amounts to 1 to 1.5 seconds. */

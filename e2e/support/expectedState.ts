@@ -6,7 +6,7 @@ import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';
 import { leadershipInputOf } from '../../src/session/engine/figureCounter.ts';
 import { computeLeadership } from '../../src/session/facts/whoLeads.ts';
 import type { ObservedNode } from '../../src/trace/event.ts';
-import { englishReasonFormatter } from '../../src/i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../src/i18n/en/scenarioReasons.ts';
 
 export interface ExpectedNodeState {
   readonly id: string;

@@ -20,7 +20,7 @@ import { estimateStoryMinutes } from '../session/facts/story/storyFacts.ts';
 import type { RecordedCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RunSetup } from '../trace/run.ts';
-import { englishReasonFormatter } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
 const whole: ThumbnailArea = { top: 0, height: thumbnailSize.height };
 const upper: ThumbnailArea = { top: 0, height: thumbnailSize.height / 2 };

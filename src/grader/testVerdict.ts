@@ -1,4 +1,4 @@
-/** Defines the grader's requests and results as plain data. `i18n/en/ownTests.ts` turns them into sentences. */
+/** Defines the grader's requests and results as plain data. `i18n/en/graderWords.ts` turns them into sentences. */
 import type { FailureKind, FuzzRunCounts, SavedCounterexample } from '../fuzzer/fuzzTypes.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { Diagnostic } from '../trace/code.ts';

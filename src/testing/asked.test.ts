@@ -16,7 +16,7 @@ import { findCommitBlocker } from '../session/facts/entryCopies.ts';
 import { summarizeDictTable, buildDictTable, findDoomedEntryBlocks } from '../session/facts/logFacts.ts';
 import { latestViolation } from '../session/facts/brokenInvariants.ts';
 import { appWords } from '../i18n/en/appWords.ts';
-import { dictWords } from '../i18n/en/sideWords.ts';
+import { dictWords } from '../i18n/en/sidePanelWords.ts';
 import { buildHeadline } from '../i18n/en/headline.ts';
 import { logMatrixWords } from '../i18n/en/logWords.ts';
 import { stageNodeWords } from '../i18n/en/stageWords.ts';

@@ -12,7 +12,7 @@ import { runScenario } from '../scenarios/runner.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { ObservedNode } from '../trace/event.ts';
-import { englishReasonFormatter } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleOf } from './sweep.ts';
 
 /** A run in which nobody leads for so many of the longest election timeouts, though a majority could, isn't live. */

@@ -15,7 +15,7 @@ import { FakeBrowser, FakeEngineWorker } from '../session/page/bench.testkit.ts'
 import type { SandboxThreadFactory } from '../session/sandbox/sandboxThread.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import { createDriver } from '../ui/app/driving/driver.ts';
-import { englishReasonFormatter } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
 const englishLine = (): FakeEngineWorker => Object.assign(new FakeEngineWorker(), { wording: englishReasonFormatter });
 

@@ -13,7 +13,7 @@ import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { decidingRuleOf } from '../trace/reasonRanks.ts';
 import { englishWords } from '../i18n/en/en.ts';
-import { englishReasonFormatter } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { plainText } from '../i18n/text.ts';
 
 const told = [

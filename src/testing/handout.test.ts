@@ -4,7 +4,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { englishReasonFormatter } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { printedLogsAt } from '../session/facts/handout.ts';
 

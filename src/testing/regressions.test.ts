@@ -8,7 +8,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
-import { englishReasonFormatter } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
 test.each([
   [23, 'late acknowledgements had everything sent again and again'],

@@ -16,7 +16,7 @@ import { defaultClient } from '../trace/client.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
-import { englishReasonFormatter } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { createRandomRun } from './randomRun.ts';
 import { replayRun } from './replayRun.ts';
 import { sweep } from './sweep.ts';

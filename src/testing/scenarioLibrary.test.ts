@@ -5,7 +5,7 @@ import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
-import { englishReasonFormatter } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleOf } from './sweep.ts';
 
 function play(text: string): ScenarioOutcome {

@@ -3,7 +3,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { StepDocument } from '../trace/scenario.ts';
-import { englishReasonFormatter } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
 interface Head {
   readonly nodes?: readonly unknown[];

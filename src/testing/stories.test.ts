@@ -14,7 +14,7 @@ import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEndTracker } from '../session/engine/scenarioRun.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { Chapter, StoryPointer } from '../trace/scenario.ts';
-import { englishReasonFormatter } from '../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleOf } from './sweep.ts';
 
 type Nodes = ReturnType<typeof nodeStatesOf>;

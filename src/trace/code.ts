@@ -1,6 +1,6 @@
 /**
  * The types that report on user code: its errors and warnings, and the line-by-line trace of one step. The messages for
- * diagnostics are in `i18n/en/slips.ts`.
+ * diagnostics are in `i18n/en/diagnostics.ts`.
  */
 import type { Message, MessageType } from '../raft/messages.ts';
 import type { NodeId, Term } from '../raft/types.ts';

@@ -14,7 +14,7 @@ import {
 import type { SettingValues } from '../../experiments/experimentSettings.ts';
 import { advisedSystemConfig } from '../../experiments/systemConfig.ts';
 import { MODELLED_SYSTEMS } from '../../experiments/systems.ts';
-import { experimentWords as words } from '../../i18n/en/askWords.ts';
+import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
 import { plainText } from '../../i18n/text.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';

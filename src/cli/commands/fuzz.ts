@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fuzzSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { englishWords } from '../../i18n/en/en.ts';
-import { describeFailure } from '../../i18n/en/huntWords.ts';
+import { describeFailure } from '../../i18n/en/fuzzWords.ts';
 import { plainText } from '../../i18n/text.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';

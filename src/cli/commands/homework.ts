@@ -1,7 +1,7 @@
 /** `raft-playground homework`: grades students' answers. docs/teaching.md */
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { describeLinkError } from '../../i18n/en/shareWords.ts';
-import { writeRaftWords } from '../../i18n/en/writeWords.ts';
+import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
 import { gradeBatch, formatCsv } from '../../session/homework/batch.ts';
 import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
 import { randomSeed, type GradingOptions } from '../../session/homework/codeGrading.ts';

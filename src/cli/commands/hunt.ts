@@ -12,8 +12,8 @@ import {
   isConclusive,
 } from '../../fuzzer/fuzzTypes.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { fuzzWords } from '../../i18n/en/huntWords.ts';
-import { formatDiagnostic } from '../../i18n/en/slips.ts';
+import { fuzzWords } from '../../i18n/en/fuzzWords.ts';
+import { formatDiagnostic } from '../../i18n/en/diagnostics.ts';
 import { plainText } from '../../i18n/text.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import type { Resumable } from '../../base/resumable.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { formatProgress } from '../../i18n/en/appWords.ts';
-import { englishReasonFormatter } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';

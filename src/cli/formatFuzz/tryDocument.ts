@@ -5,7 +5,7 @@ import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import { type ScenarioOutcome, runScenarioResumable } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import { englishReasonFormatter } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { scenarioProblems } from '../reports/scenarioReport.ts';
 
 /** A run that goes on for longer is called off. */

@@ -9,7 +9,7 @@ import { exportScenario, formatScenario } from '../../scenarios/export/export.ts
 import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
-import { describeFailure } from '../../i18n/en/huntWords.ts';
+import { describeFailure } from '../../i18n/en/fuzzWords.ts';
 import { plainText } from '../../i18n/text.ts';
 
 export interface ReducedFuzzRun {

@@ -12,8 +12,8 @@ import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { Run } from '../../trace/run.ts';
 import type { DetectedFailure } from '../../fuzzer/checkedRun.ts';
-import { describeFailure } from '../../i18n/en/huntWords.ts';
-import { englishReasonFormatter } from '../../i18n/en/steps.ts';
+import { describeFailure } from '../../i18n/en/fuzzWords.ts';
+import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { plainText } from '../../i18n/text.ts';
 import { runManualFaults, runSlowNodeFaults, type FuzzRunOptions, type FuzzRunResult, runBroadFaults } from '../../fuzzer/fuzzRun.ts';
 

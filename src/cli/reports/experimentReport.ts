@@ -6,7 +6,7 @@ import type { ExperimentResult } from '../../experiments/experimentResult.ts';
 import type { ExperimentPlan } from '../../experiments/trials.ts';
 import { builtInExperiment, experimentDocuments } from '../../experiments/builtInExperiments.ts';
 import { advisedSystemConfig } from '../../experiments/systemConfig.ts';
-import { experimentWords as words } from '../../i18n/en/askWords.ts';
+import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
 import type { Style } from '../io/style.ts';
 
 /** The bundled experiments, with the defaults of their fields. */

@@ -7,7 +7,7 @@ import { exportScenario, formatScenario } from '../../scenarios/export/export.ts
 import { type ExportedRun, captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import { writeRunLink } from '../../session/links/link.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
-import { graderWords } from '../../i18n/en/ownTests.ts';
+import { graderWords } from '../../i18n/en/graderWords.ts';
 import { plainText } from '../../i18n/text.ts';
 import { COMMAND, shellQuoted } from '../io/invocation.ts';
 import { createStyle } from '../io/style.ts';

@@ -1,5 +1,5 @@
 /** What the commands that run a user's code have in common. The command line has no sandbox, so code inside a document runs only on request. */
-import { writeRaftWords } from '../../i18n/en/writeWords.ts';
+import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
 import { parseSeed } from '../../session/homework/codeGrade.ts';
 import { displayName } from '../io/files.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';

@@ -1,7 +1,7 @@
 /** `homework --run-code`: grades answers that are code, one after the other, and prints each row when it has it. */
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
-import { writeRaftWords } from '../../i18n/en/writeWords.ts';
+import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
 import { formatCsv } from '../../session/homework/batch.ts';
 import { type CodeAnswerBatch, type CodeAnswerRow, codeBatchTotals } from '../../session/homework/codeBatch.ts';
 import { type GradingConditions, INCONCLUSIVE_GRADES } from '../../session/homework/codeGrade.ts';

@@ -6,7 +6,7 @@ import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import type { Diagnostic } from '../../trace/code.ts';
-import { formatDiagnostic } from '../../i18n/en/slips.ts';
+import { formatDiagnostic } from '../../i18n/en/diagnostics.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
 import {
   isPassed,

@@ -2,7 +2,7 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { formatDiagnostic } from '../../i18n/en/slips.ts';
+import { formatDiagnostic } from '../../i18n/en/diagnostics.ts';
 import { ExecRunner } from '../../userCode/execNode.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { userPath } from '../io/invocation.ts';

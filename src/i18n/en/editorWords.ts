@@ -10,7 +10,7 @@ import type { CodeTracePoint, Diagnostic, CodeTrace } from '../../trace/code.ts'
 import type { VirtualMs } from '../../trace/names.ts';
 import { plainText } from '../text.ts';
 import { pluralize, capitalize, spellNumber, joinWithAnd, nodes } from './nouns.ts';
-import { formatDiagnostic } from './slips.ts';
+import { formatDiagnostic } from './diagnostics.ts';
 
 const HALF_A_DAY_MS = 12 * 3600_000;
 

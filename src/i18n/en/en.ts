@@ -1,5 +1,5 @@
 /** Merges the four general parts of the English catalogue into one object, for code that needs them without loading them asynchronously. */
-import { onDemandWords } from './asked.ts';
+import { onDemandWords } from './onDemand.ts';
 import { firstWords } from './first.ts';
 import { libraryWords } from './libraryWords.ts';
 import { laterWords } from './later.ts';

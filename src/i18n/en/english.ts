@@ -10,22 +10,22 @@ export const english = {
   /** Notifications about actions that succeeded or failed. */
   notices: async () => (await import('./noticeWords.ts')).noticeWords,
   /** Messages of dialogs and panels that are loaded only when the user opens one. */
-  asked: async () => (await import('./asked.ts')).onDemandWords,
+  asked: async () => (await import('./onDemand.ts')).onDemandWords,
   library: async () => (await import('./libraryWords.ts')).libraryWords,
   /** Controls for lessons, presentations and homework. A lesson's own text is in its file. */
   teaching: async () => (await import('./teachingWords.ts')).teachingWords,
   /** Translates the texts of lessons, stories, rules, invariants and bugs. They are written in English, so this returns them unchanged. */
   documents: () => Promise.resolve<TranslationLookup>((text) => text),
   /** The views of logs imported from other systems. */
-  foreign: async () => (await import('./foreignWords.ts')).importedWords,
+  foreign: async () => (await import('./importedWords.ts')).importedWords,
   /** The code editor. */
   editor: async () => (await import('./editorWords.ts')).editorWords,
   /** Titles and results of the tests that grade user code. */
-  ownTests: async () => (await import('./ownTests.ts')).graderWords,
+  ownTests: async () => (await import('./graderWords.ts')).graderWords,
   /** The experiments page. */
-  numbers: async () => (await import('./numbersWords.ts')).experimentPageWords,
+  numbers: async () => (await import('./experimentPage.ts')).experimentPageWords,
   /** The fuzzer's panel and its counterexamples. */
-  hunt: async () => (await import('./huntWords.ts')).fuzzWords,
+  hunt: async () => (await import('./fuzzWords.ts')).fuzzWords,
   /** The course "Write Raft". */
-  write: async () => (await import('./writeWords.ts')).writeRaftWords,
+  write: async () => (await import('./writeRaftWords.ts')).writeRaftWords,
 };

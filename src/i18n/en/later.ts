@@ -3,8 +3,8 @@
  * loaded panels.
  */
 import { logMatrixWords } from './logWords.ts';
-import { dictWords, handoutWords, guidedLayoutWords, suggestionWords } from './sideWords.ts';
-import { describeEventBriefly, listSideEffects, describeEvent, describeRuleDecision } from './happened/happened.ts';
+import { dictWords, handoutWords, guidedLayoutWords, suggestionWords } from './sidePanelWords.ts';
+import { describeEventBriefly, listSideEffects, describeEvent, describeRuleDecision } from './happened/describeEvent.ts';
 import { inspectorWords, whatIfWords } from './inspectorWords.ts';
 import { timelineWords } from './timelineWords.ts';
 import { explainViolation } from './violations.ts';

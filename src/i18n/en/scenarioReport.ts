@@ -4,8 +4,8 @@ import type { NodeException, StepReport, UncheckedPath } from '../../scenarios/r
 import type { ScenarioState } from '../../trace/scenario.ts';
 import { plainText } from '../text.ts';
 import { describeStepFailure } from './refusals.ts';
-import { formatDiagnostic } from './slips.ts';
-import { englishReasonFormatter } from './steps.ts';
+import { formatDiagnostic } from './diagnostics.ts';
+import { englishReasonFormatter } from './scenarioReasons.ts';
 
 /**
  * The maximum length of a report line, in characters. It is enough for a whole violation, unless that contains very long keys or

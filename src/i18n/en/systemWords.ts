@@ -14,7 +14,7 @@ import {
   type MinAdvisedTimeout,
 } from '../../experiments/systems.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { formatMeasuredTime } from './dotReasons.ts';
+import { formatMeasuredTime } from './trialReasons.ts';
 
 const ms = (count: number): string => `${formatWithCommas(count)} ms`;
 

@@ -21,7 +21,7 @@ import { type ClientSettings, defaultClient } from '../../trace/client.ts';
 import type { DiskSettings, NetworkSettings } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, defaultRaftOptions } from '../../trace/run.ts';
 import type { RaftOptions } from '../../raft/types.ts';
-import { englishReasonFormatter } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { replayRun } from '../replayRun.ts';
 import { sampleOf } from '../sweep.ts';
 

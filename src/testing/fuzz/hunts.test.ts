@@ -23,7 +23,7 @@ import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { readRunLink } from '../../session/links/link.ts';
 import { createBlameContext } from '../../session/sandbox/huntJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { englishReasonFormatter } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { applyReplacements, correctRafts } from '../userRafts/rightRafts.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 

@@ -10,7 +10,7 @@ import { formatScenario } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
-import { englishReasonFormatter } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { createRandomRun } from '../randomRun.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { checkTrace } from '../traceCheck/checkTrace.ts';

@@ -11,7 +11,7 @@ import { buildCausalSchedule, type WorldFactory } from '../../scenarios/schedule
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
-import { englishReasonFormatter } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { sampleOf } from '../sweep.ts';
 
 const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });

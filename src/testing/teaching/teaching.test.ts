@@ -10,7 +10,7 @@ import { runScenario } from '../../scenarios/runner.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { Json, ScenarioNodeState, ScenarioState } from '../../trace/scenario.ts';
-import { englishReasonFormatter } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 
 interface Question {
   readonly cluster: object;

@@ -14,7 +14,7 @@ import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { PreparedNode } from '../../trace/run.ts';
-import { englishReasonFormatter } from '../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 
 /** Runs a scenario document and returns its trace, written through a temporary file. */
 export function scenarioTrace(document: string, isFull = true): string {

@@ -17,7 +17,7 @@ import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
 import { gradeAnswer, type GradingOptions, GRADING_TIMEOUT_MS } from '../../session/homework/codeGrading.ts';
 import { summarizeTestVerdicts, writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
-import { writeRaftWords } from '../../i18n/en/writeWords.ts';
+import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { heldOutRaftsByStyle, correctRafts, raftsByStyle } from './rightRafts.ts';
 

@@ -15,8 +15,8 @@ import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../grader/te
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
-import { graderWords } from '../../i18n/en/ownTests.ts';
-import { specTestWords } from '../../i18n/en/ownTestTitles.ts';
+import { graderWords } from '../../i18n/en/graderWords.ts';
+import { specTestWords } from '../../i18n/en/graderTestTitles.ts';
 import { plainText } from '../../i18n/text.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { heldOutCorrectRafts, heldOutBuggyRafts } from './laterRafts.ts';

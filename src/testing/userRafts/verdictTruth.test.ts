@@ -15,7 +15,7 @@ import { type CodeGradeResult, tallyVerdicts, type TestVerdict } from '../../gra
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
 import { summarizeTestVerdicts } from '../../session/homework/codeHomework.ts';
-import { graderWords } from '../../i18n/en/ownTests.ts';
+import { graderWords } from '../../i18n/en/graderWords.ts';
 import { sampleOf, sweep } from '../sweep.ts';
 import { legalRaftVariants } from './legalVariants.ts';
 import { insertBefore, applyReplacements, heldOutRaftsByStyle, raftsByStyle, type SourceReplacement } from './rightRafts.ts';

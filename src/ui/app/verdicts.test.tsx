@@ -24,7 +24,7 @@ import * as jobs from '../../session/sandbox/jobs.ts';
 import { jobTable, type SandboxJob } from '../../session/sandbox/jobTable.ts';
 import type { SandboxThreadFactory } from '../../session/sandbox/sandboxThread.ts';
 import { englishWords } from '../../i18n/en/en.ts';
-import { writeRaftWords } from '../../i18n/en/writeWords.ts';
+import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
 import * as buttons from '../components/Button.tsx';
 import { CodeSubmissionsTable } from '../features/homework/CodeHomework.tsx';
 import { getBackgroundFuzzer, backgroundFuzzStore } from '../features/fuzzer/backgroundHunt.ts';

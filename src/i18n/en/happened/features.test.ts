@@ -3,7 +3,7 @@ import { note, type Note, type NoteKind, type PreVoteValues } from '../../../raf
 import type { Configuration } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { plainText } from '../../text.ts';
-import { describeNote } from './happened.ts';
+import { describeNote } from './describeEvent.ts';
 import { traceEvent } from '../../../trace/event.testkit.ts';
 import { findUnlinkedMentions, type BasicNoteKind, type NoteTestCase } from './notes.testkit.ts';
 

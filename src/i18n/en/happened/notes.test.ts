@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { note, type Note, type VoteValues } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { plainText } from '../../text.ts';
-import { describeNote } from './happened.ts';
+import { describeNote } from './describeEvent.ts';
 import {
   appendEntries,
   appendEntriesReply,

@@ -8,7 +8,7 @@ import { makeEntries } from '../../../session/facts/frame.testkit.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { testEnvelope, installSnapshot, preVoteReply, requestVote, timeoutNow, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { renderPlainExplanation } from './said.testkit.ts';
+import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 
 const nodeIn = (frame: Frame, id: string): NodeFrame => {
   const node = frame.nodes.find((each) => each.id === id);

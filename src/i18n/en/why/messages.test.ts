@@ -5,7 +5,7 @@ import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/w
 import { exampleFrame, playExampleCluster, type ManualTestCluster } from '../../../session/facts/why/stage.testkit.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { appendEntries, testEnvelope, noOpEntries, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
-import { renderPlainExplanation } from './said.testkit.ts';
+import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 
 /** The answer, with what the page's engine foresees. */
 function why({ page }: ManualTestCluster, envelope: Envelope) {

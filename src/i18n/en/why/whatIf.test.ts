@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { playExampleCluster, ManualTestCluster } from '../../../session/facts/why/stage.testkit.ts';
-import { renderPlainExplanation } from './said.testkit.ts';
+import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 
 describe('what if it crashed now', () => {
   let stage: ManualTestCluster;

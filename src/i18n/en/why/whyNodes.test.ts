@@ -14,7 +14,7 @@ import {
   traceEvent,
 } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { renderPlainExplanation } from './said.testkit.ts';
+import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 
 const ask = (frame: Frame, id: string, events: readonly TraceEvent[] = []) => {
   const node = frame.nodes.find((each) => each.id === id);

@@ -6,7 +6,7 @@ import { entryAt } from '../../../session/facts/clusterFacts.ts';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { appendEntries, appendEntriesReply, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { renderPlainExplanation } from './said.testkit.ts';
+import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 
 const at = (frame: Frame, id: string) => {
   const node = frame.nodes.find((each) => each.id === id);

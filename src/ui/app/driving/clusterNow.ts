@@ -4,7 +4,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow, DriverNodeState } from '../../../session/driving/drivingContract.ts';
 import { leadershipInFrame, displayedTerm } from '../../../session/facts/clusterFacts.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { englishReasonFormatter } from '../../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 
 export function currentFrame(page: Page): Frame {
   return page.first.store.getState().frame;

@@ -16,7 +16,7 @@ import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/names.ts';
 import type { Json, ScenarioState, StepDocument } from '../../../trace/scenario.ts';
 import { describeStepFailure } from '../../../i18n/en/refusals.ts';
-import { englishReasonFormatter } from '../../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { currentFrame } from './clusterNow.ts';
 import { withCodeConsent, runOrThrowNotice, withoutRendering } from './pageCalls.ts';

@@ -17,7 +17,7 @@ import {
   LINEARIZABILITY_UNDECIDED,
   formatViolationLine,
 } from '../../../i18n/en/scenarioReport.ts';
-import { englishReasonFormatter } from '../../../i18n/en/steps.ts';
+import { englishReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 import { currentFrame } from './clusterNow.ts';
 import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
 import type { PlayedSteps } from './stepPlayer.ts';

@@ -14,7 +14,7 @@ import {
   timeoutNow,
 } from '../../../trace/event.testkit.ts';
 import { playExampleCluster, ManualTestCluster } from '../../../session/facts/why/stage.testkit.ts';
-import { renderPlainExplanation } from './said.testkit.ts';
+import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 
 let stage: ManualTestCluster;
 beforeAll(async () => {

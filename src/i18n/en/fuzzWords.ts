@@ -19,9 +19,9 @@ import {
 import { mainNoteOf } from '../../trace/reasonRanks.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { plainText, say, type TextArgument, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
-import { describeEventBriefly, describeNote } from './happened/happened.ts';
+import { describeEventBriefly, describeNote } from './happened/describeEvent.ts';
 import { pluralize, countWithNoun, entry, node, nodes, term } from './nouns.ts';
-import { formatDiagnostic } from './slips.ts';
+import { formatDiagnostic } from './diagnostics.ts';
 import { describeViolation } from './violations.ts';
 
 const parts: Readonly<Record<NodeStatePart, string>> = {

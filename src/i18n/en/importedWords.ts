@@ -15,7 +15,7 @@ import type {
 } from '../../importers/importedTrace.ts';
 import type { KnownNodeState } from '../../importers/knownState.ts';
 import type { Role } from '../../raft/types.ts';
-import { logReplayWords } from './foreignPlayed.ts';
+import { logReplayWords } from './logReplayWords.ts';
 import { importerWords, importDialogWords } from './importerWords.ts';
 import { lostLeaderWords } from './lostLeader.ts';
 import { countWithNoun } from './nouns.ts';

@@ -16,7 +16,7 @@ import {
 } from '../../../trace/event.testkit.ts';
 import { plainText } from '../../text.ts';
 import { sectionLabel, sectionLabels } from '../nouns.ts';
-import { describeEventBriefly, listSideEffects, describeEvent } from './happened.ts';
+import { describeEventBriefly, listSideEffects, describeEvent } from './describeEvent.ts';
 
 const told = (event: TraceEvent): string => plainText(describeEvent(event));
 const inBrief = (event: TraceEvent): string => plainText(describeEventBriefly(event));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ClientOperation } from '../../trace/client.ts';
-import { autoClientWords } from './clientDialogWords.ts';
+import { autoClientWords } from './autoClientWords.ts';
 import type { RequestFailureReason } from '../../raft/notes.ts';
 
 const asks = { op: 'propose', command: { append: ['list', 'c1.3'], client: 'c1', seq: 3 } } as const;

@@ -17,13 +17,13 @@ import type { CodeTestResult } from '../../session/homework/codeHomework.ts';
 import { say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
 import { isCountedRow } from '../../session/homework/duplicates.ts';
 import { coursePartTasks, stepTasks } from './courseTasks.ts';
-import { describeFailure } from './huntWords.ts';
+import { describeFailure } from './fuzzWords.ts';
 import { describeLinkError } from './shareWords.ts';
 import { duplicateNote, NOT_COUNTED_LABEL } from './homeworkWords.ts';
 import { pluralize, capitalize, truncateText, countWithNoun, spellNumber, node, requestNouns } from './nouns.ts';
-import { graderWords } from './ownTests.ts';
+import { graderWords } from './graderWords.ts';
 import { ruleExerciseTexts } from './ruleTasks.ts';
-import { formatDiagnostic } from './slips.ts';
+import { formatDiagnostic } from './diagnostics.ts';
 
 const request = (op: RequestOp): string => requestNouns[op];
 

@@ -3,7 +3,7 @@ import { defaultClient } from '../../../trace/client.ts';
 import type { CommandType, RunCommand } from '../../../trace/command.ts';
 import { describeRunCommand, formatCommand, formatLinks } from '../commandWords.ts';
 import { plainText } from '../../text.ts';
-import { describeCommandEvent } from './acts.ts';
+import { describeCommandEvent } from './commandEvents.ts';
 import { findUnlinkedMentions } from './notes.testkit.ts';
 import { appendEntries, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
 

@@ -9,7 +9,7 @@ import { sweep } from '../../testing/sweep.ts';
 import { defaultDisk, defaultNetwork, defaultRaftOptions, freshCluster } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
 import { buildHeadline } from './headline.ts';
-import { dictWords, suggestionWords } from './sideWords.ts';
+import { dictWords, suggestionWords } from './sidePanelWords.ts';
 
 it('says over the dicts who is behind, or that something is wrong', () => {
   const said = (fact: Parameters<typeof dictWords.summary>[0]) => plainText(dictWords.summary(fact));

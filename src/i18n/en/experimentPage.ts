@@ -10,7 +10,7 @@ import type { LeaderReport } from '../../importers/why/leaderReport.ts';
 import type { LogExperimentWords } from '../../session/experiments/askOfLogs.ts';
 import type { FieldValueOrigin } from '../../session/experiments/asking.ts';
 import type { TrialId } from '../../session/experiments/dotCalls.ts';
-import { type AdviceText, experimentWords } from './askWords.ts';
+import { type AdviceText, experimentWords } from './experimentWords.ts';
 import { capitalize, countWithNoun } from './nouns.ts';
 import { systemConfigWarnings } from './systemWords.ts';
 

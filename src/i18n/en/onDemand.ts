@@ -2,7 +2,7 @@
  * Collects the messages that are loaded only when the user opens a dialog or panel that needs them: help, glossary, Figure 2, the
  * forms for new runs and comparisons, automatic clients, consoles, the event list, and sharing.
  */
-import { autoClientWords } from './clientDialogWords.ts';
+import { autoClientWords } from './autoClientWords.ts';
 import { compareWords } from './compareWords.ts';
 import { consoleWords, eventListWords } from './consoleWords.ts';
 import { figure2Words, glossaryWords } from './glossary.ts';

@@ -27,7 +27,7 @@ import { assertDefined } from '../../base/assert.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { RichText } from '../text.ts';
-import { explainTrial, formatMeasuredTime } from './dotReasons.ts';
+import { explainTrial, formatMeasuredTime } from './trialReasons.ts';
 import { pluralize, capitalize, countWithNoun } from './nouns.ts';
 import {
   systemConfigWarnings,

@@ -18,11 +18,11 @@ import {
 } from '../../grader/testVerdict.ts';
 import type { NodeId, Role } from '../../raft/types.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
-import { describeFailure, describeNoCounterexample } from './huntWords.ts';
+import { describeFailure, describeNoCounterexample } from './fuzzWords.ts';
 import { pluralize, capitalize, truncateText, countWithNoun, spellNumber, joinWithAnd, node, nodes, roleWord, term } from './nouns.ts';
-import { explainTestRemark } from './ownTestRemarks.ts';
-import { longTestWords, specTestWords } from './ownTestTitles.ts';
-import { formatDiagnostic } from './slips.ts';
+import { explainTestRemark } from './graderRemarks.ts';
+import { longTestWords, specTestWords } from './graderTestTitles.ts';
+import { formatDiagnostic } from './diagnostics.ts';
 import { describeViolation } from './violations.ts';
 
 function title(test: GraderTestId): string {

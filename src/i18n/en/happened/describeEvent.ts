@@ -21,8 +21,8 @@ import { formatRequestShort } from '../clientWords.ts';
 import { messageNoun, messageWithRoute, messageWithSender } from '../messageWords.ts';
 import { pluralize, truncateText, configClause, configLabel, countWithNoun, entry, index, formatMs, node, nodes, term } from '../nouns.ts';
 import { describeRequestFailure } from '../refusals.ts';
-import { describeCommandEvent } from './acts.ts';
-import { electionSentences } from './happenedInElections.ts';
+import { describeCommandEvent } from './commandEvents.ts';
+import { electionSentences } from './electionNotes.ts';
 import {
   sentenceWithReason,
   formatComparison,
@@ -33,7 +33,7 @@ import {
   type NoteSentenceTable,
   eventSubject,
 } from './eventSentences.ts';
-import { replicationSentences, requestSentences, snapshotSentences } from './happenedToLogs.ts';
+import { replicationSentences, requestSentences, snapshotSentences } from './logNotes.ts';
 
 // Sentences for the notes about leadership transfer (dissertation §3.10).
 
