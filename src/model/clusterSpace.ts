@@ -12,7 +12,7 @@
  * the invariant checks, and most transitions cost only a few table lookups.
  */
 import { trackVote, InboxTable, SymmetryReducer, type NodeWithVote } from './symmetry.ts';
-import { Interner, PairMemo } from './numbering.ts';
+import { Interner, PairMemo } from './interning.ts';
 import {
   checkLeaderCompleteness,
   checkNodeInvariants,

@@ -8,7 +8,7 @@ import {
   type NodeMachine,
   type NodePermutation,
 } from './machine.ts';
-import { Interner } from './numbering.ts';
+import { Interner } from './interning.ts';
 
 // Nodes differ only in their names, so states that are permutations of each other behave alike. "S1 leads and S2 is behind"
 // needn't be explored again as "S3 leads and S1 is behind". Only the lexicographically smallest row of each class is stored,
