@@ -10,7 +10,7 @@ import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts';
 import { quorumIndex } from './quorum.ts';
 import type { StepState } from './step.ts';
 import type { Progress, RaftNode } from './state.ts';
-import { noteIgnoredReply, noteReplyFromBeforeRejoin } from './turnDown.ts';
+import { noteIgnoredReply, noteReplyFromBeforeRejoin } from './rejections.ts';
 import type { LocalMs, NodeId } from './types.ts';
 
 /**

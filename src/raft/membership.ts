@@ -17,10 +17,10 @@ import { type CatchUpFailureReason, note, type RequestFailureReason } from './no
 import { otherMembers } from './quorum.ts';
 import { appendEntry, broadcastHeartbeat, sendProbe, replicateToAll } from './replication.ts';
 import { becomeFollower, newProgress } from './roles.ts';
-import type { RuleId } from './ruleBook.ts';
+import type { RuleId } from './ruleDescriptions.ts';
 import type { CatchUpRound, PendingChange, Progress, RaftNode } from './state.ts';
 import { addNote, replyToClient, type StepState } from './step.ts';
-import { refuseRequest, refuseUnlessLeader } from './turnDown.ts';
+import { refuseRequest, refuseUnlessLeader } from './rejections.ts';
 import type { Configuration, LocalMs, LogIndex, NodeId, RequestId } from './types.ts';
 
 /** Handles a client's request to change the configuration to these voters and learners. Refuses it, or starts the change. */

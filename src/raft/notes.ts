@@ -2,7 +2,7 @@
 // decided and which values it compared. The Why panel, the event feed and the console display these notes and never reconstruct a
 // reason themselves.
 
-import type { RuleId } from './ruleBook.ts';
+import type { RuleId } from './ruleDescriptions.ts';
 import type { ClientId, Configuration, LogIndex, NodeId, ReadMode, RequestId, RequestOp, Role, Term } from './types.ts';
 
 /** Maps each kind of note to the values that it records. Field names follow the paper's Figure 2 where it has one. */

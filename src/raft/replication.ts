@@ -20,7 +20,7 @@ import type { AppendEntriesReply } from './messages.ts';
 import { note } from './notes.ts';
 import type { Progress } from './state.ts';
 import { addNote, sendNow, type StepState } from './step.ts';
-import { refuseRequest, refuseUnlessLeader } from './turnDown.ts';
+import { refuseRequest, refuseUnlessLeader } from './rejections.ts';
 import type { Command, DictCommand, Entry, NodeId, RequestId } from './types.ts';
 
 const NO_ENTRIES: readonly Entry[] = [];

@@ -6,7 +6,7 @@ import { isJoint } from './configAt.ts';
 import { lastIndex } from './log.ts';
 import { note, type TransferFailureReason } from './notes.ts';
 import { sendEntriesTo } from './replication.ts';
-import { refuseRequest, refuseUnlessLeader } from './turnDown.ts';
+import { refuseRequest, refuseUnlessLeader } from './rejections.ts';
 import { addNote, replyToClient, sendNow, type StepState } from './step.ts';
 import type { PendingTransfer } from './state.ts';
 import type { ClientReply } from './contract.ts';

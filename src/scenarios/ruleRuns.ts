@@ -2,7 +2,7 @@
  * Maps each Raft rule to a built-in run in which that rule decides something, so that the page can offer an example. Rules that
  * are evaluated but never show up in a trace have no entry.
  */
-import type { RuleId } from '../raft/ruleBook.ts';
+import type { RuleId } from '../raft/ruleDescriptions.ts';
 
 /** Identifies the example run for a rule: a library scenario by its id, or a known bug's scenario by the bug's name. */
 export type RuleExample = { readonly scenario: string } | { readonly bug: string };

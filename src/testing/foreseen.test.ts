@@ -8,7 +8,7 @@ import { rulesWithBugs } from '../bugs/registry.ts';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
 import { startInlineRun, type InlineHost } from '../hosts/inline/inlineHost.ts';
 import { dryRunEvent } from '../hosts/inline/dryRunEvent.ts';
-import { dryRunStep, type StepDryRun } from '../raft/foresee.ts';
+import { dryRunStep, type StepDryRun } from '../raft/dryRun.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import type { MessageType } from '../raft/messages.ts';
 import type { Simulation } from '../simulation/simulation.ts';

@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ruleDescriptions } from '../raft/ruleBook.ts';
+import { ruleDescriptions } from '../raft/ruleDescriptions.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario } from '../scenarios/runner.ts';

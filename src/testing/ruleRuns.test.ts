@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type RuleId } from '../raft/ruleBook.ts';
+import { type RuleId } from '../raft/ruleDescriptions.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { ruleFiredIn } from '../trace/reasonRanks.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';

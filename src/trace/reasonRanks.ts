@@ -1,7 +1,7 @@
 // Picks the most important of an event's notes to show to the user, and determines which rules decided something in an event.
 
 import type { Note, NoteKind } from '../raft/notes.ts';
-import type { RuleId } from '../raft/ruleBook.ts';
+import type { RuleId } from '../raft/ruleDescriptions.ts';
 import type { Role } from '../raft/types.ts';
 import type { RunCommand } from './command.ts';
 import type { TraceEvent } from './event.ts';

@@ -12,7 +12,7 @@ const core = [
   '!src/raft/**/*.test.ts',
   '!src/raft/*.testkit.ts',
   '!src/raft/{types,messages,state,contract}.ts',
-  '!src/raft/ruleBook.ts',
+  '!src/raft/ruleDescriptions.ts',
 ];
 
 /**

@@ -1,7 +1,7 @@
 /** Answers "what would happen if…?" by running a hypothetical event on a copy of the simulation. */
 import { assertDefined } from '../../base/assert.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
-import { dryRunStep, type RuleCall } from '../../raft/foresee.ts';
+import { dryRunStep, type RuleCall } from '../../raft/dryRun.ts';
 import { createNode, type NodeStartParams } from '../../raft/node.ts';
 import type { Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';

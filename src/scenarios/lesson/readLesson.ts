@@ -3,7 +3,7 @@
 
 import { bugNames } from '../../bugs/registry.ts';
 import { type Bug, findBug } from '../../bugs/zoo.ts';
-import { ruleDescriptions } from '../../raft/ruleBook.ts';
+import { ruleDescriptions } from '../../raft/ruleDescriptions.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { type Json, SCENARIO_VERSION } from '../../trace/scenario.ts';
 import { decodeScenario, readCitation, readScenario } from '../decode/decode.ts';

@@ -2,7 +2,7 @@
  * Result types for dry runs, in which the engine applies an input to a copy of the simulation to find out what would happen. Also
  * defines the node summaries that dry runs and the timeline share.
  */
-import type { RuleCall } from '../../raft/foresee.ts';
+import type { RuleCall } from '../../raft/dryRun.ts';
 import type { Note } from '../../raft/notes.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';

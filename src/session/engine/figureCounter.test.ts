@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { ruleDescriptions, type RuleId } from '../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import { ruleFiredIn } from '../../trace/reasonRanks.ts';
 import { TestPage, threeNodeSetup } from './page.testkit.ts';
 

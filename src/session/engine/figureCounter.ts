@@ -3,7 +3,7 @@
 
 import type { Mutable } from '../../base/typeLevel.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
-import type { RuleId } from '../../raft/ruleBook.ts';
+import type { RuleId } from '../../raft/ruleDescriptions.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Configuration, Term } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';

@@ -2,7 +2,7 @@
 // currently applies.
 
 import { type Bug, bugZoo } from '../../bugs/zoo.ts';
-import { ruleDescriptions, type RuleId } from '../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { ruleExamples } from '../../scenarios/ruleRuns.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';

@@ -3,7 +3,7 @@
  * moment that the page displayed.
  */
 import { useStore } from 'zustand';
-import { ruleDescriptions, type RuleId } from '../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { RuleFirings } from '../../trace/reasonRanks.ts';

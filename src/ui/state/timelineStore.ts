@@ -4,7 +4,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { RuleId } from '../../raft/ruleBook.ts';
+import type { RuleId } from '../../raft/ruleDescriptions.ts';
 import type { Progress } from '../../raft/state.ts';
 import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';

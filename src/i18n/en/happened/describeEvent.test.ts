@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { ruleDescriptions } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
 import { decidingRuleOf } from '../../../trace/reasonRanks.ts';

@@ -11,7 +11,7 @@
  */
 import { unreachable } from '../../../base/assert.ts';
 import type { Note, NoteValues } from '../../../raft/notes.ts';
-import type { RuleId } from '../../../raft/ruleBook.ts';
+import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { ClientStep } from '../../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';

@@ -1,6 +1,6 @@
 /** Defines the shape of an event's description, and the helpers that the tables of event sentences share. */
 import type { Note, NoteKind, NoteValues } from '../../../raft/notes.ts';
-import type { RuleId } from '../../../raft/ruleBook.ts';
+import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { say, type TextArgument, type RichText } from '../../text.ts';

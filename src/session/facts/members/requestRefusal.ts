@@ -2,7 +2,7 @@
  * Describes why a node refused a client request: the reason that it gave, and the section of the Raft paper or dissertation that
  * has the deciding rule.
  */
-import { ruleDescriptions } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import type { RequestRefusal } from '../../contract/refused.ts';
 

@@ -2,10 +2,10 @@
  * Turns the Raft rule calls recorded in a dry run into checks for an explanation. A table says, for each rule, which compared
  * values to display, such as `3 ≥ 3`.
  */
-import type { RuleCall } from '../../../raft/foresee.ts';
+import type { RuleCall } from '../../../raft/dryRun.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { NoteKind, NoteValues } from '../../../raft/notes.ts';
-import type { RuleId } from '../../../raft/ruleBook.ts';
+import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import { paperRules, type Rules } from '../../../raft/rules.ts';
 import type { DryRunResult } from '../../contract/foresight.ts';
 import { findNote } from '../eventWindow.ts';

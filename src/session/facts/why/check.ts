@@ -3,7 +3,7 @@
  * compared, and supporting facts.
  */
 import type { Note } from '../../../raft/notes.ts';
-import type { RuleId } from '../../../raft/ruleBook.ts';
+import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { HardState } from '../../../raft/rules.ts';
 import type { Configuration, LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';

@@ -2,7 +2,7 @@
 // this module turns the result into an `Explanation`.
 
 import type { Note } from '../../../raft/notes.ts';
-import type { RuleId } from '../../../raft/ruleBook.ts';
+import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { HypotheticalInput } from '../../../simulation/suppose.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';

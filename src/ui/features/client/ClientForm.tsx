@@ -2,7 +2,7 @@
 
 import { UserRound } from 'lucide-react';
 import { type FormEvent, type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
-import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { ClientId, ClientRequest, NodeId, ReadMode } from '../../../raft/types.ts';
 import { entryAt, currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { showsLesson } from '../../../session/facts/story/storyMoments.ts';

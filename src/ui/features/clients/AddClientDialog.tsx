@@ -2,7 +2,7 @@
 // §8, thesis §6.3).
 
 import { type FormEvent, useState } from 'react';
-import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { ReadMode } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { clientTakesTime } from '../../../simulation/clients.ts';

@@ -3,7 +3,7 @@
 
 import { Check } from 'lucide-react';
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react';
-import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import { type CourseLesson, lecturePlans } from '../../../scenarios/course.ts';
 import type { Lesson } from '../../../scenarios/lesson/lessonDocument.ts';
 import { rulesBeyondFigure2, figure2Boxes, isFigure2Rule, rulesWithExampleRun } from '../../../session/facts/bookFacts.ts';

@@ -3,7 +3,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown } from 'lucide-react';
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
-import { ruleDescriptions } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type EventSignificance, significanceOf } from '../../../trace/grain.ts';

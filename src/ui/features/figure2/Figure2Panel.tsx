@@ -5,7 +5,7 @@ import { ArrowLeft, ArrowRight } from 'lucide-react';
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
 import type { Bug } from '../../../bugs/zoo.ts';
-import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import { ruleExamples } from '../../../scenarios/ruleRuns.ts';
 import {
   rulesBeyondFigure2,

@@ -5,7 +5,7 @@ import { Crosshair } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { bugZoo, findBug } from '../../../bugs/zoo.ts';
-import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { pointerToSelection } from '../../../session/facts/story/look.ts';

@@ -2,7 +2,7 @@
 import { Bug as BugIcon } from 'lucide-react';
 import { useState } from 'react';
 import { findBug, type Bug } from '../../../bugs/zoo.ts';
-import { ruleDescriptions, type RuleId } from '../../../raft/ruleBook.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';

@@ -2,7 +2,7 @@
 
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts';
 import { note, type RequestFailureReason } from './notes.ts';
-import type { RuleId } from './ruleBook.ts';
+import type { RuleId } from './ruleDescriptions.ts';
 import type { VoteReplyFacts } from './rules.ts';
 import { addNote, replyToClient, type StepState } from './step.ts';
 import type { NodeId, RequestId, RequestOp } from './types.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { cloneNode } from './clone.ts';
-import { dryRunStep } from './foresee.ts';
+import { dryRunStep } from './dryRun.ts';
 import { step } from './node.ts';
 import { paperRules } from './rules.ts';
 import { appendEntries, createTestNode, requestVote } from './node.testkit.ts';
