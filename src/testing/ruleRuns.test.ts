@@ -4,7 +4,7 @@ import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { ruleFiredIn } from '../trace/reasonRanks.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
-import { ruleExamples, type RuleExample } from '../scenarios/ruleRuns.ts';
+import { ruleExamples, type RuleExample } from '../scenarios/ruleExamples.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { kindOnlyFormatter } from '../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';

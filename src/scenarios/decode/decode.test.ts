@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultClientV1, defaultDiskV1, defaultNetworkV1, defaultOptionsV1 } from '../defaults1.ts';
+import { defaultClientV1, defaultDiskV1, defaultNetworkV1, defaultOptionsV1 } from '../defaultsV1.ts';
 import { decodeScenario } from './decode.ts';
 import {
   documentWithCluster,

@@ -10,7 +10,7 @@ import type { Command, Configuration, DictCommand, Entry, NodeId, RaftOptions, R
 import type { DiskSettings, LinkSettings, NetworkSettings } from '../../trace/command.ts';
 import { CLIENT_ID_MAX, CODE_MAX, KEY_MAX, NODES_MAX, VALUE_MAX } from '../../trace/inputLimits.ts';
 import type { ClusterCode, ClusterSetup, PreparedNode, RunSetup } from '../../trace/run.ts';
-import { defaultDiskV1, defaultNetworkV1, defaultOptionsV1, defaultSeedV1 } from '../defaults1.ts';
+import { defaultDiskV1, defaultNetworkV1, defaultOptionsV1, defaultSeedV1 } from '../defaultsV1.ts';
 import {
   MAX_DOCUMENT_NUMBER,
   describeValue,

@@ -12,7 +12,7 @@ import { CRASH_REASON_MAX, NODE_ID_MAX, NODES_MAX } from '../../trace/inputLimit
 import type { VirtualMs } from '../../trace/names.ts';
 import type { StepActionName, StepOptionKey, Json, ScenarioNodeState, ScenarioState } from '../../trace/scenario.ts';
 import type { MessageAction, ScenarioAction, ScenarioStep } from '../decodedScenario.ts';
-import { defaultClientV1 } from '../defaults1.ts';
+import { defaultClientV1 } from '../defaultsV1.ts';
 import { readSourceCode } from './readSetup.ts';
 import {
   MAX_DOCUMENT_NUMBER,

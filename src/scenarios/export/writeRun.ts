@@ -5,7 +5,7 @@ import type { Entry } from '../../raft/types.ts';
 import type { LinkEnd, RunCommand } from '../../trace/command.ts';
 import type { ClusterCode, ClusterSetup, PreparedNode, RunSetup } from '../../trace/run.ts';
 import type { CodeDocument, LogDocument, NodeDocument, ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
-import { defaultDiskV1, defaultNetworkV1, defaultOptionsV1 } from '../defaults1.ts';
+import { defaultDiskV1, defaultNetworkV1, defaultOptionsV1 } from '../defaultsV1.ts';
 
 // The setup: seed, cluster, network and disk. Values equal to the format's defaults are left out.
 

@@ -28,7 +28,7 @@ import { SCENARIO_VERSION, type ScenarioDocument } from '../../trace/scenario.ts
 import type { Violation } from '../../trace/verdict.ts';
 import { decodeScenario } from '../decode/decode.ts';
 import { kindOnlyFormatter } from '../decodedScenario.ts';
-import { defaultDiskV1, defaultNetworkV1 } from '../defaults1.ts';
+import { defaultDiskV1, defaultNetworkV1 } from '../defaultsV1.ts';
 import type { ExportedRun } from '../export/exportedRun.ts';
 import { setupToDocument } from '../export/writeRun.ts';
 import { runScenario } from '../runner.ts';

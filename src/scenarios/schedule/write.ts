@@ -11,7 +11,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
 import { commandToStep } from '../export/writeRun.ts';
-import { InFlightTracker, reorderForFewerSteps } from './flight.ts';
+import { InFlightTracker, reorderForFewerSteps } from './inFlight.ts';
 import type { RecordedEvent, MessageOrigins } from './record.ts';
 
 // The events that manual mode runs automatically after a step: completing writes, and draining a resumed node's inbox.

@@ -137,8 +137,8 @@ function loadScenarioDocuments(): Promise<typeof import('./scenarioRun.ts')> {
 }
 
 /** Loads the module that checks whether a scenario document can express a command. */
-export function loadCommandCheck(): Promise<typeof import('../../scenarios/tellable.ts')> {
-  return import('../../scenarios/tellable.ts');
+export function loadCommandCheck(): Promise<typeof import('../../scenarios/exportable.ts')> {
+  return import('../../scenarios/exportable.ts');
 }
 
 /** Loads the module for dry runs. */

@@ -4,7 +4,7 @@
 import { type Bug, bugZoo } from '../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { ruleExamples } from '../../scenarios/ruleRuns.ts';
+import { ruleExamples } from '../../scenarios/ruleExamples.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { isStaleLeader } from './clusterFacts.ts';
 import { documentedRuleId } from './why/askedRules.ts';

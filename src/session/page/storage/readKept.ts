@@ -16,7 +16,7 @@ import {
   rejectValue,
   ScenarioError,
 } from '../../../scenarios/decode/reader.ts';
-import { defaultClientV1 } from '../../../scenarios/defaults1.ts';
+import { defaultClientV1 } from '../../../scenarios/defaultsV1.ts';
 import { readSetup, SETUP_KEYS } from '../../../scenarios/decode/readSetup.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { Chapter, Json, NextRun, StoryLevel, StoryMoment, StoryPointer } from '../../../trace/scenario.ts';

@@ -6,7 +6,7 @@ import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
 import type { Bug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
-import { ruleExamples } from '../../../scenarios/ruleRuns.ts';
+import { ruleExamples } from '../../../scenarios/ruleExamples.ts';
 import {
   rulesBeyondFigure2,
   bugsOverridingRule,
