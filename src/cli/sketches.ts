@@ -13,7 +13,7 @@ import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEndTracker } from '../session/engine/scenarioRun.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { NodeChangeTracker, currentNodeStates } from '../session/engine/nodeChanges.ts';
-import type { NodeChange } from '../session/contract/foresight.ts';
+import type { NodeChange } from '../session/contract/dryRun.ts';
 import { type RunPreview, type ThumbnailPath, type ThumbnailArea, drawThumbnail, thumbnailSize } from '../session/facts/sketch.ts';
 import { TimelineBuilder } from '../session/facts/timeline/timelineBuilder.ts';
 import { estimateStoryMinutes } from '../session/facts/story/storyFacts.ts';

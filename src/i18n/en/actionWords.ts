@@ -1,7 +1,7 @@
 // Defines the names of the user's actions, as shown in menus, the command palette and the help.
 
 import type { NodeId } from '../../raft/types.ts';
-import type { MemberActionBlocker } from '../../session/contract/refused.ts';
+import type { MemberActionBlocker } from '../../session/contract/refusalReason.ts';
 import type { MemberAction } from '../../session/facts/members/memberFacts.ts';
 
 // The name of every action, and the messages shown when an action can't be performed.

@@ -3,7 +3,7 @@
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { LongWorkStatus } from '../../session/contract/pageState.ts';
-import type { FailureReason } from '../../session/contract/refused.ts';
+import type { FailureReason } from '../../session/contract/refusalReason.ts';
 import type { DocumentTitleFacts } from '../../session/facts/clusterFacts.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';

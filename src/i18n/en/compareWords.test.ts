@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { compareMetrics, diffSetups } from '../../session/facts/comparedFigures.ts';
-import { emptyRunMetrics } from '../../session/contract/comparing.ts';
+import { emptyRunMetrics } from '../../session/contract/comparison.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
 import { compareWords } from './compareWords.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RequestFailureReason } from '../../raft/notes.ts';
-import type { RefusalReason } from '../../session/contract/refused.ts';
+import type { RefusalReason } from '../../session/contract/refusalReason.ts';
 import { plainText } from '../text.ts';
 import { describeRefusal, describeRequestFailure, describeRequestRefusal } from './refusals.ts';
 

@@ -3,7 +3,7 @@
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
-import type { FailureReason, RefusalReason, RequestRefusal } from '../../session/contract/refused.ts';
+import type { FailureReason, RefusalReason, RequestRefusal } from '../../session/contract/refusalReason.ts';
 import type { SettingName } from '../../trace/command.ts';
 import type { StepUnit } from '../../trace/grain.ts';
 import { plainText, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';

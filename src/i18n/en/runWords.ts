@@ -1,7 +1,7 @@
 // Defines the messages of the dialogs that configure a cluster: a new run, its Raft options, and its members.
 
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
-import type { FailureReason } from '../../session/contract/refused.ts';
+import type { FailureReason } from '../../session/contract/refusalReason.ts';
 import type { ActiveConfiguration, ConfigChangeEffects, ConfigChangePlan } from '../../session/facts/members/memberFacts.ts';
 import type { OptionDescriptor } from '../../session/facts/optionBook.ts';
 import { joinTexts, say, type RichText } from '../text.ts';

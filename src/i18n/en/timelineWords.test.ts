@@ -3,7 +3,7 @@ import { note } from '../../raft/notes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { testEnvelope, requestVote, traceEvent } from '../../trace/event.testkit.ts';
-import type { NodeChange } from '../../session/contract/foresight.ts';
+import type { NodeChange } from '../../session/contract/dryRun.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
 import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts';
 import { makeNodeFrame } from '../../session/facts/frame.testkit.ts';

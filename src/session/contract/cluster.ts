@@ -10,8 +10,8 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { CommandResult } from './engineProtocol.ts';
-import type { RefusedCommand, SetupChange } from './comparing.ts';
-import type { DryRunResult, NodeChange } from './foresight.ts';
+import type { RefusedCommand, SetupChange } from './comparison.ts';
+import type { DryRunResult, NodeChange } from './dryRun.ts';
 import type { Frame, RunStory } from './frame.ts';
 import type { HandlerRunQuery, HandlerRun } from './pageCode.ts';
 

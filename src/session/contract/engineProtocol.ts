@@ -21,14 +21,14 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { ResolvedStory } from '../../trace/scenario.ts';
 import type { TraceChecksums } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { Moment, PlayedRun, RefusedCommand } from './comparing.ts';
-import type { DryRunResult } from './foresight.ts';
+import type { Moment, PlayedRun, RefusedCommand } from './comparison.ts';
+import type { DryRunResult } from './dryRun.ts';
 import type { BranchInfo, Frame, RunStory } from './frame.ts';
 import type { InspectionQuery, InspectionResult } from './inspection.ts';
 import type { NoticeFact } from './notice.ts';
-import type { OperationsDelta } from './operations.ts';
+import type { OperationsDelta } from './clientOperations.ts';
 import type { BranchPlan, HandlerRunQuery, HandlerRun } from './pageCode.ts';
-import type { RefusalReason } from './refused.ts';
+import type { RefusalReason } from './refusalReason.ts';
 import type { EventsDelta, NodeDelta } from './runUpdates.ts';
 
 /** A request from the page to the engine. The engine answers each request once, in order. */

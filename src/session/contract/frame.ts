@@ -10,8 +10,8 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RuleFirings } from '../../trace/reasonRanks.ts';
 import type { StoryMoment, ResolvedStory } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
-import type { RunMetrics, Moment } from './comparing.ts';
-import type { OperationsFrame } from './operations.ts';
+import type { RunMetrics, Moment } from './comparison.ts';
+import type { OperationsFrame } from './clientOperations.ts';
 
 /**
  * An immutable snapshot of one node for the UI. An unchanged node is the same object from frame to frame. A node that is down has

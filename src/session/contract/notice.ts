@@ -7,7 +7,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { TraceDivergence } from '../../trace/traceMarks.ts';
 import type { BranchInfo } from './frame.ts';
-import type { FailureReason, MemberActionBlocker, RefusalReason, RequestRefusal } from './refused.ts';
+import type { FailureReason, MemberActionBlocker, RefusalReason, RequestRefusal } from './refusalReason.ts';
 
 /** The content of a notice, before it is put into words. A `reason` that is a string is an error message. */
 export type NoticeFact =

@@ -9,9 +9,9 @@ import type { StepUnit } from '../../trace/grain.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { SavedRun } from './engineProtocol.ts';
 import type { Cluster } from './cluster.ts';
-import type { SetupChange } from './comparing.ts';
+import type { SetupChange } from './comparison.ts';
 import type { UserCodeControls } from './pageCode.ts';
-import type { FailureReason } from './refused.ts';
+import type { FailureReason } from './refusalReason.ts';
 import type { AutopilotPace, Notice, NoticeAction, PageState, StageTool, ThemeChoice } from './pageState.ts';
 
 /** The displayed virtual time. It advances smoothly between the engine's updates, so that animations can follow it. */

@@ -4,8 +4,8 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { ClusterCode } from '../../trace/run.ts';
-import type { Moment } from './comparing.ts';
-import type { RefusalReason } from './refused.ts';
+import type { Moment } from './comparison.ts';
+import type { RefusalReason } from './refusalReason.ts';
 
 /** A run or a command that is on hold until the user allows the code in it to be executed. */
 export interface CodeAwaitingConsent {

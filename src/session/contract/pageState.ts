@@ -3,11 +3,11 @@
 import { defaultNetwork } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Cluster } from './cluster.ts';
-import { emptyRunMetrics, startMoment } from './comparing.ts';
+import { emptyRunMetrics, startMoment } from './comparison.ts';
 import type { EngineRequest } from './engineProtocol.ts';
 import type { Frame } from './frame.ts';
 import type { NoticeFact, NoticeButtonLabel } from './notice.ts';
-import { emptyOperationsFrame } from './operations.ts';
+import { emptyOperationsFrame } from './clientOperations.ts';
 import type { CodeAwaitingConsent } from './pageCode.ts';
 
 /** The selected tool, which decides what clicking and dragging do on the cluster diagram (the stage). */

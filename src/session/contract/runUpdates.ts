@@ -5,7 +5,7 @@ import type { ClientSession } from '../../raft/state.ts';
 import type { ClientId, DictValue, Entry } from '../../raft/types.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/names.ts';
-import type { NodeChange } from './foresight.ts';
+import type { NodeChange } from './dryRun.ts';
 import type { NodeFrame } from './frame.ts';
 
 // Node deltas. They must be small enough to be posted sixty times a second.

@@ -4,7 +4,7 @@ import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { IssuedCommand } from '../contract/engineProtocol.ts';
-import type { RefusalReason } from '../contract/refused.ts';
+import type { RefusalReason } from '../contract/refusalReason.ts';
 import { RequestRefusedError } from './longWork.ts';
 import { openScenario, exportScenarioText } from './scenarioRun.ts';
 import { TestPage, threeNodeSetup } from './page.testkit.ts';

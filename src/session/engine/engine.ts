@@ -23,7 +23,7 @@ import type { StepUnit } from '../../trace/grain.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { Moment, PlayedRun } from '../contract/comparing.ts';
+import type { Moment, PlayedRun } from '../contract/comparison.ts';
 import type {
   CommandResult,
   EngineNotice,
@@ -32,7 +32,7 @@ import type {
   SavedRun,
   IssuedCommandRefusal,
 } from '../contract/engineProtocol.ts';
-import type { RefusalReason } from '../contract/refused.ts';
+import type { RefusalReason } from '../contract/refusalReason.ts';
 import { findNextEvent, findPreviousEvent } from './eventSearch.ts';
 import type { BranchHistory } from './history.ts';
 import { CancellableWork, RequestRefusedError } from './longWork.ts';

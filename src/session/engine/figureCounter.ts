@@ -11,7 +11,7 @@ import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import { NODES_MAX } from '../../trace/inputLimits.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import { firedRuleOf, type RuleFiring, type RuleFirings } from '../../trace/reasonRanks.ts';
-import type { RunMetrics } from '../contract/comparing.ts';
+import type { RunMetrics } from '../contract/comparison.ts';
 import { initialTermColorSlots, type TermColorSlots, assignTermColor } from '../facts/colouredTerms.ts';
 import { isMajority, computeLeadership, type LeadershipInput, type NodeWithRole } from '../facts/whoLeads.ts';
 

@@ -27,7 +27,7 @@ import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
-import { type DryRunResult, type CrashImpact, summarizeNode, type DryRunElection, type DryRunNodeState } from '../contract/foresight.ts';
+import { type DryRunResult, type CrashImpact, summarizeNode, type DryRunElection, type DryRunNodeState } from '../contract/dryRun.ts';
 import { computeLeadership } from '../facts/whoLeads.ts';
 import { leadershipInputOf } from './figureCounter.ts';
 import type { BranchHistory } from './history.ts';

@@ -17,7 +17,7 @@ import {
   diffOperations,
   type OperationsDelta,
   type OperationsFrame,
-} from '../contract/operations.ts';
+} from '../contract/clientOperations.ts';
 import {
   trimNodeChanges,
   type EventsDelta,

@@ -16,7 +16,7 @@ import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { TraceChecksummer } from '../../trace/traceMarks.ts';
-import type { NodeChange } from '../contract/foresight.ts';
+import type { NodeChange } from '../contract/dryRun.ts';
 import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
 import type { MetricsCounter } from './figureCounter.ts';
 

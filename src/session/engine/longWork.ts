@@ -8,7 +8,7 @@
 
 import type { Resumable } from '../../base/resumable.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { RefusalReason } from '../contract/refused.ts';
+import type { RefusalReason } from '../contract/refusalReason.ts';
 
 /** Maximum time to compute before yielding to the event loop. */
 const TIME_SLICE_MS = 50;

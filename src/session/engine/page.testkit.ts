@@ -19,7 +19,7 @@ import { TraceChecksummer } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import { type EngineUpdate, EngineUpdateCodec } from '../contract/engineProtocol.ts';
-import type { DryRunResult } from '../contract/foresight.ts';
+import type { DryRunResult } from '../contract/dryRun.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { mergeEngineUpdate } from '../page/engineCluster.ts';
 import { initialClusterState } from '../page/opening.ts';

@@ -9,7 +9,7 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { isRequestCommand } from '../../trace/request.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { Moment } from '../contract/comparing.ts';
+import type { Moment } from '../contract/comparison.ts';
 import type { CommandResult } from '../contract/engineProtocol.ts';
 import type { MetricsCounter } from './figureCounter.ts';
 import { BranchHistory } from './history.ts';

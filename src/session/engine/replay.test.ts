@@ -7,7 +7,7 @@ import { Simulation } from '../../simulation/simulation.ts';
 import { fullOnly } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
-import { type NodeChange, summarizeNode } from '../contract/foresight.ts';
+import { type NodeChange, summarizeNode } from '../contract/dryRun.ts';
 import { applyEventsDelta, trimNodeChanges, eventMemoryWeight, MAX_EVENT_WINDOW_WEIGHT, type RunSegment } from '../contract/runUpdates.ts';
 import { TestPage, threeNodeSetup } from './page.testkit.ts';
 

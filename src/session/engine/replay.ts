@@ -12,7 +12,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { TraceChecksummer } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { NodeChange } from '../contract/foresight.ts';
+import type { NodeChange } from '../contract/dryRun.ts';
 import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
 import { MetricsCounter } from './figureCounter.ts';
 import type { Checkpoint, BranchHistory } from './history.ts';

@@ -13,7 +13,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { LostNodeProcess } from '../contract/engineProtocol.ts';
-import type { RefusalReason } from '../contract/refused.ts';
+import type { RefusalReason } from '../contract/refusalReason.ts';
 import { FrameBuilder } from './frameBuilder.ts';
 import { type Checkpoint, BranchHistory } from './history.ts';
 import type { CancellableWork } from './longWork.ts';

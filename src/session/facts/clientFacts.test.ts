@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { RequestFailureReason } from '../../raft/notes.ts';
 import { type ClientActor, type ClientOperation, type ClientStep, defaultClient } from '../../trace/client.ts';
 import type { RequestState, RequestRecord, TraceEvent } from '../../trace/event.ts';
-import { automaticRequestIds } from '../contract/operations.ts';
+import { automaticRequestIds } from '../contract/clientOperations.ts';
 import { buildClientViews } from './clientFacts.ts';
 import { makeFrame } from './frame.testkit.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { emptyRunMetrics } from '../contract/comparing.ts';
+import { emptyRunMetrics } from '../contract/comparison.ts';
 import { emptyFrame } from '../contract/pageState.ts';
 import type { Frame } from '../contract/frame.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';

@@ -2,7 +2,7 @@
 import type { Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { applyDiskWrite, createInitialDisk } from '../../simulation/clock.ts';
 import type { EventId } from '../../trace/names.ts';
-import type { NodeChange } from '../contract/foresight.ts';
+import type { NodeChange } from '../contract/dryRun.ts';
 import { initialTermColorSlots, assignTermColor } from './colouredTerms.ts';
 import type { TimelineSource } from './timeline/timelineData.ts';
 

@@ -3,7 +3,7 @@ import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { Selection } from '../contract/cluster.ts';
 import type { Frame } from '../contract/frame.ts';
-import { automaticRequestIds } from '../contract/operations.ts';
+import { automaticRequestIds } from '../contract/clientOperations.ts';
 import { leadershipInFrame, currentLeader } from './clusterFacts.ts';
 import { lastWriteStatus } from './headline/leaderFacts.ts';
 import { candidatesAboveTerm, canWinElection } from './headline/electionFacts.ts';

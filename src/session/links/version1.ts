@@ -30,7 +30,7 @@ import type { EventId, MessageId } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { Json } from '../../trace/scenario.ts';
 import type { Selection } from '../contract/cluster.ts';
-import type { SetupChange } from '../contract/comparing.ts';
+import type { SetupChange } from '../contract/comparison.ts';
 import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../contract/pageState.ts';
 import type { RunFingerprint, LinkContents, LinkViewSettings } from './linkContents.ts';

@@ -3,11 +3,11 @@
 
 import { freshCluster, type RunSetup } from '../../trace/run.ts';
 import type { ClusterState, Selection } from '../contract/cluster.ts';
-import type { SetupChange } from '../contract/comparing.ts';
+import type { SetupChange } from '../contract/comparison.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
 import { emptyFrame } from '../contract/pageState.ts';
-import type { FailureReason } from '../contract/refused.ts';
+import type { FailureReason } from '../contract/refusalReason.ts';
 
 /**
  * A possible source of the page's initial run, such as the URL. It opens its run and resolves to true. It resolves to false if it

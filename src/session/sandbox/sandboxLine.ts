@@ -4,7 +4,7 @@
  */
 import type { EngineReply, EngineChannel, EngineRequest, EncodedUpdate } from '../contract/engineProtocol.ts';
 import type { NoticeFact } from '../contract/notice.ts';
-import type { RefusalReason } from '../contract/refused.ts';
+import type { RefusalReason } from '../contract/refusalReason.ts';
 import type { RunStory } from '../contract/frame.ts';
 import type { SandboxThreadFactory, SandboxFailure } from './sandboxThread.ts';
 

@@ -5,7 +5,7 @@ import { Code, Columns2, FolderOpen, GraduationCap, type LucideIcon, Plus, Share
 import type { NodeId } from '../../raft/types.ts';
 import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
-import type { MemberActionBlocker } from '../../session/contract/refused.ts';
+import type { MemberActionBlocker } from '../../session/contract/refusalReason.ts';
 import { type MemberAction, memberActionsOf, leaderTransferTargets } from '../../session/facts/members/memberFacts.ts';
 import { showsLesson, showsStory } from '../../session/facts/story/storyMoments.ts';
 import { crashLeader } from '../../session/page/pageActs.ts';

@@ -5,7 +5,7 @@ import { assertDefined } from '../../base/assert.ts';
 import { comparisonPresets } from '../../scenarios/comparisons.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
-import type { SetupChange } from '../../session/contract/comparing.ts';
+import type { SetupChange } from '../../session/contract/comparison.ts';
 import type { RunStory } from '../../session/contract/frame.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { storyPosition } from '../../session/facts/story/storyFacts.ts';

@@ -3,7 +3,7 @@
  * inputs change.
  */
 import { useEffect, useMemo, useState } from 'react';
-import type { DryRunResult } from '../../session/contract/foresight.ts';
+import type { DryRunResult } from '../../session/contract/dryRun.ts';
 import { LatestOnlyQueue } from '../../session/page/channel/engineClient.ts';
 import type { HypotheticalInput } from '../../simulation/suppose.ts';
 import { useCluster, useClusterState, usePageState } from './PageProvider.tsx';

@@ -3,7 +3,7 @@
 
 import { unreachable } from '../../../base/assert.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import type { DryRunResult, CrashImpact, DryRunElection } from '../../../session/contract/foresight.ts';
+import type { DryRunResult, CrashImpact, DryRunElection } from '../../../session/contract/dryRun.ts';
 import type { CheckComparison, CheckOperand, CheckPhraseId, CheckValue } from '../../../session/facts/why/check.ts';
 import type {
   NotFollowingReason,

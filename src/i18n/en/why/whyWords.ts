@@ -5,7 +5,7 @@
 import type { NoteKind } from '../../../raft/notes.ts';
 import { ruleDescriptions, type RuleDescription } from '../../../raft/ruleDescriptions.ts';
 import type { Command } from '../../../raft/types.ts';
-import type { DryRunResult } from '../../../session/contract/foresight.ts';
+import type { DryRunResult } from '../../../session/contract/dryRun.ts';
 import type { ExplanationCheck, FactCheck, FactCheckName, RuleCheck, CheckValue } from '../../../session/facts/why/check.ts';
 import type {
   CauseChainLink,

@@ -4,7 +4,7 @@
 import type { Configuration, LogIndex, NodeId, RaftOptions } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import type { MemberActionBlocker } from '../../contract/refused.ts';
+import type { MemberActionBlocker } from '../../contract/refusalReason.ts';
 import { currentLeader } from '../clusterFacts.ts';
 import { type QuorumSizes, majoritySize } from '../whoLeads.ts';
 

@@ -4,7 +4,7 @@
  */
 import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
-import type { RequestRefusal } from '../../contract/refused.ts';
+import type { RequestRefusal } from '../../contract/refusalReason.ts';
 
 /** Describes a refused request, searching `events` (oldest first) for the rule that refused it. */
 export function describeRequestRefusal(request: RequestRecord, events: readonly TraceEvent[]): RequestRefusal {

@@ -5,7 +5,7 @@ import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type ClusterSetup, defaultDisk, defaultNetwork, freshCluster } from '../../../trace/run.ts';
 import { traceEvent } from '../../../trace/event.testkit.ts';
-import type { NodeChange, NodeSummary } from '../../contract/foresight.ts';
+import type { NodeChange, NodeSummary } from '../../contract/dryRun.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
 import type { Timeline, TimelineSource } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';

@@ -13,7 +13,7 @@ import type { CommandType } from '../../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { senderTerm } from '../../../trace/grain.ts';
 import type { MessageId } from '../../../trace/names.ts';
-import type { NodeChange, NodeSummary } from '../../contract/foresight.ts';
+import type { NodeChange, NodeSummary } from '../../contract/dryRun.ts';
 import {
   axisOf,
   type CommitMark,

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, freshNode } from '../../../trace/run.ts';
 import { appendEntries, appendEntriesReply, testEnvelope, noOpEntries, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
-import type { NodeChange } from '../../contract/foresight.ts';
+import type { NodeChange } from '../../contract/dryRun.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
 import { initialElectionTimers } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';

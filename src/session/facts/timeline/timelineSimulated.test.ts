@@ -11,7 +11,7 @@ import { defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.
 import type { NodeFrame } from '../../contract/frame.ts';
 import { leadershipInputOf } from '../../engine/figureCounter.ts';
 import { NodeChangeTracker, currentNodeStates } from '../../engine/nodeChanges.ts';
-import type { NodeChange } from '../../contract/foresight.ts';
+import type { NodeChange } from '../../contract/dryRun.ts';
 import { trimNodeChanges } from '../../contract/runUpdates.ts';
 import { computeLeadership } from '../whoLeads.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';

@@ -7,7 +7,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { NoteKind, NoteValues } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import { paperRules, type Rules } from '../../../raft/rules.ts';
-import type { DryRunResult } from '../../contract/foresight.ts';
+import type { DryRunResult } from '../../contract/dryRun.ts';
 import { findNote } from '../eventWindow.ts';
 import { numberComparison, type ExplanationCheck, type CheckComparison, type RuleCheck, type CheckValue } from './check.ts';
 

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { HypotheticalInput } from '../../../simulation/suppose.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { mostImportantNote } from '../../../trace/reasonRanks.ts';
-import type { DryRunResult, CrashImpact } from '../../contract/foresight.ts';
+import type { DryRunResult, CrashImpact } from '../../contract/dryRun.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { entryStatus, findNode } from '../clusterFacts.ts';
 import { ruleCallToCheck } from './askedRules.ts';

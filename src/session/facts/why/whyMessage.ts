@@ -2,7 +2,7 @@
 import type { Note, NoteKind } from '../../../raft/notes.ts';
 import type { HypotheticalInput } from '../../../simulation/suppose.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import type { DryRunResult } from '../../contract/foresight.ts';
+import type { DryRunResult } from '../../contract/dryRun.ts';
 import type { Frame } from '../../contract/frame.ts';
 import { findNode, termAt } from '../clusterFacts.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';

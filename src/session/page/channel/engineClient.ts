@@ -11,7 +11,7 @@ import type { RunSetup } from '../../../trace/run.ts';
 import type { ResolvedStory } from '../../../trace/scenario.ts';
 import type { WorkProgress } from '../../../trace/workProgress.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
-import type { PlayedRun } from '../../contract/comparing.ts';
+import type { PlayedRun } from '../../contract/comparison.ts';
 import {
   type EngineChannel,
   type EngineRequest,
@@ -23,11 +23,11 @@ import {
   EngineUpdateCodec,
   type UpdateRequest,
 } from '../../contract/engineProtocol.ts';
-import type { DryRunResult } from '../../contract/foresight.ts';
+import type { DryRunResult } from '../../contract/dryRun.ts';
 import type { InspectionQuery, InspectionResult } from '../../contract/inspection.ts';
 import type { HandlerRunQuery, HandlerRun } from '../../contract/pageCode.ts';
 import type { PageState } from '../../contract/pageState.ts';
-import type { FailureReason, RefusalReason } from '../../contract/refused.ts';
+import type { FailureReason, RefusalReason } from '../../contract/refusalReason.ts';
 
 /** Thrown on the page when a request is refused. The run is unchanged. */
 export class RefusedError extends Error {

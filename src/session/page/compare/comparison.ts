@@ -3,10 +3,10 @@
 
 import { WATCHDOG_BEAT_MS } from '../../../hosts/worker/watchdogTimer.ts';
 import type { VirtualMs } from '../../../trace/names.ts';
-import { applySetupChange, type PlayedRun, type SetupChange } from '../../contract/comparing.ts';
+import { applySetupChange, type PlayedRun, type SetupChange } from '../../contract/comparison.ts';
 import type { EngineChannel, UpdateRequest } from '../../contract/engineProtocol.ts';
 import type { Page } from '../../contract/page.ts';
-import type { FailureReason } from '../../contract/refused.ts';
+import type { FailureReason } from '../../contract/refusalReason.ts';
 import { createEngineClient, type EngineClient, type EngineListener } from '../channel/engineClient.ts';
 import type { SecondClusterDelegate, SecondCluster } from './secondCluster.ts';
 

@@ -16,13 +16,13 @@ import {
   isSameMoment,
   type SetupChange,
   startMoment,
-} from '../../contract/comparing.ts';
+} from '../../contract/comparison.ts';
 import type { CommandResult, EngineUpdate, IssuedCommand, UpdateRequest } from '../../contract/engineProtocol.ts';
 import type { Frame } from '../../contract/frame.ts';
-import { translateCommand } from '../../contract/likeMessage.ts';
+import { translateCommand } from '../../contract/translateCommand.ts';
 import type { Page } from '../../contract/page.ts';
 import { emptyFrame } from '../../contract/pageState.ts';
-import type { FailureReason } from '../../contract/refused.ts';
+import type { FailureReason } from '../../contract/refusalReason.ts';
 import { type EngineClient, errorToFailure } from '../channel/engineClient.ts';
 import { EngineCluster } from '../engineCluster.ts';
 

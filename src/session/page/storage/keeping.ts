@@ -8,7 +8,7 @@
  */
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { Page } from '../../contract/page.ts';
-import type { FailureReason } from '../../contract/refused.ts';
+import type { FailureReason } from '../../contract/refusalReason.ts';
 import { drawThumbnail, thumbnailSize } from '../../facts/sketch.ts';
 import { cursorAxisPosition, recordedEndPosition } from '../../facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';

@@ -3,7 +3,7 @@
 
 import { createStore as createDatabase, get, promisifyRequest, update } from 'idb-keyval';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { RefusalReason } from '../../contract/refused.ts';
+import type { RefusalReason } from '../../contract/refusalReason.ts';
 import type { RunWithView } from '../opening.ts';
 import { deviceStorage } from './deviceStorage.ts';
 import {

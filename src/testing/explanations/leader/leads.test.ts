@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { createInlineWorld } from '../../../session/engine/inlineWorld.ts';
 import { NodeChangeTracker, currentNodeStates } from '../../../session/engine/nodeChanges.ts';
-import type { NodeChange } from '../../../session/contract/foresight.ts';
+import type { NodeChange } from '../../../session/contract/dryRun.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
 import { summarizeTimeline } from '../../../session/facts/timeline/timelineCauses.ts';

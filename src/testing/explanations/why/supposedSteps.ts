@@ -6,7 +6,7 @@ import { rulesWithBugs } from '../../../bugs/registry.ts';
 import { paperRules } from '../../../raft/rules.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { WhatIfStep } from '../../../session/facts/why/whyQuestions.ts';
-import type { DryRunResult, CrashImpact, DryRunElection, DryRunNodeState } from '../../../session/contract/foresight.ts';
+import type { DryRunResult, CrashImpact, DryRunElection, DryRunNodeState } from '../../../session/contract/dryRun.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { ClaimResults } from './claims.ts';
 import { checkEventNotes } from './notes.ts';

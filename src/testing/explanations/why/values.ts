@@ -2,7 +2,7 @@
 import type { ExplanationCheck, CheckComparison, FactCheck, FactCheckName, CheckOperand } from '../../../session/facts/why/check.ts';
 import type { CauseChainLink, ExplanationRemark, Explanation, WhyQuestion } from '../../../session/facts/why/whyQuestions.ts';
 import type { Configuration, NodeId } from '../../../raft/types.ts';
-import type { DryRunResult, DryRunNodeState } from '../../../session/contract/foresight.ts';
+import type { DryRunResult, DryRunNodeState } from '../../../session/contract/dryRun.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { ClaimResults } from './claims.ts';

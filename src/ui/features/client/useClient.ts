@@ -4,7 +4,7 @@ import { useCallback, useMemo, useRef, useState } from 'react';
 import type { ClientId, ClientRequest, Command, DictCommand, NodeId, ReadMode } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { type OperationsFrame, automaticRequestIds } from '../../../session/contract/operations.ts';
+import { type OperationsFrame, automaticRequestIds } from '../../../session/contract/clientOperations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { toRequestCommand, validateDictCommand } from '../../../trace/request.ts';
 import type { Words } from '../../../i18n/catalogue.ts';

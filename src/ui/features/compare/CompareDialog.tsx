@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { comparisonPresets } from '../../../scenarios/comparisons.ts';
-import type { SetupChange } from '../../../session/contract/comparing.ts';
+import type { SetupChange } from '../../../session/contract/comparison.ts';
 import { clusterOptionTable } from '../../../session/facts/optionBook.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';

@@ -3,7 +3,7 @@
 import { Pencil, Pin, PinOff, Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { FailureReason } from '../../../session/contract/refused.ts';
+import type { FailureReason } from '../../../session/contract/refusalReason.ts';
 import { type Autosaver, getAutosaver } from '../../../session/page/storage/keeping.ts';
 import { MAX_SAVED_RUNS_SIZE, type SavedRunRow, totalSizeOf, type UnreadableRow } from '../../../session/page/storage/keptRow.ts';
 import type { RemovedRun } from '../../../session/page/storage/keptRuns.ts';

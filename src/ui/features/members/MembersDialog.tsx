@@ -1,7 +1,7 @@
 /** The dialog for proposing a change of the cluster's membership. */
 import { useState } from 'react';
 import type { RaftOptions } from '../../../raft/types.ts';
-import type { RequestRefusal } from '../../../session/contract/refused.ts';
+import type { RequestRefusal } from '../../../session/contract/refusalReason.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import {
   clusterConfig,

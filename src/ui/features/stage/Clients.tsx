@@ -3,7 +3,7 @@
 import { memo, useMemo } from 'react';
 import type { NodeId, RequestId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { automaticRequestIds } from '../../../session/contract/operations.ts';
+import { automaticRequestIds } from '../../../session/contract/clientOperations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';

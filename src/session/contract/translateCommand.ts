@@ -5,7 +5,7 @@
 import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/names.ts';
-import type { RefusalReason } from './refused.ts';
+import type { RefusalReason } from './refusalReason.ts';
 
 /** The command as the other run needs it, or the reason why it has no equivalent there. */
 export type TranslatedCommand = { readonly command: RunCommand } | { readonly refused: RefusalReason };

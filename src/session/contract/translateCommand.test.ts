@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Envelope } from '../../trace/event.ts';
-import { translateCommand } from './likeMessage.ts';
+import { translateCommand } from './translateCommand.ts';
 
 const vote = (id: number, to: string, term: number): Envelope => ({
   id,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '../../trace/client.ts';
-import { applyOperationsDelta, newestOperations, emptyOperationsFrame, MAX_FRAME_OPERATIONS, diffOperations } from './operations.ts';
+import { applyOperationsDelta, newestOperations, emptyOperationsFrame, MAX_FRAME_OPERATIONS, diffOperations } from './clientOperations.ts';
 
 const operation = (number: number, attempts = 1): ClientOperation => ({
   client: 'c1',

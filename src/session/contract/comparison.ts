@@ -5,7 +5,7 @@ import type { RaftOptions } from '../../raft/types.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { RefusalReason } from './refused.ts';
+import type { RefusalReason } from './refusalReason.ts';
 
 /** The settings in which the second cluster of a comparison differs from the first, usually a single Raft option. */
 export interface SetupChange {
