@@ -18,7 +18,7 @@ import { plainText } from '../../i18n/text.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';
-import { counterexampleToPlaywrightTest } from '../../session/driving/testText.ts';
+import { counterexampleToPlaywrightTest } from '../../session/driving/playwrightExport.ts';
 import { counterexampleToLink } from '../../session/links/findExports.ts';
 import { createBlameContext } from '../../session/sandbox/huntJob.ts';
 import type { ClusterCode } from '../../trace/run.ts';

@@ -88,7 +88,7 @@ async function copy(page: Page, cluster: Cluster, words: FileWords, form: 'scena
 }
 
 async function testOf(scenario: string): Promise<string> {
-  const { scenarioToPlaywrightTest: playwrightTest } = await import('../../../session/driving/testText.ts');
+  const { scenarioToPlaywrightTest: playwrightTest } = await import('../../../session/driving/playwrightExport.ts');
   return playwrightTest(JSON.parse(scenario) as ScenarioDocument);
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scenarioToPlaywrightTest } from './testText.ts';
+import { scenarioToPlaywrightTest } from './playwrightExport.ts';
 
 it('says what was done as somebody would write it', () => {
   const made = scenarioToPlaywrightTest({
