@@ -10,7 +10,7 @@ import type { EngineReply, EngineCall, EngineCancel, EnginePing } from './sessio
 import { WorkerHost } from './hosts/worker/workerHost.ts';
 import type { ReasonFormatter } from './scenarios/decodedScenario.ts';
 import { Engine } from './session/engine/engine.ts';
-import { createRequestHandler, prefetchLazyModules } from './session/engine/handle.ts';
+import { createRequestHandler, prefetchLazyModules } from './session/engine/requestHandler.ts';
 
 const postToPage = (answer: EngineReply): void => {
   self.postMessage(answer);

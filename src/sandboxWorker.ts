@@ -15,7 +15,7 @@ import { createUserCodeProgram } from './userCode/userCodeProgram.ts';
 import type { EngineReply, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { Engine } from './session/engine/engine.ts';
 import { createUserCodeHandler } from './session/engine/handlerRun.ts';
-import { createRequestHandler } from './session/engine/handle.ts';
+import { createRequestHandler } from './session/engine/requestHandler.ts';
 import { type JobRequest, jobTable, createJobHandler } from './session/sandbox/jobTable.ts';
 import { runProbeWorkload, createSlowWorkerCheck } from './hosts/worker/probe.ts';
 import { englishReasonFormatter } from './i18n/en/scenarioReasons.ts';

@@ -10,7 +10,7 @@ import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { ScenarioWorld } from '../scenarios/world.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
-import { ChapterEndTracker } from '../session/engine/scenarioRun.ts';
+import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { NodeChangeTracker, currentNodeStates } from '../session/engine/nodeChanges.ts';
 import type { NodeChange } from '../session/contract/dryRun.ts';

@@ -3,7 +3,7 @@ import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import { createChecker } from '../checking/checker.ts';
 import { startInlineRun, applyCommandNow, InlineHost, restoreInlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../raft/types.ts';
-import { leadershipInputOf } from '../session/engine/figureCounter.ts';
+import { leadershipInputOf } from '../session/engine/metricsCounter.ts';
 import { computeLeadership } from '../session/facts/whoLeads.ts';
 import { defaultClient, type ClientSettings, type ClientStep } from '../trace/client.ts';
 import type { RunCommand } from '../trace/command.ts';

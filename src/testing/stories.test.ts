@@ -11,7 +11,7 @@ import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
 import { nodeStatesOf } from '../scenarios/world.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
-import { ChapterEndTracker } from '../session/engine/scenarioRun.ts';
+import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { Chapter, StoryPointer } from '../trace/scenario.ts';
 import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';

@@ -6,10 +6,10 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { CommandResult } from '../contract/engineProtocol.ts';
 import type { PlayedRun, RefusedCommand } from '../contract/comparison.ts';
 import { translateCommand } from '../contract/translateCommand.ts';
-import type { CancellableWork } from './longWork.ts';
-import { currentMoment, nextCommandResult, type SteppableRun, advanceToMoment } from './prepare.ts';
+import type { CancellableWork } from './cancellableWork.ts';
+import { currentMoment, nextCommandResult, type SteppableRun, advanceToMoment } from './prepareRun.ts';
 import { simulationProgress } from './replay.ts';
-import { MetricsCounter } from './figureCounter.ts';
+import { MetricsCounter } from './metricsCounter.ts';
 
 /** The commands of a comparison's second run, and how they correspond to those of the first run. */
 export interface DerivedRun {

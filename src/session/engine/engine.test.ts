@@ -5,10 +5,10 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { IssuedCommand } from '../contract/engineProtocol.ts';
 import type { RefusalReason } from '../contract/refusalReason.ts';
-import { RequestRefusedError } from './longWork.ts';
-import { openScenario, exportScenarioText } from './scenarioRun.ts';
+import { RequestRefusedError } from './cancellableWork.ts';
+import { openScenario, exportScenarioText } from './scenarioDocuments.ts';
 import { TestPage, threeNodeSetup } from './page.testkit.ts';
-import { findReimportDifference } from './reopened.testkit.ts';
+import { findReimportDifference } from './exportRoundTrip.testkit.ts';
 
 let page: TestPage;
 

@@ -35,7 +35,7 @@ import type {
 import type { RefusalReason } from '../contract/refusalReason.ts';
 import { findNextEvent, findPreviousEvent } from './eventSearch.ts';
 import type { BranchHistory } from './history.ts';
-import { CancellableWork, RequestRefusedError } from './longWork.ts';
+import { CancellableWork, RequestRefusedError } from './cancellableWork.ts';
 import {
   isMomentAhead,
   playRecordedRun,
@@ -44,7 +44,7 @@ import {
   nextCommandResult,
   type RunToOpen,
   advanceToMoment,
-} from './prepare.ts';
+} from './prepareRun.ts';
 import { simulationProgress, replayResumably, type MonitoredSimulation } from './replay.ts';
 import { LiveNodes, ShownRun } from './shownRun.ts';
 
@@ -96,7 +96,7 @@ export class Engine {
    * @throws RequestRefusedError if the run can't be reproduced
    */
   async reopen(run: SavedRun): Promise<EngineUpdate> {
-    const { prepareSavedRun: prepareKept } = await import('./prepareKept.ts');
+    const { prepareSavedRun: prepareKept } = await import('./prepareSavedRun.ts');
     const { histories, shown, divergence } = await prepareKept(run, this.work);
     const remarks: EngineNotice[] = divergence === null ? [] : [{ tone: 'info', fact: { kind: 'playsDifferently', ...divergence } }];
     return { ...this.showBranches(run, histories, shown), remarks };

@@ -16,7 +16,7 @@ import type { EventId } from '../../trace/names.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { HandlerRunQuery, HandlerRun } from '../contract/pageCode.ts';
 import type { Engine } from './engine.ts';
-import type { UserCodeRequestHandler } from './handle.ts';
+import type { UserCodeRequestHandler } from './requestHandler.ts';
 import type { BranchHistory } from './history.ts';
 import { remakeWithNewCode } from './remake.ts';
 import { simulationProgress } from './replay.ts';

@@ -3,7 +3,7 @@ import { createChecker } from '../../checking/checker.ts';
 import { startInlineRun, applyCommandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { MetricsCounter } from './figureCounter.ts';
+import { MetricsCounter } from './metricsCounter.ts';
 import { BranchHistory, compactState, ChunkPool } from './history.ts';
 import { threeNodeSetup } from './page.testkit.ts';
 

@@ -18,7 +18,7 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { TraceChecksummer } from '../../trace/traceMarks.ts';
 import type { NodeChange } from '../contract/dryRun.ts';
 import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
-import type { MetricsCounter } from './figureCounter.ts';
+import type { MetricsCounter } from './metricsCounter.ts';
 
 const CHUNK_SIZE = 128;
 

@@ -7,8 +7,8 @@ import { assertDefined } from '../../base/assert.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { RunRecorder } from '../page/channel/engineClient.ts';
-import { exportSavedRun } from './keptText.ts';
-import { openScenario, exportScenarioText } from './scenarioRun.ts';
+import { exportSavedRun } from './exportSavedRun.ts';
+import { openScenario, exportScenarioText } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 
 let page: TestPage;

@@ -24,7 +24,7 @@ import type { NodeFrame } from '../contract/frame.ts';
 import { mergeEngineUpdate } from '../page/engineCluster.ts';
 import { initialClusterState } from '../page/opening.ts';
 import { Engine } from './engine.ts';
-import { dryRunInput } from './foreseeing.ts';
+import { dryRunInput } from './dryRun.ts';
 import type { BranchHistory } from './history.ts';
 import { replayResumably } from './replay.ts';
 

@@ -22,10 +22,10 @@ import type { RefusalReason } from '../contract/refusalReason.ts';
 import { claimedLeadership } from '../facts/whoLeads.ts';
 import { createSteppableRun } from './deriveSecondRun.ts';
 import type { Engine } from './engine.ts';
-import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './longWork.ts';
+import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './cancellableWork.ts';
 import { BranchHistory } from './history.ts';
-import { leadershipInputOf } from './figureCounter.ts';
-import { currentMoment, prepareRun, type SteppableRun, advanceToMoment } from './prepare.ts';
+import { leadershipInputOf } from './metricsCounter.ts';
+import { currentMoment, prepareRun, type SteppableRun, advanceToMoment } from './prepareRun.ts';
 import { simulationProgress } from './replay.ts';
 
 type RemakeRequest = Extract<EngineRequest, { op: 'remake' }>;

@@ -14,7 +14,7 @@ import type { TraceChecksummer } from '../../trace/traceMarks.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { NodeChange } from '../contract/dryRun.ts';
 import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
-import { MetricsCounter } from './figureCounter.ts';
+import { MetricsCounter } from './metricsCounter.ts';
 import type { Checkpoint, BranchHistory } from './history.ts';
 import { NodeChangeTracker, currentNodeStates } from './nodeChanges.ts';
 

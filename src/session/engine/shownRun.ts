@@ -16,7 +16,7 @@ import type { LostNodeProcess } from '../contract/engineProtocol.ts';
 import type { RefusalReason } from '../contract/refusalReason.ts';
 import { FrameBuilder } from './frameBuilder.ts';
 import { type Checkpoint, BranchHistory } from './history.ts';
-import type { CancellableWork } from './longWork.ts';
+import type { CancellableWork } from './cancellableWork.ts';
 import {
   type ReplayBound,
   rebuildTraceMarker,

@@ -3,7 +3,7 @@ import { bugZoo } from '../../bugs/zoo.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { detectStuckElection } from '../facts/stuck.ts';
-import { openScenario } from './scenarioRun.ts';
+import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 
 /** Opens the zoo's schedule with these bugs on, and goes to its end. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { defaultHistoryLimits } from '../../checking/linearizability/objectModel.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
-import { openScenario } from './scenarioRun.ts';
+import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 
 it('marks Linearizability as undecided from the event at which its check gives up', async () => {

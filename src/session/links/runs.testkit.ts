@@ -8,7 +8,7 @@ import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
-import { openScenario } from '../engine/scenarioRun.ts';
+import { openScenario } from '../engine/scenarioDocuments.ts';
 import { TestPage } from '../engine/page.testkit.ts';
 import { RunRecorder } from '../page/channel/engineClient.ts';
 import { firstVisitSetup } from '../page/opening.ts';

@@ -2,7 +2,7 @@
 import { kindOnlyFormatter, type ReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import type { EngineReply, EngineCall, EngineCancel, EngineChannel, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
-import { createRequestHandler } from '../engine/handle.ts';
+import { createRequestHandler } from '../engine/requestHandler.ts';
 import { createUserCodeHandler } from '../engine/handlerRun.ts';
 import { MirrorHost } from '../engine/page.testkit.ts';
 import { FrameLoop } from './frameLoop.ts';

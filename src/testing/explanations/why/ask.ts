@@ -1,5 +1,5 @@
 /** Enumerates all "Why?" explanations that the page can give at one moment of a run. */
-import { dryRunInput } from '../../../session/engine/foreseeing.ts';
+import { dryRunInput } from '../../../session/engine/dryRun.ts';
 import { messageStatus, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
 import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import { explainEvent } from '../../../session/facts/why/chain.ts';

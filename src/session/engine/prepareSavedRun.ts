@@ -6,8 +6,8 @@ import { assertDefined } from '../../base/assert.ts';
 import { findTraceDivergence, type TraceDivergence } from '../../trace/traceMarks.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import { BranchHistory } from './history.ts';
-import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './longWork.ts';
-import { playRecordedRun, prepareRun } from './prepare.ts';
+import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './cancellableWork.ts';
+import { playRecordedRun, prepareRun } from './prepareRun.ts';
 
 /** The replayed branches of a saved run, ready to be shown. */
 export interface PreparedBranches {

@@ -5,7 +5,7 @@ import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { EngineReply, EngineRequest } from '../contract/engineProtocol.ts';
 import { Engine } from './engine.ts';
-import { createRequestHandler } from './handle.ts';
+import { createRequestHandler } from './requestHandler.ts';
 import { compareTraces, MirrorHost, threeNodeSetup } from './page.testkit.ts';
 
 const endless = JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps: [{ run: 1000 }, { run: 1e9 }] });

@@ -7,8 +7,8 @@ import type { Run } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { Frame } from '../contract/frame.ts';
 import { deriveSecondRun } from './deriveSecondRun.ts';
-import { RequestRefusedError } from './longWork.ts';
-import { openScenario, exportScenarioText } from './scenarioRun.ts';
+import { RequestRefusedError } from './cancellableWork.ts';
+import { openScenario, exportScenarioText } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 
 /** Both runs are played on for this long, so that differences in state that no view shows come to light too. */

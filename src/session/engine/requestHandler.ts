@@ -14,7 +14,7 @@ import {
   type UpdateRequest,
 } from '../contract/engineProtocol.ts';
 import type { Engine } from './engine.ts';
-import { WorkCancelledError, RequestRefusedError } from './longWork.ts';
+import { WorkCancelledError, RequestRefusedError } from './cancellableWork.ts';
 
 /** Loads the messages for the scenario runner's reports. They are only needed once a scenario document is opened or checked. */
 export type WordingLoader = () => Promise<ReasonFormatter>;
@@ -132,8 +132,8 @@ async function openSecondRun(engine: Engine, { run, setup }: Extract<UpdateReque
 // prefetched after the first reply, because the user must be able to save a run even if the server has gone away by then.
 
 /** Loads the module that opens and exports scenario documents. */
-function loadScenarioDocuments(): Promise<typeof import('./scenarioRun.ts')> {
-  return import('./scenarioRun.ts');
+function loadScenarioDocuments(): Promise<typeof import('./scenarioDocuments.ts')> {
+  return import('./scenarioDocuments.ts');
 }
 
 /** Loads the module that checks whether a scenario document can express a command. */
@@ -142,8 +142,8 @@ export function loadCommandCheck(): Promise<typeof import('../../scenarios/expor
 }
 
 /** Loads the module for dry runs. */
-function loadDryRun(): Promise<typeof import('./foreseeing.ts')> {
-  return import('./foreseeing.ts');
+function loadDryRun(): Promise<typeof import('./dryRun.ts')> {
+  return import('./dryRun.ts');
 }
 
 /** Loads the module that derives the second run of a comparison. */
@@ -153,5 +153,5 @@ function loadSecondRun(): Promise<typeof import('./deriveSecondRun.ts')> {
 
 /** Prefetches the engine's lazily loaded modules, so that they are available if the server goes away. */
 export async function prefetchLazyModules(): Promise<void> {
-  await Promise.all([loadScenarioDocuments(), loadCommandCheck(), loadDryRun(), loadSecondRun(), import('./prepareKept.ts')]);
+  await Promise.all([loadScenarioDocuments(), loadCommandCheck(), loadDryRun(), loadSecondRun(), import('./prepareSavedRun.ts')]);
 }

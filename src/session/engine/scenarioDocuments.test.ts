@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
-import { openScenario } from './scenarioRun.ts';
+import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 
 const timed = (steps: object[], chapters: object[]) =>

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { ruleFiredIn } from '../../trace/reasonRanks.ts';
-import { replayEventWithBug } from './foreseeing.ts';
-import { openScenario } from './scenarioRun.ts';
+import { replayEventWithBug } from './dryRun.ts';
+import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 

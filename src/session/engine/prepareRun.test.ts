@@ -3,8 +3,8 @@ import { startInlineRun, applyCommandNow, type InlineHost, runOneEvent } from '.
 import { defaultClient } from '../../trace/client.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { currentMoment, advanceToMoment, type SteppableRun } from './prepare.ts';
-import { MetricsCounter } from './figureCounter.ts';
+import { currentMoment, advanceToMoment, type SteppableRun } from './prepareRun.ts';
+import { MetricsCounter } from './metricsCounter.ts';
 
 const cluster = freshCluster(3);
 const setup = { seed: 5, cluster, network: defaultNetwork, disk: defaultDisk };

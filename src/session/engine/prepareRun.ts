@@ -11,7 +11,7 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Moment } from '../contract/comparison.ts';
 import type { CommandResult } from '../contract/engineProtocol.ts';
-import type { MetricsCounter } from './figureCounter.ts';
+import type { MetricsCounter } from './metricsCounter.ts';
 import { BranchHistory } from './history.ts';
 import { currentNodeStates } from './nodeChanges.ts';
 import { takeCheckpoint, replayResumably, monitorSimulation, type MonitoredSimulation } from './replay.ts';

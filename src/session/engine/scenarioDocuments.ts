@@ -20,8 +20,8 @@ import type { RunStory } from '../contract/frame.ts';
 import { hasNarration } from '../facts/story/storyMoments.ts';
 import type { Engine } from './engine.ts';
 import { createInlineWorld } from './inlineWorld.ts';
-import { RequestRefusedError } from './longWork.ts';
-import { prepareRun, type PreparedRun } from './prepare.ts';
+import { RequestRefusedError } from './cancellableWork.ts';
+import { prepareRun, type PreparedRun } from './prepareRun.ts';
 
 /** Maximum number of problems with a scenario that are shown to the user. */
 const MAX_REMARKS = 4;

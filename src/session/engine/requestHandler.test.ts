@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { InlineHost } from '../../hosts/inline/inlineHost.ts';
 import { Engine } from './engine.ts';
-import { createRequestHandler } from './handle.ts';
+import { createRequestHandler } from './requestHandler.ts';
 
 const usual = Error.prepareStackTrace;
 afterEach(() => {
