@@ -5,7 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from './support/test.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
-import { experimentHash, createExperimentInput } from '../src/session/experiments/asking.ts';
+import { experimentHash, createExperimentInput } from '../src/session/experiments/experimentInput.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { keyboardInput, answerPrediction } from './support/lessons.ts';
 import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';

@@ -4,7 +4,7 @@ import { expect, test } from './support/test.ts';
 import { runTrials } from '../src/experiments/trials.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
 import { extractRunFromImage } from '../src/session/links/runInPicture.ts';
-import { experimentHash, createExperimentInput, planForPage } from '../src/session/experiments/asking.ts';
+import { experimentHash, createExperimentInput, planForPage } from '../src/session/experiments/experimentInput.ts';
 import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { keyboardInput, answerPrediction, scrollToEndOfText } from './support/lessons.ts';
 import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';

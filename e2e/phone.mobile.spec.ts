@@ -1,5 +1,5 @@
 import { expect, test, type Page } from './support/test.ts';
-import { experimentHash, createExperimentInput } from '../src/session/experiments/asking.ts';
+import { experimentHash, createExperimentInput } from '../src/session/experiments/experimentInput.ts';
 import { accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
 import { Playground } from './support/playground.ts';

@@ -2,7 +2,7 @@
  * The entry point of the Web Worker that runs an experiment's trials. The page cancels work by terminating the worker, so the
  * worker never pauses to check for messages.
  */
-import { handleTrialRequest, type TrialRequest } from '../dotCalls.ts';
+import { handleTrialRequest, type TrialRequest } from '../trialProtocol.ts';
 
 /** Finished trials are sent at this interval, so that the page shows progress during a slow batch. */
 const FLUSH_INTERVAL_MS = 100;

@@ -2,7 +2,7 @@
 import { Copy, Download, Link } from 'lucide-react';
 import { Suspense, useState } from 'react';
 import { advisesTimeout, reproducesPublication } from '../../../experiments/experimentDefinition.ts';
-import { experimentLink } from '../../../session/experiments/asking.ts';
+import { experimentLink } from '../../../session/experiments/experimentInput.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';

@@ -9,7 +9,7 @@ import { advisesTimeout, type ExperimentField, reproducesPublication, parseField
 import type { SettingValue } from '../../../experiments/experimentSettings.ts';
 import { MODELLED_SYSTEMS } from '../../../experiments/systems.ts';
 import { assertDefined } from '../../../base/assert.ts';
-import { switchExperiment } from '../../../session/experiments/asking.ts';
+import { switchExperiment } from '../../../session/experiments/experimentInput.ts';
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';

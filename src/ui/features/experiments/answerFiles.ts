@@ -4,7 +4,7 @@
  */
 import { experimentDocuments } from '../../../experiments/builtInExperiments.ts';
 import { embedRunInPng } from '../../../session/links/runInPicture.ts';
-import { experimentLink } from '../../../session/experiments/asking.ts';
+import { experimentLink } from '../../../session/experiments/experimentInput.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { runFileName, downloadBlob, downloadTextFile } from '../../state/files.ts';

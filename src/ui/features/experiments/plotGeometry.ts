@@ -4,7 +4,7 @@
  */
 import { scaleLinear, scaleLog } from 'd3';
 import type { ExperimentTrial } from '../../../experiments/trials.ts';
-import type { TrialId } from '../../../session/experiments/dotCalls.ts';
+import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
 import { advisedColumn, type ExperimentState } from '../../state/experiments/askStore.ts';
 import type { Box, Point } from '../../viz/plane.ts';
 

@@ -11,7 +11,7 @@ import type { ExperimentSettingName, SettingValue } from '../../../experiments/e
 import type { ModelledSystem } from '../../../experiments/systems.ts';
 import type { LeaderReport } from '../../../importers/why/leaderReport.ts';
 import type { CardExperimentLink } from '../../../scenarios/lesson/lessonDocument.ts';
-import { experimentFromLogs } from '../../../session/experiments/askOfLogs.ts';
+import { experimentFromLogs } from '../../../session/experiments/experimentFromLogs.ts';
 import { ScenarioError } from '../../../scenarios/decode/reader.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -26,9 +26,9 @@ import {
   isExperimentHash,
   planForPage,
   parseExperimentHash,
-} from '../../../session/experiments/asking.ts';
-import type { TrialId } from '../../../session/experiments/dotCalls.ts';
-import { ExperimentRunner, TrialRunLoader } from '../../../session/experiments/dotCount.ts';
+} from '../../../session/experiments/experimentInput.ts';
+import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
+import { ExperimentRunner, TrialRunLoader } from '../../../session/experiments/trialWorkers.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { addressBar } from '../address/runHistory.ts';
 import { loadWords } from '../language.tsx';

@@ -7,7 +7,7 @@ import type { ExperimentSettingName } from '../../experiments/experimentSettings
 import type { ModelledSystem } from '../../experiments/systems.ts';
 import type { LeaderReport, ServerProduct, LeaderLossCause } from '../../importers/why/leaderReport.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { type ExperimentInput, createExperimentInput, DEFAULT_EXPERIMENT_ID, type FieldValueOrigin } from './asking.ts';
+import { type ExperimentInput, createExperimentInput, DEFAULT_EXPERIMENT_ID, type FieldValueOrigin } from './experimentInput.ts';
 
 export interface LogExperimentWords {
   /** The label under the column for the cluster's current timeout. */

@@ -7,7 +7,7 @@ import {
   type ReplayableTrial,
 } from '../../experiments/trials.ts';
 import '../page/channel/ownScripts.ts';
-import type { TrialResponse, TrialRequest, TrialId } from './dotCalls.ts';
+import type { TrialResponse, TrialRequest, TrialId } from './trialProtocol.ts';
 
 export interface TrialWorker {
   call(call: TrialRequest): void;

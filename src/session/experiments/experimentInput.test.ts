@@ -15,10 +15,10 @@ import {
   experimentFromLessonCard,
   planForPage,
   parseExperimentHash,
-} from './asking.ts';
-import { experimentFromLogs } from './askOfLogs.ts';
-import { handleTrialRequest, type TrialResponse } from './dotCalls.ts';
-import { ExperimentRunner, type StartTrialWorker } from './dotCount.ts';
+} from './experimentInput.ts';
+import { experimentFromLogs } from './experimentFromLogs.ts';
+import { handleTrialRequest, type TrialResponse } from './trialProtocol.ts';
+import { ExperimentRunner, type StartTrialWorker } from './trialWorkers.ts';
 
 const own = { version: 1, name: 'More nodes?', measure: 'failover', vary: { nodes: [3, 5] }, times: 45 };
 const trouble = (kind: string): unknown => expect.objectContaining({ trouble: expect.objectContaining({ kind }) as unknown });

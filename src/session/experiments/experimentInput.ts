@@ -19,7 +19,7 @@ import type { CardExperimentLink } from '../../scenarios/lesson/lessonDocument.t
 import type { Json } from '../../trace/scenario.ts';
 import { linkKindOf, packLink, unpackLink } from '../links/link.ts';
 import { readTuple, trimTrailingDefaults } from '../links/version1.ts';
-import type { TrialId } from './dotCalls.ts';
+import type { TrialId } from './trialProtocol.ts';
 
 export interface ExperimentInput {
   /** The name of a built-in experiment, or the whole JSON document of a custom one. */
