@@ -14,7 +14,7 @@ import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { NodeChangeTracker, currentNodeStates } from '../session/engine/nodeChanges.ts';
 import type { NodeChange } from '../session/contract/dryRun.ts';
-import { type RunPreview, type ThumbnailPath, type ThumbnailArea, drawThumbnail, thumbnailSize } from '../session/facts/sketch.ts';
+import { type RunPreview, type ThumbnailPath, type ThumbnailArea, drawThumbnail, thumbnailSize } from '../session/facts/thumbnail.ts';
 import { TimelineBuilder } from '../session/facts/timeline/timelineBuilder.ts';
 import { estimateStoryMinutes } from '../session/facts/story/storyFacts.ts';
 import type { RecordedCommand } from '../trace/command.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { compareMetrics, diffSetups } from '../../session/facts/comparedFigures.ts';
+import { compareMetrics, diffSetups } from '../../session/facts/comparedMetrics.ts';
 import { emptyRunMetrics } from '../../session/contract/comparison.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';

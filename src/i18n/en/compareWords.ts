@@ -1,6 +1,6 @@
 /** Defines the messages for comparing two clusters side by side: the setup dialog, the panel, and the table of metrics. */
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
-import type { ComparedMetric, SetupDifferences, MetricId, MetricValue } from '../../session/facts/comparedFigures.ts';
+import type { ComparedMetric, SetupDifferences, MetricId, MetricValue } from '../../session/facts/comparedMetrics.ts';
 import type { RefusalReason } from '../../session/contract/refusalReason.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { appWords } from './appWords.ts';

@@ -1,7 +1,7 @@
 // Defines the glossary of Raft terms, and the wording of the panel that shows the rules of the paper's Figure 2 as they fire.
 
 import type { NodeId } from '../../raft/types.ts';
-import type { Figure2Box, Figure2Rule } from '../../session/facts/bookFacts.ts';
+import type { Figure2Box, Figure2Rule } from '../../session/facts/ruleFacts.ts';
 import { say, type RichText } from '../text.ts';
 import { nodeCommaList } from './nouns.ts';
 

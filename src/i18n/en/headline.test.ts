@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
 import type { Configuration } from '../../raft/types.ts';
 import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
-import { makeProgress } from '../../session/facts/why/stage.testkit.ts';
+import { makeProgress } from '../../session/facts/why/manualCluster.testkit.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from '../../session/facts/frame.testkit.ts';
 import { violationBeforeCursor } from '../../session/facts/brokenInvariants.ts';

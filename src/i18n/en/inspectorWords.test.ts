@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../session/facts/frame.testkit.ts';
-import { makeProgress } from '../../session/facts/why/stage.testkit.ts';
+import { makeProgress } from '../../session/facts/why/manualCluster.testkit.ts';
 import { formatRoundAcks, formatThousands, formatLogInMemory, formatLogOnDisk, nodeTitle, formatTimeUntil } from './inspectorWords.ts';
 
 describe('the inspector’s words', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { clusterOptionTable } from '../../session/facts/optionBook.ts';
+import { clusterOptionTable } from '../../session/facts/optionTable.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
 import { memberWords, optionWords } from './runWords.ts';

@@ -3,7 +3,7 @@
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
 import type { FailureReason } from '../../session/contract/refusalReason.ts';
 import type { ActiveConfiguration, ConfigChangeEffects, ConfigChangePlan } from '../../session/facts/members/memberFacts.ts';
-import type { OptionDescriptor } from '../../session/facts/optionBook.ts';
+import type { OptionDescriptor } from '../../session/facts/optionTable.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
 import { pluralize, capitalize, configClause, countWithNoun, spellNumber, node, nodes } from './nouns.ts';
 import { formatFailureReason, describeRequestRefusal } from './refusals.ts';

@@ -4,7 +4,7 @@ import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
 import { lastWriteStatus } from '../../session/facts/headline/leaderFacts.ts';
 import { explainEntry } from '../../session/facts/why/whyEntry.ts';
 import { questionKeyOf, explainNode } from '../../session/facts/why/whyNode.ts';
-import { suggestQuestion, suggestActions } from '../../session/facts/yourTurn.ts';
+import { suggestQuestion, suggestActions } from '../../session/facts/suggestions.ts';
 import { sweep } from '../../testing/sweep.ts';
 import { defaultDisk, defaultNetwork, defaultRaftOptions, freshCluster } from '../../trace/run.ts';
 import { plainText } from '../text.ts';

@@ -3,7 +3,7 @@
 
 import type { DictValue, LogIndex, NodeId, Role } from '../../raft/types.ts';
 import { type DictColumn, type DictSummary, formatDictValue } from '../../session/facts/logFacts.ts';
-import type { SuggestedQuestion, SuggestedAction } from '../../session/facts/yourTurn.ts';
+import type { SuggestedQuestion, SuggestedAction } from '../../session/facts/suggestions.ts';
 import { say, type RichText } from '../text.ts';
 import { pluralize, formatAssignment, truncateText, nodes, formatTimelinePosition, roleWord } from './nouns.ts';
 

@@ -12,7 +12,7 @@ import { NODES_MAX } from '../../trace/inputLimits.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import { firedRuleOf, type RuleFiring, type RuleFirings } from '../../trace/reasonRanks.ts';
 import type { RunMetrics } from '../contract/comparison.ts';
-import { initialTermColorSlots, type TermColorSlots, assignTermColor } from '../facts/colouredTerms.ts';
+import { initialTermColorSlots, type TermColorSlots, assignTermColor } from '../facts/termColorSlots.ts';
 import { isMajority, computeLeadership, type LeadershipInput, type NodeWithRole } from '../facts/whoLeads.ts';
 
 /** Accumulates metrics, rule firings and term colours from the events of one run. Each checkpoint stores a clone. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
-import { detectStuckElection } from '../facts/stuck.ts';
+import { detectStuckElection } from '../facts/stuckElection.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 

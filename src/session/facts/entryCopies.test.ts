@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeFrame } from '../contract/frame.ts';
-import { makeProgress } from './why/stage.testkit.ts';
+import { makeProgress } from './why/manualCluster.testkit.ts';
 import { findCommitBlocker, votersHoldingEntry, type CopyCountSource, votersOf } from './entryCopies.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig as voters } from './frame.testkit.ts';
 

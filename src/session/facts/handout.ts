@@ -3,7 +3,7 @@ import type { Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { applyDiskWrite, createInitialDisk } from '../../simulation/clock.ts';
 import type { EventId } from '../../trace/names.ts';
 import type { NodeChange } from '../contract/dryRun.ts';
-import { initialTermColorSlots, assignTermColor } from './colouredTerms.ts';
+import { initialTermColorSlots, assignTermColor } from './termColorSlots.ts';
 import type { TimelineSource } from './timeline/timelineData.ts';
 
 /** One node's state and on-disk log, as printed on the handout. */

@@ -7,7 +7,7 @@ import { appendEntries, testEnvelope, noOpEntries, traceEvent } from '../../trac
 import type { Frame } from '../contract/frame.ts';
 import { TestPage } from '../engine/page.testkit.ts';
 import { predictClientReply, requestsWaitingForEntry, attemptsByOperation, messageStatus, findEnvelope } from './requestAttempts.ts';
-import { exampleFrame } from './why/stage.testkit.ts';
+import { exampleFrame } from './why/manualCluster.testkit.ts';
 
 const asks = { op: 'read', key: 'x', mode: 'log' } as const;
 const operation: ClientOperation = {

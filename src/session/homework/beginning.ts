@@ -16,7 +16,7 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { HomeworkRunInfo } from '../contract/frame.ts';
-import { emptyStory } from '../facts/story/untold.ts';
+import { emptyStory } from '../facts/story/emptyStory.ts';
 import { forbiddenCommands, type HomeworkRun, type HomeworkAnswer, type HomeworkTask } from './task.ts';
 
 /** The run up to the moment at which a student takes over. */

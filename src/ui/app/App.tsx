@@ -7,7 +7,7 @@ import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { PageState, ThemeChoice } from '../../session/contract/pageState.ts';
 import { documentTitleFacts } from '../../session/facts/clusterFacts.ts';
-import { mergeTermColorSlots } from '../../session/facts/colouredTerms.ts';
+import { mergeTermColorSlots } from '../../session/facts/termColorSlots.ts';
 import { frameLoop } from '../../session/page/frameLoop.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';

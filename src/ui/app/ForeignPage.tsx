@@ -1,7 +1,7 @@
 // The page that shows log files imported from another system, optionally with the playground's own run beside them.
 
 import { type ReactNode, useEffect, useMemo } from 'react';
-import { colorTermsInOrder, mergeTermColorSlots, TERM_COLOR_COUNT } from '../../session/facts/colouredTerms.ts';
+import { colorTermsInOrder, mergeTermColorSlots, TERM_COLOR_COUNT } from '../../session/facts/termColorSlots.ts';
 import { termsWithLeader } from '../../session/importedLogs/logs.ts';
 import { useTermColors } from '../components/termInk.ts';
 import { ImportedLogsView } from '../features/importedLogs/ForeignView.tsx';

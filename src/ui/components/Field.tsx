@@ -2,7 +2,7 @@
 
 import { Switch as Radix } from 'radix-ui';
 import { type ReactNode, useId } from 'react';
-import type { OptionDescriptor } from '../../session/facts/optionBook.ts';
+import type { OptionDescriptor } from '../../session/facts/optionTable.ts';
 import type { FormFieldError, RangeInput } from '../state/formDrafts.ts';
 import { useOnDemandWords, useWords } from '../state/language.tsx';
 import { SegmentedControl } from './Controls.tsx';

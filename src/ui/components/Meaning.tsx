@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { Role } from '../../raft/types.ts';
-import { nodesForGlossaryTerm } from '../../session/facts/bookFacts.ts';
+import { nodesForGlossaryTerm } from '../../session/facts/ruleFacts.ts';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { useOnDemandWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';

@@ -3,7 +3,7 @@
 
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { RaftOptions } from '../../raft/types.ts';
-import { clusterOptionTable, type OptionDescriptor } from '../../session/facts/optionBook.ts';
+import { clusterOptionTable, type OptionDescriptor } from '../../session/facts/optionTable.ts';
 import type { OnDemandWords, Words } from '../../i18n/catalogue.ts';
 
 /** The two ends of a numeric range, as the user typed them. */

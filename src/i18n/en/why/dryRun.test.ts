@@ -13,7 +13,7 @@ import {
   requestVoteReply,
   timeoutNow,
 } from '../../../trace/event.testkit.ts';
-import { playExampleCluster, ManualTestCluster } from '../../../session/facts/why/stage.testkit.ts';
+import { playExampleCluster, ManualTestCluster } from '../../../session/facts/why/manualCluster.testkit.ts';
 import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 
 let stage: ManualTestCluster;

@@ -3,7 +3,7 @@ import { note } from '../../../raft/notes.ts';
 import type { Command, Configuration } from '../../../raft/types.ts';
 import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import { explainNode } from '../../../session/facts/why/whyNode.ts';
-import { exampleFrame, makeProgress } from '../../../session/facts/why/stage.testkit.ts';
+import { exampleFrame, makeProgress } from '../../../session/facts/why/manualCluster.testkit.ts';
 import { makeEntries } from '../../../session/facts/frame.testkit.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { testEnvelope, installSnapshot, preVoteReply, requestVote, timeoutNow, traceEvent } from '../../../trace/event.testkit.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import { messageStatus, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
 import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
-import { exampleFrame, playExampleCluster, type ManualTestCluster } from '../../../session/facts/why/stage.testkit.ts';
+import { exampleFrame, playExampleCluster, type ManualTestCluster } from '../../../session/facts/why/manualCluster.testkit.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { appendEntries, testEnvelope, noOpEntries, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
 import { renderPlainExplanation } from './plainExplanation.testkit.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { playExampleCluster, ManualTestCluster } from '../../../session/facts/why/stage.testkit.ts';
+import { playExampleCluster, ManualTestCluster } from '../../../session/facts/why/manualCluster.testkit.ts';
 import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 
 describe('what if it crashed now', () => {

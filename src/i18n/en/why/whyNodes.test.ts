@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { explainEvent } from '../../../session/facts/why/chain.ts';
+import { explainEvent } from '../../../session/facts/why/causeChain.ts';
 import { explainNode } from '../../../session/facts/why/whyNode.ts';
-import { cutBetween, exampleFrame, makeProgress } from '../../../session/facts/why/stage.testkit.ts';
+import { cutBetween, exampleFrame, makeProgress } from '../../../session/facts/why/manualCluster.testkit.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   appendEntries,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
-import { cutBetween, exampleFrame, makeProgress } from '../../../session/facts/why/stage.testkit.ts';
+import { cutBetween, exampleFrame, makeProgress } from '../../../session/facts/why/manualCluster.testkit.ts';
 import { entryAt } from '../../../session/facts/clusterFacts.ts';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { appendEntries, appendEntriesReply, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';

@@ -12,7 +12,7 @@ import { highestTerm, raftGuaranteesApply, leadershipInFrame, votesNeeded } from
 import { supportingVoters, type LeaderBlockReason, isUp } from '../whoLeads.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
 import type { TimelineAxis } from '../timeline/timelineData.ts';
-import { detectStuckElection, type StuckElection } from '../stuck.ts';
+import { detectStuckElection, type StuckElection } from '../stuckElection.ts';
 import {
   type UnavailableNodes,
   unavailableNodes,

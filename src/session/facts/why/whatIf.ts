@@ -10,7 +10,7 @@ import { mostImportantNote } from '../../../trace/reasonRanks.ts';
 import type { DryRunResult, CrashImpact } from '../../contract/dryRun.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { entryStatus, findNode } from '../clusterFacts.ts';
-import { ruleCallToCheck } from './askedRules.ts';
+import { ruleCallToCheck } from './ruleCallChecks.ts';
 import { type ExplanationCheck, factCheck, type FactCheckName, type CheckOperand, ruleCheck } from './check.ts';
 import type { CauseChainLink, ExplanationRemark, WhatIfStep, UncertaintyReason, Explanation, WhyQuestion } from './whyQuestions.ts';
 

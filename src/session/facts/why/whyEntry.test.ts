@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { appendEntriesReply, testEnvelope } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../contract/frame.ts';
 import { entryCopyStates, locateEntry, explainEntry } from './whyEntry.ts';
-import { cutBetween, exampleFrame } from './stage.testkit.ts';
+import { cutBetween, exampleFrame } from './manualCluster.testkit.ts';
 
 const at = (frame: Frame, id: string) => {
   const node = frame.nodes.find((each) => each.id === id);

@@ -25,7 +25,14 @@ import {
 import { countVotes } from '../entryCopies.ts';
 import { type EventWindow, findEventForward, lastEventWithNote, findNote } from '../eventWindow.ts';
 import { clusterConfig } from '../members/memberFacts.ts';
-import { acknowledgesEntry, deliverableMessages, buildCauseChain, expectedArrivalLinks, eventLink, isWaitingInInbox } from './chain.ts';
+import {
+  acknowledgesEntry,
+  deliverableMessages,
+  buildCauseChain,
+  expectedArrivalLinks,
+  eventLink,
+  isWaitingInInbox,
+} from './causeChain.ts';
 import { factCheck, numberComparison, ruleCheck } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
 import type { CauseChainLink, EntryCopyStates, EntryCopyState, ExplainedEntry, BlockedVoterSet, Explanation } from './whyQuestions.ts';

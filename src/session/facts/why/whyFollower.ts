@@ -12,7 +12,7 @@ import { type EventWindow, findEventBackward, lastEventWithNote, findNote } from
 import { firstToTimeOut } from '../headline/electionFacts.ts';
 import { clusterConfig } from '../members/memberFacts.ts';
 import { isUp } from '../whoLeads.ts';
-import { deliverableMessages, canCommunicate, buildCauseChain, expectedArrivalLinks } from './chain.ts';
+import { deliverableMessages, canCommunicate, buildCauseChain, expectedArrivalLinks } from './causeChain.ts';
 import { type ExplanationCheck, factCheck, numberComparison, ruleCheck } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
 import { carriesEntry } from './whyEntry.ts';

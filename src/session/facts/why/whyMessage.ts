@@ -8,7 +8,7 @@ import { findNode, termAt } from '../clusterFacts.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';
 import type { MessageStatus } from '../requestAttempts.ts';
 import { makeExplanation, stateChangeChecks, ruleChecksOfDryRun, dryRunRemark } from './whatIf.ts';
-import { findCauseEvent, buildCauseChain, eventLink, messageSentLink, explainEvent } from './chain.ts';
+import { findCauseEvent, buildCauseChain, eventLink, messageSentLink, explainEvent } from './causeChain.ts';
 import type { CauseChainLink, Explanation } from './whyQuestions.ts';
 
 /** The dry runs that `explainMessage` needs for a message that has not been handled yet. */

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import { traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../contract/frame.ts';
 import { questionKeyOf, explainNode } from './whyNode.ts';
-import { cutBetween, exampleFrame, makeProgress } from './stage.testkit.ts';
+import { cutBetween, exampleFrame, makeProgress } from './manualCluster.testkit.ts';
 import type { Explanation } from './whyQuestions.ts';
 
 const asked = (frame: Frame, id: string, events: readonly TraceEvent[] = []): readonly Explanation[] => {

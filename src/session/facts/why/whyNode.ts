@@ -29,7 +29,7 @@ import {
   highestCommittableIndex,
   isWaitingInInbox,
   explainEvent,
-} from './chain.ts';
+} from './causeChain.ts';
 import { factCheck, numberComparison, ruleCheck } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
 import { entryCopyStates, entryWorthExplaining, explainEntry } from './whyEntry.ts';

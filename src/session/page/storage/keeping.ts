@@ -9,7 +9,7 @@
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { Page } from '../../contract/page.ts';
 import type { FailureReason } from '../../contract/refusalReason.ts';
-import { drawThumbnail, thumbnailSize } from '../../facts/sketch.ts';
+import { drawThumbnail, thumbnailSize } from '../../facts/thumbnail.ts';
 import { cursorAxisPosition, recordedEndPosition } from '../../facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';
 import { firstVisitSetup, openRunWithView, captureView } from '../opening.ts';

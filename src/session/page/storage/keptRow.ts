@@ -5,7 +5,7 @@ import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import type { SavedRunName, CursorPosition } from '../../contract/notice.ts';
-import { thumbnailLayers, type ThumbnailPath } from '../../facts/sketch.ts';
+import { thumbnailLayers, type ThumbnailPath } from '../../facts/thumbnail.ts';
 import { firstVisitSetup } from '../opening.ts';
 
 /**

@@ -1,10 +1,10 @@
 /** Extracts who each view of the page presents as leader, by parsing the same text and labels that the user sees. */
 import type { NodeId, RaftOptions } from '../../../raft/types.ts';
-import { compareMetrics } from '../../../session/facts/comparedFigures.ts';
+import { compareMetrics } from '../../../session/facts/comparedMetrics.ts';
 import { documentTitleFacts, isLeaderBlocked, isStaleLeader, currentLeaders, displayedTerm } from '../../../session/facts/clusterFacts.ts';
 import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
 import { buildNodeView } from '../../../session/facts/stageFacts.ts';
-import { nodesForGlossaryTerm } from '../../../session/facts/bookFacts.ts';
+import { nodesForGlossaryTerm } from '../../../session/facts/ruleFacts.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { fingerprintRun } from '../../../session/links/linkContents.ts';
 import { membershipStatus } from '../../../session/facts/members/memberFacts.ts';

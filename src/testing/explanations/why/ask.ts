@@ -2,7 +2,7 @@
 import { dryRunInput } from '../../../session/engine/dryRun.ts';
 import { messageStatus, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
 import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
-import { explainEvent } from '../../../session/facts/why/chain.ts';
+import { explainEvent } from '../../../session/facts/why/causeChain.ts';
 import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
 import { explainNode } from '../../../session/facts/why/whyNode.ts';
 import { messagesInFlightTo, availableWhatIfSteps, toHypotheticalInput, explainWhatIf } from '../../../session/facts/why/whatIf.ts';

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { comparisonPresets } from '../../../scenarios/comparisons.ts';
 import type { SetupChange } from '../../../session/contract/comparison.ts';
-import { clusterOptionTable } from '../../../session/facts/optionBook.ts';
+import { clusterOptionTable } from '../../../session/facts/optionTable.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { ClusterOptionField, Switch } from '../../components/Field.tsx';

@@ -3,8 +3,8 @@
 import { SlidersHorizontal, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';
-import { compareMetrics, diffSetups, metricsCacheKey, type MetricValue } from '../../../session/facts/comparedFigures.ts';
-import { differingOptions } from '../../../session/facts/optionBook.ts';
+import { compareMetrics, diffSetups, metricsCacheKey, type MetricValue } from '../../../session/facts/comparedMetrics.ts';
+import { differingOptions } from '../../../session/facts/optionTable.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';

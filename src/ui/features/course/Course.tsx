@@ -6,7 +6,7 @@ import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import { type CourseLesson, lecturePlans } from '../../../scenarios/course.ts';
 import type { Lesson } from '../../../scenarios/lesson/lessonDocument.ts';
-import { rulesBeyondFigure2, figure2Boxes, isFigure2Rule, rulesWithExampleRun } from '../../../session/facts/bookFacts.ts';
+import { rulesBeyondFigure2, figure2Boxes, isFigure2Rule, rulesWithExampleRun } from '../../../session/facts/ruleFacts.ts';
 import { fewestActionsToSolve } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { LazyBoundary } from '../../components/lazyPart.tsx';

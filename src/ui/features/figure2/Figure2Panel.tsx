@@ -13,7 +13,7 @@ import {
   figure2Boxes,
   isFigure2Rule,
   rulesWithExampleRun,
-} from '../../../session/facts/bookFacts.ts';
+} from '../../../session/facts/ruleFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
 import { LatestOnlyQueue } from '../../../session/page/channel/engineClient.ts';

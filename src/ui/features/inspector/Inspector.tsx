@@ -8,7 +8,7 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { entryAt, entryStatus, isLinkCut } from '../../../session/facts/clusterFacts.ts';
 import { eventAt, findEventBackward } from '../../../session/facts/eventWindow.ts';
 import { predictClientReply, requestsWaitingForEntry } from '../../../session/facts/requestAttempts.ts';
-import { explainEvent } from '../../../session/facts/why/chain.ts';
+import { explainEvent } from '../../../session/facts/why/causeChain.ts';
 import { locateEntry, explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { significanceOf } from '../../../trace/grain.ts';

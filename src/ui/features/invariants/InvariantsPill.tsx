@@ -2,7 +2,7 @@
 import { Check, CircleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
-import { detectStuckElection } from '../../../session/facts/stuck.ts';
+import { detectStuckElection } from '../../../session/facts/stuckElection.ts';
 import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';

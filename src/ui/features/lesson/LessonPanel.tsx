@@ -4,7 +4,7 @@ import { ChevronLeft, ChevronRight, Presentation, RotateCcw } from 'lucide-react
 import { type KeyboardEvent, useEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { TaskStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { pointerToSelection } from '../../../session/facts/story/look.ts';
+import { pointerToSelection } from '../../../session/facts/story/storyPointer.ts';
 import { conditionContextOf } from '../../../session/lessons/holds.ts';
 import { correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';

@@ -3,8 +3,8 @@
 import { Check, CircleAlert } from 'lucide-react';
 import { type CSSProperties, memo } from 'react';
 import { sketches } from 'virtual:sketches';
-import { colorTermsInOrder } from '../../../session/facts/colouredTerms.ts';
-import { type ThumbnailPath, thumbnailSize } from '../../../session/facts/sketch.ts';
+import { colorTermsInOrder } from '../../../session/facts/termColorSlots.ts';
+import { type ThumbnailPath, thumbnailSize } from '../../../session/facts/thumbnail.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
 import { PaperSectionTag } from '../../components/NodeMarks.tsx';
 import { termColors } from '../../components/termInk.ts';

@@ -4,7 +4,7 @@ import { ChevronDown, ChevronUp, Dices } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { bugZoo } from '../../../bugs/zoo.ts';
-import { clusterOptionTable } from '../../../session/facts/optionBook.ts';
+import { clusterOptionTable } from '../../../session/facts/optionTable.ts';
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import { getAutosaver } from '../../../session/page/storage/keeping.ts';
 import { TopBarPopover } from '../../components/AtButton.tsx';

@@ -8,7 +8,7 @@ import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
 import { canPlay, isStaleLeader, findNode } from '../../../session/facts/clusterFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { isLessonQuestionOpen } from '../../../session/facts/story/storyMoments.ts';
-import { explainEvent } from '../../../session/facts/why/chain.ts';
+import { explainEvent } from '../../../session/facts/why/causeChain.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import { plainText } from '../../../i18n/text.ts';

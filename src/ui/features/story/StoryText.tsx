@@ -8,7 +8,7 @@ import { bugZoo, findBug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { pointerToSelection } from '../../../session/facts/story/look.ts';
+import { pointerToSelection } from '../../../session/facts/story/storyPointer.ts';
 import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
 import type { Chapter, NextRun, StoryMoment, StoryPointer, ParsedStory as StoryDocument } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';

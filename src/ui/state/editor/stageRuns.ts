@@ -3,7 +3,7 @@
  * cluster. Callers can check first that they won't replace a run that the user has chosen or changed.
  */
 import type { Page } from '../../../session/contract/page.ts';
-import { emptyStory } from '../../../session/facts/story/untold.ts';
+import { emptyStory } from '../../../session/facts/story/emptyStory.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { firstVisitSetup } from '../../../session/page/opening.ts';
 import { defaultClient } from '../../../trace/client.ts';

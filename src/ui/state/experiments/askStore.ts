@@ -15,7 +15,7 @@ import { experimentFromLogs } from '../../../session/experiments/experimentFromL
 import { ScenarioError } from '../../../scenarios/decode/reader.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { emptyStory } from '../../../session/facts/story/untold.ts';
+import { emptyStory } from '../../../session/facts/story/emptyStory.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import {
   experimentHash,

@@ -3,7 +3,7 @@ import { emptyRunMetrics } from '../contract/comparison.ts';
 import { emptyFrame } from '../contract/pageState.ts';
 import type { Frame } from '../contract/frame.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
-import { compareMetrics } from './comparedFigures.ts';
+import { compareMetrics } from './comparedMetrics.ts';
 
 it('shows every figure of both and marks what differs', () => {
   const busy = { ...emptyFrame, metrics: { ...emptyRunMetrics, elections: 2, messages: 1234, leaderlessMs: 187.4 } };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRaftOptions } from '../../trace/run.ts';
-import { differingOptions, clusterOptionTable } from './optionBook.ts';
+import { differingOptions, clusterOptionTable } from './optionTable.ts';
 
 describe('the book of options', () => {
   it('has every option once, but the timings', () => {

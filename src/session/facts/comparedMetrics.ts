@@ -4,7 +4,7 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { Frame } from '../contract/frame.ts';
 import { committedIndex, highestTerm, isLeaderBlocked, currentLeaders, displayedTerm } from './clusterFacts.ts';
-import { differingOptions, type OptionDescriptor } from './optionBook.ts';
+import { differingOptions, type OptionDescriptor } from './optionTable.ts';
 
 /** Identifies a row of the comparison table. The ids are listed in table order. */
 export type MetricId = 'term' | 'leader' | 'elections' | 'leaders' | 'leaderless' | 'messages' | 'refusals' | 'rollbacks' | 'committed';

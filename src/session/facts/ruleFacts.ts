@@ -7,7 +7,7 @@ import type { NodeId } from '../../raft/types.ts';
 import { ruleExamples } from '../../scenarios/ruleExamples.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { isStaleLeader } from './clusterFacts.ts';
-import { documentedRuleId } from './why/askedRules.ts';
+import { documentedRuleId } from './why/ruleCallChecks.ts';
 
 // The rules of Figure 2 of the Raft paper, grouped into its boxes.
 
