@@ -4,7 +4,7 @@
  */
 import { expect, type Locator, showEverything, test } from './support/test.ts';
 import { studentActionKinds, type HomeworkTask } from '../src/session/homework/task.ts';
-import { gradeRunAnswer } from '../src/session/homework/judgeAnswer.ts';
+import { gradeRunAnswer } from '../src/session/homework/gradeRunAnswer.ts';
 import { readAnswerLink, writeTaskLink } from '../src/session/homework/taskLinks.ts';
 import { makeAnswer, answerUrl, makeTask } from '../src/session/homework/class.testkit.ts';
 import { accessibilityViolations } from './support/axe.ts';

@@ -7,7 +7,7 @@ import type { EventId, VirtualMs } from '../../trace/names.ts';
 import type { GradedRow, UngradableAnswer } from '../../session/homework/batch.ts';
 import { type DuplicateRef, isCountedRow } from '../../session/homework/duplicates.ts';
 import type { StudentActionKind, TaskGoal } from '../../session/homework/task.ts';
-import type { GoalProgress, TaskProgress, TaskVerdict } from '../../session/homework/judgeAnswer.ts';
+import type { GoalProgress, TaskProgress, TaskVerdict } from '../../session/homework/gradeRunAnswer.ts';
 import { plainText, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
 import { truncateText, countWithNoun, entry, spellNumber, node, term } from './nouns.ts';
 import { describeLinkError } from './shareWords.ts';

@@ -6,9 +6,9 @@ import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/resumable.ts';
 import { linkKindOf } from '../links/link.ts';
 import { LinkError, type LinkErrorReason } from '../links/linkContents.ts';
-import { taskStartWithSeed, isStudentSeed, normalizeStudentName } from './beginning.ts';
+import { taskStartWithSeed, isStudentSeed, normalizeStudentName } from './taskStart.ts';
 import { type DuplicateRef, isCountedRow, markDuplicates } from './duplicates.ts';
-import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './judgeAnswer.ts';
+import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
 import { readAnswerLink, readTaskLink } from './taskLinks.ts';
 

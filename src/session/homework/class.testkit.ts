@@ -6,7 +6,7 @@ import { TestPage } from '../engine/page.testkit.ts';
 import { RunRecorder } from '../page/channel/engineClient.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
 import { fingerprintRun } from '../links/linkContents.ts';
-import { truncateRunAtCursor, taskToSavedRun } from './beginning.ts';
+import { truncateRunAtCursor, taskToSavedRun } from './taskStart.ts';
 import { studentActionKinds, type HomeworkRun, type HomeworkAnswer, type HomeworkTask } from './task.ts';
 import { writeAnswerLink, writeTaskLink } from './taskLinks.ts';
 

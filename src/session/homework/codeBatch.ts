@@ -3,7 +3,7 @@ import { stripCommentsAndSpace, referenceSourceOfPart } from '../../grader/cours
 import { linkKindOf } from '../links/link.ts';
 import { LinkError } from '../links/linkContents.ts';
 import { findSubmissions, type Submission, type UngradableAnswer } from './batch.ts';
-import { normalizeStudentName } from './beginning.ts';
+import { normalizeStudentName } from './taskStart.ts';
 import { type CodeGrade, type GradingConditions, INCONCLUSIVE_GRADES } from './codeGrade.ts';
 import { type CodeAnswer, type CodeTask, readCodeAnswerLink, readCodeTaskLink } from './codeHomework.ts';
 import { type DuplicateRef, isCountedRow } from './duplicates.ts';

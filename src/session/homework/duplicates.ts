@@ -1,5 +1,5 @@
 /** Finds the rows in a class's results that must not be counted, because their student or their answer is counted in another row. */
-import { normalizeStudentName } from './beginning.ts';
+import { normalizeStudentName } from './taskStart.ts';
 
 /** The fields of a results row that duplicate detection needs. Rows for run answers and for code answers both have them. */
 export interface HomeworkResultRow {

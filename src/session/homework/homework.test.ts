@@ -4,7 +4,7 @@ import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { LinkError } from '../links/linkContents.ts';
 import { prependChecksum } from '../links/link.ts';
 import { findSubmissions, gradeBatch, formatCsv } from './batch.ts';
-import { gradeRunAnswer } from './judgeAnswer.ts';
+import { gradeRunAnswer } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
 import { makeAnswer, HomeworkTestPage, answerUrl, makeTask } from './class.testkit.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink, writeTaskLink } from './taskLinks.ts';

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { TestPage } from '../../session/engine/page.testkit.ts';
-import { gradeRunAnswer } from '../../session/homework/judgeAnswer.ts';
+import { gradeRunAnswer } from '../../session/homework/gradeRunAnswer.ts';
 import { readAnswerLink } from '../../session/homework/taskLinks.ts';
 import { readRunLink } from '../../session/links/link.ts';
 import { fingerprintRun } from '../../session/links/linkContents.ts';

@@ -10,7 +10,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';
-import { gradeRunAnswer } from '../../session/homework/judgeAnswer.ts';
+import { gradeRunAnswer } from '../../session/homework/gradeRunAnswer.ts';
 import type { HomeworkRun } from '../../session/homework/task.ts';
 import { parseSavedRun } from '../../session/page/storage/readKept.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink, writeTaskLink } from '../../session/homework/taskLinks.ts';

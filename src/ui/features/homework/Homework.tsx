@@ -4,7 +4,7 @@ import { Check, X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useMemo, useState } from 'react';
 import { type GradedBatch, type GradedRow, formatCsv, batchTotals } from '../../../session/homework/batch.ts';
 import { isCountedRow } from '../../../session/homework/duplicates.ts';
-import { MAX_TASK_START_EVENTS } from '../../../session/homework/beginning.ts';
+import { MAX_TASK_START_EVENTS } from '../../../session/homework/taskStart.ts';
 import {
   studentActionKinds,
   MAX_TASK_GOALS,

@@ -12,7 +12,7 @@ import {
   type HomeworkTask,
   taskGoalStatus,
 } from '../../../session/homework/task.ts';
-import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from '../../../session/homework/judgeAnswer.ts';
+import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from '../../../session/homework/gradeRunAnswer.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink } from '../../../session/homework/taskLinks.ts';
 import type { GoalStatus } from '../../../session/lessons/practice.ts';
 import { conditionContextOf } from '../../../session/lessons/holds.ts';

@@ -12,9 +12,9 @@ import {
   answerToSavedRun,
   taskToSavedRun,
   type TaskStart,
-} from '../../../session/homework/beginning.ts';
+} from '../../../session/homework/taskStart.ts';
 import type { CodeAnswerBatch } from '../../../session/homework/codeBatch.ts';
-import { gradeRunAnswer } from '../../../session/homework/judgeAnswer.ts';
+import { gradeRunAnswer } from '../../../session/homework/gradeRunAnswer.ts';
 import {
   type StudentActionKind,
   studentActionKinds,

@@ -17,7 +17,7 @@ import { RUN_VERSION } from '../../trace/run.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { hashRecentEvents } from '../links/linkContents.ts';
-import { MAX_TASK_START_EVENTS, taskStartWithSeed, isStudentSeed } from './beginning.ts';
+import { MAX_TASK_START_EVENTS, taskStartWithSeed, isStudentSeed } from './taskStart.ts';
 import {
   type StudentActionKind,
   actionKindOf,
