@@ -3,7 +3,7 @@
  * narration says so.
  */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { ReplayDeviation, ElectionReplay } from '../../session/importedLogs/played/follow.ts';
+import type { ReplayDeviation, ElectionReplay } from '../../session/importedLogs/played/replayElections.ts';
 import type {
   DownNode,
   ReplayNodeIndex,

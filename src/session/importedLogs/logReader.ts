@@ -14,7 +14,7 @@ import type { LogFormatId } from '../../importers/timestamps.ts';
 import type { TimeAxis } from './axis.ts';
 import type { LogRange, OversizedLogs } from './fileRanges.ts';
 import type { LoggedElectionHistory } from './played/electionsFromLogs.ts';
-import type { ElectionReplay } from './played/follow.ts';
+import type { ElectionReplay } from './played/replayElections.ts';
 
 /** The result of reading logs in the worker: the parsed logs, or the reason why they weren't read. */
 export type LogImportResult =

@@ -11,7 +11,7 @@ import {
   displayedOutcomeOf,
   type ImportedHistory,
   type HistoryOperation,
-} from '../../../session/importedLogs/reportedHistories.ts';
+} from '../../../session/importedLogs/clientHistories.ts';
 import { selectLogLine, useImportedLogsState } from '../../state/importedLogs/foreignStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useElementSize } from '../../state/useBox.ts';

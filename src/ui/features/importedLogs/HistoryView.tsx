@@ -9,7 +9,7 @@ import {
   displayedOutcomeOf,
   type ImportedHistory,
   type HistoryOperation,
-} from '../../../session/importedLogs/reportedHistories.ts';
+} from '../../../session/importedLogs/clientHistories.ts';
 import { selectLogLine, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { pointerPositionIn } from '../../state/pointing.ts';

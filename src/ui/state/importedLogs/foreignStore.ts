@@ -13,7 +13,7 @@ import type { OversizedLogs } from '../../../session/importedLogs/fileRanges.ts'
 import { replayElectionsInWorker, type LogImportRequest, type LogImportData } from '../../../session/importedLogs/logReader.ts';
 import { ImportedLogs } from '../../../session/importedLogs/logs.ts';
 import { type LoggedElectionHistory, extractElectionHistory } from '../../../session/importedLogs/played/electionsFromLogs.ts';
-import type { ElectionReplay } from '../../../session/importedLogs/played/follow.ts';
+import type { ElectionReplay } from '../../../session/importedLogs/played/replayElections.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 

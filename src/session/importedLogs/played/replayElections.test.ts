@@ -10,7 +10,7 @@ import type { StepDocument } from '../../../trace/scenario.ts';
 import { createInlineWorld } from '../../engine/inlineWorld.ts';
 import { buildTimeAxis } from '../axis.ts';
 import { termsAfterEvents } from '../logs.ts';
-import { replayElections, type ElectionReplay } from './follow.ts';
+import { replayElections, type ElectionReplay } from './replayElections.ts';
 import { extractElectionHistory, type LoggedElectionHistory } from './electionsFromLogs.ts';
 
 function told(trace: ImportedTrace, moment = Infinity): LoggedElectionHistory {
