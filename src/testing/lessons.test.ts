@@ -9,7 +9,7 @@ import { challenges, courseLessons, findTheBugLessons } from '../scenarios/cours
 import type { Scenario } from '../scenarios/decodedScenario.ts';
 import type { TaskStep, AnswerOption, PredictStep, RevealStep } from '../scenarios/lesson/lessonDocument.ts';
 import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptionIndexes } from '../session/lessons/lessonAnswers.ts';
-import { conditionHolds, type ConditionContext } from '../session/lessons/holds.ts';
+import { conditionHolds, type ConditionContext } from '../session/lessons/conditions.ts';
 import { simulateLessonActions, type LessonSegment, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
 import { isPracticeStepDone } from '../session/lessons/practice.ts';
 import { sampleOf } from './sweep.ts';

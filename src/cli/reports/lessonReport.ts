@@ -2,7 +2,7 @@
 import { describeEvent } from '../../i18n/en/happened/describeEvent.ts';
 import { plainText } from '../../i18n/text.ts';
 import type { TaskStep, Lesson, LessonStep, AnswerOption, PredictStep, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
-import type { ConditionContext } from '../../session/lessons/holds.ts';
+import type { ConditionContext } from '../../session/lessons/conditions.ts';
 import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptionIndexes } from '../../session/lessons/lessonAnswers.ts';
 import { simulateLessonActions, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { fewestActionsToSolve, goalStatus, isPracticeStepDone } from '../../session/lessons/practice.ts';

@@ -6,7 +6,7 @@ import type { ExpectedValue, LessonGoal, LessonCondition, MeasuredNumber } from 
 import type { CommandType, RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/names.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { conditionHolds, type ConditionContext } from '../lessons/holds.ts';
+import { conditionHolds, type ConditionContext } from '../lessons/conditions.ts';
 import { type GoalStatus, goalStatus } from '../lessons/practice.ts';
 import type { LinkContents } from '../links/linkContents.ts';
 

@@ -13,7 +13,7 @@ import { findCommitBlocker } from '../facts/entryCopies.ts';
 import { findDoomedEntryBlocks } from '../facts/logFacts.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from './lessonRun.ts';
 import { correctAnswerOf } from './lessonAnswers.ts';
-import { conditionContextOf } from './holds.ts';
+import { conditionContextOf } from './conditions.ts';
 
 const FRAME_MS = 50;
 

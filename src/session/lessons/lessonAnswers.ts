@@ -22,7 +22,7 @@ import {
   evaluateNumber,
   type ConditionContext,
   matchEventPattern,
-} from './holds.ts';
+} from './conditions.ts';
 import { simulateLessonSegment } from './lessonRun.ts';
 
 /** An answer to a lesson's prediction question: either the user's or the correct one. */

@@ -13,7 +13,7 @@ import type { SavedRun } from '../contract/engineProtocol.ts';
 import { createInlineWorld } from '../engine/inlineWorld.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import { emptyStory } from '../facts/story/emptyStory.ts';
-import type { ConditionContext } from './holds.ts';
+import type { ConditionContext } from './conditions.ts';
 
 /** A simulated part of a lesson's run: its events, the state at its end, and all commands needed to replay it. */
 export interface LessonSegment extends ConditionContext {

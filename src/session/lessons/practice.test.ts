@@ -3,7 +3,7 @@ import { challenges, courseLessons } from '../../scenarios/course.ts';
 import type { TaskStep, ExpectedValue, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
 import { readCondition } from '../../scenarios/lesson/readCondition.ts';
 import type { CommandType } from '../../trace/command.ts';
-import { conditionHolds } from './holds.ts';
+import { conditionHolds } from './conditions.ts';
 import { evaluateRevealedRules, keepMomentsThatOccurred, findRemovedEntries } from './lessonAnswers.ts';
 import { simulateLessonActions, simulateLessonSegment } from './lessonRun.ts';
 import { goalPreviews, type GoalPreview, stepUiNeeds, type StepUiNeeds } from './practice.ts';

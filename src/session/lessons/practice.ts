@@ -15,7 +15,7 @@ import type {
   ComparisonOperator,
 } from '../../scenarios/lesson/lessonDocument.ts';
 import type { CommandType } from '../../trace/command.ts';
-import { matchesExpected, conditionHolds, evaluateNumber, type ConditionContext, conditionFieldsOf } from './holds.ts';
+import { matchesExpected, conditionHolds, evaluateNumber, type ConditionContext, conditionFieldsOf } from './conditions.ts';
 import { simulateLessonActions, simulateLessonSegment } from './lessonRun.ts';
 
 // The current status of one goal, as shown in the checklist of a lesson or a homework task.

@@ -3,7 +3,7 @@
 import { Check, Minus } from 'lucide-react';
 import { type CSSProperties, useMemo } from 'react';
 import type { TaskStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { conditionContextOf } from '../../../session/lessons/holds.ts';
+import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { evaluateRevealedRules, findRemovedEntries } from '../../../session/lessons/lessonAnswers.ts';
 import { type GoalStatus, goalStatus } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';

@@ -15,7 +15,7 @@ import {
   MAX_TASK_TITLE_LENGTH,
 } from '../../../session/homework/task.ts';
 import { writeTaskLink } from '../../../session/homework/taskLinks.ts';
-import { conditionContextOf } from '../../../session/lessons/holds.ts';
+import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';

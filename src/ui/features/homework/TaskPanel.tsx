@@ -15,7 +15,7 @@ import {
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from '../../../session/homework/gradeRunAnswer.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink } from '../../../session/homework/taskLinks.ts';
 import type { GoalStatus } from '../../../session/lessons/practice.ts';
-import { conditionContextOf } from '../../../session/lessons/holds.ts';
+import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';

@@ -5,7 +5,7 @@ import { type KeyboardEvent, useEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { TaskStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { pointerToSelection } from '../../../session/facts/story/storyPointer.ts';
-import { conditionContextOf } from '../../../session/lessons/holds.ts';
+import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { fewestActionsToSolve, type GoalStatus, goalStatus, isPracticeStepDone } from '../../../session/lessons/practice.ts';

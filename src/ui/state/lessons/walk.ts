@@ -9,7 +9,7 @@ import type { LessonCondition } from '../../../scenarios/lesson/lessonDocument.t
 import { translateLesson } from '../../../scenarios/translation.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { conditionContextOf } from '../../../session/lessons/holds.ts';
+import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import type { RevealedRule, LessonAnswer, RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
 import {
   simulateLessonActions,

@@ -7,7 +7,7 @@ import { type CourseLesson, type LecturePlan, lecturePlans } from '../../../scen
 import type { LessonStep, PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { isPlayingLessonOutcome, showsStory } from '../../../session/facts/story/storyMoments.ts';
-import { conditionContextOf } from '../../../session/lessons/holds.ts';
+import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
 import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { initialHistoryEntry } from '../address/historyEntry.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
 import type { ExpectedValue } from '../../scenarios/lesson/lessonDocument.ts';
 import { readCondition, readMeasuredNumber } from '../../scenarios/lesson/readCondition.ts';
-import { matchesExpected, conditionHolds, evaluateNumber } from './holds.ts';
+import { matchesExpected, conditionHolds, evaluateNumber } from './conditions.ts';
 import { simulateLessonSegment } from './lessonRun.ts';
 
 describe('what a value has to be', () => {
