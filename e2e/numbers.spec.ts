@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, test } from './support/test.ts';
 import { runTrials } from '../src/experiments/trials.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
-import { extractRunFromImage } from '../src/session/links/runInPicture.ts';
+import { extractRunFromImage } from '../src/session/links/runInImage.ts';
 import { experimentHash, createExperimentInput, planForPage } from '../src/session/experiments/experimentInput.ts';
 import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { keyboardInput, answerPrediction, scrollToEndOfText } from './support/lessons.ts';

@@ -19,7 +19,7 @@ import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../session/driving/playwrightExport.ts';
-import { counterexampleToLink } from '../../session/links/findExports.ts';
+import { counterexampleToLink } from '../../session/links/counterexampleLink.ts';
 import { createBlameContext } from '../../session/sandbox/huntJob.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';

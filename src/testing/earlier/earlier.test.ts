@@ -16,7 +16,7 @@ import { parseSavedRun } from '../../session/page/storage/readKept.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink, writeTaskLink } from '../../session/homework/taskLinks.ts';
 import { readRunLink, decompressPayload, writeRunLink } from '../../session/links/link.ts';
 import { fingerprintRun } from '../../session/links/linkContents.ts';
-import { extractRunFromImage } from '../../session/links/runInPicture.ts';
+import { extractRunFromImage } from '../../session/links/runInImage.ts';
 import { type ClientSettings, defaultClient } from '../../trace/client.ts';
 import type { DiskSettings, NetworkSettings } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, defaultRaftOptions } from '../../trace/run.ts';

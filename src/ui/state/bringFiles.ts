@@ -5,7 +5,7 @@ import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { readFileText } from '../../session/importedLogs/decodeBytes.ts';
 import { findSubmissions } from '../../session/homework/batch.ts';
-import { isPng, extractRunFromImage } from '../../session/links/runInPicture.ts';
+import { isPng, extractRunFromImage } from '../../session/links/runInImage.ts';
 import { whileBusy } from '../../session/page/busy.ts';
 import { SAVED_RUN_PREFIX, parseSavedRun } from '../../session/page/storage/readKept.ts';
 import { openRunWithView } from '../../session/page/opening.ts';

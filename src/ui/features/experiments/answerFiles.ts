@@ -3,7 +3,7 @@
  * definition as JSON. Images embed a link to the experiment.
  */
 import { experimentDocuments } from '../../../experiments/builtInExperiments.ts';
-import { embedRunInPng } from '../../../session/links/runInPicture.ts';
+import { embedRunInPng } from '../../../session/links/runInImage.ts';
 import { experimentLink } from '../../../session/experiments/experimentInput.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';

@@ -8,7 +8,7 @@ import { findBug } from '../../../bugs/zoo.ts';
 import type { KeyMoment, FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
 import { formatScenario } from '../../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../../session/driving/playwrightExport.ts';
-import { counterexampleToLink } from '../../../session/links/findExports.ts';
+import { counterexampleToLink } from '../../../session/links/counterexampleLink.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';

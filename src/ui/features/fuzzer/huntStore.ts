@@ -13,7 +13,7 @@ import {
 } from '../../../fuzzer/fuzzTypes.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { counterexampleToSavedRun } from '../../../session/links/findExports.ts';
+import { counterexampleToSavedRun } from '../../../session/links/counterexampleLink.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { type JobOutcome, startJob } from '../../../session/sandbox/jobs.ts';
 import type { RunSetup } from '../../../trace/run.ts';

@@ -4,7 +4,7 @@
 import { Copy, Download } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
 import { axisOf, cursorAxisPosition } from '../../../../session/facts/timeline/timelineData.ts';
-import { embedRunInPng } from '../../../../session/links/runInPicture.ts';
+import { embedRunInPng } from '../../../../session/links/runInImage.ts';
 import { Button } from '../../../components/Button.tsx';
 import { SegmentedControl } from '../../../components/Controls.tsx';
 import { encodedRunHashOf, type ShareLinkOptions } from '../../../state/address/shareable.ts';

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import figure7 from '../../scenarios/library/figure-7.json' with { type: 'json' };
 import { readRunLink, writeRunLink } from './link.ts';
 import { linkOfScenario } from './runs.testkit.ts';
-import { extractRunFromImage, embedRunInPng } from './runInPicture.ts';
+import { extractRunFromImage, embedRunInPng } from './runInImage.ts';
 
 /** A part of a PNG file, made by another hand than ours. */
 function part(name: string, data: Uint8Array): Buffer {
