@@ -6,7 +6,7 @@
  * worker only replaces the one that an earlier version installed, and then unregisters itself.
  */
 import { isLoopbackHost } from './base/loopback.ts';
-import { type SiteManifest, SiteCache, SKIP_WAITING_MESSAGE } from './session/offline/siteCopy.ts';
+import { type SiteManifest, SiteCache, SKIP_WAITING_MESSAGE } from './session/offline/siteCache.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 /** The site's version and file list, injected by the build. */

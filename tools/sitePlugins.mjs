@@ -79,7 +79,7 @@ export async function addServiceWorker(folder) {
 
 /**
  * @param {string} folder
- * @returns {import('../src/session/offline/siteCopy.ts').SiteManifest}
+ * @returns {import('../src/session/offline/siteCache.ts').SiteManifest}
  */
 function manifestOf(folder) {
   const paths = readdirSync(folder, { recursive: true, withFileTypes: true })

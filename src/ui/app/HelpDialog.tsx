@@ -1,6 +1,6 @@
 /** The Help dialog. Its table of keyboard shortcuts is generated from actions.ts. */
 import { useStore } from 'zustand';
-import { offlineStatusStore } from '../../session/offline/keptSite.ts';
+import { offlineStatusStore } from '../../session/offline/offlineStatus.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Dialog } from '../components/Dialog.tsx';
 import { useOnDemandWords, useNoticeWords, useWords } from '../state/language.tsx';

@@ -3,7 +3,7 @@
  * updates without the user's click.
  */
 import { isLoopbackHost } from '../../base/loopback.ts';
-import { removeOfflineCopy, registerServiceWorker, offlineStatusStore, reloadWithNewVersion } from '../../session/offline/keptSite.ts';
+import { removeOfflineCopy, registerServiceWorker, offlineStatusStore, reloadWithNewVersion } from '../../session/offline/offlineStatus.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { whenBrowserIdle } from '../../session/page/idle.ts';
 

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { type SiteManifest, SiteCache } from './siteCopy.ts';
+import { type SiteManifest, SiteCache } from './siteCache.ts';
 
 const scope = 'https://example.org/some/path/';
 

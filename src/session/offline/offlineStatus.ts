@@ -3,7 +3,7 @@
  * version is waiting.
  */
 import { createStore } from 'zustand/vanilla';
-import { cacheNamePrefix, SKIP_WAITING_MESSAGE } from './siteCopy.ts';
+import { cacheNamePrefix, SKIP_WAITING_MESSAGE } from './siteCache.ts';
 
 const SERVICE_WORKER_SCRIPT = 'serviceWorker.js';
 
