@@ -5,7 +5,7 @@
  * Like main.tsx, this is a composition root: it supplies the engine with the messages of the scenario format, which live in a
  * higher layer that the engine may not import.
  */
-import './session/page/channel/ownScripts.ts';
+import './session/page/channel/trustedTypes.ts';
 import type { EngineReply, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
 import type { ReasonFormatter } from './scenarios/decodedScenario.ts';

@@ -41,7 +41,7 @@ const groups = [
       'src/ui/features/(console/ConsolePanel|feed/EventFeed|handout/Handout|inspector/Inspector|story/StoryRail).tsx',
       'src/ui/features/stage/targetMenu.ts',
       'src/ui/state/(newerVersion|unkept|address/runHistory).ts',
-      'src/session/page/storage/keeping.ts',
+      'src/session/page/storage/autosave.ts',
       'src/i18n/en/noticeWords.ts',
     ),
   },

@@ -20,7 +20,7 @@ const defaultPolicy = {
   'frame-src': "'self'",
   'base-uri': "'none'",
   'form-action': "'none'",
-  // src/session/page/channel/ownScripts.ts defines the only Trusted Types policy.
+  // src/session/page/channel/trustedTypes.ts defines the only Trusted Types policy.
   'require-trusted-types-for': "'script'",
   'trusted-types': 'default',
 };

@@ -10,7 +10,7 @@ import { headlineFacts } from '../session/facts/headline/headlineFacts.ts';
 import { buildNodeView } from '../session/facts/stageFacts.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
 import { createPlaygroundPage } from '../session/page/playgroundPage.ts';
-import { FakeBrowser } from '../session/page/bench.testkit.ts';
+import { FakeBrowser } from '../session/page/fakeBrowser.testkit.ts';
 import type { Page } from '../session/contract/page.ts';
 import { findCommitBlocker } from '../session/facts/entryCopies.ts';
 import { summarizeDictTable, buildDictTable, findDoomedEntryBlocks } from '../session/facts/logFacts.ts';

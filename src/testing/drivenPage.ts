@@ -11,7 +11,7 @@ import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import { createPlaygroundPage } from '../session/page/playgroundPage.ts';
-import { FakeBrowser, FakeEngineWorker } from '../session/page/bench.testkit.ts';
+import { FakeBrowser, FakeEngineWorker } from '../session/page/fakeBrowser.testkit.ts';
 import type { SandboxThreadFactory } from '../session/sandbox/sandboxThread.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import { createDriver } from '../ui/app/driving/driver.ts';

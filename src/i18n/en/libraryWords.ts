@@ -1,7 +1,7 @@
 // Defines the messages of the library, which lists the built-in runs and the runs saved in this browser.
 
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import type { SavedRunSummary } from '../../session/page/storage/keptRow.ts';
+import type { SavedRunSummary } from '../../session/page/storage/savedRunRow.ts';
 import type { StoryLevel } from '../../trace/scenario.ts';
 import { capitalize, countWithNoun } from './nouns.ts';
 

@@ -22,7 +22,7 @@ import { type EngineUpdate, EngineUpdateCodec } from '../contract/engineProtocol
 import type { DryRunResult } from '../contract/dryRun.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { mergeEngineUpdate } from '../page/engineCluster.ts';
-import { initialClusterState } from '../page/opening.ts';
+import { initialClusterState } from '../page/initialRun.ts';
 import { Engine } from './engine.ts';
 import { dryRunInput } from './dryRun.ts';
 import type { BranchHistory } from './history.ts';

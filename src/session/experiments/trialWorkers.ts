@@ -6,7 +6,7 @@ import {
   trialBatches,
   type ReplayableTrial,
 } from '../../experiments/trials.ts';
-import '../page/channel/ownScripts.ts';
+import '../page/channel/trustedTypes.ts';
 import type { TrialResponse, TrialRequest, TrialId } from './trialProtocol.ts';
 
 export interface TrialWorker {

@@ -8,7 +8,7 @@ import { sampleOf } from '../../testing/sweep.ts';
 import { headlineFacts } from '../facts/headline/headlineFacts.ts';
 import type { Page } from '../contract/page.ts';
 import { createPlaygroundPage } from '../page/playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from '../page/bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from '../page/fakeBrowser.testkit.ts';
 import { findCommitBlocker } from '../facts/entryCopies.ts';
 import { findDoomedEntryBlocks } from '../facts/logFacts.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from './lessonRun.ts';

@@ -11,7 +11,7 @@ import type { EngineUpdate } from '../contract/engineProtocol.ts';
 import { openScenario } from '../engine/scenarioDocuments.ts';
 import { TestPage } from '../engine/page.testkit.ts';
 import { RunRecorder } from '../page/channel/engineClient.ts';
-import { firstVisitSetup } from '../page/opening.ts';
+import { firstVisitSetup } from '../page/initialRun.ts';
 import { readRunLink, writeRunLink } from './link.ts';
 import { type LinkContents, fingerprintRun } from './linkContents.ts';
 

@@ -6,7 +6,7 @@ import type { Page } from '../contract/page.ts';
 import { acquireEngineThread } from './channel/engineThread.ts';
 import { frameLoop } from './frameLoop.ts';
 import { whenBrowserIdle, DEFERRED_LOAD_MS } from './idle.ts';
-import { openInitialRun, type InitialRunSource } from './opening.ts';
+import { openInitialRun, type InitialRunSource } from './initialRun.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 
 /** Creates a page with a running engine worker and no run yet. */
@@ -30,7 +30,7 @@ export function createPageWithRun(sources: readonly InitialRunSource[]): Page {
   void openInitialRun(page, sources).then(async () => {
     // Start autosaving when the browser is idle, so that it doesn't delay the first paint.
     await whenBrowserIdle(DEFERRED_LOAD_MS);
-    (await import('./storage/keeping.ts')).getAutosaver(page);
+    (await import('./storage/autosave.ts')).getAutosaver(page);
   });
   return page;
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { defaultClient } from '../../trace/client.ts';
 import { freshCluster, defaultDisk, defaultNetwork } from '../../trace/run.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from './bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from './fakeBrowser.testkit.ts';
 
 async function opened() {
   const bench = new FakeBrowser();

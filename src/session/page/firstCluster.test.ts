@@ -9,7 +9,7 @@ import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { currentLeader } from '../facts/clusterFacts.ts';
 import { MAX_SILENT_BEATS } from './channel/engineClient.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
-import { FakeBrowser, waitForEngines, type FakeEngineWorker } from './bench.testkit.ts';
+import { FakeBrowser, waitForEngines, type FakeEngineWorker } from './fakeBrowser.testkit.ts';
 
 let bench: FakeBrowser;
 let page: Page;

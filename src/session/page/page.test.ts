@@ -5,9 +5,9 @@ import { sampleOf } from '../../testing/sweep.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { canPlay, currentLeader } from '../facts/clusterFacts.ts';
 import type { Page } from '../contract/page.ts';
-import { crashLeader } from './pageActs.ts';
+import { crashLeader } from './faultActions.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from './bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from './fakeBrowser.testkit.ts';
 
 let bench: FakeBrowser;
 let page: Page;

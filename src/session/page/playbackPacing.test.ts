@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { Page } from '../contract/page.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
-import { FakeBrowser } from './bench.testkit.ts';
+import { FakeBrowser } from './fakeBrowser.testkit.ts';
 
 interface Screen {
   readonly page: Page;

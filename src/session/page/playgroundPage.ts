@@ -27,11 +27,11 @@ import {
 import { CancelledError, errorToFailure, LatestOnlyQueue, LongCallTracker, RefusedError } from './channel/engineClient.ts';
 import { FirstCluster, type FirstClusterDelegate } from './firstCluster.ts';
 import { Comparison, RerunTracker } from './compare/comparison.ts';
-import { initialClusterState } from './opening.ts';
+import { initialClusterState } from './initialRun.ts';
 import { changePendingCount, whileBusy } from './busy.ts';
 import type { FrameLoop } from './frameLoop.ts';
 import { NoticeManager } from './pageNotices.ts';
-import { AutopilotController } from './pageActs.ts';
+import { AutopilotController } from './faultActions.ts';
 import { Playback } from './playback.ts';
 import { UndoManager } from './undo.ts';
 

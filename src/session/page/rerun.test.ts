@@ -4,7 +4,7 @@ import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
-import { FakeBrowser, waitForEngines } from './bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from './fakeBrowser.testkit.ts';
 
 async function violatedAtEnd(page: ReturnType<typeof createPlaygroundPage>): Promise<string[]> {
   page.seekEnd();

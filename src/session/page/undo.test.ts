@@ -3,7 +3,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import type { Page } from '../contract/page.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from './bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from './fakeBrowser.testkit.ts';
 
 let page: Page;
 const frame = () => page.first.store.getState().frame;

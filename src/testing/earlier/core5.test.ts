@@ -11,7 +11,7 @@ import { gradeRunAnswer } from '../../session/homework/gradeRunAnswer.ts';
 import { readAnswerLink } from '../../session/homework/taskLinks.ts';
 import { readRunLink } from '../../session/links/link.ts';
 import { fingerprintRun } from '../../session/links/linkContents.ts';
-import { parseSavedRun } from '../../session/page/storage/readKept.ts';
+import { parseSavedRun } from '../../session/page/storage/parseSavedRun.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 
 const [snapshots = '', rejoin = ''] = readFileSync(join(import.meta.dirname, 'core5Links.txt'), 'utf8').split('\n');

@@ -12,7 +12,7 @@ import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';
 import { gradeRunAnswer } from '../../session/homework/gradeRunAnswer.ts';
 import type { HomeworkRun } from '../../session/homework/task.ts';
-import { parseSavedRun } from '../../session/page/storage/readKept.ts';
+import { parseSavedRun } from '../../session/page/storage/parseSavedRun.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink, writeTaskLink } from '../../session/homework/taskLinks.ts';
 import { readRunLink, decompressPayload, writeRunLink } from '../../session/links/link.ts';
 import { fingerprintRun } from '../../session/links/linkContents.ts';

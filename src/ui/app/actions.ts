@@ -8,7 +8,7 @@ import type { Page } from '../../session/contract/page.ts';
 import type { MemberActionBlocker } from '../../session/contract/refusalReason.ts';
 import { type MemberAction, memberActionsOf, leaderTransferTargets } from '../../session/facts/members/memberFacts.ts';
 import { showsLesson, showsStory } from '../../session/facts/story/storyMoments.ts';
-import { crashLeader } from '../../session/page/pageActs.ts';
+import { crashLeader } from '../../session/page/faultActions.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
 import type { RunFileActions } from '../features/run/useRunFiles.ts';

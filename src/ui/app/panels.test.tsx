@@ -3,7 +3,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vite
 import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
-import { FakeBrowser } from '../../session/page/bench.testkit.ts';
+import { FakeBrowser } from '../../session/page/fakeBrowser.testkit.ts';
 import { englishWords } from '../../i18n/en/en.ts';
 import { PageProvider } from '../state/PageProvider.tsx';
 import { WordsProvider } from '../state/language.tsx';

@@ -19,7 +19,7 @@ import { parseCodeBatch, type CodeAnswerRow } from '../../session/homework/codeB
 import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { trustCode } from '../../session/page/code/consent.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
-import { FakeBrowser, FakeEngineWorker } from '../../session/page/bench.testkit.ts';
+import { FakeBrowser, FakeEngineWorker } from '../../session/page/fakeBrowser.testkit.ts';
 import * as jobs from '../../session/sandbox/jobs.ts';
 import { jobTable, type SandboxJob } from '../../session/sandbox/jobTable.ts';
 import type { SandboxThreadFactory } from '../../session/sandbox/sandboxThread.ts';

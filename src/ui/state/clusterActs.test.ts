@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
-import { FakeBrowser, waitForEngines } from '../../session/page/bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from '../../session/page/fakeBrowser.testkit.ts';
 import { addNode } from './clusterActs.ts';
 
 it('nodes without a place are told in one hint, and other notices stay', async () => {

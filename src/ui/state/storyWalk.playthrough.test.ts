@@ -10,7 +10,7 @@ import type { RunStory } from '../../session/contract/frame.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { storyPosition } from '../../session/facts/story/storyFacts.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from '../../session/page/bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from '../../session/page/fakeBrowser.testkit.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { goToStoryMoment, isAtLastStoryStop, goToNextChapter, goToPreviousChapter, storyRailStore } from './storyWalk.ts';

@@ -4,7 +4,7 @@ import type { RunStory } from '../../session/contract/frame.ts';
 import { makeFrame } from '../../session/facts/frame.testkit.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from '../../session/page/bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from '../../session/page/fakeBrowser.testkit.ts';
 import { validEntriesOf } from './shared.ts';
 import { type StoryBookmark, bookmarkOf, skipToOutcome, isBookmark } from './storyWalk.ts';
 

@@ -2,7 +2,7 @@
  * Warns once if the browser refuses to save the run, because a reload would then lose it. The notice offers the Share dialog as a
  * way to keep it.
  */
-import { getAutosaver } from '../../session/page/storage/keeping.ts';
+import { getAutosaver } from '../../session/page/storage/autosave.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { openDialog } from './uiStore.ts';
 

@@ -4,7 +4,7 @@ import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { createPlaygroundPage } from '../../page/playgroundPage.ts';
 import type { Page } from '../../contract/page.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
-import { FakeBrowser, waitForEngines } from '../../page/bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from '../../page/fakeBrowser.testkit.ts';
 import { storyPosition, defaultPlaybackSpeed } from './storyFacts.ts';
 
 let bench: FakeBrowser;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { LongWorkStatus } from '../../contract/pageState.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
-import { FakeBrowser } from '../bench.testkit.ts';
+import { FakeBrowser } from '../fakeBrowser.testkit.ts';
 import { LatestOnlyQueue } from './engineClient.ts';
 
 function asking() {

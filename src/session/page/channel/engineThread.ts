@@ -2,7 +2,7 @@
 // first one is started as soon as this module is evaluated. The built page loads this module ahead of its main script
 // (tools/chunks.mjs).
 
-import './ownScripts.ts';
+import './trustedTypes.ts';
 
 /**
  * Returns whether this browser supports module workers. One that doesn't would run the module as a classic script and fail with

@@ -13,7 +13,7 @@ import type { EngineReply, EngineCall, EngineRequest } from '../../contract/engi
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { SandboxThreadFactory } from '../../sandbox/sandboxThread.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
-import { FakeBrowser, waitForEngines, FakeEngineWorker } from '../bench.testkit.ts';
+import { FakeBrowser, waitForEngines, FakeEngineWorker } from '../fakeBrowser.testkit.ts';
 import { CodeConsent, isCodeTrusted, trustCode } from './consent.ts';
 
 beforeAll(() => allowUserCode(createUserCodeProgram));

@@ -28,7 +28,7 @@ import { startSandboxThread, type SandboxThreadFactory, type SandboxFailure } fr
 import { whileBusy } from '../busy.ts';
 import { CancelledError, type EngineClient, EngineClosedError, RefusedError } from '../channel/engineClient.ts';
 import { codeConsent, openTabs } from './consent.ts';
-import { RemakeState } from './remakes.ts';
+import { RemakeState } from './remakeState.ts';
 
 /** The part of `EngineSupervisor` (firstCluster.ts) that is needed to use and replace the first cluster's engine. */
 interface SupervisedEngine {

@@ -3,7 +3,7 @@ import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { Page } from '../../contract/page.ts';
 import { currentLeader } from '../../facts/clusterFacts.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from '../bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from '../fakeBrowser.testkit.ts';
 
 let bench: FakeBrowser;
 let page: Page;

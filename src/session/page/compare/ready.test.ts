@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { comparisonPresets } from '../../../scenarios/comparisons.ts';
 import { committedIndex, highestTerm, currentLeader } from '../../facts/clusterFacts.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from '../bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from '../fakeBrowser.testkit.ts';
 
 /** Both clusters at the end of a ready-made comparison. */
 async function ends(id: string) {

@@ -1,7 +1,7 @@
 // Wraps `localStorage` and `sessionStorage` as named text slots that never throw, even in a private window or when storage is
 // full. An embedded page reads and writes nothing. This file also remembers which saved run was open last.
 
-import type { InitialRunSource } from '../opening.ts';
+import type { InitialRunSource } from '../initialRun.ts';
 
 /** One named string in the browser's storage. If storage is unavailable, reads return null and writes return false. */
 export interface TextStorage {
@@ -89,7 +89,7 @@ const lastRunId = inheritedTabStorage('run');
 export const openLastRun: InitialRunSource = async (page) => {
   const id = lastRunId.read() ?? '';
   if (id === '') return false;
-  const { getAutosaver: keepingOf } = await import('./keeping.ts');
+  const { getAutosaver: keepingOf } = await import('./autosave.ts');
   return keepingOf(page).openLast(id);
 };
 

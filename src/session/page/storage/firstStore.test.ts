@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { createPlaygroundPage } from '../playgroundPage.ts';
-import { FakeBrowser } from '../bench.testkit.ts';
-import { hashRunContents, type SavedRunRow, parseSavedRunRow } from './keptRow.ts';
-import { parseSavedRun } from './readKept.ts';
+import { FakeBrowser } from '../fakeBrowser.testkit.ts';
+import { hashRunContents, type SavedRunRow, parseSavedRunRow } from './savedRunRow.ts';
+import { parseSavedRun } from './parseSavedRun.ts';
 
 interface Store {
   readonly runs: readonly (readonly [key: readonly [part: 'row' | 'text', id: string], value: unknown])[];

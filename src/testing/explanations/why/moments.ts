@@ -1,6 +1,6 @@
 /** Replays a run event by event, yielding the frame that the page would show together with the simulation's real state. */
 import { startInlineRun, runToEventCount, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
-import { initialClusterState } from '../../../session/page/opening.ts';
+import { initialClusterState } from '../../../session/page/initialRun.ts';
 import { FrameBuilder } from '../../../session/engine/frameBuilder.ts';
 import { BranchHistory } from '../../../session/engine/history.ts';
 import { monitorSimulation } from '../../../session/engine/replay.ts';

@@ -2,7 +2,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import type { PlaygroundDriver } from '../../../session/driving/drivingContract.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
-import { FakeBrowser } from '../../../session/page/bench.testkit.ts';
+import { FakeBrowser } from '../../../session/page/fakeBrowser.testkit.ts';
 import { createDriver } from './driver.ts';
 
 let page: Page;

@@ -4,7 +4,7 @@ import { lazy, type MouseEvent, Suspense, type SyntheticEvent, use, useMemo, use
 import type { Root } from 'react-dom/client';
 import type { Page } from '../../../session/contract/page.ts';
 import { createBrowserPage } from '../../../session/page/browserPage.ts';
-import { firstVisitSetup } from '../../../session/page/opening.ts';
+import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { LoadingFallback, LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { StageHeadline } from '../../features/stage/Caption.tsx';
 import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';

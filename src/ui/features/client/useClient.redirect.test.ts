@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { threeNodeSetup } from '../../../session/engine/page.testkit.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from '../../../session/page/bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from '../../../session/page/fakeBrowser.testkit.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { sendWithRedirects } from './useClient.ts';
 

@@ -4,7 +4,7 @@
 import { Gauge, Split, Zap } from 'lucide-react';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { partitionShapes, planPartition } from '../../../session/facts/partitionShapes.ts';
-import { crashLeader } from '../../../session/page/pageActs.ts';
+import { crashLeader } from '../../../session/page/faultActions.ts';
 import { Button } from '../../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
 import { Menu, Popover } from '../../components/Menu.tsx';

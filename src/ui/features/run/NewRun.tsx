@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { bugZoo } from '../../../bugs/zoo.ts';
 import { clusterOptionTable } from '../../../session/facts/optionTable.ts';
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
-import { getAutosaver } from '../../../session/page/storage/keeping.ts';
+import { getAutosaver } from '../../../session/page/storage/autosave.ts';
 import { TopBarPopover } from '../../components/AtButton.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';

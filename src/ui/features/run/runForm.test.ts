@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { firstVisitSetup } from '../../../session/page/opening.ts';
+import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { defaultRaftOptions } from '../../../trace/run.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import { optionsToDraft } from '../../state/formDrafts.ts';

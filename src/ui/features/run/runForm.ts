@@ -1,7 +1,7 @@
 // Defines the New run form, its timing presets, and its validation into a run setup. Fields hold strings and booleans, so that
 // half-typed numbers can be represented.
 
-import { firstVisitSetup } from '../../../session/page/opening.ts';
+import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { freshCluster, type RunSetup } from '../../../trace/run.ts';
 import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
 import {

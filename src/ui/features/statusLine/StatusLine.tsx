@@ -3,7 +3,7 @@
 import { X } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import type { Page } from '../../../session/contract/page.ts';
-import { firstVisitSetup } from '../../../session/page/opening.ts';
+import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { LoadingFallback, lazyComponent } from '../../components/lazyPart.tsx';

@@ -1,7 +1,7 @@
 /** The notice shown at the step button when stepping forward finds no event of the chosen kind. */
 import { useEffect, useState } from 'react';
 import { isUp, computeLeadership } from '../../../session/facts/whoLeads.ts';
-import { crashLeader } from '../../../session/page/pageActs.ts';
+import { crashLeader } from '../../../session/page/faultActions.ts';
 import type { StepUnit } from '../../../trace/grain.ts';
 import { AnchoredPopover } from '../../components/AtButton.tsx';
 import { Button } from '../../components/Button.tsx';

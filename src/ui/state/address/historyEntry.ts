@@ -1,6 +1,6 @@
 // Defines the state that the page stores with each browser history entry, and opens the run named in the URL at start-up.
 
-import type { InitialRunSource } from '../../../session/page/opening.ts';
+import type { InitialRunSource } from '../../../session/page/initialRun.ts';
 
 /**
  * The overlay pages, which replace the run on screen. `foreign` is the imported logs and `numbers` is the experiments. Their

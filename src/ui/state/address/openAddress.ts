@@ -7,7 +7,7 @@ import { storyRows } from '../../../session/facts/story/storyFacts.ts';
 import { type LinkContents, LinkError, fingerprintRun } from '../../../session/links/linkContents.ts';
 import { isLinkHash, linkKindOf, readRunLink } from '../../../session/links/link.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { restoreView } from '../../../session/page/opening.ts';
+import { restoreView } from '../../../session/page/initialRun.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { OnDemandWords } from '../../../i18n/catalogue.ts';

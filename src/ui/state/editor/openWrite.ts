@@ -6,7 +6,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { readFileText, normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { hasCodeCrashedTab, isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
-import { firstVisitSetup } from '../../../session/page/opening.ts';
+import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { loadWords } from '../language.tsx';
 import { downloadTextFile } from '../files.ts';
 import { showOverlayPage, showTab } from '../uiStore.ts';

@@ -5,7 +5,7 @@
 import type { Page } from '../../../session/contract/page.ts';
 import { emptyStory } from '../../../session/facts/story/emptyStory.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
-import { firstVisitSetup } from '../../../session/page/opening.ts';
+import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { defaultClient } from '../../../trace/client.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/names.ts';

@@ -4,7 +4,7 @@
 import { createStore as createDatabase, get, promisifyRequest, update } from 'idb-keyval';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { RefusalReason } from '../../contract/refusalReason.ts';
-import type { RunWithView } from '../opening.ts';
+import type { RunWithView } from '../initialRun.ts';
 import { deviceStorage } from './deviceStorage.ts';
 import {
   SAVE_FORMAT_VERSION,
@@ -13,7 +13,7 @@ import {
   parseSavedRunRow,
   selectRowsToEvict,
   type UnreadableRow,
-} from './keptRow.ts';
+} from './savedRunRow.ts';
 
 /** The list of saved runs and the state of their storage, for the UI to display. */
 export interface SavedRunsState {
@@ -77,7 +77,7 @@ export class SavedRuns {
   /** Loads and parses a saved run. Returns the reason if it can't be parsed, or null if it is no longer saved. */
   async read(id: string): Promise<RunWithView | RefusalReason | null> {
     const text = await this.#storage.text(id).catch(() => null);
-    return text === null ? null : (await import('./readKept.ts')).parseSavedRun(text);
+    return text === null ? null : (await import('./parseSavedRun.ts')).parseSavedRun(text);
   }
 
   /** Saves a run. Older runs are evicted only after the write has succeeded. */

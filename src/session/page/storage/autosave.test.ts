@@ -3,12 +3,12 @@ import { assertDefined } from '../../../base/assert.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { Page } from '../../contract/page.ts';
-import { firstVisitSetup } from '../opening.ts';
+import { firstVisitSetup } from '../initialRun.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from '../bench.testkit.ts';
-import { Autosaver, type AutosaverDependencies } from './keeping.ts';
-import { MAX_SAVED_RUNS_SIZE, type SavedRunRow } from './keptRow.ts';
-import type { SavedRunNotification, RunStorage } from './keptRuns.ts';
+import { FakeBrowser, waitForEngines } from '../fakeBrowser.testkit.ts';
+import { Autosaver, type AutosaverDependencies } from './autosave.ts';
+import { MAX_SAVED_RUNS_SIZE, type SavedRunRow } from './savedRunRow.ts';
+import type { SavedRunNotification, RunStorage } from './savedRuns.ts';
 
 /** What a browser keeps, whichever of its tabs asks. */
 class Browser {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
-import { FakeBrowser } from './bench.testkit.ts';
+import { FakeBrowser } from './fakeBrowser.testkit.ts';
 
 it('makes trouble while time plays, until it is stopped or another run is shown', async () => {
   const bench = new FakeBrowser();

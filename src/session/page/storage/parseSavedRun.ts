@@ -28,8 +28,8 @@ import type { SetupChange } from '../../contract/comparison.ts';
 import type { RefusalReason } from '../../contract/refusalReason.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../contract/pageState.ts';
 import type { LessonRunInfo, RunStory, HomeworkRunInfo } from '../../contract/frame.ts';
-import type { SavedView, RunWithView } from '../opening.ts';
-import { SAVE_FORMAT_VERSION } from './keptRow.ts';
+import type { SavedView, RunWithView } from '../initialRun.ts';
+import { SAVE_FORMAT_VERSION } from './savedRunRow.ts';
 
 const NON_NEGATIVE_RANGE = { low: 0, high: Number.MAX_SAFE_INTEGER };
 const SELECTION_KINDS: readonly string[] = ['node', 'message', 'entry', 'event', 'link'] satisfies Selection['kind'][];

@@ -12,7 +12,7 @@ import type { FailureReason } from '../../contract/refusalReason.ts';
 import { drawThumbnail, thumbnailSize } from '../../facts/thumbnail.ts';
 import { cursorAxisPosition, recordedEndPosition } from '../../facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';
-import { firstVisitSetup, openRunWithView, captureView } from '../opening.ts';
+import { firstVisitSetup, openRunWithView, captureView } from '../initialRun.ts';
 import {
   hashRunContents,
   summarizeSavedRun,
@@ -23,7 +23,7 @@ import {
   nextCopyName,
   cursorPositionOf,
   type RunThumbnail,
-} from './keptRow.ts';
+} from './savedRunRow.ts';
 import {
   createIndexedDbStorage,
   type RunLocker,
@@ -32,7 +32,7 @@ import {
   SavedRuns,
   type SavedRunsDependencies,
   tabBroadcast,
-} from './keptRuns.ts';
+} from './savedRuns.ts';
 import { rememberLastRun, type TextStorage, tabOnlyStorage } from './deviceStorage.ts';
 
 /** Delay between the last change and the save. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { courseLessons } from '../../../scenarios/course.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../../lessons/lessonRun.ts';
-import { hashRunContents, type SavedRunRow, nextCopyName, selectRowsToEvict } from './keptRow.ts';
+import { hashRunContents, type SavedRunRow, nextCopyName, selectRowsToEvict } from './savedRunRow.ts';
 
 const row = (id: string, usedAt: number, more: Partial<SavedRunRow> = {}): SavedRunRow => ({
   id,

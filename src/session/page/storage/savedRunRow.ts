@@ -6,7 +6,7 @@ import type { EventId, VirtualMs } from '../../../trace/names.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import type { SavedRunName, CursorPosition } from '../../contract/notice.ts';
 import { thumbnailLayers, type ThumbnailPath } from '../../facts/thumbnail.ts';
-import { firstVisitSetup } from '../opening.ts';
+import { firstVisitSetup } from '../initialRun.ts';
 
 /**
  * The version of the storage format, for both a run's row and its text. Increase it when a page that only knows the previous

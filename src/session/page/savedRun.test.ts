@@ -6,7 +6,7 @@ import { currentLeader } from '../facts/clusterFacts.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from './bench.testkit.ts';
+import { FakeBrowser, waitForEngines } from './fakeBrowser.testkit.ts';
 
 let page: Page;
 

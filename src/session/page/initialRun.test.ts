@@ -2,8 +2,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import type { Page } from '../contract/page.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
-import { FakeBrowser } from './bench.testkit.ts';
-import { firstVisitSetup, openInitialRun, type InitialRunSource } from './opening.ts';
+import { FakeBrowser } from './fakeBrowser.testkit.ts';
+import { firstVisitSetup, openInitialRun, type InitialRunSource } from './initialRun.ts';
 
 const nothing: InitialRunSource = () => Promise.resolve(false);
 const run: InitialRunSource = async (page) => {
