@@ -20,7 +20,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../session/driving/playwrightExport.ts';
 import { counterexampleToLink } from '../../session/links/counterexampleLink.ts';
-import { createBlameContext } from '../../session/sandbox/huntJob.ts';
+import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { huntTableHead, huntTableRow, timeHunts } from '../bench/huntBench.ts';

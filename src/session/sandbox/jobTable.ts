@@ -7,7 +7,7 @@ import { formatErrorWithStack } from '../../base/assert.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { gradeRule, type RuleGradeRequest } from '../../grader/rules/gradeRule.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
-import { runRecheckJob, runFuzzJob } from './huntJob.ts';
+import { runRecheckJob, runFuzzJob } from './fuzzJob.ts';
 import { checkUserCode } from '../../userCode/userCodeProgram.ts';
 
 /**

@@ -19,7 +19,7 @@ import * as replayFind from '../../fuzzer/replayCounterexample.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
-import { createBlameContext } from '../../session/sandbox/huntJob.ts';
+import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

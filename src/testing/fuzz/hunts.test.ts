@@ -21,7 +21,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { readRunLink } from '../../session/links/link.ts';
-import { createBlameContext } from '../../session/sandbox/huntJob.ts';
+import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { applyReplacements, correctRafts } from '../userRafts/rightRafts.ts';

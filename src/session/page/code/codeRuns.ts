@@ -23,7 +23,7 @@ import type {
 } from '../../contract/engineProtocol.ts';
 import type { Page } from '../../contract/page.ts';
 import type { CodeAwaitingConsent, UserCodeControls, RemakeOutcome } from '../../contract/pageCode.ts';
-import { type SandboxChannel, openSandboxChannel } from '../../sandbox/sandboxLine.ts';
+import { type SandboxChannel, openSandboxChannel } from '../../sandbox/sandboxChannel.ts';
 import { startSandboxThread, type SandboxThreadFactory, type SandboxFailure } from '../../sandbox/sandboxThread.ts';
 import { whileBusy } from '../busy.ts';
 import { CancelledError, type EngineClient, EngineClosedError, RefusedError } from '../channel/engineClient.ts';
