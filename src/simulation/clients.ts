@@ -16,7 +16,7 @@ import type { EventId, VirtualMs } from '../trace/names.ts';
 import { roundToMicros } from './clock.ts';
 import type { SimulatedClient } from './clientActor.ts';
 import type { SimulationState } from './simulationState.ts';
-import { clientPrng } from './streams.ts';
+import { clientPrng } from './prngStreams.ts';
 
 const MICROSECOND = 0.001;
 

@@ -14,7 +14,7 @@ import { startClient, stopClient } from './clients.ts';
 import { advanceClock, toLocalTime, setClockRate, roundToMicros, type InFlightWrite } from './clock.ts';
 import type { EventDraft } from './eventDraft.ts';
 import { addNetworkNode, duplicateEnvelope, partitionNetwork, setCut, setLinkSettings } from './network.ts';
-import { stopProcess, scheduleWakeUp } from './followOutcome.ts';
+import { stopProcess, scheduleWakeUp } from './applyOutcome.ts';
 import { findInFlight, nextSeq, putInFlight, queueWrite, removeInFlight } from './queue.ts';
 import { openRequest, toNodeInput, resolveRequests } from './requests.ts';
 import { createJoiningSlot, userCodeOf, type InboxItem, startParamsOf, type NodeSlot } from './slots.ts';

@@ -9,7 +9,7 @@ import type { LinkEnd, LinkSettings, NetworkSettings } from '../trace/command.ts
 import type { Envelope } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
 import { roundToMicros } from './clock.ts';
-import { networkPrng } from './streams.ts';
+import { networkPrng } from './prngStreams.ts';
 
 /** The state of the simulated network, as plain data. Per-link arrays are indexed by `from × size + to`, using the nodes' positions. */
 export interface Network {

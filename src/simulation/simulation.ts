@@ -22,7 +22,7 @@ import type { CommandRefusal, InFlightLimit, LinkEnd, RecordedCommand, RunComman
 import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
 import { RUN_VERSION, type Run, type RunSetup } from '../trace/run.ts';
-import { handleMessageArrival, applyOutcome, setDeadline, stopProcess, timerDueAt, scheduleWakeUp } from './followOutcome.ts';
+import { handleMessageArrival, applyOutcome, setDeadline, stopProcess, timerDueAt, scheduleWakeUp } from './applyOutcome.ts';
 import { sendRepliesToClients, nextDueClient, recordClientRequest, takeClientTurn } from './clients.ts';
 import type { SimulatedClient } from './clientActor.ts';
 import { applyDiskWrite, floorToMicros, toLocalTime, toVirtualTime } from './clock.ts';
@@ -36,9 +36,9 @@ import { toNodeInput, resolveRequests } from './requests.ts';
 import { startParamsOf, type NodeSlot } from './slots.ts';
 import { beginOrEndStall } from './slowness.ts';
 import { cloneSimulationState, createSimulationState, type QueueItem, type SimulationState } from './simulationState.ts';
-import { beginHypotheticalEvent, type HypotheticalInput } from './suppose.ts';
-import { pendingWorkOf, type PendingWork } from './waiting.ts';
-import { checkCommand } from './whyNot.ts';
+import { beginHypotheticalEvent, type HypotheticalInput } from './hypothetical.ts';
+import { pendingWorkOf, type PendingWork } from './pendingWork.ts';
+import { checkCommand } from './commandChecks.ts';
 import type { Diagnostic } from '../trace/code.ts';
 
 /** Called after each event has taken effect, with the event and the current state of all nodes. */

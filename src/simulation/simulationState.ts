@@ -11,7 +11,7 @@ import { cloneClient, type SimulatedClient } from './clientActor.ts';
 import type { InFlightWrite } from './clock.ts';
 import { cloneNetwork, createNetwork, type Network } from './network.ts';
 import { cloneSlot, createSlots, type NodeSlot } from './slots.ts';
-import { diskPrng } from './streams.ts';
+import { diskPrng } from './prngStreams.ts';
 
 /** The time at which a queue item is due, and the position of its node. `seq`, the insertion order, breaks ties. */
 interface Due {

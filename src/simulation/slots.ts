@@ -12,7 +12,7 @@ import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/names.ts';
 import { freshNode, type ClusterSetup, type PreparedNode, type RunSetup } from '../trace/run.ts';
 import { cloneDisk, toLocalTime, type NodeClock, createInitialDisk, createExactClock, type InFlightWrite } from './clock.ts';
-import { processPrng } from './streams.ts';
+import { processPrng } from './prngStreams.ts';
 import type { Diagnostic } from '../trace/code.ts';
 
 /** An input that arrived while a node was paused, and waits until the node resumes. */

@@ -13,7 +13,7 @@ import { roundToMicros } from './clock.ts';
 import type { EventDraft } from './eventDraft.ts';
 import type { NodeSlot, SlownessState } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
-import { slownessPrng } from './streams.ts';
+import { slownessPrng } from './prngStreams.ts';
 
 /** The maximum total length of one time slice on a busy machine and the wait that follows it. */
 const BUSY_ROUND_MS = 100;

@@ -12,7 +12,7 @@ import { dryRunStep, type StepDryRun } from '../raft/dryRun.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import type { MessageType } from '../raft/messages.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { HypotheticalInput } from '../simulation/suppose.ts';
+import type { HypotheticalInput } from '../simulation/hypothetical.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { MessageId } from '../trace/names.ts';
 import type { Run } from '../trace/run.ts';

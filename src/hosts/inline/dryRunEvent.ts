@@ -6,7 +6,7 @@ import { createNode, type NodeStartParams } from '../../raft/node.ts';
 import type { Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { HypotheticalInput } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { NodeWork } from '../../simulation/limits.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/names.ts';

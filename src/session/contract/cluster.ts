@@ -4,7 +4,7 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
-import type { HypotheticalInput } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';

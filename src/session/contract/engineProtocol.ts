@@ -11,7 +11,7 @@
 // Log entries appear in many messages and logs, so `EngineUpdateCodec` sends each one only once.
 
 import type { LogIndex, NodeId, RequestId } from '../../raft/types.ts';
-import type { HypotheticalInput } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import type { StepUnit } from '../../trace/grain.ts';

@@ -1,6 +1,6 @@
 /** Tests that the engine's dry runs predict what happens at the cursor, and that they leave the run unchanged. */
 import { beforeEach, expect, it } from 'vitest';
-import type { HypotheticalInput } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { TestPage } from './page.testkit.ts';
 

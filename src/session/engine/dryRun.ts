@@ -23,7 +23,7 @@ import { isCut } from '../../simulation/network.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { type SimulationState, slotOf } from '../../simulation/simulationState.ts';
 import type { NodeSlot } from '../../simulation/slots.ts';
-import type { HypotheticalInput } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';

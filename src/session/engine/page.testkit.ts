@@ -10,7 +10,7 @@ import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeCode, RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
-import type { HypotheticalInput } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';
 import { type ClusterSetup, defaultDisk, freshCluster, type RunSetup } from '../../trace/run.ts';

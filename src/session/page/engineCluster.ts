@@ -2,7 +2,7 @@
 // store, and sending it read-only queries.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { HypotheticalInput } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/names.ts';

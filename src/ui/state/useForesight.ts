@@ -5,7 +5,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { DryRunResult } from '../../session/contract/dryRun.ts';
 import { LatestOnlyQueue } from '../../session/page/channel/engineClient.ts';
-import type { HypotheticalInput } from '../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import { useCluster, useClusterState, usePageState } from './PageProvider.tsx';
 
 /** Hypothetical inputs to try. `key` identifies them, because equal inputs may arrive as new objects. */

@@ -4,7 +4,7 @@
 import type { Message } from '../../../raft/messages.ts';
 import type { Progress } from '../../../raft/state.ts';
 import type { Command, NodeId, RaftOptions, Term } from '../../../raft/types.ts';
-import type { HypotheticalInput } from '../../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, freshNode, type PreparedNode } from '../../../trace/run.ts';

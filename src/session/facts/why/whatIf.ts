@@ -4,7 +4,7 @@
 import type { Note } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import type { HypotheticalInput } from '../../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { mostImportantNote } from '../../../trace/reasonRanks.ts';
 import type { DryRunResult, CrashImpact } from '../../contract/dryRun.ts';

@@ -1,6 +1,6 @@
 /** Explains a selected message: why it is a rejection, what it will do on arrival, what it did, or how it was lost. */
 import type { Note, NoteKind } from '../../../raft/notes.ts';
-import type { HypotheticalInput } from '../../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { DryRunResult } from '../../contract/dryRun.ts';
 import type { Frame } from '../../contract/frame.ts';

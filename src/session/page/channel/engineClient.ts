@@ -3,7 +3,7 @@
 // run on the page.
 
 import type { StoreApi } from 'zustand/vanilla';
-import type { HypotheticalInput } from '../../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { RecordedCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/names.ts';

@@ -9,7 +9,7 @@ import { messagesInFlightTo, availableWhatIfSteps, toHypotheticalInput, explainW
 import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
-import type { HypotheticalInput } from '../../../simulation/suppose.ts';
+import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 
 type Events = readonly TraceEvent[];

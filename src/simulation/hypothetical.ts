@@ -6,11 +6,11 @@
 /** An event to try in a dry run: the arrival of a message, or a command to one node. */
 import type { RunCommand } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
-import { handleMessageArrival } from './followOutcome.ts';
+import { handleMessageArrival } from './applyOutcome.ts';
 import { executeCommand } from './commands.ts';
 import { createEventDraft, type EventDraft } from './eventDraft.ts';
 import { slotOf, type SimulationState } from './simulationState.ts';
-import { checkCommand } from './whyNot.ts';
+import { checkCommand } from './commandChecks.ts';
 import type { NodeWork } from './limits.ts';
 
 export type HypotheticalInput =
