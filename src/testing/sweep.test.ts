@@ -16,7 +16,7 @@ const isUnitTest = (path: string): boolean => /\.test\.tsx?$/.test(path);
 
 it('only unit tests import sweep.ts: a support module takes sizes as parameters', () => {
   const importers = sources.filter(({ text }) => /(from |import\()'[^']*\/sweep\.ts'/.test(text)).map(({ path }) => path);
-  expect(importers).toContain('src/testing/acts.test.ts');
+  expect(importers).toContain('src/testing/userActions.test.ts');
   expect(importers.filter((path) => !isUnitTest(path))).toEqual([]);
 });
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { applyCommandNow } from '../../hosts/inline/inlineHost.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { freshCluster } from '../../trace/run.ts';
-import { ManualCluster } from '../byHand.ts';
+import { ManualCluster } from '../manualCluster.ts';
 
 /** S1 and S2 each believe themselves to lead, and each is asked to make x from nothing. */
 function twoLeaders(quorumSize: (voters: number) => number): ManualCluster {

@@ -19,7 +19,7 @@ import { gradeAnswer, type GradingOptions, GRADING_TIMEOUT_MS } from '../../sess
 import { summarizeTestVerdicts, writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
-import { heldOutRaftsByStyle, correctRafts, raftsByStyle } from './rightRafts.ts';
+import { heldOutRaftsByStyle, correctRafts, raftsByStyle } from './correctRafts.ts';
 
 const TWO_VOTES = editReferenceRaft('&& isFree', '');
 

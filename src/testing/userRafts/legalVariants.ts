@@ -16,7 +16,7 @@ import {
   raftsByStyle,
   type SourceReplacement,
   addVolatileField,
-} from './rightRafts.ts';
+} from './correctRafts.ts';
 
 const editBuiltIn = (...edits: readonly SourceReplacement[]): string => applyReplacements(WHOLE_RAFT, ...edits);
 

@@ -18,8 +18,8 @@ import { summarizeTestVerdicts } from '../../session/homework/codeHomework.ts';
 import { graderWords } from '../../i18n/en/graderWords.ts';
 import { sampleOf, sweep } from '../sweep.ts';
 import { legalRaftVariants } from './legalVariants.ts';
-import { insertBefore, applyReplacements, heldOutRaftsByStyle, raftsByStyle, type SourceReplacement } from './rightRafts.ts';
-import { commonMistakes, subtleMistakes } from './wrongRafts.ts';
+import { insertBefore, applyReplacements, heldOutRaftsByStyle, raftsByStyle, type SourceReplacement } from './correctRafts.ts';
+import { commonMistakes, subtleMistakes } from './buggyRafts.ts';
 
 allowUserCode(createUserCodeProgram);
 

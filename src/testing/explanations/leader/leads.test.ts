@@ -22,7 +22,7 @@ import { eventsOf, momentsOf } from '../why/moments.ts';
 import { fuzzedRun, libraryRuns, type ReplayableRun, builtInRuns } from '../why/runs.ts';
 import { sweep } from '../../sweep.ts';
 import { roleByView, leaderByView } from './whoLeads.ts';
-import { canCommit } from './trial.ts';
+import { canCommit } from './canCommit.ts';
 
 /** Most moments of one run; where the answer changes is looked at whatever their number. */
 const MOMENTS = 60;

@@ -7,8 +7,8 @@
  */
 import { expect, it } from 'vitest';
 import { fullOnly, sampleOf, sweep } from '../../sweep.ts';
-import { explanationKinds } from './held.ts';
-import { type CheckIntervals, ExplanationCoverage, findFalseClaimsInRun } from './hold.ts';
+import { explanationKinds } from './checkExplanation.ts';
+import { type CheckIntervals, ExplanationCoverage, findFalseClaimsInRun } from './checkRun.ts';
 import { fuzzedRun, libraryRuns } from './runs.ts';
 
 const often: CheckIntervals = { nodesAndEntries: 17, dryRuns: 120 };

@@ -1,6 +1,6 @@
 /** Types for splitting an explanation into individual claims, each of which is checked against the run. */
 import type { WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
-import type { GroundTruth } from './now.ts';
+import type { GroundTruth } from './groundTruth.ts';
 
 /** Maps the description of each claim to whether it is true. */
 export type ClaimResults = Readonly<Record<string, boolean>>;

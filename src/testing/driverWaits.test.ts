@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { StepDocument } from '../trace/scenario.ts';
-import { createPageWithDriver, ELECTION_STEPS, rejectionMessageOf, raftWithTimeoutCode, ELECTION_TIMEOUT_LINE } from './drivenPage.ts';
+import { createPageWithDriver, ELECTION_STEPS, rejectionMessageOf, raftWithTimeoutCode, ELECTION_TIMEOUT_LINE } from './driverFixtures.ts';
 import { fullOnly } from './sweep.ts';
 
 let driver: PlaygroundDriver;

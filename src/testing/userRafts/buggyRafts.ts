@@ -15,7 +15,7 @@ import {
   raftsByStyle,
   type SourceReplacement,
   addVolatileField,
-} from './rightRafts.ts';
+} from './correctRafts.ts';
 
 export interface BuggyRaft {
   readonly does: string;

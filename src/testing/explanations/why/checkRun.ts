@@ -4,11 +4,11 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { whyWords as words } from '../../../i18n/en/why/whyWords.ts';
-import { explainMessages, explainNodesAndEntries, explainEventAndWhatIfs } from './ask.ts';
-import { falseClaimsOf } from './held.ts';
+import { explainMessages, explainNodesAndEntries, explainEventAndWhatIfs } from './allExplanations.ts';
+import { falseClaimsOf } from './checkExplanation.ts';
 import { momentsOf } from './moments.ts';
-import { GroundTruth } from './now.ts';
-import { RunRecord } from './record.ts';
+import { GroundTruth } from './groundTruth.ts';
+import { RunRecord } from './runRecord.ts';
 import type { ReplayableRun } from './runs.ts';
 
 /**

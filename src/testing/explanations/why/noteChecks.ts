@@ -5,7 +5,7 @@ import type { RaftNode } from '../../../raft/state.ts';
 import type { LogIndex, NodeId, RequestId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { ClaimResults } from './claims.ts';
-import type { GroundTruth } from './now.ts';
+import type { GroundTruth } from './groundTruth.ts';
 
 /** An event and the state of its node right after it. */
 interface StateAfterEvent {

@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { StepActionName, ScenarioDocument, StepDocument } from '../trace/scenario.ts';
-import { createPageWithDriver, ELECTION_STEPS, manualScenario, runScenarioCommand } from './drivenPage.ts';
+import { createPageWithDriver, ELECTION_STEPS, manualScenario, runScenarioCommand } from './driverFixtures.ts';
 import { sweep } from './sweep.ts';
 
 let driver: PlaygroundDriver;

@@ -2,7 +2,7 @@
 import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { MemberQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { ExplanationChecks } from './claims.ts';
-import type { GroundTruth } from './now.ts';
+import type { GroundTruth } from './groundTruth.ts';
 
 export const memberChecks: ExplanationChecks<MemberQuestions> = {
   joint: ({ node, index, config, tally }, now) => {

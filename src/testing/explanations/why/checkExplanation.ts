@@ -1,12 +1,12 @@
 /** Checks one explanation against the run, using the check for its kind. */
 import type { Explanation, WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { ExplanationChecks, ExplanationClaims } from './claims.ts';
-import { entryChecks } from './entries.ts';
-import { eventChecks } from './events.ts';
-import { memberChecks } from './members.ts';
-import { nodeChecks } from './nodes.ts';
-import { checkExplanationDetails } from './values.ts';
-import type { GroundTruth } from './now.ts';
+import { entryChecks } from './entryChecks.ts';
+import { eventChecks } from './eventChecks.ts';
+import { memberChecks } from './memberChecks.ts';
+import { nodeChecks } from './nodeChecks.ts';
+import { checkExplanationDetails } from './detailChecks.ts';
+import type { GroundTruth } from './groundTruth.ts';
 
 const checks: ExplanationChecks<WhyQuestions> = { ...nodeChecks, ...memberChecks, ...entryChecks, ...eventChecks };
 

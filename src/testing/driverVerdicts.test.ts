@@ -17,7 +17,7 @@ import {
   runScenarioCommand,
   ELECTION_TIMEOUT_LINE,
   UNDECIDED_STEPS,
-} from './drivenPage.ts';
+} from './driverFixtures.ts';
 import { sampleOf } from './sweep.ts';
 
 let page: Page;

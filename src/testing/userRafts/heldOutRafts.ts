@@ -17,7 +17,7 @@ import {
   raftsByStyle,
   type SourceReplacement,
   addVolatileField,
-} from './rightRafts.ts';
+} from './correctRafts.ts';
 
 const editBuiltIn = (...edits: readonly SourceReplacement[]): string => applyReplacements(WHOLE_RAFT, ...edits);
 const STORES = 'if (node.log[index]?.term !== entry.term) node.log.splice(index, Infinity, entry);';

@@ -6,9 +6,9 @@ import type { DryRunResult, DryRunNodeState } from '../../../session/contract/dr
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { ClaimResults } from './claims.ts';
-import { happensAsPredicted, isSameJson, actualNodeState } from './supposedSteps.ts';
-import { knownMatchIndex } from './members.ts';
-import type { GroundTruth } from './now.ts';
+import { happensAsPredicted, isSameJson, actualNodeState } from './whatIfChecks.ts';
+import { knownMatchIndex } from './memberChecks.ts';
+import type { GroundTruth } from './groundTruth.ts';
 
 type FactVerifier = (fact: FactCheck, now: GroundTruth, about: WhyQuestion) => boolean;
 

@@ -19,10 +19,10 @@ import { graderWords } from '../../i18n/en/graderWords.ts';
 import { specTestWords } from '../../i18n/en/graderTestTitles.ts';
 import { plainText } from '../../i18n/text.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
-import { heldOutCorrectRafts, heldOutBuggyRafts } from './laterRafts.ts';
+import { heldOutCorrectRafts, heldOutBuggyRafts } from './heldOutRafts.ts';
 import { legalRaftVariants } from './legalVariants.ts';
-import { applyReplacements, correctRafts, raftsByStyle } from './rightRafts.ts';
-import { commonMistakes, subtleMistakes, type BuggyRaft } from './wrongRafts.ts';
+import { applyReplacements, correctRafts, raftsByStyle } from './correctRafts.ts';
+import { commonMistakes, subtleMistakes, type BuggyRaft } from './buggyRafts.ts';
 
 allowUserCode(createUserCodeProgram);
 

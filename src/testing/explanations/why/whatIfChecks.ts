@@ -9,9 +9,9 @@ import type { WhatIfStep } from '../../../session/facts/why/whyQuestions.ts';
 import type { DryRunResult, CrashImpact, DryRunElection, DryRunNodeState } from '../../../session/contract/dryRun.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { ClaimResults } from './claims.ts';
-import { checkEventNotes } from './notes.ts';
-import { GroundTruth } from './now.ts';
-import { type ForkElectionResult, ManualFork } from './trial.ts';
+import { checkEventNotes } from './noteChecks.ts';
+import { GroundTruth } from './groundTruth.ts';
+import { type ForkElectionResult, ManualFork } from './manualFork.ts';
 
 /** Performs `step` on a copy of the run, and checks the predicted event and its consequences. */
 export function checkWhatIf(step: WhatIfStep, dryRunResult: DryRunResult, now: GroundTruth): ClaimResults {

@@ -3,9 +3,9 @@ import type { EventQuestions } from '../../../session/facts/why/whyQuestions.ts'
 import type { NodeId } from '../../../raft/types.ts';
 import type { EventId } from '../../../trace/names.ts';
 import type { ExplanationChecks } from './claims.ts';
-import { checkWhatIf } from './supposedSteps.ts';
-import { checkEventNotes } from './notes.ts';
-import type { GroundTruth } from './now.ts';
+import { checkWhatIf } from './whatIfChecks.ts';
+import { checkEventNotes } from './noteChecks.ts';
+import type { GroundTruth } from './groundTruth.ts';
 
 /** Checks whether the node was down right after that event. */
 function isDown(now: GroundTruth, event: EventId, id: NodeId): boolean {

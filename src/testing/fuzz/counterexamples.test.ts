@@ -24,7 +24,7 @@ import { readRunLink } from '../../session/links/link.ts';
 import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
-import { applyReplacements, correctRafts } from '../userRafts/rightRafts.ts';
+import { applyReplacements, correctRafts } from '../userRafts/correctRafts.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
 allowUserCode(createUserCodeProgram);

@@ -15,7 +15,7 @@ import { traceNextEvent } from '../userCode/traceCode.ts';
 import { readRunLink, writeRunLink } from '../session/links/link.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import { defaultDisk, defaultNetwork, freshCluster, RUN_VERSION, type ClusterCode, type Run } from '../trace/run.ts';
-import { raftsByStyle } from './userRafts/rightRafts.ts';
+import { raftsByStyle } from './userRafts/correctRafts.ts';
 import { sampleOf, sweep } from './sweep.ts';
 
 allowUserCode(createUserCodeProgram);

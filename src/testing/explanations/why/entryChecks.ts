@@ -3,7 +3,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { EntryCopyState, EntryQuestions, ExplainedEntry } from '../../../session/facts/why/whyQuestions.ts';
 import type { ExplanationChecks, ClaimResults } from './claims.ts';
-import type { GroundTruth } from './now.ts';
+import type { GroundTruth } from './groundTruth.ts';
 
 export const entryChecks: ExplanationChecks<EntryQuestions> = {
   compacted: ({ node, index, through }, now) => ({

@@ -10,8 +10,8 @@ import type { Simulation } from '../../../simulation/simulation.ts';
 import type { NodeSlot } from '../../../simulation/slots.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/names.ts';
-import type { RunRecord, RecordedCommit } from './record.ts';
-import { ManualFork } from './trial.ts';
+import type { RunRecord, RecordedCommit } from './runRecord.ts';
+import { ManualFork } from './manualFork.ts';
 
 export class GroundTruth {
   readonly run: RunRecord;

@@ -4,7 +4,7 @@ import type { NodeId, Term } from '../../../raft/types.ts';
 import type { MissingVotes, NodeQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { ExplanationChecks, ClaimResults } from './claims.ts';
-import type { GroundTruth } from './now.ts';
+import type { GroundTruth } from './groundTruth.ts';
 
 export const nodeChecks: ExplanationChecks<NodeQuestions> = {
   leads: ({ node, term, votes, followers, timed, latest, enough, committed }, now) => {
