@@ -9,7 +9,7 @@ import { LimitReached } from '../simulation/limits.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand, Slowness } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
-import type { VirtualMs } from '../trace/names.ts';
+import type { VirtualMs } from '../trace/ids.ts';
 import { defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
 import { settingDefinitions, type ExperimentSettings, type ClusterTiming, type MsSpan, resolveTiming } from './experimentSettings.ts';
 

@@ -7,8 +7,8 @@
  * 2. By tracing. Otherwise the blame goes to the line that made the decision in the step where the node diverged from the paper.
  *    This is only a hint.
  */
-import type { CodeTracePoint, CodeTrace } from '../trace/code.ts';
-import type { EventId } from '../trace/names.ts';
+import type { CodeTracePoint, CodeTrace } from '../trace/userCodeReport.ts';
+import type { EventId } from '../trace/ids.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
 import type { Divergence, BlamedLine, SavedCounterexample, StepAspect } from './fuzzTypes.ts';
 import { replayCounterexample } from './replayCounterexample.ts';

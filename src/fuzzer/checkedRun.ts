@@ -10,7 +10,7 @@ import type { ScenarioWorld } from '../scenarios/world.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../trace/command.ts';
-import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { compareStepsWithFigure2, compareStepsWithCore, compareRulesWithPaper } from './divergence.ts';
 import { type Divergence, type LivenessGoal, type FailureKind, violatedPropertyName } from './fuzzTypes.ts';

@@ -6,7 +6,7 @@ import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import { rulesWithBugs } from '../bugs/registry.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { EventId } from '../trace/names.ts';
+import type { EventId } from '../trace/ids.ts';
 import type { Run, RunSetup } from '../trace/run.ts';
 import { runLoadArm } from './catchUp.ts';
 import { requireConvergence, repairAllFaults } from './converge.ts';

@@ -3,9 +3,9 @@
  * so they can be sent between threads.
  */
 import type { LogIndex, NodeId, RequestId } from '../raft/types.ts';
-import type { Diagnostic } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/userCodeReport.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import type { Violation } from '../trace/verdict.ts';

@@ -22,7 +22,7 @@
  */
 import type { Resumable } from '../base/resumable.ts';
 import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
-import type { EventId } from '../trace/names.ts';
+import type { EventId } from '../trace/ids.ts';
 import { defaultRaftOptions, type RunSetup } from '../trace/run.ts';
 import type { BlameContext } from './blame.ts';
 import { explainCounterexample } from './explainCounterexample.ts';

@@ -5,7 +5,7 @@
 import { nextIntBelow, type Prng } from '../base/prng.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { EventId } from '../trace/names.ts';
+import type { EventId } from '../trace/ids.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import type { Run } from '../trace/run.ts';
 import type { ScheduledArm, FuzzProgress } from './fuzzTypes.ts';

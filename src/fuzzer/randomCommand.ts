@@ -4,7 +4,7 @@ import type { NodeId, DictCommand, SessionFields } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { ClientSettings } from '../trace/client.ts';
 import type { LinkEnd, RunCommand, RequestCommand } from '../trace/command.ts';
-import type { MessageId } from '../trace/names.ts';
+import type { MessageId } from '../trace/ids.ts';
 import { chance, pick, usesLeaseReads } from './randomSetup.ts';
 
 /** Returns a random fault or repair of a process, link, message, clock or disk. The command may not be applicable in the current state. */

@@ -6,7 +6,7 @@ import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { runScenarioResumable } from '../scenarios/runner.ts';
 import { kindOnlyFormatter, type Scenario } from '../scenarios/decodedScenario.ts';
 import { buildSchedule } from '../scenarios/schedule/schedule.ts';
-import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import type { FailureKind, SavedCounterexample } from './fuzzTypes.ts';

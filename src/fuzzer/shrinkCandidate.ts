@@ -13,7 +13,7 @@ import { type RecordedEvent, messageOriginsOf, recordEvents } from '../scenarios
 import { belongsInSchedule } from '../scenarios/schedule/write.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
-import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { defaultDisk, defaultNetwork, type Run, type RunSetup } from '../trace/run.ts';
 import { requireCatchUp } from './catchUp.ts';
 import { requireConvergence, repairAllFaults } from './converge.ts';

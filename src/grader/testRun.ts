@@ -13,7 +13,7 @@ import { LimitReached } from '../simulation/limits.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
-import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { ClusterCode, RunSetup } from '../trace/run.ts';
 import type { ViolationDetail, Violation } from '../trace/verdict.ts';
 import { type FindingSeverity, findingSeverities, type TestFinding, type TestMismatch } from './testVerdict.ts';

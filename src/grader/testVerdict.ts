@@ -1,8 +1,8 @@
 /** Defines the grader's requests and results as plain data. `i18n/en/graderWords.ts` turns them into sentences. */
 import type { FailureKind, FuzzRunCounts, SavedCounterexample } from '../fuzzer/fuzzTypes.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { Diagnostic } from '../trace/code.ts';
-import type { EventId } from '../trace/names.ts';
+import type { Diagnostic } from '../trace/userCodeReport.ts';
+import type { EventId } from '../trace/ids.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
 import type { CoursePart, GraderTestId } from './testList.ts';

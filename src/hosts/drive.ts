@@ -11,7 +11,7 @@ import type { LookaheadSteps } from '../simulation/lookahead.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';
 import type { RecordedCommand } from '../trace/command.ts';
-import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
+import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import { NodeFailure, ProcessLost, type NodeHost } from './host.ts';
 
 /** A point between two events of a run: the virtual time, and the numbers of events and commands so far. */

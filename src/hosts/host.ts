@@ -6,7 +6,7 @@ import type { NodeStartParams } from '../raft/node.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
-import type { Diagnostic } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/userCodeReport.ts';
 
 /**
  * Thrown by a host when a node's code throws. The node counts as crashed from then on. Replaying the run fails at the same point

@@ -9,7 +9,7 @@
  *   // → [{ text: 'S1', names: { node: 'S1' } }, ' leads.']
  */
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
-import type { EventId } from '../trace/names.ts';
+import type { EventId } from '../trace/ids.ts';
 
 /** The node, term, log entry, event or message that a part of a sentence refers to. */
 export type TextReference =

@@ -4,7 +4,7 @@
 import type { RequestFailureReason } from '../raft/notes.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { CommandRefusal, RunCommand, RunLimit } from '../trace/command.ts';
-import type { MessageId, VirtualMs } from '../trace/names.ts';
+import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import type { RunSetup } from '../trace/run.ts';
 import type { Json, ParsedStory } from '../trace/scenario.ts';
 import type { ViolationDetail } from '../trace/verdict.ts';

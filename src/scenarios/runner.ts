@@ -7,7 +7,7 @@ import type { NodeId } from '../raft/types.ts';
 import { roundToMicros } from '../simulation/clock.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { Diagnostic } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { EVENTS_MAX } from '../trace/inputLimits.ts';
 import type { Run } from '../trace/run.ts';
 import type { Json, ScenarioState } from '../trace/scenario.ts';

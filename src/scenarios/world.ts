@@ -12,7 +12,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { CommandRefusal, RunCommand } from '../trace/command.ts';
 import type { Envelope, ObservedNode } from '../trace/event.ts';
 import { EVENTS_MAX } from '../trace/inputLimits.ts';
-import type { VirtualMs } from '../trace/names.ts';
+import type { VirtualMs } from '../trace/ids.ts';
 import { type ClusterSetup, RUN_VERSION } from '../trace/run.ts';
 import type { ScenarioNodeState, ScenarioState, ScenarioSessionState } from '../trace/scenario.ts';
 import type { Violation } from '../trace/verdict.ts';

@@ -8,7 +8,7 @@ import type { Message } from '../raft/messages.ts';
 import type { LostRequestReason } from '../raft/notes.ts';
 import type { LocalMs } from '../raft/types.ts';
 import type { Envelope } from '../trace/event.ts';
-import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { toLocalTime, roundToMicros, toVirtualTime, type InFlightWrite } from './clock.ts';
 import { type EventDraft, EMPTY_LIST } from './eventDraft.ts';
 import { NO_WORK, type NodeWork } from './limits.ts';

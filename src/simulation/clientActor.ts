@@ -3,7 +3,7 @@ import type { Prng } from '../base/prng.ts';
 import type { ClientReply } from '../raft/contract.ts';
 import type { NodeId, RequestId } from '../raft/types.ts';
 import type { ClientActor } from '../trace/client.ts';
-import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { EventId, VirtualMs } from '../trace/ids.ts';
 
 /** The mutable state of an automatic client: the public `ClientActor` fields, plus those that only the simulation needs. */
 export interface SimulatedClient extends ClientActor {

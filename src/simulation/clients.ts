@@ -12,7 +12,7 @@ import type { ClientReply } from '../raft/contract.ts';
 import type { ClientId, ClientRequest, DictCommand, NodeId, RequestId } from '../raft/types.ts';
 import type { ClientOperation, ClientSettings, ClientStep } from '../trace/client.ts';
 import type { RequestCommand } from '../trace/command.ts';
-import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { roundToMicros } from './clock.ts';
 import type { SimulatedClient } from './clientActor.ts';
 import type { SimulationState } from './simulationState.ts';

@@ -5,7 +5,7 @@ import { cloneLog, compactLog, emptyLog, putEntry, truncateFrom } from '../raft/
 import type { Message } from '../raft/messages.ts';
 import type { LocalMs } from '../raft/types.ts';
 import type { Disk } from '../trace/event.ts';
-import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { PreparedNode } from '../trace/run.ts';
 
 /** A node's local clock. It shows `localBase` at virtual time `virtualBase`, and from there runs `rate` times as fast as virtual time. */

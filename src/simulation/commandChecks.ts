@@ -6,7 +6,7 @@ import { unreachable } from '../base/assert.ts';
 import type { ClientId, LogIndex, NodeId } from '../raft/types.ts';
 import type { ClientSettings } from '../trace/client.ts';
 import type { CommandRefusal, LinkEnd, LinkSettings, RunCommand, SettingName, Slowness } from '../trace/command.ts';
-import type { MessageId } from '../trace/names.ts';
+import type { MessageId } from '../trace/ids.ts';
 import { CLIENTS_MAX, NODE_ID_MAX, NODES_MAX } from '../trace/inputLimits.ts';
 import { validateDictCommand } from '../trace/request.ts';
 import { clientTakesTime } from './clients.ts';

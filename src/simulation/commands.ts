@@ -8,7 +8,7 @@ import { nextAuxiliaryDeadline } from '../raft/step.ts';
 import type { LocalMs, NodeId } from '../raft/types.ts';
 import type { RequestCommand, RunCommand, TimerKind } from '../trace/command.ts';
 import type { Disk, Envelope } from '../trace/event.ts';
-import type { MessageId, VirtualMs } from '../trace/names.ts';
+import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import { requestReceiver } from '../trace/request.ts';
 import { startClient, stopClient } from './clients.ts';
 import { advanceClock, toLocalTime, setClockRate, roundToMicros, type InFlightWrite } from './clock.ts';

@@ -6,7 +6,7 @@ import type { RaftNode } from '../raft/state.ts';
 import type { DictCommand, NodeId, RequestId } from '../raft/types.ts';
 import type { RecordedCommand, RunCommand } from '../trace/command.ts';
 import type { Envelope, TraceEvent } from '../trace/event.ts';
-import type { VirtualMs } from '../trace/names.ts';
+import type { VirtualMs } from '../trace/ids.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
 import { Simulation } from './simulation.ts';
 

@@ -2,7 +2,7 @@
 import type { Mutable } from '../base/typeLevel.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Envelope, EventKind, TraceEvent } from '../trace/event.ts';
-import type { EventId } from '../trace/names.ts';
+import type { EventId } from '../trace/ids.ts';
 import type { NodeSlot } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
 

@@ -6,7 +6,7 @@ import type { NodeStartParams } from '../raft/node.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { InFlightLimit, RunLimit } from '../trace/command.ts';
 import { EVENTS_OF_INSTANT_MAX, IN_FLIGHT_MAX, REQUESTS_MAX } from '../trace/inputLimits.ts';
-import type { MessageId } from '../trace/names.ts';
+import type { MessageId } from '../trace/ids.ts';
 import { countInFlight } from './queue.ts';
 import type { SimulationState } from './simulationState.ts';
 

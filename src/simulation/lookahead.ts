@@ -8,7 +8,7 @@
  */
 import type { NodeInput } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
-import type { MessageId, VirtualMs } from '../trace/names.ts';
+import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import { toLocalTime } from './clock.ts';
 import { isFarFromLimits } from './limits.ts';
 import { isCut } from './network.ts';

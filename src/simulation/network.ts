@@ -7,7 +7,7 @@ import type { Message } from '../raft/messages.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { LinkEnd, LinkSettings, NetworkSettings } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
-import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
+import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import { roundToMicros } from './clock.ts';
 import { networkPrng } from './prngStreams.ts';
 

@@ -3,7 +3,7 @@
 /** The disk writes and messages that a node hasn't finished processing. */
 import type { DiskWrite } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
-import type { MessageId } from '../trace/names.ts';
+import type { MessageId } from '../trace/ids.ts';
 import { slotOf, type SimulationState } from './simulationState.ts';
 
 export interface PendingWork {

@@ -20,7 +20,7 @@ import type { LocalMs, NodeId } from '../raft/types.ts';
 import type { ClientActor, ClientOperation } from '../trace/client.ts';
 import type { CommandRefusal, InFlightLimit, LinkEnd, RecordedCommand, RunCommand } from '../trace/command.ts';
 import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
-import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
+import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import { RUN_VERSION, type Run, type RunSetup } from '../trace/run.ts';
 import { handleMessageArrival, applyOutcome, setDeadline, stopProcess, timerDueAt, scheduleWakeUp } from './applyOutcome.ts';
 import { sendRepliesToClients, nextDueClient, recordClientRequest, takeClientTurn } from './clients.ts';
@@ -39,7 +39,7 @@ import { cloneSimulationState, createSimulationState, type QueueItem, type Simul
 import { beginHypotheticalEvent, type HypotheticalInput } from './hypothetical.ts';
 import { pendingWorkOf, type PendingWork } from './pendingWork.ts';
 import { checkCommand } from './commandChecks.ts';
-import type { Diagnostic } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/userCodeReport.ts';
 
 /** Called after each event has taken effect, with the event and the current state of all nodes. */
 export type EventListener = (event: TraceEvent, observed: readonly ObservedNode[]) => void;

@@ -5,7 +5,7 @@ import type { NodeId, RequestId } from '../raft/types.ts';
 import type { ClientOperation } from '../trace/client.ts';
 import type { DiskSettings, RecordedCommand, RequestCommand } from '../trace/command.ts';
 import type { Envelope, RequestRecord } from '../trace/event.ts';
-import type { EventId, MessageId, VirtualMs } from '../trace/names.ts';
+import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { cloneClient, type SimulatedClient } from './clientActor.ts';
 import type { InFlightWrite } from './clock.ts';

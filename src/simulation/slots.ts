@@ -9,11 +9,11 @@ import type { NodeCode, RaftNode } from '../raft/state.ts';
 import type { LocalMs, LogIndex, NodeId, RequestId } from '../raft/types.ts';
 import type { RequestCommand, Slowness, Stall } from '../trace/command.ts';
 import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
-import type { EventId, VirtualMs } from '../trace/names.ts';
+import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { freshNode, type ClusterSetup, type PreparedNode, type RunSetup } from '../trace/run.ts';
 import { cloneDisk, toLocalTime, type NodeClock, createInitialDisk, createExactClock, type InFlightWrite } from './clock.ts';
 import { processPrng } from './prngStreams.ts';
-import type { Diagnostic } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/userCodeReport.ts';
 
 /** An input that arrived while a node was paused, and waits until the node resumes. */
 export type InboxItem =

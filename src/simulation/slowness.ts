@@ -8,7 +8,7 @@
 import { assertDefined } from '../base/assert.ts';
 import { nextDurationMs, type Prng } from '../base/prng.ts';
 import type { RunCommand, Slowness } from '../trace/command.ts';
-import type { VirtualMs } from '../trace/names.ts';
+import type { VirtualMs } from '../trace/ids.ts';
 import { roundToMicros } from './clock.ts';
 import type { EventDraft } from './eventDraft.ts';
 import type { NodeSlot, SlownessState } from './slots.ts';

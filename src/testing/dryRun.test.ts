@@ -14,7 +14,7 @@ import type { MessageType } from '../raft/messages.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { HypotheticalInput } from '../simulation/hypothetical.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import type { MessageId } from '../trace/names.ts';
+import type { MessageId } from '../trace/ids.ts';
 import type { Run } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { firstDataDifference } from './dataDifference.ts';

@@ -11,7 +11,7 @@ import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { decidingRuleOf } from '../trace/reasonRanks.ts';
+import { decidingRuleOf } from '../trace/noteRanking.ts';
 import { englishWords } from '../i18n/en/en.ts';
 import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { plainText } from '../i18n/text.ts';

@@ -15,7 +15,7 @@ import type { RaftNode } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
-import type { VirtualMs } from '../trace/names.ts';
+import type { VirtualMs } from '../trace/ids.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { defaultNetwork, defaultRaftOptions, freshCluster, type Run } from '../trace/run.ts';
 import { firstDataDifference } from './dataDifference.ts';

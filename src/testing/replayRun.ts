@@ -2,7 +2,7 @@
 import { startInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { EventListener, Simulation } from '../simulation/simulation.ts';
-import type { EventId } from '../trace/names.ts';
+import type { EventId } from '../trace/ids.ts';
 import type { Run } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 

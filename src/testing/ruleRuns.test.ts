@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type RuleId } from '../raft/ruleDescriptions.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
-import { ruleFiredIn } from '../trace/reasonRanks.ts';
+import { ruleFiredIn } from '../trace/noteRanking.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { ruleExamples, type RuleExample } from '../scenarios/ruleExamples.ts';

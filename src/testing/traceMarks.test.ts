@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { startInlineRun, applyCommandNow, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
-import { findTraceDivergence, TraceChecksummer, type TraceChecksums } from '../trace/traceMarks.ts';
+import { findTraceDivergence, TraceChecksummer, type TraceChecksums } from '../trace/traceChecksums.ts';
 
 /** Of a run of so many events, in which a node crashes after event `crash`. */
 function marksOf(events: number, crash = Infinity): TraceChecksums {

@@ -4,7 +4,7 @@
  */
 import type { ClientReply } from '../raft/contract.ts';
 import type { ClientId, ClientRequest, NodeId, ReadMode, RequestId } from '../raft/types.ts';
-import type { EventId, VirtualMs } from './names.ts';
+import type { EventId, VirtualMs } from './ids.ts';
 
 /** The behaviour of an automatic client. Times are in virtual milliseconds. */
 export interface ClientSettings {

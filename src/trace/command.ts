@@ -3,7 +3,7 @@
 
 import type { ClientId, DictCommand, LogIndex, NodeId, ReadMode } from '../raft/types.ts';
 import type { ClientSettings } from './client.ts';
-import type { EventId, MessageId, VirtualMs } from './names.ts';
+import type { EventId, MessageId, VirtualMs } from './ids.ts';
 
 /** One direction of the network link between two nodes. */
 export interface LinkEnd {

@@ -7,9 +7,9 @@ import type { Note } from '../raft/notes.ts';
 import type { PackedValue, RaftNode } from '../raft/state.ts';
 import type { ClientRequest, Log, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
 import type { ClientStep } from './client.ts';
-import type { Diagnostic } from './code.ts';
+import type { Diagnostic } from './userCodeReport.ts';
 import type { CommandRefusal, RunCommand, Slowness, Stall } from './command.ts';
-import type { EventId, MessageId, VirtualMs } from './names.ts';
+import type { EventId, MessageId, VirtualMs } from './ids.ts';
 
 /** A message in flight, with its id, timing and fate. Immutable: delaying or duplicating a message creates a new envelope. */
 export interface Envelope {

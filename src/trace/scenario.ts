@@ -20,7 +20,7 @@ import type {
 } from '../raft/types.ts';
 import type { ClientSettings } from './client.ts';
 import type { LinkEnd, LinkSettings, Slowness, TimerKind } from './command.ts';
-import type { EventId, MessageId, VirtualMs } from './names.ts';
+import type { EventId, MessageId, VirtualMs } from './ids.ts';
 
 export const SCENARIO_VERSION = 1;
 

@@ -1,7 +1,7 @@
 // The types in which the checkers report a violated invariant, with the evidence as structured data.
 
 import type { ClientId, Configuration, DictCommand, DictValue, Entry, LogIndex, NodeId, RequestId, Term } from '../raft/types.ts';
-import type { EventId, VirtualMs } from './names.ts';
+import type { EventId, VirtualMs } from './ids.ts';
 
 /** A violation of an invariant, with the event at which it was detected. */
 export interface Violation {

@@ -1,7 +1,7 @@
 /** The progress report of long-running work, such as running a scenario. */
 
 /** The progress of a long-running simulation task. */
-import type { EventId, VirtualMs } from './names.ts';
+import type { EventId, VirtualMs } from './ids.ts';
 
 export interface WorkProgress {
   /** The fraction that is done, from 0 to 1. Null if the total is unknown. */

@@ -39,7 +39,7 @@ import type {
   Program,
 } from '@babel/types';
 import { closestWord } from '../base/spelling.ts';
-import type { Diagnostic } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { truncateText, UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './runtimeChecks.ts';
 import {
   unwrapExpression,

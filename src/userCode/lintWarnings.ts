@@ -4,7 +4,7 @@
  */
 import type { Node } from '@babel/types';
 import { closestWord } from '../base/spelling.ts';
-import type { Diagnostic } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { findDeclarationLines, type LoadedUserCode, type UserObject, type UserRaftModule } from './loadCode.ts';
 import { unpackValue } from './packedValue.ts';
 import { identifierNameOf, rootVariableOf } from './instrument.ts';

@@ -7,7 +7,7 @@
 import type { Program } from '@babel/types';
 import { closestWord } from '../base/spelling.ts';
 import type { PackedValue } from '../raft/state.ts';
-import type { Diagnostic } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
 import {
   resetRuntimeChecks,

@@ -4,7 +4,7 @@
  */
 import { parse, type ParseError } from '@babel/parser';
 import type { Program } from '@babel/types';
-import type { Diagnostic, SyntaxProblem } from '../trace/code.ts';
+import type { Diagnostic, SyntaxProblem } from '../trace/userCodeReport.ts';
 import { CODE_MAX } from '../trace/inputLimits.ts';
 import { UserCodeError } from './runtimeChecks.ts';
 

@@ -6,7 +6,7 @@
  * trace. The same mistake therefore gives the same diagnostic on the same line in every JavaScript engine and every replay.
  */
 import { closestWord } from '../base/spelling.ts';
-import type { Diagnostic } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { chargeArrayCopy, chargeAllocation, MEMORY_LIMIT_MB, resetAllocation } from './allocation.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
 

@@ -16,7 +16,7 @@ import type { Progress, RaftNode } from '../raft/state.ts';
 import { addNote } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raft/types.ts';
 import { closestWord } from '../base/spelling.ts';
-import type { ExpectedValueKind } from '../trace/code.ts';
+import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
 import { describeValue, throwDiagnostic } from './runtimeChecks.ts';
 import {
   entryFromUserCode,

@@ -1,6 +1,6 @@
 /** Tests that each kind of mistake in user code is reported with the right diagnostic and line, and stops at most one node. */
 import { describe, expect, it } from 'vitest';
-import type { Diagnostic } from '../trace/code.ts';
+import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { checkUserCode, loadUserRule } from './userCodeProgram.ts';
 import { UserCodeRun, findLineContaining, editReferenceRaft } from './code.testkit.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './texts/variants.ts';

@@ -7,7 +7,7 @@ import type { NodeInput, Outcome } from '../raft/contract.ts';
 import { createNode, step, type NodeStartParams } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeCode, RaftNode } from '../raft/state.ts';
-import type { SourceCheckResult, Diagnostic } from '../trace/code.ts';
+import type { SourceCheckResult, Diagnostic } from '../trace/userCodeReport.ts';
 import type { ClusterCode } from '../trace/run.ts';
 import { findLintWarnings } from './lintWarnings.ts';
 import { UserCodeError } from './runtimeChecks.ts';

@@ -15,7 +15,7 @@ import { entryAt, firstIndexOfTerm, lastIndex, lastTerm, termAt } from '../raft/
 import type { AppendEntries, Message, MessageType } from '../raft/messages.ts';
 import type { PackedValue } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
-import type { ExpectedValueKind } from '../trace/code.ts';
+import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
 import { describeValue, throwDiagnostic } from './runtimeChecks.ts';
 import type { UserObject } from './loadCode.ts';
 import {

@@ -4,7 +4,7 @@ import { cloneNode } from '../raft/clone.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
 import { Simulation } from '../simulation/simulation.ts';
-import { changedLineRange, type CodeTracePoint } from '../trace/code.ts';
+import { changedLineRange, type CodeTracePoint } from '../trace/userCodeReport.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';

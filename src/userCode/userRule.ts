@@ -3,7 +3,7 @@
  * receives values that it can work with.
  */
 import { paperRules, type Rules } from '../raft/rules.ts';
-import type { ExpectedValueKind } from '../trace/code.ts';
+import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
 import { resetRuntimeChecks, describeValue, runtimeState, callUserCode, UserCodeError } from './runtimeChecks.ts';
 import { OPERATION_BUDGET, findDeclarationLines, type UserFunction, type LoadedUserCode } from './loadCode.ts';
 import { isRecord, isWholeNumber } from './userEntries.ts';

@@ -6,7 +6,7 @@ import { assertDefined, unreachable } from '../../base/assert.ts';
 import type { ClientReply } from '../../raft/contract.ts';
 import type { ClientId, Command, DictCommand, DictValue, Entry, LogIndex, NodeId, RequestId } from '../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { ClusterSetup } from '../../trace/run.ts';
 import type { OperationWithOrigin, ViolationDetail } from '../../trace/verdict.ts';
 import { CopyOnWriteMap, CopyOnWriteIntMap } from '../copyOnWrite.ts';

@@ -7,7 +7,7 @@ import { englishWords } from '../../i18n/en/en.ts';
 import { describeFailure } from '../../i18n/en/fuzzWords.ts';
 import { plainText } from '../../i18n/text.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
 import { bugName } from '../fuzz/bugName.ts';
 import { type ReducedFuzzRun, reduceFailure, scenarioText } from '../fuzz/counterexample.ts';

@@ -10,7 +10,7 @@ import { formatScenario } from '../../scenarios/export/export.ts';
 import { runScenarioResumable } from '../../scenarios/runner.ts';
 import { buildCausalSchedule, type WorldFactory, type SchedulableRun, buildSchedule } from '../../scenarios/schedule/schedule.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import { bundledScenarios, listNames, readFileOrName } from '../io/bundled.ts';
 import { withFile } from '../io/files.ts';

@@ -7,7 +7,7 @@ import { createReproductionRun, shrinkFailedRun } from '../../fuzzer/shrink.ts';
 import { playCandidate } from '../../fuzzer/shrinkCandidate.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
 import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
 import { describeFailure } from '../../i18n/en/fuzzWords.ts';
 import { plainText } from '../../i18n/text.ts';

@@ -9,7 +9,7 @@ import type { ScenarioWorld } from '../../scenarios/world.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
 import type { DetectedFailure } from '../../fuzzer/checkedRun.ts';
 import { describeFailure } from '../../i18n/en/fuzzWords.ts';

@@ -6,7 +6,7 @@ import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { nodeStatesOf } from '../../scenarios/world.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../../trace/event.ts';
-import type { MessageId } from '../../trace/names.ts';
+import type { MessageId } from '../../trace/ids.ts';
 import { RUN_VERSION, type RunSetup } from '../../trace/run.ts';
 import type { ScenarioNodeState } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';

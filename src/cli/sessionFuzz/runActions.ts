@@ -9,7 +9,7 @@ import type { TestPage } from '../../session/engine/page.testkit.ts';
 import { findReimportDifference } from '../../session/engine/exportRoundTrip.testkit.ts';
 import { findRoundTripDifference, LinkTestPage } from '../../session/links/runs.testkit.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { SeedRange } from '../fuzz/seeds.ts';
 import { commandPrefix } from '../io/invocation.ts';

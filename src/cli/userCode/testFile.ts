@@ -5,7 +5,7 @@ import { gradeUserCode } from '../../grader/gradeCode.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import type { Diagnostic } from '../../trace/code.ts';
+import type { Diagnostic } from '../../trace/userCodeReport.ts';
 import { formatDiagnostic } from '../../i18n/en/diagnostics.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
 import {

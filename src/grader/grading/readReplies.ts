@@ -11,7 +11,7 @@ import { standardFieldNamesOf } from '../../userCode/userMessages.ts';
 import type { Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Entry } from '../../raft/types.ts';
-import type { Diagnostic } from '../../trace/code.ts';
+import type { Diagnostic } from '../../trace/userCodeReport.ts';
 import type { SubmissionTraits } from './gradingProtocol.ts';
 
 /** Thrown when the submission thread sends a line that no real node could have produced. */

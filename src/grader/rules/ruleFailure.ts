@@ -11,7 +11,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { StepFailure } from '../../scenarios/world.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ObservedNode } from '../../trace/event.ts';
 import type { Run } from '../../trace/run.ts';
 import type { Violation } from '../../trace/verdict.ts';

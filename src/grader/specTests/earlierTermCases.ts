@@ -2,7 +2,7 @@
  * Defines the spec tests for the course part "The forgotten rule": entries, replies and state from an earlier term must not count
  * in a later one (paper §5.4.2 and Figure 8).
  */
-import type { MessageId } from '../../trace/names.ts';
+import type { MessageId } from '../../trace/ids.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import { repeatTerm } from './electionCases.ts';
 import { lateMessageCommitCases, awaitAcknowledgement, replicateTo, establishLeader, makeCandidateHearLeader } from './replicationCases.ts';

@@ -15,7 +15,7 @@
 import { assertDefined } from '../../base/assert.ts';
 import type { NodeId, Role, Term } from '../../raft/types.ts';
 import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
-import type { EventId, MessageId } from '../../trace/names.ts';
+import type { EventId, MessageId } from '../../trace/ids.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
 import { appendedValueOf, type ProgramUnderTest, GraderTestRun, TEST_LIST_KEY } from '../testRun.ts';
 import type { FindingSeverity, TestFinding, TestMismatch, TestSkipReason } from '../testVerdict.ts';

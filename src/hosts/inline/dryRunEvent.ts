@@ -9,7 +9,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { NodeWork } from '../../simulation/limits.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import { toNodeFailure } from '../host.ts';
 import { createNodeProgram } from '../nodeProgram.ts';
 

@@ -11,7 +11,7 @@ import type { NodeId } from '../../raft/types.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import { toNodeFailure, NodeFailure, type NodeHost } from '../host.ts';
 import { BuiltInRaftProgram, type NodeProgram, type NodeProgramSetup, createNodeProgram } from '../nodeProgram.ts';

@@ -4,7 +4,7 @@
  */
 import type { NodeInput } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import { EntryCodec } from '../../trace/knownEntries.ts';
+import { EntryCodec } from '../../trace/entryCodec.ts';
 import { toNodeFailure, canBatchNextStep } from '../host.ts';
 import { type NodeProgram, createNodeProgram } from '../nodeProgram.ts';
 import { createPatchBaseline, computePatch, type PatchBaseline } from './memoryPatch.ts';

@@ -2,9 +2,9 @@
 import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import type { EntryCodec, EncodedMessage, EncodedWrite } from '../../trace/knownEntries.ts';
+import type { EntryCodec, EncodedMessage, EncodedWrite } from '../../trace/entryCodec.ts';
 import type { MemoryPatch } from './memoryPatch.ts';
-import type { Diagnostic } from '../../trace/code.ts';
+import type { Diagnostic } from '../../trace/userCodeReport.ts';
 
 /** The first message to a node's worker, posted to the worker itself. It hands over the port used for all later messages. */
 export interface PortHandover {

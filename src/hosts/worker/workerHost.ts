@@ -9,7 +9,7 @@ import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { EntryCodec } from '../../trace/knownEntries.ts';
+import { EntryCodec } from '../../trace/entryCodec.ts';
 import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { NodeFailure, ProcessLost, type NodeHost } from '../host.ts';
 import { applyPatch } from './memoryPatch.ts';

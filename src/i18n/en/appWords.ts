@@ -5,7 +5,7 @@ import type { NodeId } from '../../raft/types.ts';
 import type { LongWorkStatus } from '../../session/contract/pageState.ts';
 import type { FailureReason } from '../../session/contract/refusalReason.ts';
 import type { DocumentTitleFacts } from '../../session/facts/clusterFacts.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import { plainText } from '../text.ts';
 import { pluralize, capitalize, spellNumber, nodes, formatTimelinePosition } from './nouns.ts';

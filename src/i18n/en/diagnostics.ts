@@ -1,6 +1,6 @@
 /** Defines the error and warning messages for user code. Each message says what happened, and then how to fix it. */
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import type { Diagnostic, SyntaxProblem, ExpectedValueKind } from '../../trace/code.ts';
+import type { Diagnostic, SyntaxProblem, ExpectedValueKind } from '../../trace/userCodeReport.ts';
 
 const didYouMean = (near: string | null): string => (near === null ? '' : ` Did you mean ${near}?`);
 const stderrSuffix = (says: string): string => (says === '' ? '' : ` On standard error it said:\n${says}`);

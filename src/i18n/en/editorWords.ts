@@ -6,8 +6,8 @@ import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts'
 import type { Message } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { type MessageKind, messageKind } from '../../session/facts/messageKind.ts';
-import type { CodeTracePoint, Diagnostic, CodeTrace } from '../../trace/code.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { CodeTracePoint, Diagnostic, CodeTrace } from '../../trace/userCodeReport.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import { plainText } from '../text.ts';
 import { pluralize, capitalize, spellNumber, joinWithAnd, nodes } from './nouns.ts';
 import { formatDiagnostic } from './diagnostics.ts';

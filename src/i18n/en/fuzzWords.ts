@@ -16,7 +16,7 @@ import {
   type NodeStatePart,
   type StepAspect,
 } from '../../fuzzer/fuzzTypes.ts';
-import { mainNoteOf } from '../../trace/reasonRanks.ts';
+import { mainNoteOf } from '../../trace/noteRanking.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { plainText, say, type TextArgument, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
 import { describeEventBriefly, describeNote } from './happened/describeEvent.ts';

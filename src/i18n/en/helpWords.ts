@@ -3,7 +3,7 @@
 import type { SearchVocabulary } from '../../base/search.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { describeRunCommand } from './commandWords.ts';
 import { capitalize } from './nouns.ts';
 

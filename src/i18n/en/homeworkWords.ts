@@ -3,7 +3,7 @@
  * graded answers.
  */
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { GradedRow, UngradableAnswer } from '../../session/homework/batch.ts';
 import { type DuplicateRef, isCountedRow } from '../../session/homework/duplicates.ts';
 import type { StudentActionKind, TaskGoal } from '../../session/homework/task.ts';

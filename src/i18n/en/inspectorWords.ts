@@ -7,7 +7,7 @@ import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { isStaleLeader, lastLogIndex } from '../../session/facts/clusterFacts.ts';
 import { voterSetsOf } from '../../session/facts/members/memberFacts.ts';
 import type { Slowness } from '../../trace/command.ts';
-import type { MessageId } from '../../trace/names.ts';
+import type { MessageId } from '../../trace/ids.ts';
 import { formatCommand, formatMsRange } from './commandWords.ts';
 import { describeSlowness } from './happened/commandEvents.ts';
 import { configLabel, countWithNoun, formatIndexRange, formatCountdown, readModeWord } from './nouns.ts';

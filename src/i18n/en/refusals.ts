@@ -5,7 +5,7 @@ import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { FailureReason, RefusalReason, RequestRefusal } from '../../session/contract/refusalReason.ts';
 import type { SettingName } from '../../trace/command.ts';
-import type { StepUnit } from '../../trace/grain.ts';
+import type { StepUnit } from '../../trace/stepUnit.ts';
 import { plainText, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
 import { capitalize, entry, node, formatTimelinePosition, nodeCommaList, term } from './nouns.ts';
 

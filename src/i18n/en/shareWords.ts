@@ -4,7 +4,7 @@ import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts'
 import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
 import type { RunFingerprint, LinkErrorReason } from '../../session/links/linkContents.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { plainText, say, type SentenceTable, sentenceFor } from '../text.ts';
 import { countWithNoun } from './nouns.ts';
 import { formatFailureReason } from './refusals.ts';

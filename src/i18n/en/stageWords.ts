@@ -8,7 +8,7 @@ import type { VoteCount } from '../../session/facts/entryCopies.ts';
 import { type LegendMark, messageKind } from '../../session/facts/messageKind.ts';
 import type { MessageDetail, NodeActivity, NodeAppearance, NodeView } from '../../session/facts/stageFacts.ts';
 import type { Envelope, RequestRecord } from '../../trace/event.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import { formatRequest, formatRequestShort as askedFor, formatResultShort } from './clientWords.ts';
 import { indexSpanOf } from './messageWords.ts';
 import { pluralize, formatCharRange, countWithNoun, formatIndexRange, formatCountdown, formatTimeLeft } from './nouns.ts';

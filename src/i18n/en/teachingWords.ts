@@ -4,7 +4,7 @@
  */
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { LessonStep } from '../../scenarios/lesson/lessonDocument.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import { homeworkWords } from './homeworkWords.ts';
 import { capitalize } from './nouns.ts';
 

@@ -2,7 +2,7 @@
 import { formatMsAsSeconds, roundToSignificantDigits } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
-import type { StepUnit } from '../../trace/grain.ts';
+import type { StepUnit } from '../../trace/stepUnit.ts';
 import { describeRunCommand } from './commandWords.ts';
 
 export const playbackWords = {

@@ -9,7 +9,7 @@ import { clientTakesTime } from '../../simulation/clients.ts';
 import type { ClientSettings } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand, Slowness, TimerKind } from '../../trace/command.ts';
 import { CRASH_REASON_MAX, NODE_ID_MAX, NODES_MAX } from '../../trace/inputLimits.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import type { StepActionName, StepOptionKey, Json, ScenarioNodeState, ScenarioState } from '../../trace/scenario.ts';
 import type { MessageAction, ScenarioAction, ScenarioStep } from '../decodedScenario.ts';
 import { defaultClientV1 } from '../defaultsV1.ts';

@@ -1,7 +1,7 @@
 /** Converts a recorded run to a scenario document that reproduces the same trace, and formats such documents as text. */
 import { roundToMicros } from '../../simulation/clock.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import {
   type Chapter,
   type ChapterDocument,

@@ -1,6 +1,6 @@
 /** Captures a simulation's run up to the current moment, as the input for exporting it as a scenario or a schedule. */
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
 
 /** A run together with the moment at which it ends, ready to be exported. */

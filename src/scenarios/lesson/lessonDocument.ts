@@ -4,7 +4,7 @@
 import type { NoteKind } from '../../raft/notes.ts';
 import type { DictValue, LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { CommandType } from '../../trace/command.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import type { Json, StoryPointer } from '../../trace/scenario.ts';
 import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
 

@@ -5,7 +5,7 @@ import { assertDefined } from '../../base/assert.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { Envelope } from '../../trace/event.ts';
-import type { EventId, MessageId } from '../../trace/names.ts';
+import type { EventId, MessageId } from '../../trace/ids.ts';
 import type { FilterDocument } from '../../trace/scenario.ts';
 import type { MessageFilter } from '../decodedScenario.ts';
 import { matchesFilter, filterMessages } from '../world.ts';

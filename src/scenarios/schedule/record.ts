@@ -7,7 +7,7 @@ import { nextAuxiliaryDeadline } from '../../raft/step.ts';
 import type { LocalMs, NodeId, RequestId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
-import type { EventId, MessageId } from '../../trace/names.ts';
+import type { EventId, MessageId } from '../../trace/ids.ts';
 import type { ScenarioWorld } from '../world.ts';
 
 /** The facts about a node, just before an event, that determine which schedule step reproduces the event. */

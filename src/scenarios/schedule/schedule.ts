@@ -22,7 +22,7 @@
 
 import type { NodeId, RequestId } from '../../raft/types.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import { SCENARIO_VERSION, type ScenarioDocument } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';

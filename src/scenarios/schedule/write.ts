@@ -8,7 +8,7 @@
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, MessageId, VirtualMs } from '../../trace/ids.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
 import { commandToStep } from '../export/writeRun.ts';
 import { InFlightTracker, reorderForFewerSteps } from './inFlight.ts';

@@ -7,7 +7,7 @@ import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, MessageId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { CommandResult } from './engineProtocol.ts';
 import type { RefusedCommand, SetupChange } from './comparison.ts';

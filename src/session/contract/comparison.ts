@@ -3,7 +3,7 @@
 
 import type { RaftOptions } from '../../raft/types.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { RefusalReason } from './refusalReason.ts';
 

@@ -6,7 +6,7 @@ import type { RuleCall } from '../../raft/dryRun.ts';
 import type { Note } from '../../raft/notes.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 
 /** A node's status, role and term. For a node that is down, `term` is the term on its disk. */
 export interface NodeSummary {

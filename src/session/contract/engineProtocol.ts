@@ -14,12 +14,12 @@ import type { LogIndex, NodeId, RequestId } from '../../raft/types.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
-import type { StepUnit } from '../../trace/grain.ts';
-import { EntryCodec, type EncodedEntries, type EncodedMessage, type EncodedWrite } from '../../trace/knownEntries.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { StepUnit } from '../../trace/stepUnit.ts';
+import { EntryCodec, type EncodedEntries, type EncodedMessage, type EncodedWrite } from '../../trace/entryCodec.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { ResolvedStory } from '../../trace/scenario.ts';
-import type { TraceChecksums } from '../../trace/traceMarks.ts';
+import type { TraceChecksums } from '../../trace/traceChecksums.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { Moment, PlayedRun, RefusedCommand } from './comparison.ts';
 import type { DryRunResult } from './dryRun.ts';
@@ -276,7 +276,7 @@ export interface EngineChannel {
  * Encodes and decodes engine updates so that each log entry crosses the worker boundary only once.
  *
  * Events can contain whole logs, so the same entries would otherwise be copied many times. The engine and the page each hold one
- * instance, which remembers the entries transferred so far (see `trace/knownEntries.ts`). The two instances stay in sync only
+ * instance, which remembers the entries transferred so far (see `trace/entryCodec.ts`). The two instances stay in sync only
  * because `encode` and `decode` visit an update's parts in the same order, and every update is decoded exactly once. As a side
  * effect, the page holds one object per entry, shared by all logs and messages.
  */

@@ -6,8 +6,8 @@ import type { ClientId, Configuration, DictValue, Entry, LogIndex, NodeId, Role,
 import type { ClientActor } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand } from '../../trace/command.ts';
 import type { Envelope, ObservedNode, RequestRecord } from '../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { RuleFirings } from '../../trace/reasonRanks.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
+import type { RuleFirings } from '../../trace/noteRanking.ts';
 import type { StoryMoment, ResolvedStory } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import type { RunMetrics, Moment } from './comparison.ts';

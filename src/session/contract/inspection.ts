@@ -8,7 +8,7 @@ import type { StateDifference } from '../../scenarios/expectation.ts';
 import type { NodeException, StepReport } from '../../scenarios/runner.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { Json, ScenarioState } from '../../trace/scenario.ts';
 
 /** Maps the name of each engine query to its argument (`given`) and its result (`answer`). */

@@ -4,8 +4,8 @@ import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
-import type { TraceDivergence } from '../../trace/traceMarks.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
+import type { TraceDivergence } from '../../trace/traceChecksums.ts';
 import type { BranchInfo } from './frame.ts';
 import type { FailureReason, MemberActionBlocker, RefusalReason, RequestRefusal } from './refusalReason.ts';
 

@@ -1,8 +1,8 @@
 /** The part of the page's interface for runs that contain user code. Such runs are simulated in a sandbox (see session/sandbox). */
-import type { CodeTrace } from '../../trace/code.ts';
+import type { CodeTrace } from '../../trace/userCodeReport.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import type { Moment } from './comparison.ts';
 import type { RefusalReason } from './refusalReason.ts';

@@ -2,8 +2,8 @@
 import type { Message } from '../../raft/messages.ts';
 import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
-import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
-import type { StepUnit } from '../../trace/grain.ts';
+import type { EventId, MessageId, VirtualMs } from '../../trace/ids.ts';
+import type { StepUnit } from '../../trace/stepUnit.ts';
 import type { CommandRefusal, RunLimit } from '../../trace/command.ts';
 
 /** Why the engine or the page refused a request. A refused request changes nothing. */

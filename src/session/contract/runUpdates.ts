@@ -4,7 +4,7 @@
 import type { ClientSession } from '../../raft/state.ts';
 import type { ClientId, DictValue, Entry } from '../../raft/types.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { NodeChange } from './dryRun.ts';
 import type { NodeFrame } from './frame.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
-import type { MessageId } from '../../trace/names.ts';
+import type { MessageId } from '../../trace/ids.ts';
 import type { RefusalReason } from './refusalReason.ts';
 
 /** The command as the other run needs it, or the reason why it has no equivalent there. */

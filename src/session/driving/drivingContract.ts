@@ -3,7 +3,7 @@
  * depend on it, so it may only be extended: nothing may be removed or change its meaning.
  */
 import type { NodeId, ReadMode, Term } from '../../raft/types.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ScenarioNodeState, ScenarioDocument, ScenarioState, StepDocument } from '../../trace/scenario.ts';
 import type { HandlerRun } from '../contract/pageCode.ts';
 

@@ -3,7 +3,7 @@
  * initial page load does not include them.
  */
 import { assert } from '../../base/assert.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import type { InspectionQuery, InspectionTable } from '../contract/inspection.ts';
 import type { Page } from '../contract/page.ts';
 import { whileBusy } from '../page/busy.ts';

@@ -1,7 +1,7 @@
 /** Derives the second run of a side-by-side comparison. That run is a pure function of the first run and of the changed setup. */
 import { startInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { CommandResult } from '../contract/engineProtocol.ts';
 import type { PlayedRun, RefusedCommand } from '../contract/comparison.ts';

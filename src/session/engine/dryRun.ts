@@ -26,7 +26,7 @@ import type { NodeSlot } from '../../simulation/slots.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { type DryRunResult, type CrashImpact, summarizeNode, type DryRunElection, type DryRunNodeState } from '../contract/dryRun.ts';
 import { computeLeadership } from '../facts/whoLeads.ts';
 import { leadershipInputOf } from './metricsCounter.ts';

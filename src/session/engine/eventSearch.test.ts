@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
-import { type StepUnit, significanceOf } from '../../trace/grain.ts';
+import { type StepUnit, significanceOf } from '../../trace/stepUnit.ts';
 import { RequestRefusedError } from './cancellableWork.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';

@@ -17,8 +17,8 @@ import {
   AUTO_STEP_RANGE_HEARTBEATS,
   stepStopsAt,
   startedElectionTerm,
-} from '../../trace/grain.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+} from '../../trace/stepUnit.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { BranchHistory } from './history.ts';
 import { simulationProgress } from './replay.ts';

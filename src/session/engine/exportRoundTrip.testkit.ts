@@ -2,7 +2,7 @@
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { Frame } from '../contract/frame.ts';

@@ -6,8 +6,8 @@ import { findBug } from '../../bugs/zoo.ts';
 import { invariants } from '../../checking/invariants.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
-import type { TraceChecksums } from '../../trace/traceMarks.ts';
+import type { EventId } from '../../trace/ids.ts';
+import type { TraceChecksums } from '../../trace/traceChecksums.ts';
 import type { CommandsDelta, EngineUpdate } from '../contract/engineProtocol.ts';
 import type { BranchInfo, Frame, InvariantStatus, NodeFrame } from '../contract/frame.ts';
 import {

@@ -12,7 +12,7 @@ import type { Message } from '../../raft/messages.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { Envelope } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { HandlerRunQuery, HandlerRun } from '../contract/pageCode.ts';
 import type { Engine } from './engine.ts';

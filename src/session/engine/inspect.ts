@@ -9,7 +9,7 @@ import type { ReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { type StateDifference, findDifferences } from '../../scenarios/expectation.ts';
 import { type NodeException, onFirstNodeException, runScenarioResumable, runStepResumable } from '../../scenarios/runner.ts';
 import { type ScenarioWorld, scenarioStateOf } from '../../scenarios/world.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type {
   FaultsOutsideFrame,

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import { type NodeChange, summarizeNode } from '../contract/dryRun.ts';
 import { computeLeadership } from '../facts/whoLeads.ts';
 import { leadershipInputOf } from './metricsCounter.ts';

@@ -5,7 +5,7 @@ import type { Resumable } from '../../base/resumable.ts';
 import { startInlineRun, type InlineHost } from '../../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { isRequestCommand } from '../../trace/request.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';

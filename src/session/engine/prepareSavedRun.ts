@@ -3,7 +3,7 @@
  * it was saved.
  */
 import { assertDefined } from '../../base/assert.ts';
-import { findTraceDivergence, type TraceDivergence } from '../../trace/traceMarks.ts';
+import { findTraceDivergence, type TraceDivergence } from '../../trace/traceChecksums.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import { BranchHistory } from './history.ts';
 import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './cancellableWork.ts';

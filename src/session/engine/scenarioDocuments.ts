@@ -11,7 +11,7 @@ import type { WorldFactory } from '../../scenarios/schedule/schedule.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
 import { roundToMicros } from '../../simulation/clock.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { Chapter, ParsedChapter, StoryMoment, ResolvedStory } from '../../trace/scenario.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { Violation } from '../../trace/verdict.ts';

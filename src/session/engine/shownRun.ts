@@ -11,7 +11,7 @@ import { catchRunLimit } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { LostNodeProcess } from '../contract/engineProtocol.ts';
 import type { RefusalReason } from '../contract/refusalReason.ts';
 import { FrameBuilder } from './frameBuilder.ts';

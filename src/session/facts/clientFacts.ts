@@ -6,7 +6,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { ClientActor, ClientOperation, ClientStep } from '../../trace/client.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import type { Frame } from '../contract/frame.ts';
 
 /** A request or a reply travelling between a client and a node. `from` and `to` are its departure and arrival times in virtual ms. */

@@ -3,7 +3,7 @@
 import type { Note, NoteKind, NoteValues } from '../../raft/notes.ts';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 
 /** The number of events that a search looks through. Events further away are unlikely to explain what is on screen. */
 const MAX_SEARCHED_EVENTS = 4000;

@@ -6,7 +6,7 @@ import type { RequestFailureReason } from '../../raft/notes.ts';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { ClientOperation, ClientStep } from '../../trace/client.ts';
 import type { Envelope, RequestRecord, TraceEvent } from '../../trace/event.ts';
-import type { EventId, MessageId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, MessageId, VirtualMs } from '../../trace/ids.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import type { Frame } from '../contract/frame.ts';
 import { type EventWindow, findEventForward, findEventBackward, logIndexOfRequest } from './eventWindow.ts';

@@ -4,7 +4,7 @@ import type { InstallSnapshot, Message } from '../../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { Stall } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { entryAt, entryStatus, type EntryStatus, isStaleLeader, lastLogIndex, leadershipInFrame, currentLeader } from './clusterFacts.ts';
 import { countVotes, type VoteCount } from './entryCopies.ts';

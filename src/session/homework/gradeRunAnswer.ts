@@ -12,7 +12,7 @@ import { startInlineRun, type InlineHost, runToEventCount, runOneEvent } from '.
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import type { NodeFrame } from '../contract/frame.ts';

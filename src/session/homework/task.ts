@@ -4,7 +4,7 @@
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ExpectedValue, LessonGoal, LessonCondition, MeasuredNumber } from '../../scenarios/lesson/lessonDocument.ts';
 import type { CommandType, RecordedCommand, RunCommand } from '../../trace/command.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { conditionHolds, type ConditionContext } from '../lessons/conditions.ts';
 import { type GoalStatus, goalStatus } from '../lessons/practice.ts';

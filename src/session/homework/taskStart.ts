@@ -12,7 +12,7 @@ import { createHash, hashDigest, hashText } from '../../base/hash.ts';
 import { startInlineRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { HomeworkRunInfo } from '../contract/frame.ts';

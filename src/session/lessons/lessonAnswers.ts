@@ -13,7 +13,7 @@ import type {
   AnticipatedMistake,
 } from '../../scenarios/lesson/lessonDocument.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { eventAt } from '../facts/eventWindow.ts';
 import {
   findMatchingEvents,

@@ -8,7 +8,7 @@ import { runScenarioResumable } from '../../scenarios/runner.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import { createInlineWorld } from '../engine/inlineWorld.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';

@@ -3,7 +3,7 @@
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';

@@ -26,7 +26,7 @@ import { readStep, type StepContext } from '../../scenarios/decode/readStep.ts';
 import { setupToDocument, commandToStep } from '../../scenarios/export/writeRun.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import { EVENTS_MAX } from '../../trace/inputLimits.ts';
-import type { EventId, MessageId } from '../../trace/names.ts';
+import type { EventId, MessageId } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { Json } from '../../trace/scenario.ts';
 import type { Selection } from '../contract/cluster.ts';

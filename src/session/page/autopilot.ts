@@ -4,7 +4,7 @@
  */
 import { createPrng, nextIntBelow, nextFloat, type Prng } from '../../base/prng.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import type { Frame } from '../contract/frame.ts';
 import type { AutopilotPace } from '../contract/pageState.ts';
 import { currentLeader, votesNeeded } from '../facts/clusterFacts.ts';

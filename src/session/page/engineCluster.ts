@@ -5,7 +5,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import type { Cluster, ClusterState, Selection } from '../contract/cluster.ts';

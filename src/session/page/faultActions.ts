@@ -1,6 +1,6 @@
 // Implements the one-click ways to inject faults: crashing the leader, and switching the autopilot on and off.
 
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import type { Cluster } from '../contract/cluster.ts';
 import type { Frame } from '../contract/frame.ts';
 import type { Page } from '../contract/page.ts';

@@ -5,7 +5,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { formatErrorWithStack } from '../../base/assert.ts';
 import { WATCHDOG_BEAT_MS } from '../../hosts/worker/watchdogTimer.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import type {
   CommandResult,

@@ -5,7 +5,7 @@
 // 1/20 a 16 ms frame adds 0.8 virtual ms, so an event 8 ms ahead causes one engine call after ten frames. In manual mode virtual
 // time stands still, and events are shown one by one at a steady pace.
 
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import type { PlaybackClock } from '../contract/page.ts';
 import { eventDisplayMs } from '../facts/story/storyFacts.ts';
 import { type FrameLoop, oncePerFrame, type OncePerFrame } from './frameLoop.ts';

@@ -4,8 +4,8 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../raft/types.ts';
-import type { VirtualMs } from '../../trace/names.ts';
-import type { StepUnit } from '../../trace/grain.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
+import type { StepUnit } from '../../trace/stepUnit.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { EngineChannel, SavedRun, UpdateRequest } from '../contract/engineProtocol.ts';
 import type { Moment, SetupChange } from '../contract/comparison.ts';

@@ -6,7 +6,7 @@
  * undone instead: the previous run is reopened.
  */
 import type { RecordedCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
 import type { Page, RunSwitchListener } from '../contract/page.ts';
 import { type RunWithView, openRunWithView, captureRunWithView } from './initialRun.ts';

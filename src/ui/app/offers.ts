@@ -8,7 +8,7 @@ import { currentLeader } from '../../session/facts/clusterFacts.ts';
 import { memberActionsOf } from '../../session/facts/members/memberFacts.ts';
 import { partitionShapes, planPartition } from '../../session/facts/partitionShapes.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { autoOpenCalmPart, setCalmPartPreference } from '../state/calmParts.ts';
 import { sendCommandAndNotify } from '../state/clusterActs.ts';

@@ -2,7 +2,7 @@
 
 import { useCallback } from 'react';
 import { errorToFailure } from '../../session/page/channel/engineClient.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import { useWords } from './language.tsx';
 import { useCluster, usePage } from './PageProvider.tsx';
 

@@ -3,7 +3,7 @@
 
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { Frame } from '../../session/contract/frame.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import { usePage, usePageState } from './PageProvider.tsx';
 import { useReducedMotion } from './roomStore.ts';
 

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { Page } from '../../session/contract/page.ts';
-import type { RuleFirings } from '../../trace/reasonRanks.ts';
+import type { RuleFirings } from '../../trace/noteRanking.ts';
 import { PersistentStore } from './shared.ts';
 
 type RulesSeen = ReadonlySet<RuleId>;

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Page } from '../../session/contract/page.ts';
 import { isFreePlay } from '../../session/facts/story/storyMoments.ts';
-import { type StepUnit, stepUnits } from '../../trace/grain.ts';
+import { type StepUnit, stepUnits } from '../../trace/stepUnit.ts';
 import { autoOpenCalmPart } from './calmParts.ts';
 
 const stepStore = createStore<{ readonly grain: StepUnit }>(() => ({ grain: 'auto' }));

@@ -6,7 +6,7 @@ import type { ClientId } from '../../raft/types.ts';
 import type { Cluster, ClusterState, Selection } from '../../session/contract/cluster.ts';
 import { latestViolation } from '../../session/facts/brokenInvariants.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
-import type { EventId } from '../../trace/names.ts';
+import type { EventId } from '../../trace/ids.ts';
 import { initialHistoryEntry, type OverlayPageName } from './address/historyEntry.ts';
 import { autoOpenCalmPart, isCalmPartShown, showCalmPart } from './calmParts.ts';
 import { layoutStore, setLayoutPreferences } from './roomStore.ts';

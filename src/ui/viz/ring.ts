@@ -6,7 +6,7 @@
 
 import type { NodeId } from '../../raft/types.ts';
 import type { Envelope } from '../../trace/event.ts';
-import type { VirtualMs } from '../../trace/names.ts';
+import type { VirtualMs } from '../../trace/ids.ts';
 import {
   type NodeLabelPlacement,
   placeNodeLabels,

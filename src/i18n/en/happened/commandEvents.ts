@@ -2,7 +2,7 @@
 import { unreachable } from '../../../base/assert.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { RunCommand, Slowness, Stall } from '../../../trace/command.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type RichText, plainText, say } from '../../text.ts';
 import { describeRunCommand, formatCommand, formatLinkSettings, formatMsRange, describeLinks } from '../commandWords.ts';

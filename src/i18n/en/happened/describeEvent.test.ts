@@ -3,7 +3,7 @@ import { note } from '../../../raft/notes.ts';
 import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
-import { decidingRuleOf } from '../../../trace/reasonRanks.ts';
+import { decidingRuleOf } from '../../../trace/noteRanking.ts';
 import {
   appendEntries,
   appendEntriesReply,

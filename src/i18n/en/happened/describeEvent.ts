@@ -15,7 +15,7 @@ import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { ClientStep } from '../../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { firedRuleOf, isRequest, mainNoteOf, decidingRuleOf } from '../../../trace/reasonRanks.ts';
+import { firedRuleOf, isRequest, mainNoteOf, decidingRuleOf } from '../../../trace/noteRanking.ts';
 import { type TextArgument, say, type RichText } from '../../text.ts';
 import { formatRequestShort } from '../clientWords.ts';
 import { messageNoun, messageWithRoute, messageWithSender } from '../messageWords.ts';

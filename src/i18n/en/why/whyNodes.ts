@@ -18,7 +18,7 @@ import type {
   WhyQuestions,
 } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import { joinTexts, type ReferencePart, type TextArgument, say, type RichText } from '../../text.ts';
 import { describeEvent, describeNote, messageLossReason } from '../happened/describeEvent.ts';
 import { messageNoun, indexSpanOf } from '../messageWords.ts';

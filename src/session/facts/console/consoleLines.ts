@@ -8,7 +8,7 @@
 import type { Note, NoteOf } from '../../../raft/notes.ts';
 import type { Command, DictValue, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { entryAt } from '../clusterFacts.ts';
 

@@ -4,7 +4,7 @@
  */
 import { allVoters } from '../../../raft/quorum.ts';
 import type { NodeId, RaftOptions, Term } from '../../../raft/types.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { clusterConfig } from '../members/memberFacts.ts';
 import { latestViolation } from '../brokenInvariants.ts';

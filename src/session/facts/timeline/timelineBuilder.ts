@@ -11,8 +11,8 @@ import type { Note } from '../../../raft/notes.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { CommandType } from '../../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { senderTerm } from '../../../trace/grain.ts';
-import type { MessageId } from '../../../trace/names.ts';
+import { senderTerm } from '../../../trace/stepUnit.ts';
+import type { MessageId } from '../../../trace/ids.ts';
 import type { NodeChange, NodeSummary } from '../../contract/dryRun.ts';
 import {
   axisOf,

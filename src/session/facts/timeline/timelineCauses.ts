@@ -3,7 +3,7 @@
 
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { EventId, MessageId } from '../../../trace/names.ts';
+import type { EventId, MessageId } from '../../../trace/ids.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { Selection } from '../../contract/cluster.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';

@@ -7,7 +7,7 @@
 import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd, RunCommand } from '../../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 
 export type TimelineAxis = 'time' | 'events';

@@ -7,7 +7,7 @@ import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { HardState } from '../../../raft/rules.ts';
 import type { Configuration, LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import type { VoteCount } from '../entryCopies.ts';
 
 /** One line of evidence in an explanation: a Raft rule that was evaluated, or a supporting fact. */

@@ -6,7 +6,7 @@ import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { mostImportantNote } from '../../../trace/reasonRanks.ts';
+import { mostImportantNote } from '../../../trace/noteRanking.ts';
 import type { DryRunResult, CrashImpact } from '../../contract/dryRun.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { entryStatus, findNode } from '../clusterFacts.ts';

@@ -4,7 +4,7 @@
 import type { Note } from '../../../raft/notes.ts';
 import type { Command, Configuration, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import type { DryRunResult } from '../../contract/dryRun.ts';
 import type { VoteCount } from '../entryCopies.ts';
 import type { VoterSet } from '../members/memberFacts.ts';

@@ -14,7 +14,7 @@ import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../../scenarios/runner.ts';
 import { kindOnlyFormatter } from '../../../scenarios/decodedScenario.ts';
 import type { ObservedNode } from '../../../trace/event.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../../../trace/scenario.ts';
 import { createInlineWorld } from '../../engine/inlineWorld.ts';
 import type { ReplayNodeIndex, LoggedElection, LoggedElectionHistory } from './electionsFromLogs.ts';

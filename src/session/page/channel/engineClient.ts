@@ -6,7 +6,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { RecordedCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 import type { ResolvedStory } from '../../../trace/scenario.ts';
 import type { WorkProgress } from '../../../trace/workProgress.ts';

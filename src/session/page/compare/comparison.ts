@@ -2,7 +2,7 @@
 // file also tracks reruns of a run with a changed setup.
 
 import { WATCHDOG_BEAT_MS } from '../../../hosts/worker/watchdogTimer.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import { applySetupChange, type PlayedRun, type SetupChange } from '../../contract/comparison.ts';
 import type { EngineChannel, UpdateRequest } from '../../contract/engineProtocol.ts';
 import type { Page } from '../../contract/page.ts';

@@ -7,7 +7,7 @@
 // run is "after command 2" here.
 
 import type { RunCommand } from '../../../trace/command.ts';
-import type { EventId, VirtualMs } from '../../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import {
   applySetupChange,
   type Moment,

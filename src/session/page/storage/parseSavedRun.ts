@@ -20,7 +20,7 @@ import { defaultClientV1 } from '../../../scenarios/defaultsV1.ts';
 import { readSetup, SETUP_KEYS } from '../../../scenarios/decode/readSetup.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { Chapter, Json, NextRun, StoryLevel, StoryMoment, StoryPointer } from '../../../trace/scenario.ts';
-import type { TraceChecksums } from '../../../trace/traceMarks.ts';
+import type { TraceChecksums } from '../../../trace/traceChecksums.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { SavedBranch, SavedRun } from '../../contract/engineProtocol.ts';
 import type { Selection } from '../../contract/cluster.ts';

@@ -2,7 +2,7 @@
 // stored rows, and decides which runs to evict when space runs out.
 
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
-import type { EventId, VirtualMs } from '../../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import type { SavedRunName, CursorPosition } from '../../contract/notice.ts';
 import { thumbnailLayers, type ThumbnailPath } from '../../facts/thumbnail.ts';

@@ -1,7 +1,7 @@
 /** Verifies explanations of events, of messages, and of what would happen if the user intervened. */
 import type { EventQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import type { EventId } from '../../../trace/names.ts';
+import type { EventId } from '../../../trace/ids.ts';
 import type { ExplanationChecks } from './claims.ts';
 import { checkWhatIf } from './whatIfChecks.ts';
 import { checkEventNotes } from './noteChecks.ts';

@@ -9,7 +9,7 @@ import type { Configuration, LogIndex, NodeId, Term } from '../../../raft/types.
 import type { Simulation } from '../../../simulation/simulation.ts';
 import type { NodeSlot } from '../../../simulation/slots.ts';
 import type { RunCommand } from '../../../trace/command.ts';
-import type { EventId } from '../../../trace/names.ts';
+import type { EventId } from '../../../trace/ids.ts';
 import type { RunRecord, RecordedCommit } from './runRecord.ts';
 import { ManualFork } from './manualFork.ts';
 

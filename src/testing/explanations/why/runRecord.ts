@@ -3,7 +3,7 @@ import { startInlineRun, runToEventCount } from '../../../hosts/inline/inlineHos
 import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd } from '../../../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
-import type { EventId } from '../../../trace/names.ts';
+import type { EventId } from '../../../trace/ids.ts';
 import type { ReplayableRun } from './runs.ts';
 
 /** The state of an event's node right after the event. */

@@ -12,7 +12,7 @@ import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import type { RecordedCommand } from '../../../trace/command.ts';
-import type { EventId } from '../../../trace/names.ts';
+import type { EventId } from '../../../trace/ids.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 
 /** Everything needed to replay a run: its setup, its commands and its number of events. */

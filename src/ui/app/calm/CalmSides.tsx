@@ -2,7 +2,7 @@
 
 import { PanelBottom, Plus, X } from 'lucide-react';
 import { useState } from 'react';
-import { stepUnits } from '../../../trace/grain.ts';
+import { stepUnits } from '../../../trace/stepUnit.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { ContextMenu, Menu } from '../../components/Menu.tsx';

@@ -13,7 +13,7 @@ import type { InspectionTable } from '../../../session/contract/inspection.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { inspectEngine, branchAtCursor } from '../../../session/driving/engineAccess.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
-import type { EventId } from '../../../trace/names.ts';
+import type { EventId } from '../../../trace/ids.ts';
 import type { Json, ScenarioState, StepDocument } from '../../../trace/scenario.ts';
 import { describeStepFailure } from '../../../i18n/en/refusals.ts';
 import { englishReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';

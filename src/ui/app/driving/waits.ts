@@ -12,7 +12,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow } from '../../../session/driving/drivingContract.ts';
 import { inspectEngine } from '../../../session/driving/engineAccess.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import { nodesAgree, describeDisagreement } from './agreement.ts';
 import { toDriverAnswer, currentFrame, toClusterNow, workingLeader } from './clusterNow.ts';
 import { describeFaults, explainNoLeader, describePendingRequests, describeRequest, summarizeCluster } from './obstacles.ts';

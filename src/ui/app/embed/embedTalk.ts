@@ -21,7 +21,7 @@ import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts'
 import { storyPosition, storyRows, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
 import { isPastMoment, hasReachedMoment } from '../../../session/facts/story/storyMoments.ts';
 import { EVENTS_MAX } from '../../../trace/inputLimits.ts';
-import type { EventId, VirtualMs } from '../../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';

@@ -4,7 +4,7 @@ import { Square } from 'lucide-react';
 import { type KeyboardEvent, useId, useMemo, useRef } from 'react';
 import { attemptsByOperation, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
 import type { ClientActor, ClientOperation } from '../../../trace/client.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { reachedByKeyboard } from '../../state/focus.ts';
 import { useOnDemandWords } from '../../state/language.tsx';

@@ -14,7 +14,7 @@ import {
   formatNodeFile,
   type NodeFile,
 } from '../../../session/facts/console/consoleLines.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { RichTextView } from '../../components/Said.tsx';

@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import type { EventId } from '../../../trace/names.ts';
+import type { EventId } from '../../../trace/ids.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { RichTextView } from '../../components/Said.tsx';
 import { Button } from '../../components/Button.tsx';

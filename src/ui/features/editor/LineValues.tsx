@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import type { Message } from '../../../raft/messages.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
-import type { CodeTracePoint, Diagnostic, TracedValue } from '../../../trace/code.ts';
+import type { CodeTracePoint, Diagnostic, TracedValue } from '../../../trace/userCodeReport.ts';
 import { Button } from '../../components/Button.tsx';
 import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColors, termColorVars } from '../../components/termInk.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Message } from '../../../raft/messages.ts';
-import type { CodeTracePoint, CodeTrace } from '../../../trace/code.ts';
+import type { CodeTracePoint, CodeTrace } from '../../../trace/userCodeReport.ts';
 import { mainLineOf, stepOutcomeOf, executedRangeAround, buildTracedLines, blameEditedLine } from './tracedLines.ts';
 
 const tested = (line: number, round = 1): CodeTracePoint => ({

@@ -12,9 +12,9 @@ import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { HandlerRunQuery } from '../../../session/contract/pageCode.ts';
 import { eventAt, findEventBackward } from '../../../session/facts/eventWindow.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
-import type { CodeTracePoint, CodeTrace } from '../../../trace/code.ts';
+import type { CodeTracePoint, CodeTrace } from '../../../trace/userCodeReport.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import type { EventId } from '../../../trace/names.ts';
+import type { EventId } from '../../../trace/ids.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 
 type ClusterView = Pick<ClusterState, 'setup' | 'selection' | 'events' | 'frame'>;

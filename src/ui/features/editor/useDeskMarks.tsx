@@ -12,7 +12,7 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { HandlerRun } from '../../../session/contract/pageCode.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
-import type { Diagnostic } from '../../../trace/code.ts';
+import type { Diagnostic } from '../../../trace/userCodeReport.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type EditorLineMark, useEditorState } from '../../state/editor/desk.ts';
 import { changedLineNumbers } from '../../state/editor/keptTexts.ts';

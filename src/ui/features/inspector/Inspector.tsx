@@ -11,8 +11,8 @@ import { predictClientReply, requestsWaitingForEntry } from '../../../session/fa
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
 import { locateEntry, explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { significanceOf } from '../../../trace/grain.ts';
-import type { EventId } from '../../../trace/names.ts';
+import { significanceOf } from '../../../trace/stepUnit.ts';
+import type { EventId } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/Said.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';

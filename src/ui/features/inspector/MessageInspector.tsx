@@ -4,7 +4,7 @@ import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { messageStatus, findEnvelope, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
 import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
 import type { Envelope } from '../../../trace/event.ts';
-import type { MessageId } from '../../../trace/names.ts';
+import type { MessageId } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useDryRun } from '../../state/useForesight.ts';

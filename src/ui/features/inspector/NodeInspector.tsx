@@ -10,7 +10,7 @@ import { messagesInFlightTo, availableWhatIfSteps, toHypotheticalInput, explainW
 import { questionKeyOf, explainNode } from '../../../session/facts/why/whyNode.ts';
 import type { WhatIfStep, Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope } from '../../../trace/event.ts';
-import type { MessageId } from '../../../trace/names.ts';
+import type { MessageId } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';

@@ -6,7 +6,7 @@ import { allVoters } from '../../../raft/quorum.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { votesNeeded } from '../../../session/facts/clusterFacts.ts';
 import { nodeConfig, voterSetsOf, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';

@@ -3,7 +3,7 @@
 import { memo, useMemo, useRef, useState } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import { useWords } from '../../state/language.tsx';
 import {
   allLinks,

@@ -3,8 +3,8 @@
 import { memo, useRef } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { senderTerm } from '../../../trace/grain.ts';
-import type { MessageId, VirtualMs } from '../../../trace/names.ts';
+import { senderTerm } from '../../../trace/stepUnit.ts';
+import type { MessageId, VirtualMs } from '../../../trace/ids.ts';
 import { termColorVars } from '../../components/termInk.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';

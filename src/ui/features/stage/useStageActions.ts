@@ -4,7 +4,7 @@ import { type RefObject, useRef } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { StageTool } from '../../../session/contract/pageState.ts';
 import type { LinkEnd, RunCommand } from '../../../trace/command.ts';
-import type { MessageId } from '../../../trace/names.ts';
+import type { MessageId } from '../../../trace/ids.ts';
 import { showClientHistory } from '../../state/clusterActs.ts';
 import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';

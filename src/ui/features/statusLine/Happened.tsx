@@ -10,7 +10,7 @@ import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { isLessonQuestionOpen } from '../../../session/facts/story/storyMoments.ts';
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { EventId, VirtualMs } from '../../../trace/names.ts';
+import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { RoleIcon, PaperSectionTag } from '../../components/NodeMarks.tsx';

@@ -7,7 +7,7 @@ import type { Cluster } from '../../../session/contract/cluster.ts';
 import { isStaleLeader } from '../../../session/facts/clusterFacts.ts';
 import { summarizeTimeline } from '../../../session/facts/timeline/timelineCauses.ts';
 import { cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { TimelineLegend, MessageFilterControl } from '../../components/MarkKey.tsx';
 import { NodeName, RoleIcon } from '../../components/NodeMarks.tsx';

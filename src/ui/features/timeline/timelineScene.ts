@@ -21,7 +21,7 @@ import {
   type TimelineAxis,
   type TimelineMessage,
 } from '../../../session/facts/timeline/timelineData.ts';
-import { ruleFiredIn } from '../../../trace/reasonRanks.ts';
+import { ruleFiredIn } from '../../../trace/noteRanking.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { type TimelineMarkKind, type TimelineMessageFilter, timelineOf, timelineStore } from '../../state/timelineStore.ts';

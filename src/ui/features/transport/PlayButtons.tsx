@@ -1,7 +1,7 @@
 // The playback buttons (play, pause, step back and step forward), and the control that chooses how far one step goes.
 
 import { Pause, Play, RotateCcw, SkipBack, SkipForward } from 'lucide-react';
-import { type StepUnit, stepUnits } from '../../../trace/grain.ts';
+import { type StepUnit, stepUnits } from '../../../trace/stepUnit.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';

@@ -7,7 +7,7 @@ import { isPastMoment, hasReachedMoment, isOnStoryBranch } from '../../../sessio
 import { writeRunLink } from '../../../session/links/link.ts';
 import { type LinkContents, fingerprintRun } from '../../../session/links/linkContents.ts';
 import { captureView } from '../../../session/page/initialRun.ts';
-import type { VirtualMs } from '../../../trace/names.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import { editorUrlHash, editorStore } from '../editor/desk.ts';
 import { parseBuiltInRunKey, type BuiltInRunId } from '../offered.ts';

@@ -8,7 +8,7 @@ import { trustCode } from '../../../session/page/code/consent.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { defaultClient } from '../../../trace/client.ts';
 import type { RunCommand } from '../../../trace/command.ts';
-import type { EventId } from '../../../trace/names.ts';
+import type { EventId } from '../../../trace/ids.ts';
 import { type ClusterCode, type Run, RUN_VERSION } from '../../../trace/run.ts';
 import { loadWords } from '../language.tsx';
 

@@ -8,7 +8,7 @@
  * Hashing whole events would take several times as long as simulating them. The checksums therefore cover only each event's time,
  * node, cause, term and number of effects. Any other difference soon changes one of those.
  */
-import type { EventId } from './names.ts';
+import type { EventId } from './ids.ts';
 import type { TraceEvent } from './event.ts';
 
 /** Checksums of a run's trace, taken at regular intervals. */

@@ -5,7 +5,7 @@ import type { RuleId } from '../raft/ruleDescriptions.ts';
 import type { Role } from '../raft/types.ts';
 import type { RunCommand } from './command.ts';
 import type { TraceEvent } from './event.ts';
-import type { EventId, VirtualMs } from './names.ts';
+import type { EventId, VirtualMs } from './ids.ts';
 
 /** Returns the note that best summarises `event`. Null if its kind, message or command describes it better than any note. */
 export function mainNoteOf({ kind, error, refused, command, notes }: TraceEvent): Note | null {
