@@ -10,7 +10,7 @@ import type { Page } from './session/contract/page.ts';
 import { frameLoop } from './session/page/frameLoop.ts';
 import { App } from './ui/app/App.tsx';
 import { ErrorPanel } from './ui/app/ErrorBoundary.tsx';
-import { preloadFirstLayout } from './ui/app/layouts.ts';
+import { preloadFirstLayout } from './ui/app/lazyLayouts.ts';
 import { openFromUrl, openFromUrlOnFirstVisit } from './ui/state/address/historyEntry.ts';
 import { loadTranslation, loadWords, tagChunkLoadErrors, pageLanguage } from './ui/state/language.tsx';
 import { failureWords } from './i18n/en/failure.ts';

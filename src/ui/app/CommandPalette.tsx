@@ -19,8 +19,8 @@ import {
   toSearchable,
   typedCommandItem,
   searchOnlyPaletteItems,
-} from './offers.ts';
-import { useActionContext } from './usePageTools.ts';
+} from './paletteItems.ts';
+import { useActionContext } from './useActionContext.ts';
 import styles from './CommandPalette.module.css';
 
 /** Returns the palette's items for `query`. They refer to the cluster's state at the time the palette was opened. */
@@ -32,7 +32,7 @@ function usePaletteItems(query: string, explain: (word: GlossaryTermId) => void)
   const [listed] = useState(() => defaultPaletteItems(tools));
   const [library, setLibrary] = useState<readonly PaletteItem[] | null>(null);
   useEffect(() => {
-    Promise.all([import('./openables.ts'), loadWords('library')]).then(
+    Promise.all([import('./paletteLibraryItems.ts'), loadWords('library')]).then(
       ([{ libraryPaletteItems: openables }, words]) => setLibrary(openables(tools, { ...tools.words, ...words })),
       // If the library can't be loaded, the other items remain searchable.
       () => setLibrary([]),

@@ -16,7 +16,7 @@ import { trackBookmarks } from '../state/storyWalk.ts';
 import { type DialogName, openDialog, useUiState } from '../state/uiStore.ts';
 import { CalmLayout } from './calm/CalmLayout.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { MobileLayout, WideLayout } from './layouts.ts';
+import { MobileLayout, WideLayout } from './lazyLayouts.ts';
 import {
   startRunTracking,
   startUpdateChecks,
@@ -29,7 +29,7 @@ import {
   EditorLayout,
 } from './lazyParts.ts';
 import { panels } from './panels.ts';
-import { useKeyboardShortcuts } from './useKeyboard.ts';
+import { useKeyboardShortcuts } from './useKeyboardShortcuts.ts';
 import styles from './Shell.module.css';
 
 /** Shows a card when the engine has died or stopped responding, with ways to recover. The page beneath it is left unchanged. */
@@ -84,8 +84,8 @@ const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
   reading: lazyComponent(async () => (await import('../features/importedLogs/ReadingDialog.tsx')).ImportDialog),
   marks: lazyComponent(async () => (await import('../features/stage/MarkNames.tsx')).SymbolHelpOverlay),
   help: lazyComponent(async () => (await import('./HelpDialog.tsx')).HelpDialog),
-  network: lazyComponent(async () => (await import('./FoundWindows.tsx')).NetworkSettingsWindow),
-  properties: lazyComponent(async () => (await import('./FoundWindows.tsx')).PropertiesWindow),
+  network: lazyComponent(async () => (await import('./PaletteWindows.tsx')).NetworkSettingsWindow),
+  properties: lazyComponent(async () => (await import('./PaletteWindows.tsx')).PropertiesWindow),
   palette: lazyComponent(async () => (await import('./CommandPalette.tsx')).CommandPalette),
 };
 

@@ -17,7 +17,7 @@ import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { setLayoutPreferences, textSizes, useLayoutState } from '../state/roomStore.ts';
 import { openDialog, showOverlayPage, showTab } from '../state/uiStore.ts';
-import { BugChip, FullLayoutSwitch, Logo } from './BarParts.tsx';
+import { BugChip, FullLayoutSwitch, Logo } from './TopBarParts.tsx';
 import { type PhonePanel, phonePanelLabels } from './panel.ts';
 import { useActionMenu } from './useActionMenu.ts';
 import styles from './TopBar.module.css';

@@ -17,7 +17,7 @@ import { setPresenting } from '../state/roomStore.ts';
 import { shiftStepUnit, nextSpeed, stepBack, stepForward } from '../state/stepping.ts';
 import { skipToOutcome, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyWalk.ts';
 import { type DialogName, collapseStatusLine, showInvitation, showOverlayPage, showTab, uiStore } from '../state/uiStore.ts';
-import { toggleFullLayout, toggleLogsPanel, toggleTimeline } from './partKeys.ts';
+import { toggleFullLayout, toggleLogsPanel, toggleTimeline } from './layoutToggles.ts';
 
 /** Returns the selected node, or the node of the selected entry or event. Null if a message, a link or nothing is selected. */
 function selectedNode({ selection, events }: Pick<ClusterState, 'selection' | 'events'>): NodeId | null {

@@ -7,18 +7,18 @@ import { loadOverlays } from '../components/Menu.tsx';
 import type { Page } from '../../session/contract/page.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
 import { preloadWords } from '../state/language.tsx';
-import { preloadLayouts } from './layouts.ts';
+import { preloadLayouts } from './lazyLayouts.ts';
 import { panels } from './panels.ts';
 
-export const ComparisonLayout = lazyComponent(async () => (await import('./CompareWide.tsx')).ComparisonLayout);
-export const OverlayPanel = lazyComponent(async () => (await import('./OverPanel.tsx')).OverlayPanel);
-export const OverlayPage = lazyComponent(async () => (await import('./OverRunPage.tsx')).OverlayPage);
+export const ComparisonLayout = lazyComponent(async () => (await import('./ComparisonLayout.tsx')).ComparisonLayout);
+export const OverlayPanel = lazyComponent(async () => (await import('./OverlayPanel.tsx')).OverlayPanel);
+export const OverlayPage = lazyComponent(async () => (await import('./OverlayPage.tsx')).OverlayPage);
 export const Handout = lazyComponent(async () => (await import('../features/handout/Handout.tsx')).Handout);
 export const Notices = lazyComponent(async () => (await import('./Notices.tsx')).Notices);
 export const WorkProgressBar = lazyComponent(async () => (await import('./Notices.tsx')).WorkProgressBar);
-export const ComparisonSideSwitch = lazyComponent(async () => (await import('./CompareWide.tsx')).ComparisonSideSwitch);
-export const GuidedLayout = lazyComponent(async () => (await import('./guided/ToldLayout.tsx')).GuidedLayout);
-export const EditorLayout = lazyComponent(async () => (await import('./editor/WriteFrame.tsx')).EditorLayout);
+export const ComparisonSideSwitch = lazyComponent(async () => (await import('./ComparisonLayout.tsx')).ComparisonSideSwitch);
+export const GuidedLayout = lazyComponent(async () => (await import('./guided/GuidedLayout.tsx')).GuidedLayout);
+export const EditorLayout = lazyComponent(async () => (await import('./editor/EditorLayout.tsx')).EditorLayout);
 export const Presenter = lazyComponent(async () => (await import('./presenter/Presenter.tsx')).Presenter);
 
 /**

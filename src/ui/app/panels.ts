@@ -5,7 +5,7 @@
 import { CircleDot, CircleHelp, Columns3, Grid2x2 } from 'lucide-react';
 import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
 import type { Panel } from './panel.ts';
-import { MobileClientBar, MobileStageFooter, StageView } from './layouts.ts';
+import { MobileClientBar, MobileStageFooter, StageView } from './lazyLayouts.ts';
 
 export const panels: readonly Panel[] = [
   {
@@ -45,7 +45,7 @@ export const panels: readonly Panel[] = [
     phone: null,
     scrolls: false,
     when: showsHomework,
-    content: { load: async () => (await import('./homeworkParts.ts')).homeworkLoaders.panel(), rare: true },
+    content: { load: async () => (await import('./homeworkLoaders.ts')).homeworkLoaders.panel(), rare: true },
   },
   {
     id: 'logs',
@@ -131,7 +131,7 @@ export const panels: readonly Panel[] = [
     dock: 'right',
     scrolls: true,
     phone: { Icon: null },
-    content: { load: async () => (await import('./CompareWide.tsx')).ComparisonMetricsView },
+    content: { load: async () => (await import('./ComparisonLayout.tsx')).ComparisonMetricsView },
   },
   {
     id: 'bothTimes',
@@ -140,6 +140,6 @@ export const panels: readonly Panel[] = [
     dock: 'time',
     phone: null,
     scrolls: false,
-    content: { load: async () => (await import('./CompareWide.tsx')).ComparisonTimelineView },
+    content: { load: async () => (await import('./ComparisonLayout.tsx')).ComparisonTimelineView },
   },
 ];

@@ -2,7 +2,7 @@
 import type { MenuAction } from '../components/menuEntry.ts';
 import { useCluster } from '../state/PageProvider.tsx';
 import { type PageAction, type ActionId, actions, type MenuSection, shortcutLabel } from './actions.ts';
-import { useActionContext } from './usePageTools.ts';
+import { useActionContext } from './useActionContext.ts';
 
 /**
  * Returns a function that lists the entries of one menu section, bound to the enclosing cluster. On a phone the entries have no

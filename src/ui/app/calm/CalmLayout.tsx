@@ -20,7 +20,7 @@ import type { LayoutName } from '../../state/roomStore.ts';
 import { togglePlayOrRestart } from '../../state/storyWalk.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import type { TopBarAction } from '../actions.ts';
-import { FullLayoutSwitch, MinimalTopBar } from '../BarParts.tsx';
+import { FullLayoutSwitch, MinimalTopBar } from '../TopBarParts.tsx';
 import { GuidedLayout } from '../lazyParts.ts';
 import { panelsInDock, type Panel, useAvailablePanels } from '../panel.ts';
 import { useActionMenu } from '../useActionMenu.ts';

@@ -5,7 +5,7 @@
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { entryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
-import { workingLeader } from './clusterNow.ts';
+import { workingLeader } from './driverState.ts';
 import { explainNoLeader } from './obstacles.ts';
 
 /**

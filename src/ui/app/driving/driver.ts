@@ -10,7 +10,7 @@ import { describeRefusal } from '../../../i18n/en/refusals.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { openUrlHash } from '../../state/address/openAddress.ts';
 import { shareHashOf } from '../../state/address/shareable.ts';
-import { currentFrame, toClusterNow } from './clusterNow.ts';
+import { currentFrame, toClusterNow } from './driverState.ts';
 import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
 import { StepPlayer } from './stepPlayer.ts';
 import { checkProperties, playToEnd } from './verdicts.ts';

@@ -18,7 +18,7 @@ import type { Json, ScenarioState, StepDocument } from '../../../trace/scenario.
 import { describeStepFailure } from '../../../i18n/en/refusals.ts';
 import { englishReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { currentFrame } from './clusterNow.ts';
+import { currentFrame } from './driverState.ts';
 import { withCodeConsent, runOrThrowNotice, withoutRendering } from './pageCalls.ts';
 
 /** The number of steps played so far and those that were refused, which an `expect` step on `refusals` needs. */

@@ -18,7 +18,7 @@ import {
   formatViolationLine,
 } from '../../../i18n/en/scenarioReport.ts';
 import { englishReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
-import { currentFrame } from './clusterNow.ts';
+import { currentFrame } from './driverState.ts';
 import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
 import type { PlayedSteps } from './stepPlayer.ts';
 

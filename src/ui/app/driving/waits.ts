@@ -14,7 +14,7 @@ import { inspectEngine } from '../../../session/driving/engineAccess.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { nodesAgree, describeDisagreement } from './agreement.ts';
-import { toDriverAnswer, currentFrame, toClusterNow, workingLeader } from './clusterNow.ts';
+import { toDriverAnswer, currentFrame, toClusterNow, workingLeader } from './driverState.ts';
 import { describeFaults, explainNoLeader, describePendingRequests, describeRequest, summarizeCluster } from './obstacles.ts';
 import { runOrThrowNotice, waitUntilIdle, withoutRendering } from './pageCalls.ts';
 

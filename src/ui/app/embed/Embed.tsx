@@ -20,11 +20,11 @@ import { goToStoryMoment } from '../../state/storyWalk.ts';
 import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import { useElementSize } from '../../state/useBox.ts';
 import { App } from '../App.tsx';
-import { Logo } from '../BarParts.tsx';
+import { Logo } from '../TopBarParts.tsx';
 import { ErrorBoundary, ErrorPanel } from '../ErrorBoundary.tsx';
 import { Notices, WorkProgressBar } from '../lazyParts.ts';
 import { noticeText } from '../noticeText.ts';
-import { reportStateToHost, listenToHost, postToHost } from './embedTalk.ts';
+import { reportStateToHost, listenToHost, postToHost } from './embedMessaging.ts';
 import styles from './Embed.module.css';
 
 /** Links to the full page, at the moment that is shown when the link is used. */

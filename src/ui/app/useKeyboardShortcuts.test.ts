@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { englishWords } from '../../i18n/en/en.ts';
 import { actions, shortcutLabel, type PageAction } from './actions.ts';
-import { matchAction, isShortcutAllowed, type KeyPress } from './useKeyboard.ts';
+import { matchAction, isShortcutAllowed, type KeyPress } from './useKeyboardShortcuts.ts';
 
 const press = (key: string, held: Partial<KeyPress> = {}) => ({
   key,

@@ -11,10 +11,10 @@ import { useImportedLogWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { OverlayPanel } from './OverPanel.tsx';
+import { OverlayPanel } from './OverlayPanel.tsx';
 import { panelsInDock, type Panel } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
-import styles from './ForeignPage.module.css';
+import styles from './ImportedLogsPage.module.css';
 
 /** The components that an overlay page needs in order to show the current run beside its own content. */
 export interface RunPreviewProps {

@@ -27,7 +27,7 @@ import { SplitHandle } from '../SplitHandle.tsx';
 import { TopBar } from '../TopBar.tsx';
 import wide from '../WideLayout.module.css';
 import { editorRails, editorStatusLines } from './slots.tsx';
-import styles from './WriteFrame.module.css';
+import styles from './EditorLayout.module.css';
 
 /** The stage's default share of the width beside the rail. */
 const DEFAULT_STAGE_SHARE = 0.42;

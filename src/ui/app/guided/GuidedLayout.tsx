@@ -14,11 +14,11 @@ import { goToStoryMoment } from '../../state/storyWalk.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { panelsInDock } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
-import { GuidedFrame, type GuidedLayoutProps } from './ToldFrame.tsx';
-import { RunPlaybackBar } from './ToldStage.tsx';
+import { GuidedFrame, type GuidedLayoutProps } from './GuidedFrame.tsx';
+import { RunPlaybackBar } from './GuidedStage.tsx';
 
 /** Loaded lazily, because it imports the whole course. */
-const GuidedLesson = lazyComponent(async () => (await import('./ToldLesson.tsx')).GuidedLesson);
+const GuidedLesson = lazyComponent(async () => (await import('./GuidedLesson.tsx')).GuidedLesson);
 
 /** Renders the open lesson, task or story, at any screen width. */
 export function GuidedLayout(place: GuidedLayoutProps) {

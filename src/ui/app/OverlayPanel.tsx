@@ -3,7 +3,7 @@ import { AnimatePresence } from 'framer-motion';
 import type { HTMLAttributes, ReactNode } from 'react';
 import { type StyleAnimation, useEnterExitAnimation } from '../components/Animated.tsx';
 import { useWords } from '../state/language.tsx';
-import styles from './OverPanel.module.css';
+import styles from './OverlayPanel.module.css';
 import { panelsInDock, DEFAULT_INSPECTOR_WIDTH, type Panel, useAvailablePanels } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import { SplitHandle } from './SplitHandle.tsx';

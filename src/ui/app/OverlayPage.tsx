@@ -14,10 +14,10 @@ import { usePage } from '../state/PageProvider.tsx';
 import { useLayoutName } from '../state/roomStore.ts';
 import { showOverlayPage, uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import type { RunPreviewProps } from './ForeignPage.tsx';
+import type { RunPreviewProps } from './ImportedLogsPage.tsx';
 import type { Panel } from './panel.ts';
 import { TopBar } from './TopBar.tsx';
-import styles from './OverRunPage.module.css';
+import styles from './OverlayPage.module.css';
 
 /**
  * Renders one of `overlayPages` and pauses the run behind it. Opening another run or starting a comparison closes the overlay
@@ -96,13 +96,13 @@ interface OverlayPageEntry {
 }
 
 // Each page is loaded on demand, together with its runs and texts.
-const loadImportedLogsPage = () => import('./ForeignPage.tsx');
+const loadImportedLogsPage = () => import('./ImportedLogsPage.tsx');
 
 const overlayPages: Readonly<Record<OverlayPageName, OverlayPageEntry>> = {
   library: { View: lazyComponent(async () => (await import('../features/library/Library.tsx')).LibraryPage) },
   course: { View: lazyComponent(async () => (await import('../features/course/Course.tsx')).CoursePage) },
-  homework: { View: lazyComponent(async () => (await import('./homeworkParts.ts')).homeworkLoaders.page()) },
-  numbers: { View: lazyComponent(async () => (await import('./NumbersPage.tsx')).ExperimentsPage) },
+  homework: { View: lazyComponent(async () => (await import('./homeworkLoaders.ts')).homeworkLoaders.page()) },
+  numbers: { View: lazyComponent(async () => (await import('./ExperimentsPage.tsx')).ExperimentsPage) },
   foreign: {
     View: lazyComponent(async () => (await loadImportedLogsPage()).ImportedLogsPage),
     Bar: lazyComponent(async () => (await loadImportedLogsPage()).ImportedLogsBar),

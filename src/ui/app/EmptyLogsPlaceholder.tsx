@@ -6,7 +6,7 @@ import { useSavedRuns } from '../features/library/Recent.tsx';
 import { useAllWords, useOnDemandWords, useLibraryWords, useNoticeWords } from '../state/language.tsx';
 import { useClusterState, usePage } from '../state/PageProvider.tsx';
 import { openDialog, showOverlayPage } from '../state/uiStore.ts';
-import styles from './BeforeEntries.module.css';
+import styles from './EmptyLogsPlaceholder.module.css';
 
 const MAX_RECENT_RUNS = 4;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { makeFrame } from '../../session/facts/frame.testkit.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
-import { eventToExplain } from './usePageTools.ts';
+import { eventToExplain } from './useActionContext.ts';
 
 const envelope = { id: 70 } as Envelope;
 const event = (id: number, is: Partial<TraceEvent> = {}) => ({ id, sent: [], message: null, ...is }) as unknown as TraceEvent;

@@ -6,7 +6,7 @@ import type { LibraryWords } from '../../i18n/catalogue.ts';
 import { buildLibrarySections } from '../features/library/librarySteps.ts';
 import { lessonsByKind, openLesson } from '../state/lessons/walk.ts';
 import { openBuiltInRun } from '../state/offered.ts';
-import type { PaletteContext, PaletteItem } from './offers.ts';
+import type { PaletteContext, PaletteItem } from './paletteItems.ts';
 
 export function libraryPaletteItems({ page, asked: { find } }: Pick<PaletteContext, 'page' | 'asked'>, words: LibraryWords): PaletteItem[] {
   return [

@@ -9,8 +9,8 @@ import { useAccidentalClickGuard } from '../components/useFresh.ts';
 import { useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { useLayoutState } from '../state/roomStore.ts';
-import { toggleFullLayout } from './partKeys.ts';
-import styles from './BarParts.module.css';
+import { toggleFullLayout } from './layoutToggles.ts';
+import styles from './TopBarParts.module.css';
 
 /** Draws the logo: a pentagon for five nodes, with a dot for the leader. */
 export function Logo() {

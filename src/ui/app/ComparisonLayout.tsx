@@ -18,10 +18,10 @@ import { ClusterProvider, usePage, usePageState, useStateOfCluster } from '../st
 import type { LayoutName } from '../state/roomStore.ts';
 import { openDialog, showCompareSide, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { OverlayPanel } from './OverPanel.tsx';
+import { OverlayPanel } from './OverlayPanel.tsx';
 import { panelsInDock, isPanelAvailable, type Panel, phoneTabPanels, phonePanelLabels } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
-import styles from './CompareWide.module.css';
+import styles from './ComparisonLayout.module.css';
 
 /** Renders the playback controls that both clusters share, and the timeline's legend. */
 function CompareTransport() {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isForEmbed, parseEmbedCommand, encodeEmbedMessage } from './embedTalk.ts';
+import { isForEmbed, parseEmbedCommand, encodeEmbedMessage } from './embedMessaging.ts';
 
 const letters = ['a', 'b', 'c'];
 const order = (said: object, of = letters) => parseEmbedCommand(structuredClone({ raftPlayground: 1, ...said }), of);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseTypedCommand } from './offers.ts';
+import { parseTypedCommand } from './paletteItems.ts';
 
 test.each([
   ['12.4 s', { is: 'time', time: 12_400 }],

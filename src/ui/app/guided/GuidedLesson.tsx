@@ -17,8 +17,8 @@ import {
   useQuestionPhase,
 } from '../../state/lessons/walk.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { GuidedFrame, type GuidedLayoutProps } from './ToldFrame.tsx';
-import { RunPlaybackBar, SegmentPlaybackBar } from './ToldStage.tsx';
+import { GuidedFrame, type GuidedLayoutProps } from './GuidedFrame.tsx';
+import { RunPlaybackBar, SegmentPlaybackBar } from './GuidedStage.tsx';
 
 /** Renders the current step of a lesson, challenge or find-the-bug exercise, with only the panels and tools that it needs. */
 export function GuidedLesson(place: GuidedLayoutProps) {

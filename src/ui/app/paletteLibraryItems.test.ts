@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createSearch } from '../../base/search.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { englishWords } from '../../i18n/en/en.ts';
-import { libraryPaletteItems } from './openables.ts';
+import { libraryPaletteItems } from './paletteLibraryItems.ts';
 
 test('every synonym leads to a run, a lesson or an action that exists', () => {
   const named = libraryPaletteItems({ page: {} as Page, asked: englishWords }, englishWords).map(({ label, also }) => ({

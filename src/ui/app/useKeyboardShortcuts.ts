@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import { reachedByKeyboard, watchFocus } from '../state/focus.ts';
 import { handleTypeAhead, uiStore } from '../state/uiStore.ts';
 import { type PageAction, actions } from './actions.ts';
-import { useActionContext } from './usePageTools.ts';
+import { useActionContext } from './useActionContext.ts';
 
 const KEY_CONSUMER_SELECTOR = [
   'input:not([type=checkbox],[type=radio],[type=button])',

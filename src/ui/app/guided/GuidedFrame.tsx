@@ -16,17 +16,17 @@ import { useAllWords } from '../../state/language.tsx';
 import { usePage, usePageState } from '../../state/PageProvider.tsx';
 import { type LayoutName, setPresenting, useMediaQuery } from '../../state/roomStore.ts';
 import { openDialog, showTab, uiStore, useUiState } from '../../state/uiStore.ts';
-import { MinimalTopBar } from '../BarParts.tsx';
+import { MinimalTopBar } from '../TopBarParts.tsx';
 import { CalmFrame } from '../calm/CalmFrame.tsx';
 import { SelectionExplanation } from '../calm/Questions.tsx';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
 import { findPanelOrFirst, panelsInDock, type Panel, useAvailablePanels } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
-import { toggleFullLayout } from '../partKeys.ts';
+import { toggleFullLayout } from '../layoutToggles.ts';
 import { MobileMoreMenu } from '../TopBar.tsx';
 import { useActionMenu } from '../useActionMenu.ts';
-import { RunPlaybackBar, GuidedStage } from './ToldStage.tsx';
-import styles from './ToldFrame.module.css';
+import { RunPlaybackBar, GuidedStage } from './GuidedStage.tsx';
+import styles from './GuidedFrame.module.css';
 
 /** The title, progress and menu entries of a lesson, story or task. */
 export interface GuidedHeader {

@@ -32,9 +32,9 @@ import { timelineOf } from '../../state/timelineStore.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { useElementSize } from '../../state/useBox.ts';
 import { MoreToolsMenu } from '../panelParts.tsx';
-import { pickQuickActions } from './shownActions.ts';
-import frameStyles from './ToldFrame.module.css';
-import styles from './ToldStage.module.css';
+import { pickQuickActions } from './quickActions.ts';
+import frameStyles from './GuidedFrame.module.css';
+import styles from './GuidedStage.module.css';
 
 /** Minimum interval between screen reader announcements of the headline. */
 const QUIET_MS = 1000;

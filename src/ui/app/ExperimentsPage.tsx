@@ -15,12 +15,12 @@ import { useClusterState, usePage, usePageState } from '../state/PageProvider.ts
 import { useLayoutName } from '../state/roomStore.ts';
 import { useTimelineState } from '../state/timelineStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import type { RunPreviewProps } from './ForeignPage.tsx';
-import { OverlayPanel } from './OverPanel.tsx';
+import type { RunPreviewProps } from './ImportedLogsPage.tsx';
+import { OverlayPanel } from './OverlayPanel.tsx';
 import { panelsInDock } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
-import { useActionContext } from './usePageTools.ts';
-import styles from './NumbersPage.module.css';
+import { useActionContext } from './useActionContext.ts';
+import styles from './ExperimentsPage.module.css';
 
 export function ExperimentsPage({ onFile, ...run }: RunPreviewProps & { readonly onFile: () => void }) {
   const page = usePage();
