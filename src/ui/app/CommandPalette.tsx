@@ -5,9 +5,9 @@
 import { Search } from 'lucide-react';
 import { useEffect, useId, useLayoutEffect, useMemo, useState, type KeyboardEvent } from 'react';
 import { createSearch } from '../../base/search.ts';
-import { TopBarPopover } from '../components/AtButton.tsx';
+import { TopBarPopover } from '../components/AnchoredPopover.tsx';
 import { Kbd } from '../components/Button.tsx';
-import { GlossaryDefinition } from '../components/Meaning.tsx';
+import { GlossaryDefinition } from '../components/GlossaryDefinition.tsx';
 import explainedStyles from '../components/Explained.module.css';
 import { loadWords, useOnDemandWords } from '../state/language.tsx';
 import { uiStore } from '../state/uiStore.ts';

@@ -4,7 +4,7 @@ import { createPortal } from 'react-dom';
 import type { ReplayableTrial } from '../../experiments/trials.ts';
 import { plainText } from '../../i18n/text.ts';
 import { Button, Kbd } from '../components/Button.tsx';
-import { RichTextView, LiveAnnouncement } from '../components/Said.tsx';
+import { RichTextView, LiveAnnouncement } from '../components/RichTextView.tsx';
 import { ExperimentResultPanel } from '../features/experiments/AnswerPanel.tsx';
 import { TrialProgress, ModelLimitations, ExperimentFields, ExperimentHeader } from '../features/experiments/QuestionRail.tsx';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { colorTermsInOrder, mergeTermColorSlots, TERM_COLOR_COUNT } from '../../session/facts/termColorSlots.ts';
 import { termsWithLeader } from '../../session/importedLogs/logs.ts';
-import { useTermColors } from '../components/termInk.ts';
+import { useTermColors } from '../components/termColors.ts';
 import { ImportedLogsView } from '../features/importedLogs/ForeignView.tsx';
 import { ReplayedElections, SimulatedRunHeader } from '../features/importedLogs/PlayedRun.tsx';
 import { useImportedLogsState, useOpenLogs } from '../state/importedLogs/foreignStore.ts';

@@ -1,7 +1,7 @@
 /** Assembles the Logs panel: the nodes' Raft logs, and below them the key-value data that results from applying them. */
 import { Suspense } from 'react';
 import { lastLogIndex } from '../../session/facts/clusterFacts.ts';
-import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { DictPanel } from '../features/dict/DictPanel.tsx';
 import { LogsPanel } from '../features/logs/LogsPanel.tsx';
 import { useLayoutState } from '../state/roomStore.ts';

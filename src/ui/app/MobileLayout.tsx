@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
-import { LazyBoundary } from '../components/lazyPart.tsx';
+import { LazyBoundary } from '../components/lazyComponent.tsx';
 import { MobilePlaybackBar } from '../features/transport/Transport.tsx';
 import { useWords } from '../state/language.tsx';
 import { ClusterProvider, useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';

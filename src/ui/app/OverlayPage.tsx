@@ -3,7 +3,7 @@
 
 import { type ComponentType, Suspense, useEffect, useRef } from 'react';
 import { Button } from '../components/Button.tsx';
-import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { MobilePlaybackBar } from '../features/transport/Transport.tsx';

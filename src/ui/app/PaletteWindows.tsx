@@ -2,7 +2,7 @@
  * Windows for the network settings and the list of properties. Only the full layout has buttons for these, so the command palette
  * opens them at its own position, in any layout.
  */
-import { TopBarPopover } from '../components/AtButton.tsx';
+import { TopBarPopover } from '../components/AnchoredPopover.tsx';
 import { NetworkSettings } from '../features/faults/NetworkDials.tsx';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { useWords } from '../state/language.tsx';

@@ -1,6 +1,6 @@
 /** Renders any entry of panels.ts, and loads its code on first use. */
 import { Suspense, type ComponentType } from 'react';
-import { LoadingFallback, lazyComponent } from '../components/lazyPart.tsx';
+import { LoadingFallback, lazyComponent } from '../components/lazyComponent.tsx';
 import { useWords } from '../state/language.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { PanelProps } from './panelParts.tsx';

@@ -4,8 +4,8 @@
 import { PanelsTopLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { showsLesson } from '../../session/facts/story/storyMoments.ts';
-import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
-import { useAccidentalClickGuard } from '../components/useFresh.ts';
+import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
+import { useAccidentalClickGuard } from '../components/useAccidentalClickGuard.ts';
 import { useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { useLayoutState } from '../state/roomStore.ts';

@@ -6,7 +6,7 @@ import { ChevronDown, ChevronUp, PanelRightClose, PanelRightOpen } from 'lucide-
 import { Tabs } from 'radix-ui';
 import { type CSSProperties, type ReactNode, Suspense } from 'react';
 import { IconButton } from '../components/Controls.tsx';
-import { LoadingFallback, LazyBoundary } from '../components/lazyPart.tsx';
+import { LoadingFallback, LazyBoundary } from '../components/lazyComponent.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
 import { StatusLine, useStatusKind } from '../features/statusLine/StatusLine.tsx';
 import { MiniTimeline } from '../features/transport/Strip.tsx';

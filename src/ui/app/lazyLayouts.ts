@@ -1,5 +1,5 @@
 /** Loads the full layout and the phone layout lazily, because the calm page that a new visitor sees needs neither. */
-import { lazyComponent } from '../components/lazyPart.tsx';
+import { lazyComponent } from '../components/lazyComponent.tsx';
 import { layoutStore } from '../state/roomStore.ts';
 
 export const WideLayout = lazyComponent(async () => (await import('./WideLayout.tsx')).WideLayout);

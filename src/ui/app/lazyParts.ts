@@ -2,7 +2,7 @@
  * Declares the lazily loaded layouts and overlays, which are kept out of the initial bundle so that the stage appears sooner.
  * Also starts the downloads and background services that follow the first paint.
  */
-import { lazyComponent } from '../components/lazyPart.tsx';
+import { lazyComponent } from '../components/lazyComponent.tsx';
 import { loadOverlays } from '../components/Menu.tsx';
 import type { Page } from '../../session/contract/page.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';

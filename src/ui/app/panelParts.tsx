@@ -5,7 +5,7 @@ import { Ellipsis } from 'lucide-react';
 import { showsStory } from '../../session/facts/story/storyMoments.ts';
 import { NODES_MAX } from '../../trace/inputLimits.ts';
 import { IconMenu } from '../components/Controls.tsx';
-import { LazyBoundary, lazyComponent } from '../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
 import { AutopilotBar, CrashLeaderButton, NetworkPopover, PartitionButton } from '../features/faults/FaultButtons.tsx';
 import { StagePanel } from '../features/stage/StagePanel.tsx';

@@ -2,7 +2,7 @@
 
 import type { ButtonHTMLAttributes, ReactNode, Ref } from 'react';
 import type { CommandType } from '../../trace/command.ts';
-import { useForbiddenReason } from './forbidden.ts';
+import { useForbiddenReason } from './forbiddenCommands.ts';
 import styles from './Button.module.css';
 
 export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'disabled'> {

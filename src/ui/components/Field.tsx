@@ -6,7 +6,7 @@ import type { OptionDescriptor } from '../../session/facts/optionTable.ts';
 import type { FormFieldError, RangeInput } from '../state/formDrafts.ts';
 import { useOnDemandWords, useWords } from '../state/language.tsx';
 import { SegmentedControl } from './Controls.tsx';
-import { PaperSectionTag } from './NodeMarks.tsx';
+import { PaperSectionTag } from './InlineMarks.tsx';
 import styles from './Field.module.css';
 
 /** Renders an on/off switch with a label and an optional explanation. */

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { preventAutoFocus } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import type { Point } from '../viz/plane.ts';
-import { useForbiddenReason } from './forbidden.ts';
+import { useForbiddenReason } from './forbiddenCommands.ts';
 import type { ContextMenuProps, MenuEntry, MenuProps } from './menuEntry.ts';
 import styles from './OverlayParts.module.css';
 import popoverStyles from './Popover.module.css';

@@ -4,7 +4,7 @@ import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 import { pointerPositionIn } from '../state/pointing.ts';
 import { stepBack, stepForward } from '../state/stepping.ts';
-import { LazyBoundary, lazyComponent } from './lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from './lazyComponent.tsx';
 import styles from './Slider.module.css';
 import type { SliderTrackProps } from './SliderTrack.tsx';
 

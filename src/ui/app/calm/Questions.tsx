@@ -10,9 +10,9 @@ import { suggestQuestion, type SuggestedAction, suggestActions } from '../../../
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
-import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
-import { useAccidentalClickGuard } from '../../components/useFresh.ts';
+import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
+import { useAccidentalClickGuard } from '../../components/useAccidentalClickGuard.ts';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { AutopilotBar } from '../../features/faults/FaultButtons.tsx';
 import { SkipWaitButton, ViolationBar } from '../../features/statusLine/Happened.tsx';

@@ -4,8 +4,8 @@
  */
 import { useEffect, useState } from 'react';
 import { declarationLineRanges } from '../../../grader/course/stepSources.ts';
-import { LazyBoundary } from '../../components/lazyPart.tsx';
-import { RichTextView } from '../../components/Said.tsx';
+import { LazyBoundary } from '../../components/lazyComponent.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { UserCodeEditor } from '../../features/editor/DeskEditor.tsx';
 import { TextWithInlineCode, useCoursePlace } from '../../features/editor/CourseRail.tsx';
 import { SystemsWithSameMistake, RuleVerdictView } from '../../features/editor/RuleRail.tsx';

@@ -4,7 +4,7 @@
  */
 import { Code as CodeIcon, ListChecks } from 'lucide-react';
 import { type ComponentType, type CSSProperties, useEffect, useLayoutEffect, useMemo } from 'react';
-import { LazyBoundary } from '../../components/lazyPart.tsx';
+import { LazyBoundary } from '../../components/lazyComponent.tsx';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { ApplyFromNowMenu, RunningCodeStatus } from '../../features/editor/CodeStatus.tsx';
 import { UserCodeEditor } from '../../features/editor/DeskEditor.tsx';

@@ -4,7 +4,7 @@
  */
 import type { ComponentType } from 'react';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
-import { lazyComponent } from '../../components/lazyPart.tsx';
+import { lazyComponent } from '../../components/lazyComponent.tsx';
 
 interface RailEntry {
   /** The key of the label for the rail's region, and for its tab on a phone. */

@@ -5,7 +5,7 @@ import type { Root } from 'react-dom/client';
 import type { Page } from '../../../session/contract/page.ts';
 import { createBrowserPage } from '../../../session/page/browserPage.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
-import { LoadingFallback, LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
+import { LoadingFallback, LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { StageHeadline } from '../../features/stage/Caption.tsx';
 import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
 import { useStory } from '../../features/story/StoryText.tsx';

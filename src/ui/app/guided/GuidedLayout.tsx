@@ -5,7 +5,7 @@
 import type { LessonSidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { RunStory } from '../../../session/contract/frame.ts';
 import { showsLesson, showsHomework } from '../../../session/facts/story/storyMoments.ts';
-import { lazyComponent } from '../../components/lazyPart.tsx';
+import { lazyComponent } from '../../components/lazyComponent.tsx';
 import { StoryPage } from '../../features/story/StoryPage.tsx';
 import { useStory } from '../../features/story/StoryText.tsx';
 import { CalmPageContext } from '../../state/calmParts.ts';

@@ -9,7 +9,7 @@ import { showsLesson, showsStory } from '../../../session/facts/story/storyMomen
 import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
-import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { ComparisonSideHeader, useComparisonLabels } from '../../features/compare/ComparePanel.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import type { MatrixSizes } from '../../features/logs/geometry.ts';

@@ -7,7 +7,7 @@ import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { evaluateRevealedRules, findRemovedEntries } from '../../../session/lessons/lessonAnswers.ts';
 import { type GoalStatus, goalStatus } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
-import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import { usePresenterWords } from '../../state/language.tsx';
 import { useGoalPreviews, useRevealAnnotations } from '../../state/lessons/walk.ts';

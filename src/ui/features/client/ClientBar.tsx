@@ -8,7 +8,7 @@ import { logIndexOfRequest, type RequestSummary, summarizeRequest } from '../../
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import { requestFromRecord } from '../../../trace/request.ts';
 import { IconButton } from '../../components/Controls.tsx';
-import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { Menu, Popover } from '../../components/Menu.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';

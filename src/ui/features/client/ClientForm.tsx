@@ -8,7 +8,7 @@ import { entryAt, currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { showsLesson } from '../../../session/facts/story/storyMoments.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import { Button } from '../../components/Button.tsx';
-import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { pageTranslation, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';

@@ -13,7 +13,7 @@ import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { NumberField, RangeField, type ValidationMessages, Switch } from '../../components/Field.tsx';
-import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { type FormFieldError, FormValidator, type NumberBounds, type RangeInput } from '../../state/formDrafts.ts';
 import { pageTranslation, useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';

@@ -7,9 +7,9 @@ import { compareMetrics, diffSetups, metricsCacheKey, type MetricValue } from '.
 import { differingOptions } from '../../../session/facts/optionTable.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { PaperSectionTag } from '../../components/NodeMarks.tsx';
-import { LiveAnnouncement } from '../../components/Said.tsx';
-import { termColors } from '../../components/termInk.ts';
+import { PaperSectionTag } from '../../components/InlineMarks.tsx';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
+import { termColors } from '../../components/termColors.ts';
 import { useOnDemandWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, useStateOfCluster } from '../../state/PageProvider.tsx';
 import styles from './ComparePanel.module.css';

@@ -17,7 +17,7 @@ import {
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
-import { RichTextView } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { copyToClipboard } from '../../state/files.ts';
 import { useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';

@@ -9,7 +9,7 @@ import type { Lesson } from '../../../scenarios/lesson/lessonDocument.ts';
 import { rulesBeyondFigure2, figure2Boxes, isFigure2Rule, rulesWithExampleRun } from '../../../session/facts/ruleFacts.ts';
 import { fewestActionsToSolve } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
-import { LazyBoundary } from '../../components/lazyPart.tsx';
+import { LazyBoundary } from '../../components/lazyComponent.tsx';
 import { pageTranslation, useOnDemandWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
 import { clearCourseProgress, type CourseProgress, lessonsByKind, openLesson, useCourseProgress } from '../../state/lessons/walk.ts';
 import { usePage } from '../../state/PageProvider.tsx';

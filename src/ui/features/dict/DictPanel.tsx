@@ -15,8 +15,8 @@ import {
 } from '../../../session/facts/logFacts.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { Animated, type StyleAnimation } from '../../components/Animated.tsx';
-import { NodeName } from '../../components/NodeMarks.tsx';
-import { RichTextView } from '../../components/Said.tsx';
+import { NodeName } from '../../components/InlineMarks.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { type AnimationGate, useAnimationGate } from '../../state/motion.ts';

@@ -9,7 +9,7 @@ import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { RichTextView } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';

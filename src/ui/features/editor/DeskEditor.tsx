@@ -3,7 +3,7 @@
  * editor's keyboard shortcuts.
  */
 import { type ReactNode, type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import { LiveAnnouncement } from '../../components/Said.tsx';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { editorStore, useEditorState } from '../../state/editor/desk.ts';
 import { useEditorSyncState } from '../../state/editor/writing.ts';
 import { useEditorWords } from '../../state/language.tsx';

@@ -10,7 +10,7 @@ import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { CodeTracePoint, Diagnostic, TracedValue } from '../../../trace/userCodeReport.ts';
 import { Button } from '../../components/Button.tsx';
 import { MessageShape } from '../../components/StageShapes.tsx';
-import { termColors, termColorVars } from '../../components/termInk.ts';
+import { termColors, termColorVars } from '../../components/termColors.ts';
 import { useEditorState } from '../../state/editor/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster } from '../../state/PageProvider.tsx';

@@ -7,7 +7,7 @@ import { useEffect } from 'react';
 import { ruleArgumentsByName, type RuleCase, formatRuleValue } from '../../../grader/rules/ruleCases.ts';
 import type { ObservedRuleCall } from '../../../grader/rules/ruleFailure.ts';
 import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
-import { RichTextView } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { setEditorMarks } from '../../state/editor/desk.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';

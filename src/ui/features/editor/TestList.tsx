@@ -15,7 +15,7 @@ import {
 } from '../../../grader/testList.ts';
 import { tallyVerdicts, type TestVerdict } from '../../../grader/testVerdict.ts';
 import { Button } from '../../components/Button.tsx';
-import { RichTextView } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { goToLine, showEditorRail, useEditorState } from '../../state/editor/desk.ts';
 import { deleteRegressionTest, useRegressionTests } from '../../state/editor/keptTests.ts';
 import { useEditorSyncState } from '../../state/editor/writing.ts';

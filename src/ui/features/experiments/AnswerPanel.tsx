@@ -8,7 +8,7 @@ import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { Menu } from '../../components/Menu.tsx';
-import { LiveAnnouncement } from '../../components/Said.tsx';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useExperimentWords } from '../../state/language.tsx';
 import { experimentStore, setExperimentSystem, useExperiment } from '../../state/experiments/askStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';

@@ -1,7 +1,7 @@
 /** Shows an experiment's trials as a plot in which each dot can be selected by pointer or keyboard, and its statistics as a table. */
 import { type KeyboardEvent, type MouseEvent, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
-import { LiveAnnouncement } from '../../components/Said.tsx';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useExperimentWords } from '../../state/language.tsx';
 import { selectTrial, useExperiment } from '../../state/experiments/askStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';

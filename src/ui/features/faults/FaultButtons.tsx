@@ -6,7 +6,7 @@ import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { partitionShapes, planPartition } from '../../../session/facts/partitionShapes.ts';
 import { crashLeader } from '../../../session/page/faultActions.ts';
 import { Button } from '../../components/Button.tsx';
-import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { Menu, Popover } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { useWords } from '../../state/language.tsx';

@@ -3,7 +3,7 @@ import { useState, type ReactNode } from 'react';
 import type { LinkSettings } from '../../../trace/command.ts';
 import { RangeSlider, Slider, type SliderRange } from '../../components/Slider.tsx';
 import { Switch } from '../../components/Field.tsx';
-import { useForbiddenReason } from '../../components/forbidden.ts';
+import { useForbiddenReason } from '../../components/forbiddenCommands.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { formatMsRange, formatPercent, sliderMax } from './FaultButtons.tsx';

@@ -13,7 +13,7 @@ import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuAction } from '../../components/menuEntry.ts';
-import { RichTextView } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { downloadScenario, scenarioFileName, copyToClipboard } from '../../state/files.ts';
 import { loadWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';

@@ -10,7 +10,7 @@ import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { editorStore, type EditorLineMark, setEditorMarks, showEditorRail, useEditorState } from '../../state/editor/desk.ts';
 import { deleteRegressionTest, hasSameScenario, saveRegressionTest, useRegressionTests } from '../../state/editor/keptTests.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';

@@ -17,7 +17,7 @@ import {
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
-import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useIsResultStale } from '../../state/editor/staleness.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import {

@@ -5,7 +5,7 @@ import type { Term } from '../../../raft/types.ts';
 import { termColorsAt, printedLogsAt, type PrintedLog } from '../../../session/facts/handout.ts';
 import { isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { termColorVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termColors.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
 import { useMediaQuery } from '../../state/roomStore.ts';
 import { useAllWords } from '../../state/language.tsx';

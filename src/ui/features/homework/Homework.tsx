@@ -19,9 +19,9 @@ import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
-import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
-import { RichTextView } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { gradeAnswersFile } from '../../state/bringFiles.ts';
 import { downloadTextFile } from '../../state/files.ts';
 import {

@@ -22,7 +22,7 @@ import { Button } from '../../components/Button.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
-import { RichTextView } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { openHomeworkTask, currentHomeworkRun, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
 import { useGoalPreviews } from '../../state/lessons/walk.ts';

@@ -7,7 +7,7 @@ import { type CheckVerdict, linesOfViolation, type LogViolation } from '../../..
 import { firstLogViolation, overallLogOutcome } from '../../../importers/checks/coverage.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
-import { termColors } from '../../components/termInk.ts';
+import { termColors } from '../../components/termColors.ts';
 import { showImportSettings } from '../../state/importedLogs/bringLogs.ts';
 import {
   updateLeaderSelection,

@@ -5,7 +5,7 @@ import { useRef } from 'react';
 import type { ImportedMessage } from '../../../importers/importedTrace.ts';
 import type { KnownNodeState } from '../../../importers/knownState.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
-import { termColorVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termColors.ts';
 import { useImportedLogsState, useOpenLogs } from '../../state/importedLogs/foreignStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useElementSize } from '../../state/useBox.ts';

@@ -6,7 +6,7 @@ import { type ReactNode, useState } from 'react';
 import { isPastMoment } from '../../../session/facts/story/storyMoments.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { termColorVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termColors.ts';
 import {
   type ReplayedLogs,
   replayLogsInSimulator,

@@ -14,7 +14,7 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { significanceOf } from '../../../trace/stepUnit.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
-import { RichTextView } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useDownloadSchedule } from '../../state/files.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';

@@ -14,7 +14,7 @@ import type { MessageId } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
-import { RichTextView } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { sendCommandAndNotify } from '../../state/clusterActs.ts';
 import { useAllWords } from '../../state/language.tsx';

@@ -2,7 +2,7 @@
 import { Check, CircleAlert, CircleHelp } from 'lucide-react';
 import type { InvariantStatus } from '../../../session/contract/frame.ts';
 import { Button } from '../../components/Button.tsx';
-import { RichTextView } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { pageTranslation, useAllWords } from '../../state/language.tsx';
 import styles from './InvariantList.module.css';

@@ -3,7 +3,7 @@ import { Check, CircleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
 import { detectStuckElection } from '../../../session/facts/stuckElection.ts';
-import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';

@@ -11,10 +11,10 @@ import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { fewestActionsToSolve, type GoalStatus, goalStatus, isPracticeStepDone } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { GlossaryText } from '../../components/Glossed.tsx';
+import { GlossaryText } from '../../components/GlossaryText.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
-import { PaperSectionTag } from '../../components/NodeMarks.tsx';
-import { ContinueButton, ReadingPane, FeedbackText } from '../../components/Reading.tsx';
+import { PaperSectionTag } from '../../components/InlineMarks.tsx';
+import { ContinueButton, ReadingPane, FeedbackText } from '../../components/ReadingPane.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import {

@@ -13,10 +13,10 @@ import {
   correctOptionIndexes,
 } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
-import { GlossaryText } from '../../components/Glossed.tsx';
-import { PaperSectionTag } from '../../components/NodeMarks.tsx';
-import { FeedbackText } from '../../components/Reading.tsx';
-import { termColors } from '../../components/termInk.ts';
+import { GlossaryText } from '../../components/GlossaryText.tsx';
+import { PaperSectionTag } from '../../components/InlineMarks.tsx';
+import { FeedbackText } from '../../components/ReadingPane.tsx';
+import { termColors } from '../../components/termColors.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import {

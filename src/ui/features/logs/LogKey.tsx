@@ -2,13 +2,13 @@
 import { memo } from 'react';
 import type { Term } from '../../../raft/types.ts';
 import type { LogCellStatus } from '../../../session/facts/clusterFacts.ts';
-import { termColorVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { LogLegendItem } from './matrixModel.ts';
 import { NextIndexIcon } from './MatrixRow.tsx';
 import cellStyles from './LogCell.module.css';
 import styles from './LogKey.module.css';
-import { GlossaryWord } from '../../components/Glossed.tsx';
+import { GlossaryWord } from '../../components/GlossaryText.tsx';
 
 /** Renders the legend of the log matrix for the given items. Each sample has the colour of its term in `terms`, or else of `term`. */
 export function LogLegend({

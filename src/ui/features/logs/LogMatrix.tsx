@@ -20,7 +20,7 @@ import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { committedIndex, highestTerm, lastLogIndex, currentLeader } from '../../../session/facts/clusterFacts.ts';
 import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
-import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useAnimationGate } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';

@@ -5,7 +5,7 @@ import type { Entry, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { type LogCellStatus, entryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
 import { Animated, type StyleAnimation } from '../../components/Animated.tsx';
-import { termColorVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { AnimationGate } from '../../state/motion.ts';
 import { columnX, xAfterColumn, type LogColumns, type MatrixSizes, TERM_ONLY_CELL_WIDTH } from './geometry.ts';

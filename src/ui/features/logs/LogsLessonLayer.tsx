@@ -7,7 +7,7 @@ import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { committedIndex, entryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
 import { keepMomentsThatOccurred, type RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
 import type { GoalPreview } from '../../../session/lessons/practice.ts';
-import { termColorVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords, useLessonWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import type { PredictedLog, LessonAnnotations } from '../../state/pointing.ts';

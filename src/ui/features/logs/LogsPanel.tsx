@@ -4,7 +4,7 @@ import { clusterConfig, voterSetsOf } from '../../../session/facts/members/membe
 import { tolerableNodeFailures } from '../../../session/facts/logFacts.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
-import { GlossaryWord } from '../../components/Glossed.tsx';
+import { GlossaryWord } from '../../components/GlossaryText.tsx';
 import { useLayoutName, useMediaQuery } from '../../state/roomStore.ts';
 import { logColumnsOf, chooseCellWidth, matrixSizesFor } from './geometry.ts';
 import { LogMatrix } from './LogMatrix.tsx';

@@ -6,7 +6,7 @@ import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { committedIndex, entryAt, lastLogIndex, votesNeeded } from '../../../session/facts/clusterFacts.ts';
 import { type CopyCountSource, votersOf } from '../../../session/facts/entryCopies.ts';
 import type { DoomedEntryBlock } from '../../../session/facts/logFacts.ts';
-import { termColorVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
 import { doomedBracketX, encodeCopies, type MatrixModel } from './matrixModel.ts';

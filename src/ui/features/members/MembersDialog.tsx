@@ -17,7 +17,7 @@ import {
 import { describeRequestRefusal } from '../../../session/facts/members/requestRefusal.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { RichTextView } from '../../components/Said.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { addNode, waitForReply } from '../../state/clusterActs.ts';
 import { useOnDemandWords, useWords } from '../../state/language.tsx';

@@ -7,7 +7,7 @@ import { bugZoo } from '../../../bugs/zoo.ts';
 import { clusterOptionTable } from '../../../session/facts/optionTable.ts';
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import { getAutosaver } from '../../../session/page/storage/autosave.ts';
-import { TopBarPopover } from '../../components/AtButton.tsx';
+import { TopBarPopover } from '../../components/AnchoredPopover.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import {

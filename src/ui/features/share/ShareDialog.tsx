@@ -10,7 +10,7 @@ import { RUN_VERSION } from '../../../trace/run.ts';
 import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog, type DialogArea } from '../../components/Dialog.tsx';
-import { LazyBoundary } from '../../components/lazyPart.tsx';
+import { LazyBoundary } from '../../components/lazyComponent.tsx';
 import { LinkField, useCopyToClipboard } from '../../components/LinkField.tsx';
 import { addressBar } from '../../state/address/runHistory.ts';
 import { shareHashOf, type ShareLinkOptions, currentShortAddress } from '../../state/address/shareable.ts';

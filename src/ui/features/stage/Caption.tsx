@@ -7,9 +7,9 @@ import { type LastWriteStatus, lastWriteStatus } from '../../../session/facts/he
 import type { Violation } from '../../../trace/verdict.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { GlossaryWord } from '../../components/Glossed.tsx';
-import { RichTextView, LiveAnnouncement } from '../../components/Said.tsx';
-import { termColors } from '../../components/termInk.ts';
+import { GlossaryWord } from '../../components/GlossaryText.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
+import { termColors } from '../../components/termColors.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';

@@ -3,7 +3,7 @@
 import { memo } from 'react';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Envelope } from '../../../trace/event.ts';
-import { paletteSlotColors } from '../../components/termInk.ts';
+import { paletteSlotColors } from '../../components/termColors.ts';
 import { type CutState, linkKey, type NodePair } from '../../viz/cutLines.ts';
 import { halfArrowPath } from '../../viz/glyphPaths.ts';
 import { lerpPoint, segmentIntersection, distance, type Segment, shortenSegment } from '../../viz/plane.ts';

@@ -5,7 +5,7 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { senderTerm } from '../../../trace/stepUnit.ts';
 import type { MessageId, VirtualMs } from '../../../trace/ids.ts';
-import { termColorVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termColors.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
 import { chevronAheadPath, crossPath, messageGlyphRadius } from '../../viz/glyphPaths.ts';

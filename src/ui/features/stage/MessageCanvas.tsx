@@ -2,7 +2,7 @@
 
 import { useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import type { Envelope } from '../../../trace/event.ts';
-import { termColors } from '../../components/termInk.ts';
+import { termColors } from '../../components/termColors.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { pixelRatio } from '../../state/roomStore.ts';
 import { onThemeChange } from '../../viz/canvasPalette.ts';

@@ -8,7 +8,7 @@ import type { Envelope } from '../../../trace/event.ts';
 import { senderTerm } from '../../../trace/stepUnit.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { MessageShape } from '../../components/StageShapes.tsx';
-import { termColors, termColorVars } from '../../components/termInk.ts';
+import { termColors, termColorVars } from '../../components/termColors.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
 import { chevronAheadPath, glyphBadgeNumber, heldMessageRingPath, messageGlyphRadius, entrySquaresOf } from '../../viz/glyphPaths.ts';

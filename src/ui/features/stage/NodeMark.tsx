@@ -6,7 +6,7 @@ import { findNode } from '../../../session/facts/clusterFacts.ts';
 import type { MembershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import { type NodeView, timerArcFraction } from '../../../session/facts/stageFacts.ts';
 import { NodeShape } from '../../components/StageShapes.tsx';
-import { termColorVars } from '../../components/termInk.ts';
+import { termColorVars } from '../../components/termColors.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';

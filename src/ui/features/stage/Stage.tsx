@@ -15,7 +15,7 @@ import { buildNodeView, type NodeView, pausedSince } from '../../../session/fact
 import { isFreePlay } from '../../../session/facts/story/storyMoments.ts';
 import { frameLoop } from '../../../session/page/frameLoop.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { LazyBoundary, lazyComponent } from '../../components/lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { ContextMenu } from '../../components/Menu.tsx';
 import { useIsCalmPage, useIsCalmPartShown } from '../../state/calmParts.ts';
 import { focusWithoutRing, reachedByKeyboard } from '../../state/focus.ts';

@@ -8,7 +8,7 @@ import type { Message } from '../../../raft/messages.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { senderTerm } from '../../../trace/stepUnit.ts';
-import { termColors, type TermColors } from '../../components/termInk.ts';
+import { termColors, type TermColors } from '../../components/termColors.ts';
 import {
   chevronPath,
   glyphBadgeNumber,

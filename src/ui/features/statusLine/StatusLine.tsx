@@ -6,7 +6,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
-import { LoadingFallback, lazyComponent } from '../../components/lazyPart.tsx';
+import { LoadingFallback, lazyComponent } from '../../components/lazyComponent.tsx';
 import { useWords } from '../../state/language.tsx';
 import { openBuiltInRun } from '../../state/offered.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';

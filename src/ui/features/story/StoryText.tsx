@@ -13,8 +13,8 @@ import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition, type S
 import type { Chapter, NextRun, StoryMoment, StoryPointer, ParsedStory as StoryDocument } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
-import { PaperSectionTag } from '../../components/NodeMarks.tsx';
-import { RichTextView } from '../../components/Said.tsx';
+import { PaperSectionTag } from '../../components/InlineMarks.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { pageTranslation, useAllWords } from '../../state/language.tsx';
 import { openBuiltInRun, rerunWithoutBugs } from '../../state/offered.ts';

@@ -9,8 +9,8 @@ import { summarizeTimeline } from '../../../session/facts/timeline/timelineCause
 import { cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
-import { TimelineLegend, MessageFilterControl } from '../../components/MarkKey.tsx';
-import { NodeName, RoleIcon } from '../../components/NodeMarks.tsx';
+import { TimelineLegend, MessageFilterControl } from '../../components/TimelineLegend.tsx';
+import { NodeName, RoleIcon } from '../../components/InlineMarks.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { timelineOf, useFrameIgnoringTimers } from '../../state/timelineStore.ts';

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { isUp, computeLeadership } from '../../../session/facts/whoLeads.ts';
 import { crashLeader } from '../../../session/page/faultActions.ts';
 import type { StepUnit } from '../../../trace/stepUnit.ts';
-import { AnchoredPopover } from '../../components/AtButton.tsx';
+import { AnchoredPopover } from '../../components/AnchoredPopover.tsx';
 import { Button } from '../../components/Button.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';

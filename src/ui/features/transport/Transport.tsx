@@ -9,7 +9,7 @@ import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../../session/contrac
 import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
-import { TimelineLegend, MessageFilterControl } from '../../components/MarkKey.tsx';
+import { TimelineLegend, MessageFilterControl } from '../../components/TimelineLegend.tsx';
 import { Menu, Popover } from '../../components/Menu.tsx';
 import type { MenuAction } from '../../components/menuEntry.ts';
 import { Slider } from '../../components/Slider.tsx';

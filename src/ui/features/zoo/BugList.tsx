@@ -5,7 +5,7 @@ import { findBug, type Bug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/Menu.tsx';
-import { PaperSectionTag } from '../../components/NodeMarks.tsx';
+import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { pageTranslation, useWords } from '../../state/language.tsx';
 import { compareWithoutBugs, rerunWithoutBugs } from '../../state/offered.ts';

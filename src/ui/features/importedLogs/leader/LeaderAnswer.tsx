@@ -8,7 +8,7 @@ import { groupChangesByCause, type LeaderChange, type LeaderReport, type LogStat
 import { summarizeLogLine } from '../../../../session/importedLogs/logs.ts';
 import { Button } from '../../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../../components/Controls.tsx';
-import { termColorVars } from '../../../components/termInk.ts';
+import { termColorVars } from '../../../components/termColors.ts';
 import { chooseFiles, copyToClipboard } from '../../../state/files.ts';
 import { addDroppedLogFiles, addLogFiles } from '../../../state/importedLogs/bringLogs.ts';
 import {

@@ -2,7 +2,7 @@
 
 import { type ComponentType, type CSSProperties, memo, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import { LazyBoundary } from '../../../components/lazyPart.tsx';
+import { LazyBoundary } from '../../../components/lazyComponent.tsx';
 import { MAX_QR_BYTES, encodeQrCode, type QrCodePath } from '../QrCode.tsx';
 import styles from './Sheet.module.css';
 

@@ -4,8 +4,8 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { TextReference, ReferencePart, RichText, TextPart } from '../../i18n/text.ts';
 import { useCluster } from '../state/PageProvider.tsx';
 import { selectionForMention, useSelectMention, useHighlightOnHover } from '../state/pointing.ts';
-import { termColors } from './termInk.ts';
-import styles from './Said.module.css';
+import { termColors } from './termColors.ts';
+import styles from './RichTextView.module.css';
 
 /**
  * Renders a sentence in which each term number has its term's colour, and each mention of a node, message, entry or event is a

@@ -5,8 +5,8 @@ import { useWords } from '../state/language.tsx';
 import { type TimelineMarkKind, messageFilters, setMessageFilter, useTimelineState } from '../state/timelineStore.ts';
 import { boltPath } from '../viz/glyphPaths.ts';
 import { SegmentedControl } from './Controls.tsx';
-import { GlossaryWord } from './Glossed.tsx';
-import styles from './MarkKey.module.css';
+import { GlossaryWord } from './GlossaryText.tsx';
+import styles from './TimelineLegend.module.css';
 
 interface LegendEntry {
   readonly kinds: readonly TimelineMarkKind[];

@@ -7,7 +7,7 @@ import { type ReactNode, useMemo } from 'react';
 import { preventAutoFocus } from '../state/focus.ts';
 import { useLayoutName } from '../state/roomStore.ts';
 import { Dialog } from './Dialog.tsx';
-import styles from './AtButton.module.css';
+import styles from './AnchoredPopover.module.css';
 
 type AnchorName = 'newRun' | 'palette' | 'step';
 

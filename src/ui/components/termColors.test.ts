@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { termColors, termColorDeclarations } from './termInk.ts';
+import { termColors, termColorDeclarations } from './termColors.ts';
 
 const coloured = [1, 8, 0];
 

@@ -4,12 +4,12 @@ import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from '
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { reachedByKeyboard } from '../state/focus.ts';
 import { useOnDemandWords } from '../state/language.tsx';
-import { LazyBoundary, lazyComponent } from './lazyPart.tsx';
+import { LazyBoundary, lazyComponent } from './lazyComponent.tsx';
 import { Popover } from './Menu.tsx';
 import styles from './Explained.module.css';
 
 // The popover's content is loaded the first time that a definition is opened.
-const GlossaryDefinition = lazyComponent(async () => (await import('./Meaning.tsx')).GlossaryDefinition);
+const GlossaryDefinition = lazyComponent(async () => (await import('./GlossaryDefinition.tsx')).GlossaryDefinition);
 
 /**
  * The delays before the popover opens and closes. They keep a passing pointer from opening it, and give the pointer time to move

@@ -7,9 +7,9 @@ import type { OnDemandWords } from '../../i18n/catalogue.ts';
 import { useOnDemandWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { diamondPath } from '../viz/glyphPaths.ts';
-import { timelineLegendIcon } from './MarkKey.tsx';
-import { RoleIcon, PaperSectionTag } from './NodeMarks.tsx';
-import { RichTextView } from './Said.tsx';
+import { timelineLegendIcon } from './TimelineLegend.tsx';
+import { RoleIcon, PaperSectionTag } from './InlineMarks.tsx';
+import { RichTextView } from './RichTextView.tsx';
 import styles from './Explained.module.css';
 
 // The key of a glossary entry.

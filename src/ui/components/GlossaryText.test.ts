@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
 import { glossaryWords } from '../../i18n/en/glossary.ts';
-import { splitByGlossaryWords } from './Glossed.tsx';
+import { splitByGlossaryWords } from './GlossaryText.tsx';
 
 const { terms } = glossaryWords;
 const found = (text: string) =>

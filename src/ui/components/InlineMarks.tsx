@@ -4,8 +4,8 @@
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
 import { useWords } from '../state/language.tsx';
-import { termColors } from './termInk.ts';
-import styles from './NodeMarks.module.css';
+import { termColors } from './termColors.ts';
+import styles from './InlineMarks.module.css';
 
 /** The number of characters kept at the end of a shortened name. Similar names usually differ there. */
 const KEPT_SUFFIX_LENGTH = 3;
