@@ -159,7 +159,7 @@ function AppContent({ children }: { children: ReactNode }) {
   return <ForbiddenCommands value={forbidden}>{children ?? (phase === 'boot' ? <BootSkeleton /> : <Shell />)}</ForbiddenCommands>;
 }
 
-const CodeConsentDialog = lazyComponent(async () => (await import('../features/editor/HeldText.tsx')).CodeConsentDialog);
+const CodeConsentDialog = lazyComponent(async () => (await import('../features/editor/CodeConsentDialog.tsx')).CodeConsentDialog);
 
 /** Asks for consent before untrusted code runs. It is mounted in every layout, even before the first run has opened. */
 function CodeConsentPrompt() {

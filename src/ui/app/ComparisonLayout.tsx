@@ -12,7 +12,7 @@ import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { PlayButtons } from '../features/transport/PlayButtons.tsx';
-import { BranchMenu, VirtualTimeDisplay, BackToNowButton, SpeedControl } from '../features/transport/Transport.tsx';
+import { BranchMenu, VirtualTimeDisplay, BackToNowButton, SpeedControl } from '../features/transport/PlaybackBar.tsx';
 import { useWords } from '../state/language.tsx';
 import { ClusterProvider, usePage, usePageState, useStateOfCluster } from '../state/PageProvider.tsx';
 import type { LayoutName } from '../state/roomStore.ts';

@@ -1,8 +1,8 @@
 /** Fills the Logs panel while no node has a log entry yet. */
 import { Button } from '../components/Button.tsx';
-import { daysAgo } from '../features/library/librarySteps.ts';
+import { daysAgo } from '../features/library/librarySections.ts';
 import { TimelineThumbnail } from '../features/library/LibraryCard.tsx';
-import { useSavedRuns } from '../features/library/Recent.tsx';
+import { useSavedRuns } from '../features/library/RecentRuns.tsx';
 import { useAllWords, useOnDemandWords, useLibraryWords, useNoticeWords } from '../state/language.tsx';
 import { useClusterState, usePage } from '../state/PageProvider.tsx';
 import { openDialog, showOverlayPage } from '../state/uiStore.ts';

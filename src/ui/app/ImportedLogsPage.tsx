@@ -4,8 +4,8 @@ import { type ReactNode, useEffect, useMemo } from 'react';
 import { colorTermsInOrder, mergeTermColorSlots, TERM_COLOR_COUNT } from '../../session/facts/termColorSlots.ts';
 import { termsWithLeader } from '../../session/importedLogs/logs.ts';
 import { useTermColors } from '../components/termColors.ts';
-import { ImportedLogsView } from '../features/importedLogs/ForeignView.tsx';
-import { ReplayedElections, SimulatedRunHeader } from '../features/importedLogs/PlayedRun.tsx';
+import { ImportedLogsView } from '../features/importedLogs/ImportedLogsView.tsx';
+import { ReplayedElections, SimulatedRunHeader } from '../features/importedLogs/ElectionReplay.tsx';
 import { useImportedLogsState, useOpenLogs } from '../state/importedLogs/foreignStore.ts';
 import { useImportedLogWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
@@ -51,7 +51,7 @@ function RunBesideLogs({ panels, pill, transport }: RunPreviewProps) {
   );
 }
 
-export { ImportedLogsBar } from '../features/importedLogs/ForeignView.tsx';
+export { ImportedLogsBar } from '../features/importedLogs/ImportedLogsView.tsx';
 
 /** Renders the imported logs and, on request, the playground's run beside them. */
 export function ImportedLogsPage(run: RunPreviewProps) {

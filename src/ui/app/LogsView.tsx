@@ -11,7 +11,7 @@ import { useClusterState, usePageState } from '../state/PageProvider.tsx';
 // separate chunk they would add to every visitor's download.
 export { visibleLegendItems, legendSampleTerms, encodeRowStatuses } from '../features/logs/matrixModel.ts';
 export { logColumnsOf, chooseCellWidth, matrixSizesFor } from '../features/logs/geometry.ts';
-export { LogLegend } from '../features/logs/LogKey.tsx';
+export { LogLegend } from '../features/logs/LogLegend.tsx';
 export { LogMatrix } from '../features/logs/LogMatrix.tsx';
 export { ColumnHeaders } from '../features/logs/MatrixOverlay.tsx';
 export { buildMatrixModel } from '../features/logs/matrixModel.ts';

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
 import { LazyBoundary } from '../components/lazyComponent.tsx';
-import { MobilePlaybackBar } from '../features/transport/Transport.tsx';
+import { MobilePlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import { useWords } from '../state/language.tsx';
 import { ClusterProvider, useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { showTab, useUiState } from '../state/uiStore.ts';

@@ -6,7 +6,7 @@ import { Button } from '../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
-import { MobilePlaybackBar } from '../features/transport/Transport.tsx';
+import { MobilePlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import type { OverlayPageName } from '../state/address/historyEntry.ts';
 import { focusWithoutRing } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
@@ -99,8 +99,8 @@ interface OverlayPageEntry {
 const loadImportedLogsPage = () => import('./ImportedLogsPage.tsx');
 
 const overlayPages: Readonly<Record<OverlayPageName, OverlayPageEntry>> = {
-  library: { View: lazyComponent(async () => (await import('../features/library/Library.tsx')).LibraryPage) },
-  course: { View: lazyComponent(async () => (await import('../features/course/Course.tsx')).CoursePage) },
+  library: { View: lazyComponent(async () => (await import('../features/library/LibraryPage.tsx')).LibraryPage) },
+  course: { View: lazyComponent(async () => (await import('../features/course/CoursePage.tsx')).CoursePage) },
   homework: { View: lazyComponent(async () => (await import('./homeworkLoaders.ts')).homeworkLoaders.page()) },
   numbers: { View: lazyComponent(async () => (await import('./ExperimentsPage.tsx')).ExperimentsPage) },
   foreign: {

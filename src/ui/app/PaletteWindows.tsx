@@ -3,7 +3,7 @@
  * opens them at its own position, in any layout.
  */
 import { TopBarPopover } from '../components/AnchoredPopover.tsx';
-import { NetworkSettings } from '../features/faults/NetworkDials.tsx';
+import { NetworkSettings } from '../features/faults/NetworkSettings.tsx';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { useWords } from '../state/language.tsx';
 

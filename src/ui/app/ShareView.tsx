@@ -4,7 +4,7 @@
  */
 import { lazy } from 'react';
 import { LogsPicture } from '../features/logs/LogsPicture.tsx';
-import type { ExportableViews } from '../features/share/picture/Sheet.tsx';
+import type { ExportableViews } from '../features/share/picture/ExportSheet.tsx';
 import { ShareDialog } from '../features/share/ShareDialog.tsx';
 import { TimelinePicture } from '../features/timeline/TimelinePicture.tsx';
 import { useOnDemandWords } from '../state/language.tsx';

@@ -7,7 +7,7 @@ import type { EngineFault as Trouble } from '../../session/contract/pageState.ts
 import { Button } from '../components/Button.tsx';
 import { LoadingFallback, LazyBoundary, lazyComponent, MountWhenIdle } from '../components/lazyComponent.tsx';
 import { type RunFileActions, useRunFiles } from '../features/run/useRunFiles.ts';
-import { StageHeadline } from '../features/stage/Caption.tsx';
+import { StageHeadline } from '../features/stage/StageHeadline.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
 import { isChunkLoadError, useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
@@ -74,15 +74,15 @@ function EngineFaultCard({ trouble }: { trouble: Trouble }) {
 
 // Each dialog is loaded when it is first opened, to keep the initial bundle small.
 const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
-  newRun: lazyComponent(async () => (await import('../features/run/NewRun.tsx')).NewRunDialog),
-  changeRun: lazyComponent(async () => (await import('../features/run/NewRun.tsx')).ChangeRunDialog),
+  newRun: lazyComponent(async () => (await import('../features/run/NewRunDialog.tsx')).NewRunDialog),
+  changeRun: lazyComponent(async () => (await import('../features/run/NewRunDialog.tsx')).ChangeRunDialog),
   partition: lazyComponent(async () => (await import('../features/faults/PartitionDialog.tsx')).PartitionDialog),
   compare: lazyComponent(async () => (await import('../features/compare/CompareDialog.tsx')).CompareDialog),
   members: lazyComponent(async () => (await import('../features/members/MembersDialog.tsx')).MembersDialog),
   client: lazyComponent(async () => (await import('../features/clients/AddClientDialog.tsx')).AddClientDialog),
   share: lazyComponent(async () => (await import('./ShareView.tsx')).createShareDialog({ Headline: StageHeadline, Stage })),
-  reading: lazyComponent(async () => (await import('../features/importedLogs/ReadingDialog.tsx')).ImportDialog),
-  marks: lazyComponent(async () => (await import('../features/stage/MarkNames.tsx')).SymbolHelpOverlay),
+  reading: lazyComponent(async () => (await import('../features/importedLogs/ImportDialog.tsx')).ImportDialog),
+  marks: lazyComponent(async () => (await import('../features/stage/SymbolHelpOverlay.tsx')).SymbolHelpOverlay),
   help: lazyComponent(async () => (await import('./HelpDialog.tsx')).HelpDialog),
   network: lazyComponent(async () => (await import('./PaletteWindows.tsx')).NetworkSettingsWindow),
   properties: lazyComponent(async () => (await import('./PaletteWindows.tsx')).PropertiesWindow),

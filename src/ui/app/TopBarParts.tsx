@@ -37,7 +37,7 @@ export function MinimalTopBar({ title, phone, children }: { title?: ReactNode; p
   );
 }
 
-const Chip = lazyComponent(async () => (await import('../features/zoo/BugList.tsx')).EnabledBugsChip);
+const Chip = lazyComponent(async () => (await import('../features/zoo/EnabledBugsChip.tsx')).EnabledBugsChip);
 
 /** Lists the bugs that are enabled in this run. The list's code is loaded only if there are any. */
 export function BugChip() {

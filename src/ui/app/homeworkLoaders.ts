@@ -3,6 +3,6 @@
  * directly, and homework is used too rarely to deserve several entries.
  */
 export const homeworkLoaders = {
-  page: async () => (await import('../features/homework/Homework.tsx')).HomeworkPage,
-  panel: async () => (await import('../features/homework/TaskPanel.tsx')).HomeworkTaskPanel,
+  page: async () => (await import('../features/homework/HomeworkPage.tsx')).HomeworkPage,
+  panel: async () => (await import('../features/homework/HomeworkTaskPanel.tsx')).HomeworkTaskPanel,
 };

@@ -3,7 +3,7 @@
  * the palette itself.
  */
 import type { LibraryWords } from '../../i18n/catalogue.ts';
-import { buildLibrarySections } from '../features/library/librarySteps.ts';
+import { buildLibrarySections } from '../features/library/librarySections.ts';
 import { lessonsByKind, openLesson } from '../state/lessons/walk.ts';
 import { openBuiltInRun } from '../state/offered.ts';
 import type { PaletteContext, PaletteItem } from './paletteItems.ts';

@@ -102,7 +102,7 @@ export const panels: readonly Panel[] = [
     phone: { Icon: null, inMenu: true },
     scrolls: true,
     when: ({ frame }) => frame.hidesConclusions !== true,
-    content: { load: async () => (await import('../features/fuzzer/HuntPanel.tsx')).FuzzPanel, rare: true },
+    content: { load: async () => (await import('../features/fuzzer/FuzzPanel.tsx')).FuzzPanel, rare: true },
   },
   {
     id: 'timeline',

@@ -27,10 +27,10 @@ import { englishWords } from '../../i18n/en/en.ts';
 import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
 import * as buttons from '../components/Button.tsx';
 import { CodeSubmissionsTable } from '../features/homework/CodeHomework.tsx';
-import { getBackgroundFuzzer, backgroundFuzzStore } from '../features/fuzzer/backgroundHunt.ts';
-import { BackgroundFuzzStatus } from '../features/fuzzer/FoundRail.tsx';
-import { FuzzPanel } from '../features/fuzzer/HuntPanel.tsx';
-import { fuzzStore, type FuzzTestState } from '../features/fuzzer/huntStore.ts';
+import { getBackgroundFuzzer, backgroundFuzzStore } from '../features/fuzzer/backgroundFuzzer.ts';
+import { BackgroundFuzzStatus } from '../features/fuzzer/CounterexampleRail.tsx';
+import { FuzzPanel } from '../features/fuzzer/FuzzPanel.tsx';
+import { fuzzStore, type FuzzTestState } from '../features/fuzzer/fuzzStore.ts';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { StepUnitField } from '../features/transport/PlayButtons.tsx';
@@ -62,7 +62,7 @@ vi.mock('react', async (original) => {
   Object.assign(react.default, current);
   return { ...react, ...current };
 });
-vi.mock('../features/editor/DeskEditor.tsx', () => ({ DeskEditor: () => null }));
+vi.mock('../features/editor/UserCodeEditor.tsx', () => ({ DeskEditor: () => null }));
 
 allowUserCode(createUserCodeProgram);
 

@@ -15,7 +15,7 @@ import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.ts
 import { useAccidentalClickGuard } from '../../components/useAccidentalClickGuard.ts';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { AutopilotBar } from '../../features/faults/FaultButtons.tsx';
-import { SkipWaitButton, ViolationBar } from '../../features/statusLine/Happened.tsx';
+import { SkipWaitButton, ViolationBar } from '../../features/statusLine/CurrentEvent.tsx';
 import { FirstVisitInvitation } from '../../features/statusLine/StatusLine.tsx';
 import { autoOpenCalmPart, showCalmPart, useIsCalmPartShown } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
@@ -25,7 +25,7 @@ import type { Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './Questions.module.css';
 
-const NetworkSettings = lazyComponent(async () => (await import('../../features/faults/NetworkDials.tsx')).NetworkSettings);
+const NetworkSettings = lazyComponent(async () => (await import('../../features/faults/NetworkSettings.tsx')).NetworkSettings);
 
 const QUIET_MS = 1000;
 

@@ -6,7 +6,7 @@ import { useEffect, useState } from 'react';
 import { declarationLineRanges } from '../../../grader/course/stepSources.ts';
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { UserCodeEditor } from '../../features/editor/DeskEditor.tsx';
+import { UserCodeEditor } from '../../features/editor/UserCodeEditor.tsx';
 import { TextWithInlineCode, useCoursePlace } from '../../features/editor/CourseRail.tsx';
 import { SystemsWithSameMistake, RuleVerdictView } from '../../features/editor/RuleRail.tsx';
 import { useTestSummary, useTestResults } from '../../features/editor/TestList.tsx';

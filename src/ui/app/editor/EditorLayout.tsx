@@ -7,9 +7,9 @@ import { type ComponentType, type CSSProperties, useEffect, useLayoutEffect, use
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { ApplyFromNowMenu, RunningCodeStatus } from '../../features/editor/CodeStatus.tsx';
-import { UserCodeEditor } from '../../features/editor/DeskEditor.tsx';
-import { PhoneEditor } from '../../features/editor/PhoneCode.tsx';
-import { CodeFileMenu } from '../../features/editor/TextMenu.tsx';
+import { UserCodeEditor } from '../../features/editor/UserCodeEditor.tsx';
+import { PhoneEditor } from '../../features/editor/PhoneEditor.tsx';
+import { CodeFileMenu } from '../../features/editor/CodeFileMenu.tsx';
 import { StagePanel } from '../../features/stage/StagePanel.tsx';
 import { useEditorState } from '../../state/editor/desk.ts';
 import { getEditorSync } from '../../state/editor/writing.ts';

@@ -15,7 +15,7 @@ interface RailEntry {
   readonly Code?: ComponentType;
 }
 
-const loadCounterexampleRail = () => import('../../features/fuzzer/FoundRail.tsx');
+const loadCounterexampleRail = () => import('../../features/fuzzer/CounterexampleRail.tsx');
 const loadCourseRail = () => import('../../features/editor/CourseRail.tsx');
 const step: RailEntry = { labelKey: 'task', Rail: lazyComponent(async () => (await loadCourseRail()).CourseStepRail) };
 

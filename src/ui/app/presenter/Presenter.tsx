@@ -14,7 +14,7 @@ import { ComparisonSideHeader, useComparisonLabels } from '../../features/compar
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import type { MatrixSizes } from '../../features/logs/geometry.ts';
 import { useStory } from '../../features/story/StoryText.tsx';
-import { VirtualTimeDisplay } from '../../features/transport/Transport.tsx';
+import { VirtualTimeDisplay } from '../../features/transport/PlaybackBar.tsx';
 import { useEditorState } from '../../state/editor/desk.ts';
 import { focusWithoutRing } from '../../state/focus.ts';
 import { useAllWords, useLessonWords, usePresenterWords, useWords } from '../../state/language.tsx';

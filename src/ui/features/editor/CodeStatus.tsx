@@ -19,10 +19,10 @@ import { downloadSource, openEditor } from '../../state/editor/openWrite.ts';
 import { GUEST_DOCUMENT, codeChangesInRun, runningSourceOf, useEditorSyncState, getEditorSync } from '../../state/editor/writing.ts';
 import { useAllWords, useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import styles from './DeskEditor.module.css';
+import styles from './UserCodeEditor.module.css';
 import { MessageIcon } from './LineValues.tsx';
 import { firstViolation, findStoppingEvent } from './tracedLines.ts';
-import type { EditorMarks } from './useDeskMarks.tsx';
+import type { EditorMarks } from './useEditorMarks.tsx';
 
 /** Pauses playback, seeks to an event and selects it, so that the editor shows the lines that it ran. Does nothing if there is no event. */
 export function seekToStep(page: Page, cluster: Cluster, event: EventId | null | undefined): void {

@@ -14,7 +14,7 @@ import { termColors, termColorVars } from '../../components/termColors.ts';
 import { useEditorState } from '../../state/editor/desk.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster } from '../../state/PageProvider.tsx';
-import styles from './DeskEditor.module.css';
+import styles from './UserCodeEditor.module.css';
 import type { TracedLine } from './tracedLines.ts';
 
 /** Renders a message's icon in the colour of its term. */

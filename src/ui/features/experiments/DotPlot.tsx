@@ -20,7 +20,7 @@ import {
   computePlotGeometry,
   type PlotGeometry,
 } from './plotGeometry.ts';
-import styles from './Numbers.module.css';
+import styles from './Experiments.module.css';
 
 export function DotPlot({ form }: { form: PlotForm }) {
   const words = useExperimentWords();

@@ -35,7 +35,7 @@ export function sliderMax(value: number, defaultMax: number): number {
 }
 
 // Loaded lazily, because the slider library is large and seldom needed at first.
-const NetworkSettings = lazyComponent(async () => (await import('./NetworkDials.tsx')).NetworkSettings);
+const NetworkSettings = lazyComponent(async () => (await import('./NetworkSettings.tsx')).NetworkSettings);
 
 /** Renders a toolbar button that shows the current latency and message loss, and opens the network and disk settings. */
 export function NetworkPopover() {

@@ -21,7 +21,7 @@ import { clearSavedAnswers, gradeCodeAnswers, gradesSavedStore, stopGrading } fr
 import { openHomeworkLink, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords, useWriteWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import styles from './Homework.module.css';
+import styles from './HomeworkPage.module.css';
 
 /** Holds the form's contents outside React, so that they survive while the teacher tries the task. */
 const draftStore = createStore<CodeTask>(() => ({ title: '', text: '', stage: 'vote' }));

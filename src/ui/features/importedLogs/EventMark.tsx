@@ -15,7 +15,7 @@ import { useImportedLogWords } from '../../state/language.tsx';
 import { useLayoutName } from '../../state/roomStore.ts';
 import { checkMarkPath, crossPath, powerIconPath } from '../../viz/glyphPaths.ts';
 import styles from './EventMark.module.css';
-import textColumnStyles from './TextColumn.module.css';
+import textColumnStyles from './LogTextPanel.module.css';
 
 /**
  * Renders an imported event's icon, using the same symbols as the stage and the timeline. `term` is the node's term after the

@@ -23,7 +23,7 @@ import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import { selectAndAskWhy, openDialog, useUiState } from '../../state/uiStore.ts';
 import { useDryRun } from '../../state/useForesight.ts';
 import { Countdown, MissingSelection, InspectorHeader, MessageRows, ExplanationView } from './InspectorParts.tsx';
-import { NodeStateTables } from './NodeTables.tsx';
+import { NodeStateTables } from './NodeStateTables.tsx';
 import inspectorStyles from './Inspector.module.css';
 import styles from './NodeInspector.module.css';
 

@@ -11,7 +11,7 @@ import { termColors, termColorVars } from '../../components/termColors.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import { updateLessonAttempt, useLessonAttempt, useQuestionPhase } from '../../state/lessons/walk.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { AnswerOptions, PredictionOutcome } from './Outcome.tsx';
+import { AnswerOptions, PredictionOutcome } from './PredictionOutcome.tsx';
 import type { LessonView } from './useLesson.ts';
 import styles from './Prediction.module.css';
 import stepBodyStyles from './StepBody.module.css';

@@ -28,7 +28,7 @@ import {
 } from '../../state/lessons/walk.ts';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { timelineOf, useTimelineState } from '../../state/timelineStore.ts';
-import { AnswerOptions, PredictionOutcome } from './Outcome.tsx';
+import { AnswerOptions, PredictionOutcome } from './PredictionOutcome.tsx';
 import type { LessonView } from './useLesson.ts';
 import styles from './Reveal.module.css';
 import body from './StepBody.module.css';

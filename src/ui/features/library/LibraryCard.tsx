@@ -10,7 +10,7 @@ import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { termColors } from '../../components/termColors.ts';
 import { useLibraryWords } from '../../state/language.tsx';
 import type { StoryBookmark } from '../../state/storyWalk.ts';
-import type { LibraryItem } from './librarySteps.ts';
+import type { LibraryItem } from './librarySections.ts';
 import styles from './LibraryCard.module.css';
 
 /** Shows a difficulty level as one to three filled squares, with a label for screen readers. */

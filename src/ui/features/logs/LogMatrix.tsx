@@ -38,7 +38,7 @@ import {
   type MatrixSizes,
   scrollLeftToReveal,
 } from './geometry.ts';
-import { LogLegend } from './LogKey.tsx';
+import { LogLegend } from './LogLegend.tsx';
 import { visibleLegendItems, legendSampleTerms, buildMatrixModel, encodeRowStatuses, selectedColumns, showsNoOp } from './matrixModel.ts';
 import { ColumnHeaders, MatrixOverlay } from './MatrixOverlay.tsx';
 import { MatrixRow } from './MatrixRow.tsx';

@@ -10,7 +10,7 @@ import type { AnimationGate } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import type { logColumnsOf, chooseCellWidth, MatrixSizes, matrixSizesFor } from './geometry.ts';
-import type { LogLegend } from './LogKey.tsx';
+import type { LogLegend } from './LogLegend.tsx';
 import type { visibleLegendItems, legendSampleTerms, MatrixModel, buildMatrixModel, encodeRowStatuses } from './matrixModel.ts';
 import type { ColumnHeaders, MatrixOverlay } from './MatrixOverlay.tsx';
 import type { MatrixRow } from './MatrixRow.tsx';

@@ -19,8 +19,8 @@ import { useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { layoutStore } from '../../state/roomStore.ts';
 import { currentSidePanel } from '../../state/uiStore.ts';
-import { ImageExport } from './picture/PicturePart.tsx';
-import type { ExportableViews } from './picture/Sheet.tsx';
+import { ImageExport } from './picture/ImageExport.tsx';
+import type { ExportableViews } from './picture/ExportSheet.tsx';
 import { QrCode, MAX_QR_BYTES } from './QrCode.tsx';
 import styles from './ShareDialog.module.css';
 

@@ -8,7 +8,7 @@ import { pixelRatio } from '../../state/roomStore.ts';
 import { onThemeChange } from '../../viz/canvasPalette.ts';
 import { pointOnTrack, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';
-import { trailEnd, groupIntoTrails } from './LostMark.tsx';
+import { trailEnd, groupIntoTrails } from './LostMessageMark.tsx';
 import { MessageSpriteCache, MAX_SPRITE_RADIUS } from './messageSprites.ts';
 import styles from './MessageCanvas.module.css';
 

@@ -28,10 +28,10 @@ import { useUiState } from '../../state/uiStore.ts';
 import type { Point } from '../../viz/plane.ts';
 import { type PlacedNode, messageSpeedOn, type StageGeometry, layoutStage } from '../../viz/ring.ts';
 import { useStageLabelLayout } from './Clients.tsx';
-import { shouldUseCanvas } from './crowd.ts';
+import { shouldUseCanvas } from './canvasThreshold.ts';
 import { CutLines, MessageDragOverlay, CutDragOverlay, useCutLines } from './CutLines.tsx';
 import { HatchPatterns, Links, linkTrackOf, buildLinkTracks, placeStationaryMessages } from './Links.tsx';
-import { lossDisplayMs, findRecentLosses } from './LostMark.tsx';
+import { lossDisplayMs, findRecentLosses } from './LostMessageMark.tsx';
 import type { StageMenu } from './menus.ts';
 import type { MessageCanvasProps } from './MessageCanvas.tsx';
 import { StartingNodeMark } from './NodeMark.tsx';
@@ -82,7 +82,7 @@ function useRelayout(target: StageGeometry, reducedMotion: boolean): StageGeomet
 }
 
 /** Loaded when the first automatic client appears. */
-const AutoClientsLayer = lazyComponent(async () => (await import('./ActorsLayer.tsx')).AutoClientsLayer);
+const AutoClientsLayer = lazyComponent(async () => (await import('./AutoClientsLayer.tsx')).AutoClientsLayer);
 
 const LessonLayer = lazyComponent(async () => (await import('./StageLessonLayer.tsx')).StageLessonLayer);
 

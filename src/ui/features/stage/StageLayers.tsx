@@ -24,7 +24,7 @@ import { type Box, boxesOverlap, type Point } from '../../viz/plane.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import { ManualClientMark, type StageLabelLayout } from './Clients.tsx';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';
-import { LostMessageMark, type LostMessage, MessageTrail, groupIntoTrails } from './LostMark.tsx';
+import { LostMessageMark, type LostMessage, MessageTrail, groupIntoTrails } from './LostMessageMark.tsx';
 import { MessageMark, useMessageLabelSides } from './MessageMark.tsx';
 import { NodeMark } from './NodeMark.tsx';
 import styles from './StageLayers.module.css';

@@ -8,7 +8,7 @@ import { Button } from '../../components/Button.tsx';
 import { useWords } from '../../state/language.tsx';
 import { usePage, usePageState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
-import { StageHeadline, useElementSize } from './Caption.tsx';
+import { StageHeadline, useElementSize } from './StageHeadline.tsx';
 import { Stage } from './Stage.tsx';
 import styles from './StagePanel.module.css';
 import stageStyles from './Stage.module.css';

@@ -128,8 +128,8 @@ function ChoiceIllustration({ way }: { way: InvitationChoice }) {
 
 // The first paint has no event to describe, so these components are in a later chunk. It is requested at once, to be ready for
 // the first event.
-const currentEventModule = import('./Happened.tsx');
-const violationBar = import('./Happened.tsx');
+const currentEventModule = import('./CurrentEvent.tsx');
+const violationBar = import('./CurrentEvent.tsx');
 const CurrentEventSummary = lazyComponent(async () => (await currentEventModule).CurrentEventSummary);
 const ViolationBar = lazyComponent(async () => (await violationBar).ViolationBar);
 

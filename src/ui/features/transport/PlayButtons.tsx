@@ -9,7 +9,7 @@ import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { setStepUnit, stepBack, stepForward, useStepUnit } from '../../state/stepping.ts';
 import { togglePlayOrRestart } from '../../state/storyWalk.ts';
-import { usePlayButtonAction } from './usePlaying.ts';
+import { usePlayButtonAction } from './usePlayButtonAction.ts';
 import styles from './PlayButtons.module.css';
 import grainControlStyles from './GrainControl.module.css';
 

@@ -1,0 +1,109 @@
+/** Renders the top bar's menu for the open code file: earlier versions, reset, download, open, and leaving the editor. */
+import { ChevronDown, Code } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { Button } from '../../components/Button.tsx';
+import { Dialog } from '../../components/Dialog.tsx';
+import { Menu } from '../../components/Menu.tsx';
+import type { MenuEntry } from '../../components/menuEntry.ts';
+import { chooseFiles } from '../../state/files.ts';
+import { type OpenEditorDocument, useEditorState } from '../../state/editor/desk.ts';
+import { MY_RAFT_DOCUMENT } from '../../state/editor/keptTexts.ts';
+import { openCodeFile, downloadSource, leaveEditor, openEditor, copyToMyRaft } from '../../state/editor/openWrite.ts';
+import { GUEST_DOCUMENT } from '../../state/editor/writing.ts';
+import { useEditorWords } from '../../state/language.tsx';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { CodeDiffView } from './CodeConsentDialog.tsx';
+import styles from './CodeFileMenu.module.css';
+
+export function CodeFileMenu() {
+  const page = usePage();
+  const { menu: words, file, files } = useEditorWords();
+  const open = useEditorState((state) => state.open);
+  const isUntouched = useEditorState((state) => state.text === state.open?.start);
+  const isRule = useClusterState(({ setup }) => setup.cluster.code?.rule !== undefined);
+  const [listed, setListed] = useState(false);
+  if (open === null) return null;
+  const { kept } = open;
+  const reset = (): void => {
+    const before = kept.store.getState().text;
+    kept.replace(open.start, 'reset');
+    page.notify('good', words.wasReset, { label: files.undo, run: () => kept.replace(before, 'version') });
+  };
+  const others: MenuEntry[] = [
+    ...(isRule ? [] : [{ label: words.take, detail: words.takeDetail, run: () => void copyToMyRaft(page) }]),
+    { label: words.toMine, run: () => void openEditor(page) },
+  ];
+  const entries: MenuEntry[] = [
+    { label: words.versions, run: () => setListed(true) },
+    { label: words.reset, detail: words.resetDetail, run: reset, disabledReason: isUntouched ? words.untouched : null },
+    'separator',
+    { label: words.download, run: () => void downloadSource(open) },
+    { label: words.open, run: () => chooseFiles(([chosen]) => void (chosen && openCodeFile(page, chosen))) },
+    'separator',
+    ...(open.name === MY_RAFT_DOCUMENT ? [] : others),
+    { label: words.leave, detail: words.leaveDetail, run: () => void leaveEditor(page) },
+  ];
+  const name = open.file ?? (open.name === GUEST_DOCUMENT ? words.guestFile : file);
+  return (
+    <>
+      <Menu
+        label={words.label}
+        align="start"
+        entries={entries}
+        trigger={
+          <button type="button" className={styles.chip} title={words.label}>
+            <Code size={13} aria-hidden />
+            <span className="clip">{name}</span>
+            <ChevronDown size={13} aria-hidden />
+          </button>
+        }
+      />
+      {listed && <VersionHistoryDialog open={open} onClose={() => setListed(false)} />}
+    </>
+  );
+}
+
+function VersionHistoryDialog({ open: { kept }, onClose }: { open: OpenEditorDocument; onClose: () => void }) {
+  const { versions: words } = useEditorWords();
+  const { text, versions: all } = useStore(kept.store);
+  const versions = useMemo(() => all.filter((version) => version.text !== text), [all, text]);
+  const [at, setAt] = useState(0);
+  const chosen = versions[at];
+  const restore = (): void => {
+    if (chosen !== undefined) kept.replace(chosen.text, 'version');
+    onClose();
+  };
+  return (
+    <Dialog
+      title={words.title}
+      detail={chosen === undefined ? undefined : words.detail}
+      width={chosen === undefined ? 420 : 960}
+      onClose={onClose}
+      footer={
+        chosen && (
+          <Button look="strong" onClick={restore}>
+            {words.restore}
+          </Button>
+        )
+      }
+    >
+      {chosen === undefined ? (
+        <p>{words.none}</p>
+      ) : (
+        <div className={styles.versions}>
+          <div className={styles.list} role="radiogroup" aria-label={words.title}>
+            {versions.map((version, i) => (
+              <label key={`${version.until} ${i}`}>
+                <input type="radio" className="spoken" name="version" checked={i === at} onChange={() => setAt(i)} />
+                {words.before(version.before)}
+                <small>{words.when(version.until, Date.now())}</small>
+              </label>
+            ))}
+          </div>
+          <CodeDiffView text={chosen.text} against={text} label={words.preview} />
+        </div>
+      )}
+    </Dialog>
+  );
+}

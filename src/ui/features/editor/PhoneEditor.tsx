@@ -1,0 +1,204 @@
+/**
+ * Renders the code editor for phones. By default it lists only the lines that ran, each editable with a tap; the user can switch
+ * to the whole file.
+ */
+import { List, TextSearch } from 'lucide-react';
+import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { Button } from '../../components/Button.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { type OpenEditorDocument, useEditorState } from '../../state/editor/desk.ts';
+import { useEditorWords } from '../../state/language.tsx';
+import { useLayoutState } from '../../state/roomStore.ts';
+import { type EditorHandle, HighlightedLine } from './CodeEditor.tsx';
+import { EditorNotices, StepBar } from './CodeStatus.tsx';
+import { AnnotatedEditor, StepAnnouncer } from './UserCodeEditor.tsx';
+import { findNodeFields } from './editorSetup.ts';
+import styles from './PhoneEditor.module.css';
+import { type EditorMarks, useEditorMarks } from './useEditorMarks.tsx';
+
+/**
+ * Renders the phone's code view. `stage` is shown above the code, unless the user asked for the whole file or the keyboard needs
+ * the space.
+ */
+export function PhoneEditor({ stage }: { stage: ReactNode }) {
+  const { phone: words } = useEditorWords();
+  const open = useEditorState((state) => state.open);
+  const goal = useEditorState((state) => state.lineRequest);
+  const shown = useEditorMarks('brief');
+  const [whole, setWhole] = useState(false);
+  const [edited, setEdited] = useState<number | null>(null);
+  const [editor, setEditor] = useState<EditorHandle | null>(null);
+  const [typing, setTyping] = useState(false);
+  if (goal !== null && !whole) setWhole(true);
+  if (open === null) return null;
+  const isWhole = whole || typing;
+  const strip = (
+    <StepBar shown={shown} short>
+      <IconButton label={isWhole ? words.withStage : words.whole} onClick={() => setWhole(!isWhole)}>
+        {isWhole ? <List size={16} /> : <TextSearch size={16} />}
+      </IconButton>
+    </StepBar>
+  );
+  const hasLines = !isWhole && (edited !== null || shown.marks.some(({ tone }) => tone === 'ran' || tone === 'decided'));
+  return (
+    <div className={styles.phone}>
+      {!isWhole && <div className={styles.stage}>{stage}</div>}
+      {hasLines ? (
+        <div className={styles.code}>
+          {strip}
+          <EditorNotices open={open} />
+          <ExecutedLines shown={shown} edited={edited} onEdit={setEdited} />
+          <StepAnnouncer shown={shown} />
+        </div>
+      ) : (
+        <div
+          className={styles.code}
+          onFocus={({ target }) => {
+            setTyping(target.isContentEditable);
+            if (target.isContentEditable) setWhole(true);
+          }}
+          onBlur={() => setTyping(false)}
+        >
+          <AnnotatedEditor shown={shown} onEditor={setEditor}>
+            {strip}
+          </AnnotatedEditor>
+        </div>
+      )}
+      {edited !== null && <SingleLineEditor key={edited} open={open} line={edited} shown={shown} onDone={() => setEdited(null)} />}
+      {typing && editor !== null && (
+        <AboveKeyboard>
+          <KeyRow onKey={(text) => editor.insert(text)} />
+        </AboveKeyboard>
+      )}
+    </div>
+  );
+}
+
+function ExecutedLines({
+  shown: { marks, generalNote, run },
+  edited,
+  onEdit,
+}: {
+  shown: EditorMarks;
+  edited: number | null;
+  onEdit: (line: number) => void;
+}) {
+  const { phone: words } = useEditorWords();
+  const lines = useEditorState((state) => state.text).split('\n');
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => void list.current?.querySelector('[data-tone=blamed],[data-tone=decided]')?.scrollIntoView({ block: 'nearest' }), [run]);
+  return (
+    <ol ref={list} className={styles.lines} aria-label={words.ran}>
+      {generalNote !== undefined && <li data-tone="warn">{generalNote}</li>}
+      {marks
+        // Skip lines that hold only punctuation, such as a closing bracket.
+        .filter(({ line, note }) => note !== undefined || /\w/.test(lines[line - 1] ?? ''))
+        .map(({ line, tone, lane, note }) => (
+          <li key={line} data-tone={tone} data-edited={line === edited || undefined}>
+            <div className={styles.line}>
+              <button type="button" title={words.edit(line)} onClick={() => onEdit(line)}>
+                <span className={styles.number}>{line}</span>
+                <HighlightedLine text={lines[line - 1]?.trim() ?? ''} />
+              </button>
+              {lane}
+            </div>
+            {note !== undefined && (edited === null || tone !== 'warn') && <div className={styles.note}>{note}</div>}
+          </li>
+        ))}
+    </ol>
+  );
+}
+
+/** Edits a single line. Every keystroke updates the code immediately, as in the full editor. */
+function SingleLineEditor({
+  open: { kept },
+  line,
+  shown,
+  onDone,
+}: {
+  open: OpenEditorDocument;
+  line: number;
+  shown: EditorMarks;
+  onDone: () => void;
+}) {
+  const { phone: words } = useEditorWords();
+  const lines = useEditorState((state) => state.text).split('\n');
+  const [indent] = useState(() => /^\s*/.exec(lines[line - 1] ?? '')?.[0] ?? '');
+  const field = useRef<HTMLTextAreaElement>(null);
+  const write = ({ value }: HTMLTextAreaElement): void =>
+    kept.recordEdit(lines.map((each, i) => (i + 1 === line ? indent + value.replaceAll('\n', ' ') : each)).join('\n'));
+  const insert = (text: string): void => {
+    const { current: at } = field;
+    at?.setRangeText(text, at.selectionStart, at.selectionEnd, 'end');
+    if (at !== null) write(at);
+  };
+  const note = shown.marks.find(({ tone, note: has }) => tone === 'warn' && has !== undefined)?.note;
+  return (
+    <AboveKeyboard>
+      {note !== undefined && <div className={styles.warning}>{note}</div>}
+      <div className={styles.one}>
+        <textarea
+          ref={field}
+          aria-label={words.line(line)}
+          value={lines[line - 1]?.slice(indent.length) ?? ''}
+          rows={3}
+          autoFocus
+          autoCapitalize="off"
+          autoCorrect="off"
+          spellCheck={false}
+          enterKeyHint="done"
+          onChange={({ currentTarget }) => write(currentTarget)}
+          onKeyDown={(event) => {
+            if (event.key !== 'Enter' && event.key !== 'Escape') return;
+            event.preventDefault();
+            onDone();
+          }}
+        />
+        <Button look="strong" onClick={onDone}>
+          {words.done}
+        </Button>
+      </div>
+      <KeyRow onKey={insert} />
+    </AboveKeyboard>
+  );
+}
+
+const SYMBOL_KEYS = ['(', ')', '{', '}', '.', '=', '<', '>', '!', '&&', '||', '[', ']', ';'];
+
+/** Renders extra keys: the symbols that are hard to reach on a phone's keyboard, and the fields of `node`. */
+function KeyRow({ onKey }: { onKey: (text: string) => void }) {
+  const { phone: words } = useEditorWords();
+  const text = useEditorState((state) => state.text);
+  const [keys] = useState(() => [...SYMBOL_KEYS, ...findNodeFields(text).map((field) => `node.${field}`)]);
+  return (
+    // Keep the focus in the text field, or the keyboard would close.
+    <div className={styles.keys} role="group" aria-label={words.keys} onMouseDown={(event) => event.preventDefault()}>
+      {keys.map((key) => (
+        <button key={key} type="button" onClick={() => onKey(key)}>
+          {key}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function watchViewport(changed: () => void): () => void {
+  for (const kind of ['resize', 'scroll']) visualViewport?.addEventListener(kind, changed);
+  return () => ['resize', 'scroll'].forEach((kind) => visualViewport?.removeEventListener(kind, changed));
+}
+
+/**
+ * Positions its children just above the on-screen keyboard. The keyboard covers the page without resizing it, so only the visual
+ * viewport reveals its top edge.
+ */
+function AboveKeyboard({ children }: { children: ReactNode }) {
+  const scale = useLayoutState((state) => state.scale);
+  const covered = useSyncExternalStore(watchViewport, () =>
+    visualViewport === null ? 0 : Math.max(0, Math.round(innerHeight - visualViewport.height - visualViewport.offsetTop)),
+  );
+  return (
+    <div className={styles.above} style={{ bottom: covered / scale }}>
+      {children}
+    </div>
+  );
+}

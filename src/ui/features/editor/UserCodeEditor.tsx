@@ -1,0 +1,147 @@
+/**
+ * Shows the user's open code in the editor, annotated with the lines that ran, their values and any diagnostics. Also handles the
+ * editor's keyboard shortcuts.
+ */
+import { type ReactNode, type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
+import { editorStore, useEditorState } from '../../state/editor/desk.ts';
+import { useEditorSyncState } from '../../state/editor/writing.ts';
+import { useEditorWords } from '../../state/language.tsx';
+import { useCluster, usePage } from '../../state/PageProvider.tsx';
+import { CodeEditor, type CodeEditorProps, type EditorHandle } from './CodeEditor.tsx';
+import { EditorNotices, seekToStep, StepBar } from './CodeStatus.tsx';
+import styles from './UserCodeEditor.module.css';
+import { stepOutcomeOf, executedRangeAround } from './tracedLines.ts';
+import { type EditorMarks, useEditorMarks } from './useEditorMarks.tsx';
+
+/** In code with at least this many lines, functions that didn't run are folded. */
+const MIN_LINES_TO_FOLD = 400;
+const QUIET_MS = 1000;
+
+type UserCodeEditorProps = Pick<CodeEditorProps, 'look' | 'readOnlyLines' | 'unfolded'>;
+
+/** Renders the annotated editor for wide screens, with the step bar above it. */
+export function UserCodeEditor(props: UserCodeEditorProps) {
+  const shown = useEditorMarks('wide');
+  return (
+    <AnnotatedEditor shown={shown} {...props}>
+      {props.look !== 'rule' && <StepBar shown={shown} />}
+    </AnnotatedEditor>
+  );
+}
+
+interface AnnotatedEditorProps extends UserCodeEditorProps {
+  readonly shown: EditorMarks;
+  readonly onEditor?: (editor: EditorHandle | null) => void;
+  /** Content to render above the editor. */
+  readonly children?: ReactNode;
+}
+
+/** Renders the open code with the given annotations, and scrolls to the most relevant line of each step. */
+export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props }: AnnotatedEditorProps) {
+  const words = useEditorWords();
+  const open = useEditorState((state) => state.open);
+  const text = useEditorState((state) => state.text);
+  const goal = useEditorState((state) => state.lineRequest);
+  const [editor, setEditor] = useState<EditorHandle | null>(null);
+  const { run, traced, marks, generalNote } = shown;
+  const stepped = useCodeKeys(editor, shown);
+  useEffect(() => onEditor?.(editor), [editor, onEditor]);
+  useEffect(() => {
+    if (goal === null || editor === null) return;
+    editor.goToLine(goal.line);
+    editorStore.setState({ lineRequest: null });
+  }, [goal, editor]);
+
+  // Follow the step's main line, but never scroll while the user is typing.
+  const line = marks.find(({ tone }) => tone === 'blamed')?.line ?? shown.mainLine;
+  const follow = useEffectEvent(() => {
+    if (line !== undefined && editor !== null && (stepped.current || !editor.hasFocus()))
+      editor.revealLine(line, executedRangeAround(traced, line));
+    stepped.current = false;
+  });
+  useEffect(() => follow(), [editor, line, run?.event]);
+  // Do scroll while typing if a note appears under the cursor's line.
+  useEffect(() => {
+    if (editor?.hasFocus() === true && marks.some((mark) => mark.note !== undefined && mark.line === editor.cursorLine()))
+      editor.revealCursor();
+  }, [editor, marks]);
+  const ranLines = traced.map((each) => each.line).join();
+  const isLong = useMemo(() => text.split('\n', MIN_LINES_TO_FOLD).length >= MIN_LINES_TO_FOLD, [text]);
+  const ran = useMemo(
+    () => (isLong ? (ranLines.match(/\d+/g) ?? []).map((each) => [Number(each), Number(each)] as const) : undefined),
+    [isLong, ranLines],
+  );
+  if (open === null) return null;
+  return (
+    <div className={styles.desk} data-look={props.look}>
+      {children}
+      <EditorNotices open={open} />
+      {generalNote !== undefined && <div className={styles.general}>{generalNote}</div>}
+      <div className={styles.text}>
+        <CodeEditor
+          key={open.name}
+          ref={setEditor}
+          name={open.name}
+          label={words.label(open.file ?? words.file)}
+          text={text}
+          onChange={(typed) => open.kept.recordEdit(typed)}
+          marks={marks}
+          unfolded={unfolded ?? (editor?.hasFocus() === true ? undefined : ran)}
+          {...props}
+        />
+      </div>
+      <StepAnnouncer shown={shown} />
+    </div>
+  );
+}
+
+/** Announces the current diagnostic to screen readers or, if there is none, the step's lines in execution order. */
+export function StepAnnouncer({ shown: { run, traced } }: { shown: EditorMarks }) {
+  const { spoken: words } = useEditorWords();
+  const diagnostic =
+    useEditorSyncState(({ checked }) => (checked?.runs === false ? checked.slips[0] : undefined)) ?? run?.trace.slip ?? null;
+  const step = run === null || traced.length === 0 ? '' : words.trace(run.trace, stepOutcomeOf(run.trace));
+  return <LiveAnnouncement text={diagnostic === null ? step : words.slip(diagnostic)} minIntervalMs={QUIET_MS} />;
+}
+
+/**
+ * Installs the code shortcuts, which work inside and outside the editor. Returns a flag that is set when a shortcut moves to
+ * another step.
+ */
+function useCodeKeys(editor: EditorHandle | null, { run, marks, stepIteration }: EditorMarks): RefObject<boolean> {
+  const page = usePage();
+  const cluster = useCluster();
+  const stepped = useRef(false);
+  const actionOf = useEffectEvent(({ key, code, altKey, shiftKey, ctrlKey, metaKey }: KeyboardEvent): (() => void) | null => {
+    if (editor === null) return null;
+    if (key === 'Enter' && (ctrlKey || metaKey)) return editorStore.getState().playFailedTest;
+    if (key === 'F8') {
+      const problems = marks.filter(({ tone }) => tone === 'warn' || tone === 'blamed').map(({ line }) => line);
+      const at = editor.cursorLine();
+      const next = shiftKey
+        ? (problems.findLast((line) => line < at) ?? problems.at(-1))
+        : (problems.find((line) => line > at) ?? problems[0]);
+      return next === undefined ? null : () => editor.goToLine(next);
+    }
+    if (!altKey || shiftKey || ctrlKey || metaKey || run === null) return null;
+    if (code === 'Comma' || code === 'Period') return () => stepIteration(editor.cursorLine(), code === 'Comma' ? -1 : 1);
+    if (key !== 'ArrowUp' && key !== 'ArrowDown') return null;
+    return () => {
+      stepped.current = true;
+      seekToStep(page, cluster, key === 'ArrowUp' ? run.earlier : run.later);
+    };
+  });
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      const inWindow = event.target instanceof Element && event.target.closest('[role=dialog],[role=menu]') !== null;
+      const action = inWindow || event.defaultPrevented ? null : actionOf(event);
+      if (action === null) return;
+      event.preventDefault();
+      action();
+    };
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
+  }, []);
+  return stepped;
+}

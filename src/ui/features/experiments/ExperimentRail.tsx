@@ -1,0 +1,244 @@
+/**
+ * The components in the side rail of the experiments page: the experiment's title and chooser, its input fields, the limitations
+ * of its model, and the progress of its trials.
+ */
+import { ChevronDown } from 'lucide-react';
+import { useEffect, useId, useState } from 'react';
+import { builtInExperiment, experimentDocuments } from '../../../experiments/builtInExperiments.ts';
+import { advisesTimeout, type ExperimentField, reproducesPublication, parseFieldInput } from '../../../experiments/experimentDefinition.ts';
+import type { SettingValue } from '../../../experiments/experimentSettings.ts';
+import { MODELLED_SYSTEMS } from '../../../experiments/systems.ts';
+import { assertDefined } from '../../../base/assert.ts';
+import { switchExperiment } from '../../../session/experiments/experimentInput.ts';
+import { Button } from '../../components/Button.tsx';
+import { Menu } from '../../components/Menu.tsx';
+import type { MenuEntry } from '../../components/menuEntry.ts';
+import { pageTranslation, useExperimentWords } from '../../state/language.tsx';
+import {
+  startExperiment,
+  experimentStore,
+  resumeTrials,
+  markFieldInvalid,
+  setExperimentField,
+  setExperimentSystem,
+  stopTrials,
+  useExperiment,
+} from '../../state/experiments/askStore.ts';
+import styles from './Experiments.module.css';
+
+export function ExperimentHeader({ onFile }: { onFile: () => void }) {
+  const words = useExperimentWords().questions;
+  const { source, question } = useExperiment((state) => state.input);
+  const entries = (): MenuEntry[] => {
+    const all = Object.keys(experimentDocuments).flatMap((id) => {
+      const other = assertDefined(builtInExperiment(id), id);
+      const run = (): void => startExperiment(switchExperiment(experimentStore.getState().input, id));
+      return { published: reproducesPublication(other), label: pageTranslation(other.name), checked: id === source, run };
+    });
+    return [
+      ...all.filter(({ published }) => !published),
+      'separator',
+      ...all.filter(({ published }) => published),
+      'separator',
+      { label: words.open, detail: words.openDetail, run: onFile },
+    ];
+  };
+  return (
+    <header className={styles.question}>
+      <h2>{pageTranslation(question.name)}</h2>
+      {question.description !== null && <p>{pageTranslation(question.description)}</p>}
+      <Menu
+        label={words.label}
+        align="start"
+        entries={entries}
+        trigger={
+          <Button>
+            {words.choose} <ChevronDown size={14} aria-hidden />
+          </Button>
+        }
+      />
+    </header>
+  );
+}
+
+/**
+ * Shows the inputs for the experiment's fields. If `collapsible` is true, they are collapsed to a summary of their values until
+ * the user opens them.
+ */
+export function ExperimentFields({ collapsible }: { collapsible: boolean }) {
+  const words = useExperimentWords();
+  const { question, origins } = useExperiment((state) => state.input);
+  const values = useExperiment((state) => state.plan.values);
+  const system = useExperiment((state) => state.plan.system);
+  if (question.fields.length === 0 && !advisesTimeout(question)) return null;
+  const valueOf = (field: ExperimentField): SettingValue => values[field.name] ?? field.value;
+  const fields = (
+    <div className={styles.fields} role="group" aria-label={words.fields.label}>
+      {advisesTimeout(question) && <SystemRow />}
+      {question.fields.map((field) => (
+        <FieldRow key={`${question.name} ${field.name}`} field={field} value={valueOf(field)} />
+      ))}
+    </div>
+  );
+  if (!collapsible) return fields;
+  return (
+    <details className={styles.folded} open={origins !== null || undefined}>
+      <summary>
+        <strong>{words.fields.label}</strong>
+        <ChevronDown size={16} aria-hidden />
+        <span className={styles.values}>
+          {system !== null && (
+            <span>
+              {words.fields.system.label} <b>{system}</b>{' '}
+            </span>
+          )}
+          {question.fields.map((field) => (
+            <span key={field.name}>
+              {pageTranslation(field.label)} <b>{words.value(field.name, valueOf(field))}</b>{' '}
+            </span>
+          ))}
+        </span>
+      </summary>
+      {fields}
+    </details>
+  );
+}
+
+function SystemRow() {
+  const words = useExperimentWords().fields.system;
+  const id = useId();
+  const system = useExperiment(({ plan }) => plan.system);
+  return (
+    <div className={styles.field}>
+      <label htmlFor={id}>{words.label}</label>
+      <select
+        id={id}
+        value={system ?? ''}
+        onChange={(event) => setExperimentSystem(MODELLED_SYSTEMS.find((each) => each === event.target.value) ?? null)}
+      >
+        <option value="">{words.none}</option>
+        {MODELLED_SYSTEMS.map((each) => (
+          <option key={each}>{each}</option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+/** Typed text is applied after this long without a key press, or immediately on Enter. */
+const TYPING_DEBOUNCE_MS = 600;
+
+function FieldRow({ field, value }: { field: ExperimentField; value: SettingValue }) {
+  const words = useExperimentWords();
+  const id = useId();
+  const origin = useExperiment(({ input }) => input.origins?.[field.name]);
+  /** The text being edited. Null while the field shows its current value. */
+  const [typed, setTyped] = useState<string | null>(null);
+  const [isValidated, setValidated] = useState(false);
+  const applyText = (text: string): boolean => {
+    const parsed = parseFieldInput(field, text);
+    if (parsed !== null) setExperimentField(field.name, parsed);
+    setValidated(true);
+    return parsed !== null;
+  };
+  useEffect(() => {
+    const timer = typed === null ? undefined : setTimeout(() => applyText(typed), TYPING_DEBOUNCE_MS);
+    return () => clearTimeout(timer);
+    // oxlint-disable-next-line react/exhaustive-deps -- only a key starts the wait again
+  }, [typed]);
+  const finish = (): void => void (typed !== null && applyText(typed) && setTyped(null));
+  const isWrong = isValidated && typed !== null && parseFieldInput(field, typed) === null;
+  useEffect(() => (isWrong ? markFieldInvalid(field.name) : undefined), [isWrong, field.name]);
+  const onlyPauses = useExperiment(({ plan }) => field.name === 'stallMs' && plan.columns[0]?.settings.timers === 'hashicorp');
+  const defaultHint = onlyPauses ? words.fields.onlyPauses : words.fields.hints[field.name];
+  const meaning = origin === 'logs' && field.name === 'roundTripMs' ? words.fields.loggedRoundTrip : defaultHint;
+  const hint = isWrong ? words.fields.wrong(words.fieldTakes(field)) : meaning;
+  const text = typed ?? words.value(field.name, value);
+  const choices = field.kind === 'switch' ? [true, false] : field.kind === 'choice' ? (field.choices as readonly SettingValue[]) : null;
+  return (
+    <div className={styles.field}>
+      <label htmlFor={id}>
+        {pageTranslation(field.label)} {origin !== undefined && <small data-origin={origin}>{words.fields.origins[origin]}</small>}
+      </label>
+      {choices === null ? (
+        <input
+          id={id}
+          value={text}
+          style={{ width: `${Math.min(18, Math.max(field.kind === 'count' ? 3 : 9, text.length + 1)) + 2}ch` }}
+          autoComplete="off"
+          spellCheck={false}
+          aria-invalid={isWrong || undefined}
+          aria-describedby={`${id}-hint`}
+          onFocus={(event) => event.target.select()}
+          onChange={(event) => {
+            setTyped(event.target.value);
+            // Keep an invalid field marked until it holds a valid value, so that the old advice doesn't reappear between two key presses.
+            setValidated(isWrong);
+          }}
+          onBlur={finish}
+          onKeyDown={(event) => {
+            if (event.key === 'Enter') finish();
+            if (event.key === 'Escape') setTyped(null);
+          }}
+        />
+      ) : (
+        <select
+          id={id}
+          value={String(value)}
+          onChange={(event) => setExperimentField(field.name, choices[event.target.selectedIndex] ?? value)}
+        >
+          {choices.map((choice) => (
+            <option key={String(choice)} value={String(choice)}>
+              {words.fields.choices[String(choice)] ?? words.value(field.name, choice)}
+            </option>
+          ))}
+        </select>
+      )}
+      <p id={`${id}-hint`} className={styles.fieldHint} data-wrong={isWrong || undefined} aria-live="polite">
+        {hint}
+      </p>
+    </div>
+  );
+}
+
+/** Lists what the experiment's model leaves out, compared with a real cluster. */
+export function ModelLimitations() {
+  const words = useExperimentWords();
+  const leavesOut = words.leftOut(useExperiment((state) => state.plan));
+  return (
+    <section className={styles.leftOut}>
+      <h3>{words.leavesOut}</h3>
+      {(leavesOut.length > 0 ? leavesOut : [words.alwaysLeftOut]).map((sentence, i) => (
+        <p key={i}>{pageTranslation(sentence)}</p>
+      ))}
+    </section>
+  );
+}
+
+export function TrialProgress() {
+  const words = useExperimentWords().count;
+  const plan = useExperiment((state) => state.plan);
+  const count = useExperiment((state) => state.count);
+  const finished = useExperiment(({ columns }) => columns.reduce((sum, columnTrials) => sum + columnTrials.length, 0));
+  const tookMs = useExperiment((state) => state.tookMs);
+  const wanted = useExperiment(({ input }) => input.question.times);
+  if (count === 'complete')
+    return (
+      <p className={styles.progress}>
+        {words.all(plan, finished, tookMs)}
+        {wanted > plan.question.times && `. ${words.fewer(wanted)}`}
+      </p>
+    );
+  const isRunning = count === 'counting' || count === 'waiting';
+  return (
+    <div className={styles.progress}>
+      <span>
+        {words.soFar(plan, finished)}
+        <progress aria-label={words.label} value={finished} max={plan.question.times * plan.columns.length} />
+      </span>
+      <Button onClick={isRunning ? stopTrials : resumeTrials}>
+        {isRunning ? words.stop : count === 'stopped' ? words.goOn : words.again}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,76 @@
+/**
+ * A dialog that shows the advised election timeout as the configuration of a real system, with warnings and the assumptions
+ * behind it. Choosing another system runs the trials again with that system's timers.
+ */
+import { Check, Copy } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import { advisedSystemConfig } from '../../../experiments/systemConfig.ts';
+import { MODELLED_SYSTEMS, type ModelledSystem } from '../../../experiments/systems.ts';
+import { Button } from '../../components/Button.tsx';
+import { SegmentedControl } from '../../components/Controls.tsx';
+import { Dialog } from '../../components/Dialog.tsx';
+import { useCopyToClipboard } from '../../components/LinkField.tsx';
+import { pageTranslation, useExperimentWords } from '../../state/language.tsx';
+import { setExperimentSystem, useExperiment } from '../../state/experiments/askStore.ts';
+import styles from './Experiments.module.css';
+
+export function SystemConfigDialog({ system, onClose }: { system: ModelledSystem; onClose: () => void }) {
+  const words = useExperimentWords();
+  const plan = useExperiment((state) => state.plan);
+  const result = useExperiment((state) => state.answer);
+  const count = useExperiment((state) => state.count);
+  const origins = useExperiment(({ input }) => input.origins);
+  // The advice can change until all trials have finished, so offer nothing to copy while they are running.
+  const isBusy = count === 'counting' || count === 'waiting';
+  const config = isBusy ? null : advisedSystemConfig(plan, result);
+  const text = config?.text ?? '';
+  const { headline, detail } = isBusy ? { headline: words.flags.counting(system), detail: '' } : words.status(plan, result, count);
+  const assumed = Object.entries(origins ?? {}).flatMap(([name, origin]) => (origin === 'assumed' ? [name] : []));
+  const { warnings = [], notes = [] } = config === null ? {} : words.flagNotes(plan, config, assumed);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const { copy, copied, buttonLabel } = useCopyToClipboard(text, field);
+  // oxlint-disable-next-line react/exhaustive-deps -- `copy` is of this very text
+  useEffect(() => void (text !== '' && copy()), [text]);
+  return (
+    <Dialog
+      title={words.flags.title}
+      onClose={onClose}
+      footer={
+        <Button
+          look="strong"
+          icon={copied ? <Check size={14} /> : <Copy size={14} />}
+          disabled={config === null}
+          onClick={() => void copy()}
+        >
+          <span aria-live="polite">{buttonLabel}</span>
+        </Button>
+      }
+    >
+      <div className={styles.flags}>
+        <SegmentedControl
+          label={words.flags.system}
+          value={system}
+          options={MODELLED_SYSTEMS.map((value) => ({ value, label: value }))}
+          onChange={setExperimentSystem}
+        />
+        <textarea ref={field} value={text} rows={Math.max(2, text.split('\n').length)} readOnly aria-label={words.flags.text} />
+        <p aria-live="polite">
+          <strong>{headline}</strong> {detail}
+        </p>
+        {warnings.map((warning) => (
+          <p key={warning}>
+            <strong>{words.flags.warning}</strong> {warning}
+          </p>
+        ))}
+        {notes.map((note) => (
+          <p key={note}>{note}</p>
+        ))}
+        {config !== null && (
+          <p>
+            <strong>{words.leavesOut}:</strong> {words.leftOut(plan).map(pageTranslation).join(' ')}
+          </p>
+        )}
+      </div>
+    </Dialog>
+  );
+}

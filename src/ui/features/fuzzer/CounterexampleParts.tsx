@@ -1,0 +1,186 @@
+/**
+ * The components that the fuzz panel and the editor's rail share to present a counterexample: its key moments, notes on its
+ * origin, and buttons to play, compare and export it.
+ */
+import { ChevronDown, Play } from 'lucide-react';
+import { use } from 'react';
+import { findBug } from '../../../bugs/zoo.ts';
+import type { KeyMoment, FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
+import { formatScenario } from '../../../scenarios/export/export.ts';
+import { counterexampleToPlaywrightTest } from '../../../session/driving/playwrightExport.ts';
+import { counterexampleToLink } from '../../../session/links/counterexampleLink.ts';
+import { plainText } from '../../../i18n/text.ts';
+import { Button } from '../../components/Button.tsx';
+import { Menu } from '../../components/Menu.tsx';
+import type { MenuAction } from '../../components/menuEntry.ts';
+import { RichTextView } from '../../components/RichTextView.tsx';
+import { downloadScenario, scenarioFileName, copyToClipboard } from '../../state/files.ts';
+import { loadWords } from '../../state/language.tsx';
+import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { showTab } from '../../state/uiStore.ts';
+import { fuzzStore, showCounterexample, showWithPaperRules, useFuzzStore } from './fuzzStore.ts';
+import styles from './CounterexampleParts.module.css';
+
+export const useFuzzWords = () => use(loadWords('hunt'));
+
+/** The numbered badge of a counterexample's key moment. The rail, the code editor and the timeline all use the same numbers. */
+export function MomentNumber({ number, small = false }: { number: number; small?: boolean }) {
+  return (
+    <span className={styles.number} data-small={small || undefined}>
+      {number}
+    </span>
+  );
+}
+
+/**
+ * Returns a function that opens `counterexample` on the stage with its faulty code or bug, unless it is already open that way.
+ * The function resolves to whether the counterexample is open.
+ */
+export function useShowCounterexample(counterexample: FuzzCounterexample): () => Promise<boolean> {
+  const page = usePage();
+  const words = useFuzzWords();
+  return async () => {
+    const { staged } = fuzzStore.getState();
+    if (staged?.counterexample === counterexample && !staged.usesPaperRules) return true;
+    const isShown = await showCounterexample(page, counterexample, words.runTitle(counterexample));
+    if (!isShown) page.notify('bad', words.find.notOpened);
+    return isShown;
+  };
+}
+
+export function KeyMomentList({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const page = usePage();
+  const words = useFuzzWords();
+  const show = useShowCounterexample(counterexample);
+  const isStaged = useFuzzStore(({ staged }) => staged?.counterexample === counterexample && !staged.usesPaperRules);
+  const at = useClusterState(({ frame }) =>
+    isStaged ? counterexample.moments.find(({ event }) => event.id === frame.eventCount) : undefined,
+  );
+  const go = async (moment: KeyMoment): Promise<void> => {
+    if (!(await show())) return;
+    page.pause();
+    page.first.seekEvent(moment.event.id);
+  };
+  if (counterexample.moments.length === 0) return null;
+  return (
+    <ol className={styles.moments} aria-label={words.find.moments}>
+      {counterexample.moments.map((moment, i) => {
+        const { title, detail } = words.moment(counterexample, moment);
+        return (
+          <li key={moment.event.id}>
+            <button
+              type="button"
+              className={styles.moment}
+              data-part={moment.part}
+              aria-current={at === moment}
+              onClick={() => void go(moment)}
+            >
+              <MomentNumber number={i + 1} />
+              <span>
+                <span className={styles.title}>
+                  <RichTextView text={title} noLinks />
+                </span>
+                <span className={styles.detail}>
+                  <RichTextView text={detail} noLinks />{' '}
+                  {moment.line !== null && <span className={styles.line}>{words.find.line(moment.line)}</span>}
+                </span>
+              </span>
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** Shows which real implementations had the same bug, and which random run the counterexample was shrunk from. */
+export function CounterexampleNotes({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const words = useFuzzWords();
+  const { bugs, nodes } = counterexample.run.cluster;
+  const bug = findBug(counterexample.similarBug ?? bugs[0] ?? '');
+  return (
+    <div className={styles.notes}>
+      {bug !== null && (
+        <p>
+          {counterexample.similarBug !== null && words.find.alike(bug.name)} {words.find.seenIn(bug.seenIn)}
+        </p>
+      )}
+      <p>
+        {words.origin(counterexample)} {nodes.some(({ term }) => term > 0) && words.find.prepared}
+      </p>
+    </div>
+  );
+}
+
+export function PlayCounterexampleButton({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const page = usePage();
+  const words = useFuzzWords().find;
+  const show = useShowCounterexample(counterexample);
+  const isStaged = useFuzzStore(({ staged }) => staged?.counterexample === counterexample);
+  const press = async (): Promise<void> => {
+    if (!isStaged && !(await show())) return;
+    showTab('phone', 'stage');
+    if (!isStaged) return;
+    page.seekStart();
+    page.play();
+  };
+  return (
+    <Button look="strong" icon={isStaged && <Play size={13} fill="currentColor" />} onClick={() => void press()}>
+      {isStaged ? words.play : words.show}
+    </Button>
+  );
+}
+
+/**
+ * Buttons that replay a counterexample's steps with the paper's rules, either in place of the faulty run or side by side with it.
+ * Renders nothing if the counterexample has neither a bug nor user code.
+ */
+export function CompareWithPaperButtons({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const page = usePage();
+  const words = useFuzzWords();
+  const show = useShowCounterexample(counterexample);
+  const usesPaperRules = useFuzzStore(({ staged }) => staged?.counterexample === counterexample && staged.usesPaperRules);
+  const isCompared = usePageState(({ second }) => second !== null);
+  const { bugs, code } = counterexample.run.cluster;
+  if (bugs.length === 0 && code === undefined) return null;
+  const toggle = async (): Promise<void> => {
+    if ((await show()) && !usesPaperRules) await showWithPaperRules(page, counterexample, words.find.withoutTitle(counterexample));
+  };
+  const compare = async (): Promise<void> => {
+    if (await show()) await page.compare(code === undefined ? { bugs: [] } : { bugs: [], core: true });
+  };
+  return (
+    <>
+      <Button onClick={() => void toggle()}>{usesPaperRules ? words.find.with : words.find.without}</Button>
+      {!isCompared && <Button onClick={() => void compare()}>{words.find.sideBySide}</Button>}
+    </>
+  );
+}
+
+export function ExportCounterexampleMenu({ counterexample, label }: { counterexample: FuzzCounterexample; label: string }) {
+  const page = usePage();
+  const words = useFuzzWords();
+  const name = words.runTitle(counterexample);
+  const copy = (text: string): void =>
+    void copyToClipboard(text).then(
+      () => page.notify('good', words.find.copied),
+      () => page.notify('bad', words.find.notCopied),
+    );
+  const scenario = (): string => formatScenario({ ...counterexample.scenario, name, description: plainText(words.harm(counterexample)) });
+  const entries: MenuAction[] = [
+    { label: words.find.copyLink, run: () => copy(new URL(counterexampleToLink(counterexample, name), location.href).href) },
+    { label: words.find.download, run: () => downloadScenario(scenario(), scenarioFileName(name, counterexample.run.seed)) },
+    { label: words.find.copyTest, run: () => copy(counterexampleToPlaywrightTest(counterexample, name)) },
+  ];
+  return (
+    <Menu
+      label={label}
+      entries={entries}
+      trigger={
+        <Button>
+          {label} <ChevronDown size={13} aria-hidden />
+        </Button>
+      }
+    />
+  );
+}

@@ -1,0 +1,249 @@
+/**
+ * The background fuzzer's UI beside the code editor: a status line that shows its progress, and a rail that explains the
+ * counterexample that it found.
+ */
+import { Check, CircleAlert, X } from 'lucide-react';
+import { Fragment, useEffect } from 'react';
+import type { FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import type { WordsOf } from '../../../i18n/catalogue.ts';
+import { plainText } from '../../../i18n/text.ts';
+import { Button } from '../../components/Button.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
+import { editorStore, type EditorLineMark, setEditorMarks, showEditorRail, useEditorState } from '../../state/editor/desk.ts';
+import { deleteRegressionTest, hasSameScenario, saveRegressionTest, useRegressionTests } from '../../state/editor/keptTests.ts';
+import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { showTab, uiStore } from '../../state/uiStore.ts';
+import { getBackgroundFuzzer, backgroundFuzzStore, useBackgroundFuzz } from './backgroundFuzzer.ts';
+import {
+  CounterexampleNotes,
+  ExportCounterexampleMenu,
+  MomentNumber,
+  KeyMomentList,
+  CompareWithPaperButtons,
+  PlayCounterexampleButton,
+  useFuzzWords,
+} from './CounterexampleParts.tsx';
+import { returnToPreviousRun, fuzzStore, showCounterexample, useFuzzStore } from './fuzzStore.ts';
+import styles from './CounterexampleRail.module.css';
+
+type FuzzWords = WordsOf<'hunt'>;
+
+const RAIL = 'found';
+/** The rails in which the user's code isn't meant to be a complete Raft yet, so it isn't fuzzed. */
+const INCOMPLETE_CODE_RAILS: readonly (string | null)[] = ['course', 'rule'];
+
+/** The rail that was open before the counterexample rail replaced it. */
+let previousRail: string | null = null;
+
+async function openCounterexampleRail(page: Page, words: FuzzWords): Promise<void> {
+  const { counterexample } = backgroundFuzzStore.getState();
+  const { rail } = editorStore.getState();
+  if (rail !== RAIL) previousRail = rail;
+  if (counterexample === null) return;
+  if (!(await showCounterexample(page, counterexample, words.runTitle(counterexample)))) return page.notify('bad', words.find.notOpened);
+  showEditorRail(RAIL);
+  showTab('right', 'code');
+  showTab('phone', 'rail');
+}
+
+/** The status line of the background fuzzer. Also keeps the fuzzer working on the editor's code for as long as it is mounted. */
+export function BackgroundFuzzStatus() {
+  const page = usePage();
+  const words = useFuzzWords();
+  const name = useEditorState(({ open }) => open?.name ?? null);
+  const source = useEditorState(({ lastValidSource }) => lastValidSource);
+  const isUnchanged = useEditorState(({ open, lastValidSource }) => lastValidSource === open?.start && open.name !== 'guest');
+  const rail = useEditorState((state) => state.rail);
+  const rule = useClusterState(({ setup }) => setup.cluster.code?.rule);
+  const isStaged = useFuzzStore(({ staged }) => staged !== null);
+  // A counterexample's run has its own nodes. While one is on the stage, keep fuzzing the nodes of the user's previous run.
+  const previousNodes = useFuzzStore((state) => state.previousRun?.setup.cluster.code?.nodes?.join());
+  const currentNodes = useClusterState(({ setup }) => setup.cluster.code?.nodes?.join());
+  const nodes = isStaged ? previousNodes : currentNodes;
+  const shouldFuzz = rule === undefined && !INCOMPLETE_CODE_RAILS.includes(rail) && nodes !== '';
+  const { phase, runCounts, counterexample, isStale } = useBackgroundFuzz();
+  useEffect(() => {
+    const code = shouldFuzz && source !== null ? { text: source, ...(nodes !== undefined && { nodes: nodes.split(',') }) } : null;
+    getBackgroundFuzzer().setCode(name, code, isUnchanged);
+  }, [name, source, nodes, shouldFuzz, isUnchanged]);
+  useEffect(() => () => getBackgroundFuzzer().setCode(null, null, false), []);
+  useEffect(() => {
+    if (counterexample === null || isStale || !shouldFuzz || rail === RAIL) return undefined;
+    const title = words.background.alarmTitle;
+    uiStore.setState({ alarm: { label: words.label(counterexample), title, open: () => void openCounterexampleRail(page, words) } });
+    return () => uiStore.setState({ alarm: null });
+  }, [page, words, counterexample, isStale, shouldFuzz, rail]);
+  if (!shouldFuzz) return null;
+  const backgroundWords = words.background;
+  const shownPhase = isStale ? 'stale' : phase;
+  const sentences: Record<string, string> = {
+    stale: backgroundWords.waits,
+    stuck: backgroundWords.stuck,
+    shrinking: backgroundWords.shrinks,
+  };
+  const sentence = sentences[shownPhase] ?? (runCounts.runs === 0 ? backgroundWords.waits : backgroundWords.status(runCounts));
+  return (
+    <div className={styles.status} data-testid="hunt-status" data-phase={shownPhase}>
+      <LiveAnnouncement text={counterexample === null ? '' : backgroundWords.broken(counterexample)} minIntervalMs={3000} />
+      {counterexample === null ? (
+        <span className="clip">{sentence}</span>
+      ) : (
+        <button type="button" className={styles.broken} onClick={() => void openCounterexampleRail(page, words)}>
+          <CircleAlert size={13} aria-hidden />
+          <span className="clip">{isStale ? backgroundWords.earlier(counterexample) : backgroundWords.broken(counterexample)}</span>
+        </button>
+      )}
+      {counterexample === null && (shownPhase === 'resting' || shownPhase === 'stuck') && (
+        <button type="button" className={styles.more} onClick={() => getBackgroundFuzzer().keepLooking()}>
+          {phase === 'stuck' ? backgroundWords.tryAgain : backgroundWords.more}
+        </button>
+      )}
+    </div>
+  );
+}
+
+export function CounterexampleRail() {
+  const page = usePage();
+  const words = useFuzzWords();
+  const { counterexample: newest, fixed, stillFails, isStale } = useBackgroundFuzz();
+  const staged = useFuzzStore((state) => state.staged);
+  const backgroundWords = words.background;
+  // Keep showing the counterexample that the user opened, even if the fuzzer has since found a better one.
+  const isFixed = fixed !== null && (newest === null || staged?.counterexample.moments.length === 0);
+  const counterexample = isFixed ? null : (staged?.counterexample.run.cluster.code && staged.counterexample) || newest;
+  const leave = async (): Promise<void> => {
+    showEditorRail(previousRail);
+    if (fuzzStore.getState().staged !== null) await returnToPreviousRun(page);
+  };
+  return (
+    <div className={styles.rail} data-testid="found" data-stale={isStale || undefined}>
+      <div className={styles.scroll}>
+        <header className={styles.head} aria-live="polite">
+          <p className={styles.kicker}>{backgroundWords.found}</p>
+          <IconButton label={backgroundWords.close} className={styles.close} onClick={() => void leave()}>
+            <X size={15} />
+          </IconButton>
+          {isFixed && <FixedNotice counterexample={fixed} isStale={isStale} />}
+          {counterexample === null && !isFixed && <p>{isStale ? backgroundWords.waits : backgroundWords.nothing}</p>}
+          {counterexample !== null && (
+            <>
+              <h2>{plainText(words.title(counterexample))}</h2>
+              <p>{words.blame(counterexample) ?? <RichTextView text={words.harm(counterexample)} noLinks />}</p>
+              {counterexample.blame !== null &&
+                counterexample.moments.every(({ event, divergence }) => event.id !== counterexample.event || divergence !== null) && (
+                  <p className={styles.harm}>
+                    <RichTextView text={words.harm(counterexample)} noLinks />
+                  </p>
+                )}
+              {(isStale || stillFails) && <p className={styles.still}>{isStale ? backgroundWords.checking : backgroundWords.still}</p>}
+            </>
+          )}
+        </header>
+        {counterexample !== null && <CounterexampleDetails counterexample={counterexample} />}
+        {newest !== null && newest !== counterexample && (
+          <div className={styles.buttons}>
+            <Button onClick={() => void openCounterexampleRail(page, words)}>
+              {isFixed ? backgroundWords.next(newest) : backgroundWords.better(newest)}
+            </Button>
+          </div>
+        )}
+      </div>
+      <footer className={styles.foot}>
+        {staged !== null && <Button onClick={() => void leave()}>{words.find.back}</Button>}
+        {counterexample !== null && <PlayCounterexampleButton counterexample={counterexample} />}
+      </footer>
+    </div>
+  );
+}
+
+function FixedNotice({ counterexample, isStale }: { counterexample: FuzzCounterexample; isStale: boolean }) {
+  const words = useFuzzWords();
+  return (
+    <>
+      <h2 className={styles.mended}>
+        {!isStale && <Check size={18} aria-hidden />} {isStale ? words.background.changed : words.background.mended}
+      </h2>
+      <p>{isStale ? words.background.checking : words.background.isMended(counterexample)}</p>
+      <p className={styles.harm}>{words.background.was(plainText(words.title(counterexample)))}</p>
+      <div className={styles.after}>
+        <SaveAsTestButton counterexample={counterexample} />
+      </div>
+    </>
+  );
+}
+
+function CounterexampleDetails({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const words = useFuzzWords();
+  const usesPaperRules = useFuzzStore(({ staged }) => staged?.usesPaperRules === true);
+  const isCurrent = useEditorState(({ text }) => text === counterexample.run.cluster.code?.text);
+  useEffect(() => {
+    // Mark lines only while the source is unchanged, because any edit may move them.
+    if (!isCurrent) return undefined;
+    setEditorMarks(RAIL, { lines: lineMarks(counterexample), head: <LineMarksLegend counterexample={counterexample} /> });
+    return () => setEditorMarks(RAIL, null);
+  }, [counterexample, isCurrent]);
+  return (
+    <>
+      <KeyMomentList counterexample={counterexample} />
+      <div className={styles.buttons}>
+        <CompareWithPaperButtons counterexample={counterexample} />
+        <SaveAsTestButton counterexample={counterexample} />
+        <ExportCounterexampleMenu counterexample={counterexample} label={words.find.share} />
+      </div>
+      {usesPaperRules && <p className={styles.without}>{words.find.isWithout}</p>}
+      <CounterexampleNotes counterexample={counterexample} />
+    </>
+  );
+}
+
+function SaveAsTestButton({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const words = useFuzzWords();
+  const name = useEditorState(({ open }) => open?.name ?? '');
+  const isSaved = useRegressionTests(name).some((test) => hasSameScenario(test, counterexample.kept));
+  const toggle = (): void =>
+    isSaved
+      ? deleteRegressionTest(name, counterexample.kept)
+      : saveRegressionTest(name, { name: words.testName(counterexample), find: counterexample.kept });
+  return (
+    <Button
+      aria-pressed={isSaved}
+      icon={isSaved && <Check size={13} />}
+      title={isSaved ? words.find.keptTitle : undefined}
+      onClick={toggle}
+    >
+      {isSaved ? words.find.kept : words.find.keepTest}
+    </Button>
+  );
+}
+
+function lineMarks({ moments, blame }: FuzzCounterexample): EditorLineMark[] {
+  const lines = new Set([...moments.map(({ line }) => line), blame?.line ?? null].filter((line) => line !== null));
+  return [...lines].map((line) => {
+    const numbers = moments.flatMap((moment, i) => (moment.line === line ? [<MomentNumber key={i} number={i + 1} small />] : []));
+    const isBlamed = line === blame?.line;
+    return {
+      line,
+      tone: isBlamed ? 'blamed' : 'decided',
+      ...(numbers.length > 0 && { lane: <span className={styles.lane}>{numbers}</span> }),
+    };
+  });
+}
+
+function LineMarksLegend({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const words = useFuzzWords().find;
+  return (
+    <span className={styles.marksHead}>
+      <strong>{words.ran}</strong>
+      {counterexample.moments.map(({ part, line }, i) =>
+        line === null ? null : (
+          <Fragment key={i}>
+            <MomentNumber number={i + 1} small />
+            <span>{words.parts[part]}</span>
+          </Fragment>
+        ),
+      )}
+    </span>
+  );
+}

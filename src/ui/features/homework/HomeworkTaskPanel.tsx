@@ -1,0 +1,314 @@
+/** Renders the homework panel beside the stage. A student works on a task and hands it in there, and a teacher reviews an answer. */
+import { Check, RotateCcw } from 'lucide-react';
+import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import type { HomeworkRunInfo } from '../../../session/contract/frame.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import {
+  studentActionKinds,
+  actionKindsOf,
+  goalToCondition,
+  type HomeworkAnswer,
+  MAX_STUDENT_NAME_LENGTH,
+  type HomeworkTask,
+  taskGoalStatus,
+} from '../../../session/homework/task.ts';
+import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from '../../../session/homework/gradeRunAnswer.ts';
+import { readAnswerLink, readTaskLink, writeAnswerLink } from '../../../session/homework/taskLinks.ts';
+import type { GoalStatus } from '../../../session/lessons/practice.ts';
+import { conditionContextOf } from '../../../session/lessons/conditions.ts';
+import { LinkError } from '../../../session/links/linkContents.ts';
+import { plainText } from '../../../i18n/text.ts';
+import { Button } from '../../components/Button.tsx';
+import { GoalList } from '../../components/GoalList.tsx';
+import { IconButton } from '../../components/Controls.tsx';
+import { LinkField } from '../../components/LinkField.tsx';
+import { RichTextView } from '../../components/RichTextView.tsx';
+import { openHomeworkTask, currentHomeworkRun, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
+import { useHomeworkWords } from '../../state/language.tsx';
+import { useGoalPreviews } from '../../state/lessons/walk.ts';
+import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { showOverlayPage } from '../../state/uiStore.ts';
+import styles from './HomeworkTaskPanel.module.css';
+
+/**
+ * Shows the open homework task: its description, the progress towards its goals, and the button for handing it in. Renders
+ * nothing if the run isn't homework.
+ */
+export function HomeworkTaskPanel() {
+  const view = useTask();
+  return view === null ? null : <OpenTask view={view} />;
+}
+
+function OpenTask({ view }: { view: TaskView }) {
+  const page = usePage();
+  const { task: words } = useHomeworkWords();
+  const { task, answer, mark } = view;
+  const heading = useRef<HTMLHeadingElement>(null);
+  // Focus the heading when a task opens or starts, so that screen readers treat it as a new page.
+  useEffect(() => heading.current?.focus({ preventScroll: true }), [mark]);
+  return (
+    <div className={styles.panel}>
+      <header className={styles.head}>
+        <p className={styles.kind}>{answer === null ? words.label : words.answerOf(answer.name)}</p>
+        {answer === null && mark.name !== null && (
+          <IconButton label={words.reset} onClick={() => void openHomeworkTask(page, mark.link, mark.name)}>
+            <RotateCcw size={14} />
+          </IconButton>
+        )}
+      </header>
+      <div className={styles.body}>
+        <h2 ref={heading} className={styles.title} data-heading tabIndex={-1}>
+          {task.title}
+        </h2>
+        {task.text !== '' && <p className={styles.text}>{task.text}</p>}
+        {answer !== null ? (
+          <AnswerView answer={answer} />
+        ) : mark.name === null ? (
+          <StudentNameForm view={view} />
+        ) : (
+          <TaskInProgress view={view} name={mark.name} />
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Asks for the student's name, from which the run's seed is derived. */
+function StudentNameForm({ view: { mark } }: { view: TaskView }) {
+  const page = usePage();
+  const { task: words } = useHomeworkWords();
+  const [name, setName] = useState('');
+  const id = useId();
+  const isNamed = name.trim() !== '';
+  return (
+    <form
+      className={styles.begin}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (isNamed) void openHomeworkTask(page, mark.link, name.trim());
+      }}
+    >
+      <label htmlFor={id}>{words.yourName}</label>
+      <input
+        id={id}
+        value={name}
+        maxLength={MAX_STUDENT_NAME_LENGTH}
+        autoComplete="name"
+        aria-describedby={`${id}-why`}
+        onChange={({ target }) => setName(target.value)}
+      />
+      <p id={`${id}-why`} className={styles.small}>
+        {words.nameWhy}
+      </p>
+      <Button look="strong" type="submit" disabledReason={isNamed ? null : words.nameFirst}>
+        {words.begin}
+      </Button>
+    </form>
+  );
+}
+
+/** Grades an answer again locally, and shows the verdict and when each goal first held. A click seeks to that moment. */
+function AnswerView({ answer }: { answer: HomeworkAnswer }) {
+  const page = usePage();
+  const { task: words, summary, goal } = useHomeworkWords();
+  const { batch } = usePastedAnswers();
+  const verdict = useMemo(() => gradeRunAnswer(answer), [answer]);
+  return (
+    <>
+      <p
+        className={styles.verdict}
+        data-is={verdict.kind === 'passed' ? 'passed' : verdict.kind === 'notYet' ? 'notYet' : 'other'}
+        role="status"
+      >
+        {summary(verdict)}
+      </p>
+      {'goals' in verdict && (
+        <ul className={styles.goals} aria-label={words.goals}>
+          {verdict.goals.map(({ goal: asked, holds, first }, i) => (
+            <li key={i}>
+              <span className={styles.tick}>{holds && <Check size={14} aria-hidden />}</span>
+              <span>
+                <RichTextView noLinks text={goal(asked)} />
+              </span>
+              {first !== null && (
+                <button type="button" aria-label={words.goTo(plainText(goal(asked)))} onClick={() => page.first.seekEvent(first.event)}>
+                  {words.firstAt(first.ms)}
+                </button>
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+      {batch !== null && <Button onClick={() => showOverlayPage('homework')}>{words.all}</Button>}
+    </>
+  );
+}
+
+interface GradedSubmission {
+  readonly link: string;
+  readonly verdict: TaskVerdict;
+  /** A key made of the task, the student's name and their actions. Unlike the link, it doesn't change when only time passes. */
+  readonly work: string;
+}
+
+/** Encodes the current run as an answer link, with the verdict that the teacher will get from it. Null if there is no run yet. */
+function buildSubmission(page: Page, task: HomeworkTask, name: string): GradedSubmission | null {
+  const run = currentHomeworkRun(page);
+  if (run === null) return null;
+  const link = writeAnswerLink({ task, name, run });
+  const work = JSON.stringify([taskIdentityKey(task), name, run.run.setup, run.run.branches[0]?.commands]);
+  return { link, verdict: gradeRunAnswer(readAnswerLink(link)), work };
+}
+
+/**
+ * Returns the submission that handing in now would produce.
+ *
+ * Grading replays the run, so it isn't done on every frame. It is repeated when something changes that can affect the verdict:
+ * which goals hold (`ticks`), the commands, the branch, the cluster's settings, whether the time limit has passed and, while
+ * paused, the current event. It is also repeated at each hand-in, which is compared with the result.
+ */
+function useCurrentSubmission(task: HomeworkTask, name: string, ticks: string, submitted: unknown): GradedSubmission | null {
+  const page = usePage();
+  const { start, most } = task;
+  const isPlaying = usePageState(({ playing }) => playing);
+  const deciding = useClusterState(
+    ({ frame, setup }) => [
+      setup,
+      frame.branch,
+      frame.moment.commands,
+      frame.time - start.run.time > (most.ms ?? Infinity),
+      isPlaying || frame.eventCount,
+    ],
+    'shallow',
+  );
+  return useMemo(() => {
+    try {
+      return buildSubmission(page, task, name);
+    } catch (error) {
+      // A run that is too large for a link has no verdict.
+      if (error instanceof LinkError) return null;
+      throw error;
+    }
+    // `deciding`, `ticks` and `submitted` signal changes to the run, which is read from the page.
+    // oxlint-disable-next-line react/exhaustive-deps
+  }, [page, task, name, deciding, ticks, submitted]);
+}
+
+/** Shows a task in progress: its goals, the actions and time used and, after handing in, the answer link with its verdict. */
+function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
+  const { task } = view;
+  const page = usePage();
+  const { task: words, goal, summary } = useHomeworkWords();
+  const [last, setLast] = useState<GradedSubmission | 'outdated' | null>(null);
+  // Select as JSON, so that frames with unchanged goals cause no re-render.
+  const goals = JSON.parse(
+    useClusterState((state) =>
+      JSON.stringify(task.goals.map((each) => taskGoalStatus(each, plainText(goal(each)), conditionContextOf(state)))),
+    ),
+  ) as GoalStatus[];
+  const isDone = goals.every(({ reached }) => reached);
+  useGoalPreviews(
+    useMemo(() => task.goals.map(goalToCondition), [task]),
+    isDone,
+  );
+  const now = useCurrentSubmission(task, name, goals.map(({ reached }) => reached).join(), last);
+  const verdict = now?.verdict ?? null;
+  const submitted = last === 'outdated' ? null : last;
+  // Withdraw the link once it no longer matches the run's actions and verdict.
+  if (submitted !== null && (now?.work !== submitted.work || summary(now.verdict) !== summary(submitted.verdict))) setLast('outdated');
+  const result = useRef<HTMLDivElement>(null);
+  // Newer browsers return a promise here, which React would call as the effect's cleanup.
+  useEffect(() => void result.current?.scrollIntoView({ block: 'nearest' }), [submitted]);
+  const rejection = verdict === null || verdict.kind === 'passed' || verdict.kind === 'notYet' ? null : summary(verdict);
+  const isPassed = verdict?.kind === 'passed';
+  const isBefore = useClusterState(({ frame }) => frame.eventCount < view.mark.begins.event);
+  return (
+    <>
+      <GoalList label={words.goals} of={words.of} was={words.was} goals={goals} />
+      <BudgetUsage view={view} />
+      {isBefore && <p className={styles.warning}>{words.before}</p>}
+      {rejection !== null && !isBefore && (
+        <div className={styles.rejected} role="status">
+          <p className={styles.warning}>{rejection}</p>
+          {verdict?.kind === 'notAllowed' || (verdict?.kind === 'overLimit' && verdict.of === 'actions') ? (
+            <Button onClick={() => page.undo()}>{words.undo}</Button>
+          ) : (
+            <Button onClick={() => void openHomeworkTask(page, view.mark.link, name)}>{words.reset}</Button>
+          )}
+        </div>
+      )}
+      {isPassed && submitted === null && <p role="status">{isDone ? words.done : words.doneEarlier}</p>}
+      {last === 'outdated' && (
+        <p className={styles.small} role="status">
+          {words.outdated}
+        </p>
+      )}
+      {submitted !== null && (
+        <div ref={result} className={styles.handed} role="status">
+          <p>
+            <strong>{summary(submitted.verdict)}</strong>
+          </p>
+          <LinkField link={pageUrlWithHash(submitted.link)} />
+          <p className={styles.small}>{words.handed}</p>
+        </div>
+      )}
+      <div className={styles.foot}>
+        <Button
+          look={isPassed ? 'strong' : 'plain'}
+          disabledReason={isBefore ? words.before : rejection}
+          onClick={() => setLast(buildSubmission(page, task, name))}
+        >
+          {last === null ? words.handIn : words.handInAgain}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+/** Shows the actions and time used so far, and their limits. */
+function BudgetUsage({ view: { task, mark } }: { view: TaskView }) {
+  const page = usePage();
+  const { task: words } = useHomeworkWords();
+  const { allowed, most, start } = task;
+  const { commands } = mark.begins;
+  const given = useClusterState(({ frame }) => frame.moment.commands);
+  const ms = useClusterState(({ frame }) => (most.ms === null ? null : Math.max(0, Math.floor(frame.time - start.run.time))));
+  const run = page.toSavedRun();
+  const actions = actionKindsOf(run?.branches.find(({ id }) => id === run.branch)?.commands.slice(commands, given) ?? []);
+  return (
+    <div className={styles.small}>
+      <p className={styles.counts}>
+        <span>{words.actions(actions.length, most.actions)}</span>
+        {ms !== null && <span>{words.time(ms, most.ms)}</span>}
+      </p>
+      <p>
+        {words.allowed(
+          allowed,
+          studentActionKinds.filter((kind) => !allowed.includes(kind)),
+        )}
+      </p>
+    </div>
+  );
+}
+
+interface TaskView {
+  readonly mark: HomeworkRunInfo;
+  readonly task: HomeworkTask;
+  /** The submitted answer being reviewed, or null while a student is working on the task. */
+  readonly answer: HomeworkAnswer | null;
+}
+
+/** Returns the homework task that the current run belongs to, or null if there is none. */
+function useTask(): TaskView | null {
+  const mark = useClusterState(({ story }) => story?.task ?? null);
+  return useMemo(() => {
+    if (mark === null) return null;
+    try {
+      return { mark, task: readTaskLink(mark.link), answer: mark.answer === null ? null : readAnswerLink(mark.answer) };
+    } catch (error) {
+      // The run was saved by another version of the page, and its link can't be read.
+      if (error instanceof LinkError) return null;
+      throw error;
+    }
+  }, [mark]);
+}

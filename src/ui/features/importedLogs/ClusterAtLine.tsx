@@ -1,0 +1,252 @@
+// Shows an imported cluster as of the selected log line: a headline, the nodes with their roles, and their Raft logs as far as
+// the lines reveal them.
+
+import { useRef } from 'react';
+import type { ImportedMessage } from '../../../importers/importedTrace.ts';
+import type { KnownNodeState } from '../../../importers/knownState.ts';
+import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
+import { termColorVars } from '../../components/termColors.ts';
+import { useImportedLogsState, useOpenLogs } from '../../state/importedLogs/foreignStore.ts';
+import { useImportedLogWords } from '../../state/language.tsx';
+import { useElementSize } from '../../state/useBox.ts';
+import { chevronPath } from '../../viz/glyphPaths.ts';
+import { NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
+import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/settle.ts';
+import type { Point } from '../../viz/plane.ts';
+import { type PlacedNode, pointOnTrack, layoutStage, type StageGeometry, trackBetween } from '../../viz/ring.ts';
+import { messageIconKindOf, ImportedRoleIcon, useStateAtSelectedLine, useNodeNames } from './EventMark.tsx';
+import styles from './ClusterAtLine.module.css';
+
+/** Describes the event on the selected line, or the last event before it. */
+export function EventHeadline() {
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
+  const { label } = useNodeNames();
+  const { event: at, known } = useStateAtSelectedLine();
+  const event = logs.event(at);
+  if (event === null) return <h2 className={styles.headline}>{words.noEvent}</h2>;
+  const node = label(logs.read.trace.lanes[event.lane]?.node ?? '');
+  return (
+    <header className={styles.headline}>
+      <h2>{words.told({ event, message: logs.messageOf(event), node, known: known[event.lane] ?? null, label })}</h2>
+      <p>{words.place(logs.read.trace, event)}</p>
+    </header>
+  );
+}
+
+/** Draws every node in its state at the selected line, and the messages of that line. Anything that the logs don't reveal is dotted. */
+export function ClusterAtLine() {
+  const area = useRef<HTMLDivElement>(null);
+  const box = useElementSize(area);
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
+  const names = useNodeNames();
+  const { known, lanes } = useStateAtSelectedLine();
+  const place = useImportedLogsState((state) => state.selectedLine);
+  const all = logs.read.trace.lanes;
+  const geometry =
+    box === null
+      ? null
+      : layoutStage(
+          box.width,
+          box.height,
+          lanes.map((lane) => names.label(all[lane]?.node ?? '')),
+        );
+  const event = logs.event(logs.eventAt(place));
+  const at = (node: string): PlacedNode | undefined => geometry?.nodes[lanes.findIndex((lane) => all[lane]?.node === node)];
+  const { messages } = logs.read.trace;
+  const about =
+    event === null ? [] : [...event.sends, ...(event.receives === null ? [] : [event.receives])].flatMap((id) => messages[id] ?? []);
+  return (
+    <div className={styles.picture}>
+      <EventHeadline />
+      <div ref={area} className={styles.area}>
+        {geometry !== null && (
+          <svg width="100%" height="100%" viewBox={`0 0 ${geometry.width} ${geometry.height}`} role="group" aria-label={words.picture}>
+            {geometry.nodes.flatMap((a, i) =>
+              geometry.nodes
+                .slice(i + 1)
+                .map((b) => <line key={`${a.id} ${b.id}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} className={styles.link} />),
+            )}
+            {about.map((message, i) => (
+              <MessageLine key={i} message={message} from={at(message.from)} to={at(message.to)} disc={geometry.disc} />
+            ))}
+            {lanes.map((lane, i) => {
+              const node = geometry.nodes[i];
+              const state = known[lane];
+              if (node === undefined || state === undefined) return null;
+              return (
+                <Node
+                  key={lane}
+                  place={node}
+                  known={state}
+                  geometry={geometry}
+                  wroteSelectedLine={event?.lane === lane}
+                  voteOf={state.vote === null || state.vote === undefined ? null : names.label(state.vote)}
+                />
+              );
+            })}
+          </svg>
+        )}
+      </div>
+      <p className={styles.note}>{words.dotted}</p>
+    </div>
+  );
+}
+
+interface NodeProps {
+  place: PlacedNode;
+  known: KnownNodeState;
+  geometry: StageGeometry;
+  /** True if this node wrote the selected line. */
+  wroteSelectedLine: boolean;
+  voteOf: string | null;
+}
+
+function Node({ place, known, geometry, wroteSelectedLine, voteOf }: NodeProps) {
+  const words = useImportedLogWords();
+  const { role, term } = known;
+  const tally = known.tally ?? null;
+  const { disc, rows } = geometry;
+  const { label } = place;
+  const name = truncateMiddleToWidth(place.id, label.room, NODE_NAME_FONT);
+  const left = label.room - estimateTextWidth(name, NODE_NAME_FONT) - 6;
+  const detail =
+    tally !== null && role !== 'follower' ? words.votes(tally.granted, tally.refused) : voteOf === null ? '' : words.votedFor(voteOf);
+  return (
+    <g data-form={role ?? 'unknown'} style={termColorVars(term ?? 0)} role="img" aria-label={words.node(place.id, known)}>
+      <g transform={`translate(${place.x} ${place.y})`}>
+        {wroteSelectedLine && <circle r={disc + 12} className={styles.speaking} />}
+        <NodeShape form={role ?? 'unknown'} radius={disc} numeral={term ?? words.unknownTerm} />
+      </g>
+      <text x={label.x} y={label.nameY} textAnchor={label.anchor}>
+        <tspan className={styles.name}>{name}</tspan>
+        {rows > 1 && left > 40 && (
+          <tspan className={styles.role} dx={6}>
+            {truncateToWidth(words.role(role), left, { size: 12 })}
+          </tspan>
+        )}
+      </text>
+      {rows > 1 && (
+        <text x={label.x} y={label.detailY} textAnchor={label.anchor} className={styles.detail}>
+          {truncateToWidth(detail, label.room, { size: 11 })}
+        </text>
+      )}
+    </g>
+  );
+}
+
+/** Draws a message of the selected line: solid if both its sending and its receipt were logged, dotted if only one was. */
+function MessageLine({
+  message,
+  from,
+  to,
+  disc,
+}: {
+  message: ImportedMessage;
+  from: Point | undefined;
+  to: Point | undefined;
+  disc: number;
+}) {
+  if (from === undefined || to === undefined) return null;
+  const track = trackBetween(from, to, disc + 12);
+  const middle = pointOnTrack(track, 0.5);
+  const isWhole = message.sent !== null && message.received !== null;
+  return (
+    <g className={styles.message} style={termColorVars(message.term ?? 0)}>
+      <line
+        x1={track.a.x}
+        y1={track.a.y}
+        x2={track.b.x}
+        y2={track.b.y}
+        {...(isWhole ? {} : { strokeDasharray: '0.1 4.5', strokeLinecap: 'round' })}
+      />
+      <path d={chevronPath} transform={`translate(${track.b.x} ${track.b.y}) rotate(${track.angle})`} />
+      <g transform={`translate(${middle.x} ${middle.y})`}>
+        <circle r="12" className={styles.around} />
+        <MessageShape kind={messageIconKindOf(message)} />
+      </g>
+    </g>
+  );
+}
+
+/** The number of newest entries that fit, provided that no index or term has more than three digits. */
+const COLUMNS = 12;
+
+/**
+ * Shows the nodes' Raft logs as inferred from the log files. An entry shows its term if a line names it, and is dotted if it is
+ * only known to exist.
+ */
+export function InferredRaftLogs() {
+  const words = useImportedLogWords().logs;
+  const { trace } = useOpenLogs().read;
+  const { known, lanes } = useStateAtSelectedLine();
+  const last = Math.max(0, ...lanes.map((lane) => known[lane]?.log.last ?? 0));
+  const digits = String(Math.max(last, ...lanes.map((lane) => known[lane]?.term ?? 0))).length;
+  const first = Math.max(1, last - Math.floor((COLUMNS * 3) / Math.max(3, digits)) + 1);
+  const columns = Array.from({ length: last === 0 ? 0 : last - first + 1 }, (_, i) => first + i);
+  return (
+    <section className={styles.logs} aria-label={words.title}>
+      <h2>{words.title}</h2>
+      {last === 0 ? (
+        <p className={styles.none}>{words.none}</p>
+      ) : (
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">
+                <span className="spoken">{words.node}</span>
+              </th>
+              {columns.map((index) => (
+                <th key={index} scope="col">
+                  {index}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {lanes.map((lane) => {
+              const node = known[lane];
+              return node === undefined ? null : <Row key={lane} label={trace.lanes[lane]?.label ?? ''} node={node} columns={columns} />;
+            })}
+          </tbody>
+        </table>
+      )}
+      {last > 0 && <p className={styles.key}>{words.key}</p>}
+    </section>
+  );
+}
+
+function Row({ label, node, columns }: { label: string; node: KnownNodeState; columns: readonly number[] }) {
+  const words = useImportedLogWords().logs;
+  return (
+    <tr>
+      <th scope="row">
+        <span className={styles.toldName}>
+          <ImportedRoleIcon role={node.role} term={node.term} />
+          <span className="clip" title={label}>
+            {label}
+          </span>
+        </span>
+      </th>
+      {columns.map((index) => {
+        const term = node.log.terms.get(index);
+        const isThere = index <= (node.log.last ?? 0);
+        return (
+          <td key={index} data-commit={node.commit === index || undefined}>
+            {isThere && (
+              <span
+                className={styles.cell}
+                data-known={term !== undefined || undefined}
+                style={term === undefined ? undefined : termColorVars(term)}
+                title={words.entry(index, term ?? null)}
+              >
+                {term ?? <span className="spoken">{words.there}</span>}
+              </span>
+            )}
+          </td>
+        );
+      })}
+    </tr>
+  );
+}

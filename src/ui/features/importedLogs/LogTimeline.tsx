@@ -1,0 +1,142 @@
+/** Renders the timeline of imported logs on a canvas, and handles zooming, panning and clicks. */
+import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { frameLoop } from '../../../session/page/frameLoop.ts';
+import { selectLogEvent, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/foreignStore.ts';
+import { useImportedLogWords } from '../../state/language.tsx';
+import { pointerPositionIn } from '../../state/pointing.ts';
+import { pixelRatio } from '../../state/roomStore.ts';
+import { useElementSize } from '../../state/useBox.ts';
+import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
+import { ImportedRoleIcon, useStateAtSelectedLine, useNodeNames, useSelectedTime } from './EventMark.tsx';
+import {
+  xToAxis,
+  type AxisRange,
+  findEventNear,
+  clampRange,
+  type LogTimelineScene,
+  logTimelineLayout,
+  paintLogTimeline,
+  scrollRangeTo,
+  rowY,
+  fullAxisRange,
+  zoomRange,
+} from './paintLogTimeline.ts';
+import styles from './LogTimeline.module.css';
+
+const ZOOM_STEP = 1.5;
+/** A pointer that moves no further than this counts as a click rather than a drag. */
+const CLICK_PX = 4;
+
+/** Shows one lane per node over time. A click selects the log line of the nearest event. */
+export function LogTimeline() {
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
+  const { label } = useNodeNames();
+  const time = useSelectedTime();
+  const { known, lanes, event: moment, cluster } = useStateAtSelectedLine();
+  const area = useRef<HTMLDivElement>(null);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const box = useElementSize(area);
+  const whole = useMemo(() => fullAxisRange(logs, lanes), [logs, lanes]);
+  const [chosen, setChosen] = useState<{ readonly cluster: number; readonly view: AxisRange } | null>(null);
+  const at = logs.read.axis.at[moment] ?? whole.from;
+  const view = chosen === null || chosen.cluster !== cluster ? whole : chosen.view;
+  const setView = (next: AxisRange): void => setChosen({ cluster, view: next });
+  // Scroll to an event that was selected in another view.
+  const [last, setLast] = useState(moment);
+  if (last !== moment) {
+    setLast(moment);
+    const shown = scrollRangeTo(view, at, whole);
+    if (shown !== view) setView(shown);
+  }
+  const answer = useImportedLogsState((state) =>
+    logs.read.axis.of === 'time' && state.leaderSelection?.report.cluster === cluster ? state.leaderSelection : null,
+  );
+  const scene = useMemo<LogTimelineScene | null>(() => {
+    const names = lanes.map((lane) => label(logs.read.trace.lanes[lane]?.node ?? ''));
+    return box === null
+      ? null
+      : { logs, lanes, names, view, layout: logTimelineLayout(box.width, box.height, names), moment, time, answer };
+  }, [box, logs, lanes, label, view, moment, time, answer]);
+
+  useEffect(() => {
+    const [at2d, surface] = [canvas.current?.getContext('2d'), canvas.current];
+    if (scene === null || surface === null || at2d === null || at2d === undefined) return;
+    let cancelPaint = (): void => undefined;
+    const paint = (): void => {
+      cancelPaint();
+      cancelPaint = frameLoop.onFrame('paint', () => {
+        const ratio = pixelRatio();
+        surface.width = Math.round(scene.layout.width * ratio);
+        surface.height = Math.round(scene.layout.height * ratio);
+        at2d.setTransform(ratio, 0, 0, ratio, 0, 0);
+        paintLogTimeline({ ctx: at2d, palette: readCanvasPalette(surface), words }, scene);
+      });
+    };
+    paint();
+    const stop = onThemeChange(paint);
+    return () => {
+      stop();
+      cancelPaint();
+    };
+  }, [scene, words]);
+
+  const drag = useRef<{ readonly x: number; readonly view: AxisRange; moved: boolean } | null>(null);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.key === '+' || event.key === '=') setView(zoomRange(view, ZOOM_STEP, at, whole));
+    else if (event.key === '-') setView(zoomRange(view, 1 / ZOOM_STEP, at, whole));
+    else if (event.key === '0') setView(whole);
+    else return;
+    event.preventDefault();
+  };
+  return (
+    <div
+      ref={area}
+      className={styles.area}
+      role="group"
+      aria-label={words.lanes.label}
+      title={words.lanes.keys}
+      tabIndex={0}
+      onKeyDown={onKeyDown}
+      onWheel={(event) => {
+        if (scene !== null)
+          setView(zoomRange(view, Math.exp(-event.deltaY / 300), xToAxis(scene, pointerPositionIn(event.currentTarget, event).x), whole));
+      }}
+      onPointerDown={(event) => {
+        if (event.button !== 0) return;
+        event.currentTarget.setPointerCapture(event.pointerId);
+        drag.current = { x: pointerPositionIn(event.currentTarget, event).x, view, moved: false };
+      }}
+      onPointerMove={(event) => {
+        if (drag.current === null || scene === null) return;
+        const { x } = pointerPositionIn(event.currentTarget, event);
+        if (Math.abs(x - drag.current.x) > CLICK_PX) drag.current.moved = true;
+        if (!drag.current.moved) return;
+        const by = xToAxis(scene, drag.current.x) - xToAxis(scene, x);
+        setView(clampRange({ from: drag.current.view.from + by, to: drag.current.view.to + by }, whole));
+      }}
+      onPointerCancel={() => (drag.current = null)}
+      onPointerUp={(event) => {
+        const { x, y } = pointerPositionIn(event.currentTarget, event);
+        if (drag.current?.moved === false && scene !== null) selectLogEvent(findEventNear(scene, x, y));
+        drag.current = null;
+      }}
+    >
+      <canvas ref={canvas} className={styles.canvas} aria-hidden />
+      {scene !== null &&
+        lanes.map((lane, row) => {
+          const state = known[lane];
+          const { pitch, left } = scene.layout;
+          return (
+            <p key={lane} className={styles.head} style={{ top: rowY(scene, row) - pitch / 2, height: pitch, width: left - 14 }}>
+              {pitch > 13 && <ImportedRoleIcon role={state?.role ?? null} term={state?.term ?? null} />}
+              <span className="clip" title={scene.names[row]}>
+                {scene.names[row]}
+              </span>
+            </p>
+          );
+        })}
+    </div>
+  );
+}

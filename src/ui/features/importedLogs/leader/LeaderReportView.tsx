@@ -1,0 +1,357 @@
+// Renders the report that answers "Why did we lose our leader?" for imported logs. It lists every leader change, explains the
+// selected one, and shows the log lines that support each statement.
+
+import { useVirtualizer } from '@tanstack/react-virtual';
+import { Check, Copy, Minus } from 'lucide-react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { groupChangesByCause, type LeaderChange, type LeaderReport, type LogStatement } from '../../../../importers/why/leaderReport.ts';
+import { summarizeLogLine } from '../../../../session/importedLogs/logs.ts';
+import { Button } from '../../../components/Button.tsx';
+import { IconButton, SegmentedControl } from '../../../components/Controls.tsx';
+import { termColorVars } from '../../../components/termColors.ts';
+import { chooseFiles, copyToClipboard } from '../../../state/files.ts';
+import { addDroppedLogFiles, addLogFiles } from '../../../state/importedLogs/bringLogs.ts';
+import {
+  updateLeaderSelection,
+  type LeaderChangeSelection,
+  numberedStatementsOf,
+  selectLogLine,
+  showSurroundingLines,
+  useOpenLogs,
+} from '../../../state/importedLogs/foreignStore.ts';
+import { useImportedLogWords } from '../../../state/language.tsx';
+import { useLayoutName } from '../../../state/roomStore.ts';
+import { EventIcon, useNodeNames } from '../EventMark.tsx';
+import { formatLogTime } from '../paintLogTimeline.ts';
+import { LogTextPanel } from '../LogTextPanel.tsx';
+import styles from './LeaderReportView.module.css';
+
+const ROWS = 8;
+const ROW_PX = 32;
+
+/** Lists the leader changes. If there are many, they are grouped by cause, and each group shows its longest outage. */
+function LeaderChanges({ choice }: { choice: LeaderChangeSelection }) {
+  const words = useImportedLogWords().lostLeader;
+  const { changes } = choice.report;
+  const [isAll, setAll] = useState(false);
+  const isMany = changes.length > ROWS;
+  const groups = useMemo(
+    () => (isMany ? groupChangesByCause(changes).slice(0, ROWS) : changes.map((change) => [change])),
+    [changes, isMany],
+  );
+  return (
+    <div className={styles.changes} role="group" aria-label={words.table.label}>
+      <p className={styles.heads} aria-hidden>
+        <span>{words.table.when}</span>
+        <span>{words.table.leader}</span>
+        <span>{words.table.why}</span>
+        <span>{words.table.gap}</span>
+      </p>
+      {isMany && isAll ? <AllChanges choice={choice} /> : groups.map((group, i) => <ChangeRow key={i} choice={choice} group={group} />)}
+      {isMany && (
+        <button type="button" className={styles.all} onClick={() => setAll(!isAll)}>
+          {isAll ? words.table.byCause : words.table.all(changes.length)}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function AllChanges({ choice }: { choice: LeaderChangeSelection }) {
+  const { changes } = choice.report;
+  const scroller = useRef<HTMLDivElement>(null);
+  const list = useVirtualizer({
+    count: changes.length,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => ROW_PX,
+    overscan: ROWS,
+  });
+  const at = changes.findIndex((change) => change === choice.change);
+  useEffect(() => list.scrollToIndex(at), [list, at]);
+  const items = list.getVirtualItems();
+  return (
+    <div ref={scroller} style={{ height: (ROWS + 0.5) * ROW_PX, overflowY: 'auto' }}>
+      <div style={{ height: list.getTotalSize(), paddingTop: items[0]?.start }}>
+        {items.map(({ index }) => (
+          <div key={index} ref={list.measureElement} data-index={index}>
+            <ChangeRow choice={choice} group={changes.slice(index, index + 1)} />
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+function ChangeRow({ choice, group }: { choice: LeaderChangeSelection; group: readonly LeaderChange[] }) {
+  const logs = useOpenLogs();
+  const words = useImportedLogWords().lostLeader;
+  const change = group.find((each) => each === choice.change) ?? group[0];
+  if (change === undefined) return null;
+  return (
+    <button
+      type="button"
+      className={styles.change}
+      aria-pressed={change === choice.change}
+      onClick={() => updateLeaderSelection({ change, sentence: null })}
+    >
+      <span className={styles.when}>{choice.report.isTimed ? formatLogTime(logs, change.at, false) : ''}</span>{' '}
+      <span className={styles.fromTo}>{words.fromTo(change)}</span> <span>{group.length > 1 ? words.group(group) : words.why(change)}</span>{' '}
+      <span className={styles.gap} data-lost={!change.wanted || undefined}>
+        {words.gap(change)}
+      </span>
+    </button>
+  );
+}
+
+/** With more changes than this, the strip's segments would be too narrow to see on a phone. */
+const MAX_STRIP_CHANGES = 200;
+
+/** Shows the successive leaders as one strip. Used on phones, where the timeline is in another tab. */
+function LeaderStrip({ report: { changes, firstLeader, until } }: { report: LeaderReport }) {
+  // The strip can't represent a period for which the logs don't say who led.
+  const hasUnknownTime = changes.some(({ isDated, went }) => !isDated || went.some(({ kind }) => kind === 'termsSkipped'));
+  if (changes.length > MAX_STRIP_CHANGES || hasUnknownTime) return null;
+  const led = (key: string, name: string | null | undefined, term: number | null, ms: number) =>
+    typeof name === 'string' && (
+      <span key={key} style={{ ...termColorVars(term ?? 0), flexGrow: Math.max(0, ms) }}>
+        {name}
+      </span>
+    );
+  return (
+    <p className={styles.strip} aria-hidden>
+      {firstLeader !== null && led('first', changes[0]?.from, firstLeader.term, (changes[0]?.at ?? until) - firstLeader.at)}
+      {changes.flatMap((change, i) => [
+        <span key={i} data-gap={change.wanted ? 'wanted' : 'lost'} style={{ flexGrow: change.withoutLeaderMs?.[1] ?? 1 }} />,
+        led(`after ${i}`, change.to, change.term, (changes[i + 1]?.at ?? until) - change.until),
+      ])}
+    </p>
+  );
+}
+
+/** Shows the log lines that support each numbered statement of the report, or the full log text around the selected one. */
+export function EvidenceLines({ choice }: { choice: LeaderChangeSelection }) {
+  const logs = useOpenLogs();
+  const words = useImportedLogWords().lostLeader.lines;
+  const { files } = logs.read.trace;
+  const count = files.reduce((sum, _, file) => sum + logs.lineCount(file), 0);
+  const chosen = useRef<HTMLLIElement>(null);
+  useEffect(() => void chosen.current?.scrollIntoView({ block: 'nearest' }), [choice.sentence]);
+  return (
+    <section className={styles.behind} aria-label={words.title}>
+      <header>
+        <h3>{words.title}</h3>
+        <p>{words.of(count, files.length)}</p>
+        <SegmentedControl
+          label={words.shown}
+          value={choice.showsAllLines ? 'around' : 'only'}
+          options={(['only', 'around'] as const).map((value) => ({ value, label: words[value] }))}
+          onChange={(value) => showSurroundingLines(value === 'around')}
+        />
+      </header>
+      {choice.showsAllLines ? (
+        <LogTextPanel />
+      ) : (
+        <>
+          <ol>
+            {numberedStatementsOf(choice).map((statement, i) => (
+              <li
+                key={i}
+                ref={statement === choice.sentence ? chosen : null}
+                className={styles.group}
+                data-chosen={statement === choice.sentence || undefined}
+              >
+                <span className={styles.number}>{i + 1}</span>
+                <StatementLines statement={statement} />
+              </li>
+            ))}
+          </ol>
+          <footer>{words.keys}</footer>
+        </>
+      )}
+    </section>
+  );
+}
+
+function StatementLines({ statement }: { statement: LogStatement }) {
+  const logs = useOpenLogs();
+  const words = useImportedLogWords();
+  const names = useNodeNames();
+  const { trace } = logs.read;
+  const more = statement.count - statement.lines.length;
+  return (
+    <div className={styles.lines}>
+      {statement.lines.map((line, i) => {
+        const at = logs.eventAt(line);
+        const event = logs.event(at);
+        const text = logs.text(line);
+        const time = event === null ? line.at : event.time;
+        const choose = (): void => {
+          updateLeaderSelection({ sentence: statement });
+          selectLogLine(line);
+        };
+        return (
+          <button key={i} type="button" className={styles.line} title={text.slice(0, 2000)} onClick={choose}>
+            <span>{time === null ? '' : formatLogTime(logs, time, time % 1000 !== 0)}</span> <span>{words.place(trace, line)}</span>{' '}
+            <span className={styles.mark}>
+              {event !== null && <EventIcon event={event} message={logs.messageOf(event)} term={logs.termAt(at)} />}
+            </span>
+            <span className={styles.text}>
+              {names.inLine(summarizeLogLine(text)).map((span, k) => (span.isName ? <strong key={k}>{span.text}</strong> : span.text))}
+            </span>
+          </button>
+        );
+      })}
+      {more > 0 && <p>{words.lostLeader.lines.more(more)}</p>}
+    </div>
+  );
+}
+
+/** Shows the leader report: a summary, every leader change, and the statements that explain the selected change. */
+export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) {
+  const { lostLeader: words, lostEntries } = useImportedLogWords();
+  const { verdicts } = useOpenLogs().read;
+  const isPhone = useLayoutName() === 'mobile';
+  const { report, change } = choice;
+  const { firstLeader, twoLeaders, closeCalls, clocksApartMs } = report;
+  const section = (title: string, statements: readonly LogStatement[]): ReactNode =>
+    statements.length > 0 && (
+      <>
+        <h3>{title}</h3>
+        {statements.map((each, i) => (
+          <StatementItem key={i} choice={choice} statement={each} />
+        ))}
+      </>
+    );
+  return (
+    <section className={styles.answer} aria-label={words.label} data-phone={isPhone || undefined}>
+      <header>
+        <h2>{words.headline(report, change)}</h2>
+        <p>{words.summary(report)}</p>
+        <p>{lostEntries(verdicts)}</p>
+        {clocksApartMs !== null && <p className={styles.warning}>{words.clocksApart(clocksApartMs)}</p>}
+      </header>
+      {isPhone && change !== undefined && <LeaderStrip report={report} />}
+      {change !== undefined && <LeaderChanges choice={choice} />}
+      {change === undefined && twoLeaders.length === 0 && firstLeader !== null && <StatementItem choice={choice} statement={firstLeader} />}
+      {section(words.sections.twoLeaders, twoLeaders)}
+      {section(words.sections.went, change?.went ?? [])}
+      {section(words.sections.wasnt, change?.wasnt ?? [])}
+      {closeCalls.length > 0 && <CloseCalls choice={choice} />}
+      {section(words.sections.looked, report.remarks)}
+      <OpenQuestions choice={choice} />
+      <TimeoutExperimentOffer choice={choice} />
+    </section>
+  );
+}
+
+/** Renders one numbered statement. On a phone, selecting it shows its log lines underneath. */
+function StatementItem({ choice, statement, children }: { choice: LeaderChangeSelection; statement: LogStatement; children?: ReactNode }) {
+  const words = useImportedLogWords().lostLeader;
+  const isPhone = useLayoutName() === 'mobile';
+  const isChosen = choice.sentence === statement;
+  if (statement.lines.length === 0) {
+    return (
+      <p className={styles.sentence}>
+        <Minus size={18} className={styles.unseen} aria-hidden /> {words.statement(statement)}
+      </p>
+    );
+  }
+  return (
+    <div className={styles.group} data-chosen={isChosen || undefined}>
+      <button
+        type="button"
+        className={styles.sentence}
+        aria-pressed={isChosen}
+        onClick={() => updateLeaderSelection({ sentence: isChosen ? null : statement })}
+      >
+        <span className={styles.number}>{numberedStatementsOf(choice).indexOf(statement) + 1}</span>{' '}
+        {children ?? words.statement(statement)}
+      </button>
+      {isPhone && isChosen && <StatementLines statement={statement} />}
+    </div>
+  );
+}
+
+/** Shows the leader's longest silences, each compared with the election timeout. */
+function CloseCalls({ choice }: { choice: LeaderChangeSelection }) {
+  const logs = useOpenLogs();
+  const words = useImportedLogWords().lostLeader;
+  const { closeCalls, electionTimeout } = choice.report;
+  const longest = Math.max(...closeCalls.map(({ ms }) => ms ?? 0));
+  return (
+    <>
+      <h3>{words.sections.close}</h3>
+      <p className={styles.prose}>{words.closeness(choice.report)}</p>
+      {closeCalls.map((call, i) => {
+        const ms = call.ms ?? 0;
+        return (
+          <StatementItem key={i} choice={choice} statement={call}>
+            <span className={styles.call} data-longest={ms === longest || undefined} title={words.statement(call)}>
+              <span>{formatLogTime(logs, call.at, false)}</span> <span>{words.length(ms)}</span>{' '}
+              <span className={styles.gauge}>
+                <span style={{ width: `${Math.min(100, (100 * ms) / electionTimeout.ms)}%` }} />
+              </span>
+              <span>{words.left(electionTimeout.ms - ms)}</span>
+            </span>
+          </StatementItem>
+        );
+      })}
+    </>
+  );
+}
+
+/** Offers to run an experiment on the election timeout, using figures from this cluster's logs. */
+function TimeoutExperimentOffer({ choice: { report, change } }: { choice: LeaderChangeSelection }) {
+  const words = useImportedLogWords().lostLeader.otherTimeout(report, change);
+  const ask = (): void =>
+    void import('../../../state/experiments/askStore.ts').then(({ openExperimentFromLogs: askAboutLogs }) => askAboutLogs(report));
+  return (
+    <p className={styles.otherTimeout}>
+      {words.text} <Button onClick={ask}>{words.ask}</Button>
+    </p>
+  );
+}
+
+function OpenQuestions({ choice: { report, change } }: { choice: LeaderChangeSelection }) {
+  const words = useImportedLogWords().lostLeader;
+  const open = words.open(report, change);
+  const absent = words.absent(report, change);
+  if (open === null && absent === '') return null;
+  return (
+    <>
+      <h3>{words.sections.open}</h3>
+      {open !== null && <p className={styles.prose}>{open.text}</p>}
+      {open?.command !== undefined && <CopyableCommand key={open.command} command={open.command} />}
+      {absent !== '' && (
+        <p
+          className={styles.absent}
+          onDrop={(event) => {
+            event.preventDefault();
+            void addDroppedLogFiles(event.dataTransfer);
+          }}
+        >
+          {absent} <Button onClick={() => chooseFiles(addLogFiles)}>{words.addLogs}</Button> <span>{words.dropHere}</span>
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Shows a shell command with a copy button. If the browser refuses to copy, a single click selects the command. */
+function CopyableCommand({ command }: { command: string }) {
+  const words = useImportedLogWords().lostLeader;
+  const [isCopied, setCopied] = useState(false);
+  const copy = (): void =>
+    void copyToClipboard(command).then(
+      () => setCopied(true),
+      () => setCopied(false),
+    );
+  return (
+    <p className={styles.command}>
+      <code>{command}</code>
+      <IconButton label={isCopied ? words.copied : words.copy} onClick={copy}>
+        {isCopied ? <Check size={14} /> : <Copy size={14} />}
+      </IconButton>
+    </p>
+  );
+}

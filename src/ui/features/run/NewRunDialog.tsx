@@ -1,0 +1,295 @@
+// Renders the dialog for starting a new run, with fields for the cluster size, seed, timing, network, Raft options and bugs.
+
+import { ChevronDown, ChevronUp, Dices } from 'lucide-react';
+import { type FormEvent, useState } from 'react';
+import { useStore } from 'zustand';
+import { bugZoo } from '../../../bugs/zoo.ts';
+import { clusterOptionTable } from '../../../session/facts/optionTable.ts';
+import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
+import { getAutosaver } from '../../../session/page/storage/autosave.ts';
+import { TopBarPopover } from '../../components/AnchoredPopover.tsx';
+import { Button } from '../../components/Button.tsx';
+import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
+import {
+  ChoiceField,
+  FieldNote,
+  NumberField,
+  ClusterOptionField,
+  RangeField,
+  type ValidationMessages,
+  Switch,
+} from '../../components/Field.tsx';
+import { pageTranslation, useOnDemandWords, useWords } from '../../state/language.tsx';
+import { useCluster, usePage } from '../../state/PageProvider.tsx';
+import { layoutStore } from '../../state/roomStore.ts';
+import { showTab } from '../../state/uiStore.ts';
+import {
+  countChangedSettings,
+  type RunFormValidation,
+  initialRunForm,
+  findMatchingPreset,
+  timingPresets,
+  type RunFormSource,
+  type RunField,
+  type RunForm,
+  validateRunForm,
+} from './runForm.ts';
+import styles from './NewRunDialog.module.css';
+
+/** The props that every section of the New run form receives. */
+export interface RunFormPartProps {
+  form: RunForm;
+  checked: RunFormValidation;
+  change: (is: Partial<RunForm>) => void;
+}
+
+const remarksOn = ({ errors, warnings }: RunFormValidation, field: RunField): ValidationMessages => ({
+  errors: errors.filter((remark) => remark.field === field),
+  warnings: warnings.filter((remark) => remark.field === field),
+});
+
+/** Returns a random seed. The seed is recorded with the run, so the run stays reproducible. */
+function randomSeed(): string {
+  return String(crypto.getRandomValues(new Uint32Array(1))[0] ?? 1);
+}
+
+function SeedPart({ form, checked, change }: RunFormPartProps) {
+  const { fields, anotherSeed } = useOnDemandWords().run;
+  return (
+    <section className={styles.part}>
+      <NumberField
+        {...fields.seed}
+        value={form.seed}
+        remarks={remarksOn(checked, 'seed')}
+        onChange={(seed) => change({ seed })}
+        extra={
+          <IconButton label={anotherSeed} onClick={() => change({ seed: randomSeed() })}>
+            <Dices size={16} />
+          </IconButton>
+        }
+      />
+    </section>
+  );
+}
+
+/** Renders the timing presets and the individual timing fields. */
+function TimingPart({ form, checked, change }: RunFormPartProps) {
+  const preset = findMatchingPreset(form);
+  const { run: words } = useOnDemandWords();
+  const names = [...timingPresets.map(({ name }) => name), 'custom'] as const;
+  const shown = preset?.name ?? 'custom';
+  return (
+    <section className={styles.part}>
+      <ChoiceField label={<h3>{words.timing}</h3>} sentence={words.presets[shown].sentence}>
+        <SegmentedControl
+          label={words.timingPreset}
+          value={shown}
+          options={names.map((name) => ({ value: name, label: words.presets[name].label }))}
+          onChange={(name) => change(timingPresets.find((each) => each.name === name)?.timing ?? {})}
+        />
+      </ChoiceField>
+      <RangeField
+        {...words.fields.election}
+        unit="ms"
+        value={form.election}
+        remarks={remarksOn(checked, 'election')}
+        onChange={(election) => change({ election })}
+      />
+      <NumberField
+        {...words.fields.heartbeat}
+        unit="ms"
+        value={form.heartbeat}
+        remarks={remarksOn(checked, 'heartbeat')}
+        onChange={(heartbeat) => change({ heartbeat })}
+      />
+      <RangeField
+        {...words.fields.latency}
+        unit="ms"
+        value={form.latency}
+        remarks={remarksOn(checked, 'latency')}
+        onChange={(latency) => change({ latency })}
+      />
+      <RangeField
+        {...words.fields.fsync}
+        unit="ms"
+        value={form.fsync}
+        remarks={remarksOn(checked, 'fsync')}
+        onChange={(fsync) => change({ fsync })}
+      />
+    </section>
+  );
+}
+
+/** Renders the fields for message loss, duplication and reordering. */
+function NetworkPart({ form, checked, change }: RunFormPartProps) {
+  const { run: words } = useOnDemandWords();
+  return (
+    <section className={styles.part}>
+      <h3>{words.network}</h3>
+      <NumberField
+        {...words.fields.loss}
+        unit="%"
+        value={form.loss}
+        remarks={remarksOn(checked, 'loss')}
+        onChange={(loss) => change({ loss })}
+      />
+      <NumberField
+        {...words.fields.duplicate}
+        unit="%"
+        value={form.duplicate}
+        remarks={remarksOn(checked, 'duplicate')}
+        onChange={(duplicate) => change({ duplicate })}
+      />
+      <Switch
+        label={words.fields.reorder.label}
+        checked={form.reorder}
+        detail={words.fields.reorder.sentence}
+        onChange={(reorder) => change({ reorder })}
+      />
+    </section>
+  );
+}
+
+/** Renders a switch for each known bug. The section starts collapsed unless a bug is enabled. */
+function BugsPart({ form, change }: RunFormPartProps) {
+  const { bugs: words } = useOnDemandWords().run;
+  const { bugs } = form;
+  const [open] = useState(bugs.length > 0);
+  return (
+    <section className={styles.part}>
+      <details open={open}>
+        <summary className={styles.summary}>
+          {words.title}
+          <span>{words.on(bugs.length)}</span>
+        </summary>
+        <FieldNote>{words.sentence}</FieldNote>
+        <div className={styles.bugs}>
+          {bugZoo.map(({ number, name, does, breaks }) => (
+            <Switch
+              key={name}
+              label={`${number} ${name}`}
+              detail={words.detail(pageTranslation(does), breaks)}
+              checked={bugs.includes(name)}
+              onChange={(on) => change({ bugs: on ? [...bugs, name] : bugs.filter((each) => each !== name) })}
+            />
+          ))}
+        </div>
+      </details>
+    </section>
+  );
+}
+
+/** Renders the fields for Raft's options and limits. */
+function RaftPart({ form, checked, change }: RunFormPartProps) {
+  const { run: words } = useOnDemandWords();
+  return (
+    <section className={styles.part}>
+      <h3>{words.raft}</h3>
+      {clusterOptionTable.map((entry) => (
+        <ClusterOptionField
+          key={entry.key}
+          entry={entry}
+          value={form.options[entry.key]}
+          errors={remarksOn(checked, entry.key).errors}
+          onChange={(value) => change({ options: { ...form.options, [entry.key]: value } })}
+        />
+      ))}
+    </section>
+  );
+}
+
+const sizes = Array.from({ length: 9 }, (_, i) => ({ value: String(i + 1), label: String(i + 1) }));
+
+/** The form that the last run was started with, since the page loaded. */
+let lastForm: RunForm | null = null;
+
+/** Renders the New run dialog with all settings expanded and filled in from the current run. */
+export function ChangeRunDialog({ onClose }: { onClose: () => void }) {
+  return <NewRunDialog onClose={onClose} basis="present" />;
+}
+
+/** Asks for the number of nodes and, on request, for all other settings. The old run stays until the new one has started. */
+export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: RunFormSource }) {
+  const page = usePage();
+  const cluster = useCluster();
+  const words = useWords();
+  const asked = useOnDemandWords();
+  const { run } = asked;
+  const { newRun } = words.moments;
+  const previousForm = basis === undefined ? lastForm : null;
+  const [more, setMore] = useState(basis !== undefined);
+  const [beginning, setBeginning] = useState<RunFormSource | ''>(previousForm === null ? (basis ?? 'defaults') : '');
+  const [form, setForm] = useState(() => previousForm ?? initialRunForm(basis ?? 'defaults', cluster.store.getState().setup));
+  const stays = useStore(
+    getAutosaver(page).runs.store,
+    ({ currentRunId, rows, refused }) => refused === null && rows.some(({ id }) => id === currentRunId),
+  );
+  const beginFrom = (chosen: RunFormSource) => {
+    setBeginning(chosen);
+    setForm(initialRunForm(chosen, cluster.store.getState().setup));
+  };
+  const checked = validateRunForm(form, { ...words, ...asked });
+  const change = (is: Partial<RunForm>) => setForm((before) => ({ ...before, ...is }));
+  const parts = { form, checked, change };
+  const start = (event: FormEvent) => {
+    event.preventDefault();
+    if (checked.setup === null) return;
+    lastForm = { ...form, bugs: [] };
+    onClose();
+    // The raftos lab is about the nodes' terminals, for which the calm layout has no tab, so open that panel.
+    const lab = findMatchingPreset(form)?.name === 'raftos' && !layoutStore.getState().everything;
+    page
+      .newRun(checked.setup)
+      .then(() => lab && showTab('right', 'console'))
+      .catch((error: unknown) => {
+        page.notify('bad', run.notStarted(errorToFailure(error)));
+      });
+  };
+  const broken = checked.errors.length;
+  const changed = countChangedSettings(form);
+  return (
+    <TopBarPopover anchor="newRun" title={run.title} width={392} onClose={onClose}>
+      <form className={styles.form} onSubmit={start} noValidate>
+        <div className={styles.head}>
+          <h2>{run.howMany}</h2>
+          <SegmentedControl label={run.fields.size.label} value={form.size} options={sizes} onChange={(size) => change({ size })} />
+          <p className={styles.gives} aria-live="polite">
+            {run.gives(Number(form.size))}
+          </p>
+          <div className={styles.buttons}>
+            <Button look="strong" type="submit" autoFocus disabledReason={broken > 0 ? run.notValid : null}>
+              {run.start}
+            </Button>
+            <Button look="quiet" aria-expanded={more} onClick={() => setMore(!more)}>
+              {run.more} {more ? <ChevronUp size={15} aria-hidden /> : <ChevronDown size={15} aria-hidden />}
+            </Button>
+            {changed > 0 && <span>{run.changed(changed)}</span>}
+          </div>
+          {broken > 0 && <p className={styles.broken}>{run.broken(broken)}</p>}
+          {stays && !more && <p className={styles.stays}>{run.stays}</p>}
+        </div>
+        {more && (
+          <div className={styles.more}>
+            <div className={styles.beginning}>
+              <span>{newRun.label}</span>
+              <SegmentedControl
+                label={newRun.label}
+                value={beginning}
+                options={[
+                  { value: 'defaults', label: newRun.defaults },
+                  { value: 'present', label: newRun.present },
+                ]}
+                onChange={beginFrom}
+              />
+            </div>
+            <SeedPart {...parts} />
+            <TimingPart {...parts} />
+            <NetworkPart {...parts} />
+            <RaftPart {...parts} />
+            <BugsPart {...parts} />
+          </div>
+        )}
+      </form>
+    </TopBarPopover>
+  );
+}

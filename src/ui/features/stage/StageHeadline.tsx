@@ -1,0 +1,104 @@
+// The headline above the stage, which summarises the state of the cluster in a sentence or two.
+
+import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { violationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
+import { headlineFacts, type HeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
+import { type LastWriteStatus, lastWriteStatus } from '../../../session/facts/headline/leaderFacts.ts';
+import type { Violation } from '../../../trace/verdict.ts';
+import type { FirstWords } from '../../../i18n/catalogue.ts';
+import { plainText } from '../../../i18n/text.ts';
+import { GlossaryWord } from '../../components/GlossaryText.tsx';
+import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
+import { termColors } from '../../components/termColors.ts';
+import { useIsCalmPage } from '../../state/calmParts.ts';
+import { useWords } from '../../state/language.tsx';
+import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
+import styles from './StageHeadline.module.css';
+
+/**
+ * Renders the sentences of a headline, each in the colour of its term. With `explained`, a term mentioned in the first sentence
+ * opens the glossary's definition of "term".
+ */
+export function HeadlineTitle({ title, explained = false }: Pick<ReturnType<FirstWords['headline']>, 'title'> & { explained?: boolean }) {
+  return title.map(({ text, term, tone }, i) => (
+    <span key={i}>
+      {i > 0 && ' '}
+      <span className={styles.part} data-tone={tone} style={term === null ? undefined : { color: termColors(term).ink }}>
+        {text.map((part, at) =>
+          explained && i === 0 && typeof part !== 'string' && 'term' in part.names ? (
+            <GlossaryWord key={at} entry="term" currentValue={String(part.names.term)} inText>
+              {part.text}
+            </GlossaryWord>
+          ) : (
+            <RichTextView key={at} text={[part]} />
+          ),
+        )}
+      </span>
+    </span>
+  ));
+}
+
+/** Returns the headline for the current frame: a title that summarises the cluster's state, and a line of detail. */
+export function useHeadline(): ReturnType<FirstWords['headline']> {
+  const calm = useIsCalmPage();
+  // Select the facts as a JSON string, so that the many frames with the same headline cause no render.
+  const facts = useClusterState((state) =>
+    JSON.stringify([
+      headlineFacts(state.frame, state.setup.cluster.options),
+      violationBeforeCursor(state.frame),
+      calm ? lastWriteStatus(state.frame) : null,
+    ]),
+  );
+  const isPaused = usePageState((state) => !state.playing);
+  const [now, broken, log] = JSON.parse(facts) as [HeadlineFacts, Violation | null, LastWriteStatus | null];
+  return useWords().headline(now, broken, isPaused, log);
+}
+
+/** The inner size of an element, in px. */
+export interface ElementSize {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Returns an element's inner size and tracks its changes. Null until the element has been measured. */
+export function useElementSize(ref: RefObject<HTMLElement | null>): ElementSize | null {
+  const [size, setSize] = useState<ElementSize | null>(null);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (element === null) return;
+    const measure = () => {
+      const { clientWidth: width, clientHeight: height } = element;
+      if (width === 0 || height === 0) return;
+      setSize((old) => (old?.width === width && old.height === height ? old : { width, height }));
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [ref]);
+  return size;
+}
+
+const ANNOUNCE_INTERVAL_MS = 1000;
+/** A title taller than this many px has wrapped to a second line. */
+const LINE_PX = 36;
+
+/** Renders the headline and its line of detail, and announces changes to screen readers. */
+export function StageHeadline() {
+  const { title, detail } = useHeadline();
+  const titleText = title.map(({ text }) => plainText(text)).join(' ');
+  const fullText = `${titleText} ${plainText(detail)}`;
+  const heading = useRef<HTMLHeadingElement>(null);
+  const long = (useElementSize(heading)?.height ?? 0) > LINE_PX;
+  return (
+    <div className={styles.caption}>
+      <h2 ref={heading} data-long={long || undefined} className={styles.title} title={titleText}>
+        <HeadlineTitle title={title} />
+      </h2>
+      <p className={styles.detail} title={plainText(detail)}>
+        <RichTextView text={detail} />
+      </p>
+      <LiveAnnouncement text={fullText} minIntervalMs={ANNOUNCE_INTERVAL_MS} initialText={fullText} />
+    </div>
+  );
+}

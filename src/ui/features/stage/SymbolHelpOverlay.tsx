@@ -1,0 +1,127 @@
+/**
+ * The help overlay that the `?` key opens. It labels the symbols that are on screen, each with a line to one example. Their
+ * positions are measured in the DOM, so it works with every layout.
+ */
+import { Dialog } from 'radix-ui';
+import { useEffect, useState } from 'react';
+import { afterFrame } from '../../../session/page/frameLoop.ts';
+import type { OnDemandWords } from '../../../i18n/catalogue.ts';
+import { Button, Kbd } from '../../components/Button.tsx';
+import { preventAutoFocus } from '../../state/focus.ts';
+import { useOnDemandWords } from '../../state/language.tsx';
+import { pointerPositionIn } from '../../state/pointing.ts';
+import { openDialog } from '../../state/uiStore.ts';
+import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
+import type { Box } from '../../viz/plane.ts';
+import { type Callout, placeCallouts, CALLOUT_SIZE } from '../../viz/labels/markNotes.ts';
+import styles from './SymbolHelpOverlay.module.css';
+
+type HelpSymbol = keyof OnDemandWords['help']['marks'];
+
+/** For each symbol, most important first: the selector that finds it, and where the line ends, as a fraction of the element's width. */
+const marks: readonly (readonly [HelpSymbol, selector: string, across: number])[] = [
+  ['computer', '[data-mark=computer]', 1],
+  ['term', '[data-mark=term]', 1],
+  ['leader', '[data-form=leader] [data-mark=disc]', 0.85],
+  ['oldLeader', '[data-form=oldLeader] [data-mark=disc]', 0.85],
+  ['candidate', '[data-form=candidate] [data-mark=disc]', 1],
+  ['crashed', '[data-form=crashed] [data-mark=disc]', 1],
+  ['timer', '[data-mark=timer]', 0],
+  ['squares', '[data-mark=squares]', 0],
+  ['entries', '[data-message][data-kind=entries] circle', 0.5],
+  ['request', '[data-message][data-kind=request] circle', 0.5],
+  ['heartbeat', '[data-message][data-kind=heartbeat] circle', 0.5],
+  ['cut', '[data-handle] circle', 0.5],
+  ['link', '[data-link][data-cut=none]', 0.5],
+  ['cell', '[role=gridcell][data-index]', 0.9],
+  ['time', '[data-mark=time]', 0.25],
+];
+const MAX_CALLOUTS = 8;
+
+export function SymbolHelpOverlay({ onClose }: { onClose: () => void }) {
+  const { help } = useOnDemandWords();
+  const [sheet, setSheet] = useState<HTMLElement | null>(null);
+  const callouts = useCallouts(sheet);
+  const showKeys = () => openDialog('help');
+  return (
+    <Dialog.Root open onOpenChange={onClose}>
+      <Dialog.Portal>
+        <Dialog.Content
+          ref={setSheet}
+          className={styles.sheet}
+          aria-describedby={undefined}
+          onCloseAutoFocus={preventAutoFocus}
+          onClick={({ target }) => target === sheet && onClose()}
+          onKeyDown={(event) => {
+            if (event.key !== '?') return;
+            event.preventDefault();
+            showKeys();
+          }}
+        >
+          <header className={styles.head}>
+            <Dialog.Title>{help.marksTitle}</Dialog.Title>
+            <Button onClick={showKeys}>
+              {help.allKeys} <Kbd>?</Kbd>
+            </Button>
+            <Button onClick={onClose}>
+              {help.close} <Kbd>Esc</Kbd>
+            </Button>
+          </header>
+          <svg className={styles.lines} aria-hidden>
+            {callouts.map(({ mark, line: { a, b } }) => (
+              <g key={mark}>
+                <line x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
+                <circle cx={a.x} cy={a.y} r={2.5} />
+              </g>
+            ))}
+          </svg>
+          <ul>
+            {callouts.map(({ mark, box: { left, top } }) => (
+              <li key={mark} className={styles.note} style={{ left, top, width: CALLOUT_SIZE.width, minHeight: CALLOUT_SIZE.height }}>
+                <strong>{help.marks[mark][0]}</strong> {help.marks[mark][1]}
+              </li>
+            ))}
+          </ul>
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}
+
+/** Returns the positioned callouts. They are measured again when playback stops and when the window is resized. */
+function useCallouts(sheet: HTMLElement | null): readonly Callout<HelpSymbol>[] {
+  const [callouts, setCallouts] = useState<readonly Callout<HelpSymbol>[]>([]);
+  const frame = useClusterState((state) => state.frame);
+  const playing = usePageState((state) => state.playing);
+  useEffect(() => {
+    if (sheet === null || playing || frame.nodes.length === 0) return;
+    // Wait a frame, because the stage adapts to a new window size one frame later.
+    const observer = new ResizeObserver(() => afterFrame(() => setCallouts(measureCallouts(sheet))));
+    observer.observe(sheet);
+    return () => observer.disconnect();
+  }, [sheet, frame, playing]);
+  return callouts;
+}
+
+function measureCallouts(sheet: HTMLElement): Callout<HelpSymbol>[] {
+  const boxes = (selector: string): Box[] =>
+    [...document.querySelectorAll(selector)].flatMap((element) => {
+      const { left, top, right, bottom } = element.getBoundingClientRect();
+      const from = pointerPositionIn(sheet, { clientX: left, clientY: top });
+      const to = pointerPositionIn(sheet, { clientX: right, clientY: bottom });
+      return right === 0 ? [] : [{ left: from.x, top: from.y, right: to.x, bottom: to.y }];
+    });
+  const found = marks
+    .map(([mark, selector, across]) => ({
+      mark,
+      at: boxes(selector)
+        .slice(-10)
+        .map(({ left, top, right, bottom }) => ({ x: left + across * (right - left), y: (top + bottom) / 2 })),
+    }))
+    .filter(({ at }) => at.length > 0);
+  return placeCallouts(found.slice(0, MAX_CALLOUTS), {
+    page: { left: 4, top: 48, right: sheet.clientWidth - 4, bottom: sheet.clientHeight - 4 },
+    marks: boxes('[data-focus=node], [data-focus=message]'),
+    rest: boxes('[data-link], [role=grid], [role=table], [data-mark=time], svg text, h2, h2 + p, button'),
+  });
+}

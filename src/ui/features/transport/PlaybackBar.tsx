@@ -1,0 +1,274 @@
+// The playback bar, in its desktop and phone forms, with the clock, the speed control and the menu of branches.
+
+import { ChevronsRight, GitBranch } from 'lucide-react';
+import { type ReactNode, useRef } from 'react';
+import { formatMsAsSeconds, roundToSignificantDigits } from '../../../base/numberFormat.ts';
+import type { BranchInfo } from '../../../session/contract/frame.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../../session/contract/pageState.ts';
+import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
+import { Button } from '../../components/Button.tsx';
+import { TimelineLegend, MessageFilterControl } from '../../components/TimelineLegend.tsx';
+import { Menu, Popover } from '../../components/Menu.tsx';
+import type { MenuAction } from '../../components/menuEntry.ts';
+import { Slider } from '../../components/Slider.tsx';
+import { useWords } from '../../state/language.tsx';
+import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
+import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { StepUnitField, StepUnitControl, PlayButtons } from './PlayButtons.tsx';
+import { MiniTimeline } from './MiniTimeline.tsx';
+import styles from './PlaybackBar.module.css';
+import mobileTransportStyles from './MobileTransport.module.css';
+
+/** Renders a button that jumps to the newest moment of the run. It appears only while playback is paused in the past. */
+export function BackToNowButton() {
+  const page = usePage();
+  const words = useWords().transport;
+  const playing = usePageState((state) => state.playing);
+  const past = useClusterState(({ frame }) => frame.eventCount < frame.endEvents);
+  if (playing || !past) return null;
+  return (
+    <Button
+      look="quiet"
+      className={styles.newest}
+      icon={<ChevronsRight size={15} />}
+      aria-label={words.newestLabel}
+      title={words.newestTitle}
+      onClick={() => page.seekEnd()}
+    >
+      <span className={styles.word}>{words.newest}</span>
+    </Button>
+  );
+}
+
+/**
+ * Renders the menu for switching between the run's branches. It appears once the user has created a second branch by acting in
+ * the past.
+ */
+export function BranchMenu() {
+  const page = usePage();
+  const words = useWords().transport;
+  const branches = useClusterState((state) => state.frame.branches);
+  const current = useClusterState((state) => state.frame.branch);
+  if (branches.length < 2) return null;
+  const branch = branches.find(({ id }) => id === current) ?? { id: 0, begunBy: null };
+  const label = words.branch(branch);
+  return (
+    <Menu
+      label={words.branches}
+      align="start"
+      entries={branchMenuEntries(page, words, branches, current)}
+      trigger={
+        <Button
+          look="quiet"
+          icon={<GitBranch size={15} />}
+          className={styles.branch}
+          aria-label={words.branchLabel(branch, branches.length)}
+          title={label}
+        >
+          <span className={`clip ${styles.branchName}`}>{label}</span>
+        </Button>
+      }
+    />
+  );
+}
+
+/** Shows the virtual time at the cursor, to the millisecond. In a manual run, where time doesn't advance, it shows the number of events. */
+export function VirtualTimeDisplay() {
+  const { store } = useCluster();
+  const { clock } = usePage();
+  const words = useWords().transport;
+  const digits = useRef<HTMLSpanElement>(null);
+  const manual = useClusterState((state) => axisOf(state) === 'events');
+  const count = useClusterState((state) => (axisOf(state) === 'events' ? state.frame.eventCount : 0));
+  useClockAnimation((now) => {
+    const place = digits.current;
+    if (place === null || axisOf(store.getState()) === 'events') return;
+    const text = formatMsAsSeconds(now);
+    const { firstChild } = place;
+    if (!(firstChild instanceof Text) || firstChild.data === text) return;
+    if (firstChild.length !== text.length) place.style.width = widthOf(text);
+    firstChild.data = text;
+  }, COUNTER_PACE);
+  if (manual) {
+    return (
+      <span className={styles.clock} data-testid="clock" title={words.countTitle}>
+        <span className={styles.unit}>{words.event}</span> {count}
+      </span>
+    );
+  }
+  return (
+    <span className={styles.clock} data-testid="clock" title={words.clockTitle}>
+      <span ref={digits} className={styles.figures} style={{ width: widthOf(formatMsAsSeconds(clock.now())) }}>
+        {formatMsAsSeconds(clock.now())}
+      </span>
+      <span className={styles.unit}> s</span>
+    </span>
+  );
+}
+
+/** Returns a fixed CSS width for the clock's digits, so that updating them doesn't lay out the rest of the page again. */
+function widthOf(text: string): string {
+  return `${text.length * 0.99}ch`;
+}
+
+/**
+ * Renders a button that shows the playback speed and opens a popover with a slider and presets. `more` is extra content for the
+ * popover. With `inWords`, the button is plain text such as "full speed".
+ */
+export function SpeedControl({ more, inWords = false }: { more?: ReactNode; inWords?: boolean }) {
+  const page = usePage();
+  const words = useWords().transport;
+  const speed = usePageState((state) => state.speed);
+  const reached = usePageState((state) => state.reachedSpeed ?? null);
+  const { slower } = useWords().moments;
+  const [low, high] = useClusterState((state) => state.frame.network.latencyMs);
+  const latency = (low + high) / 2;
+  return (
+    <Popover
+      label={words.speed}
+      side="top"
+      align="start"
+      trigger={
+        <button
+          type="button"
+          className={styles.button}
+          data-words={inWords || undefined}
+          aria-label={words.speedLabel(speed)}
+          title={reached === null ? words.speedTitle : slower.long(words.speedText(reached))}
+        >
+          {inWords ? words.speedWords(speed) : words.speedText(speed)}
+          {reached !== null && <span className={styles.reached}> {slower.short(words.speedText(reached))}</span>}
+        </button>
+      }
+    >
+      <div className={styles.panel}>
+        <Slider
+          label={words.speed}
+          min={SPEED_SLIDER_MIN}
+          max={SPEED_SLIDER_MAX}
+          value={speedToSliderPosition(speed)}
+          format={(at) => words.speedSentence(sliderPositionToSpeed(at), latency)}
+          onChange={(at) => page.setSpeed(sliderPositionToSpeed(at))}
+        />
+        <div className={styles.ends} aria-hidden>
+          <span>{words.speedText(sliderPositionToSpeed(SPEED_SLIDER_MIN))}</span>
+          <span>{words.fastest}</span>
+        </div>
+        <p className={styles.sentence}>
+          {words.speedSentence(speed, latency)}
+          {reached !== null && ` ${slower.long(words.speedText(reached))}`}
+        </p>
+        <div className={styles.presets}>
+          {speedPresets.map((preset) => (
+            <button
+              key={preset}
+              type="button"
+              aria-pressed={preset === speed}
+              aria-label={words.speedSpoken(preset)}
+              onClick={() => page.setSpeed(preset)}
+            >
+              {words.speedText(preset)}
+            </button>
+          ))}
+        </div>
+        {more}
+      </div>
+    </Popover>
+  );
+}
+
+/** Renders the playback bar above the timeline: buttons, clock, step unit, speed, branches, message filter and legend. */
+export function PlaybackBar() {
+  return (
+    <div className={styles.transport}>
+      <PlayButtons />
+      <VirtualTimeDisplay />
+      <StepUnitControl />
+      <SpeedControl />
+      <BackToNowButton />
+      <BranchMenu />
+      <div className={styles.filter}>
+        <MessageFilterControl />
+      </div>
+      <TimelineLegend />
+    </div>
+  );
+}
+
+/** Renders the playback bar for phones: the mini timeline, with the clock and buttons under it. */
+export function MobilePlaybackBar() {
+  return (
+    <div className={mobileTransportStyles.transport}>
+      <MiniTimeline />
+      <div className={mobileTransportStyles.row}>
+        <VirtualTimeDisplay />
+        <PlayButtons />
+        <div className={mobileTransportStyles.end}>
+          <BranchMenu />
+          <SpeedControl more={<StepUnitField />} />
+        </div>
+      </div>
+    </div>
+  );
+}
+
+/**
+ * Returns one menu entry per branch, with the current one checked. Switching shows a notice whose Undo returns to the previous
+ * branch and position.
+ */
+export function branchMenuEntries(page: Page, words: Words['transport'], branches: readonly BranchInfo[], current: number): MenuAction[] {
+  const seen = new Map<string, number>();
+  return branches.map((branch) => {
+    const label = words.branchLine(branch, 1);
+    const repeats = (seen.get(label) ?? 0) + 1;
+    seen.set(label, repeats);
+    return {
+      label: words.branchLine(branch, repeats),
+      checked: branch.id === current,
+      run: () => {
+        if (branch.id !== current) switchTo(page, branch);
+      },
+    };
+  });
+}
+
+function switchTo(page: Page, branch: BranchInfo): void {
+  const { branch: left, eventCount, time } = page.first.store.getState().frame;
+  page.switchBranch(branch.id);
+  page.notify(
+    'info',
+    { kind: 'onBranch', id: branch.id, begunBy: branch.begunBy },
+    {
+      label: { kind: 'undo' },
+      run: () => {
+        page.switchBranch(left);
+        page.first.seekEvent(eventCount, time);
+      },
+    },
+  );
+}
+
+/** The speed slider is logarithmic, with this many steps for each factor of ten. */
+const STEPS_PER_DECADE = 20;
+export const SPEED_SLIDER_MIN = Math.round(Math.log10(MIN_PLAYBACK_SPEED) * STEPS_PER_DECADE);
+/** The speed slider's last position, which means "as fast as possible". It is set a little apart from 100×. */
+export const SPEED_SLIDER_MAX = Math.round(Math.log10(MAX_PLAYBACK_SPEED) * STEPS_PER_DECADE) + 3;
+
+/** The playback speeds that have their own buttons, as ratios of virtual time to real time. */
+export const speedPresets: readonly number[] = [1 / 1000, 1 / 100, 1 / 20, 1 / 10, 1 / 2, 1, 10, 100, Infinity];
+
+/** Converts a playback speed to a position on the logarithmic speed slider. */
+export function speedToSliderPosition(speed: number): number {
+  if (speed === Infinity) return SPEED_SLIDER_MAX;
+  const at = Math.round(Math.log10(speed) * STEPS_PER_DECADE);
+  return Math.min(SPEED_SLIDER_MAX - 3, Math.max(SPEED_SLIDER_MIN, at));
+}
+
+/** Converts a position on the speed slider to a playback speed, rounded to two significant digits. The last positions give Infinity. */
+export function sliderPositionToSpeed(slider: number): number {
+  if (slider > SPEED_SLIDER_MAX - 2) return Infinity;
+  const speed = 10 ** (Math.min(slider, SPEED_SLIDER_MAX - 3) / STEPS_PER_DECADE);
+  return speed < 1 ? 1 / roundToSignificantDigits(1 / speed) : roundToSignificantDigits(speed);
+}

@@ -1,0 +1,87 @@
+/** Renders the chip that shows which known bugs are enabled in the current run. */
+import { Bug as BugIcon } from 'lucide-react';
+import { useState } from 'react';
+import { findBug, type Bug } from '../../../bugs/zoo.ts';
+import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
+import { Button } from '../../components/Button.tsx';
+import { Popover } from '../../components/Menu.tsx';
+import { PaperSectionTag } from '../../components/InlineMarks.tsx';
+import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { pageTranslation, useWords } from '../../state/language.tsx';
+import { compareWithoutBugs, rerunWithoutBugs } from '../../state/offered.ts';
+import { showTab } from '../../state/uiStore.ts';
+import styles from './EnabledBugsChip.module.css';
+
+/** Names the enabled bugs. A click opens their descriptions, with buttons to rerun without them, compare both runs or fuzz the cluster. */
+export function EnabledBugsChip() {
+  const page = usePage();
+  const cluster = useCluster();
+  const [open, setOpen] = useState(false);
+  const names = useClusterState((state) => state.setup.cluster.bugs);
+  const compared = usePageState((state) => state.second !== null);
+  const { zoo: words } = useWords();
+  const then = (run: () => void) => () => {
+    setOpen(false);
+    run();
+  };
+  return (
+    <Popover
+      label={words.label}
+      align="start"
+      open={open}
+      onOpenChange={setOpen}
+      className={styles.surface ?? ''}
+      trigger={
+        <button
+          type="button"
+          className={styles.chip}
+          aria-label={`${words.on(names.length)}: ${names.join(', ')}`}
+          title={names.join(', ')}
+        >
+          <BugIcon size={13} aria-hidden />
+          <span className="clip">
+            {words.on(names.length)}
+            <span className={styles.names}>: {names.join(', ')}</span>
+          </span>
+        </button>
+      }
+    >
+      {names.map((name) => {
+        const bug = findBug(name);
+        return bug === null ? null : <BugDescription key={name} bug={bug} />;
+      })}
+      <div className={styles.buttons}>
+        <Button look="strong" onClick={then(() => void rerunWithoutBugs(page, cluster, words))}>
+          {words.without(names.length)}
+        </Button>
+        {!compared && <Button onClick={then(() => void compareWithoutBugs(page))}>{words.sideBySide}</Button>}
+        {!compared && <Button onClick={then(showFuzzPanel)}>{words.hunt}</Button>}
+      </div>
+    </Popover>
+  );
+}
+
+function showFuzzPanel(): void {
+  showTab('right', 'hunt');
+  showTab('phone', 'hunt');
+}
+
+function BugDescription({ bug: { number, does, breaks, seenIn, rule } }: { bug: Bug }) {
+  const { zoo: words } = useWords();
+  const paper = rule in ruleDescriptions ? ruleDescriptions[rule as RuleId] : null;
+  return (
+    <section className={styles.about}>
+      <h2>
+        <span className={styles.number}>{number}</span>
+        {words.node(pageTranslation(does))}
+      </h2>
+      {paper !== null && (
+        <p className={styles.rule}>
+          {words.rule(pageTranslation(paper.sentence))} <PaperSectionTag sections={[paper.section]} />
+        </p>
+      )}
+      <p>{words.breaksSentence(breaks)}</p>
+      <p className={styles.seen}>{words.seenIn(seenIn)}</p>
+    </section>
+  );
+}
