@@ -16,7 +16,7 @@ import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { useTermColors } from '../components/termColors.ts';
 import { useWords, WordsProvider } from '../state/language.tsx';
 import { PageProvider, useClusterState, usePage, usePageState, useStateOfCluster } from '../state/PageProvider.tsx';
-import { useMediaQuery, useLayoutState, watchWindowSize } from '../state/roomStore.ts';
+import { useMediaQuery, useLayoutState, watchWindowSize } from '../state/layoutStore.ts';
 import { useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary, ErrorPanel } from './ErrorBoundary.tsx';
 import { Shell } from './Shell.tsx';

@@ -15,7 +15,7 @@ import { PlayButtons } from '../features/transport/PlayButtons.tsx';
 import { BranchMenu, VirtualTimeDisplay, BackToNowButton, SpeedControl } from '../features/transport/PlaybackBar.tsx';
 import { useWords } from '../state/language.tsx';
 import { ClusterProvider, usePage, usePageState, useStateOfCluster } from '../state/PageProvider.tsx';
-import type { LayoutName } from '../state/roomStore.ts';
+import type { LayoutName } from '../state/layoutStore.ts';
 import { openDialog, showCompareSide, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { OverlayPanel } from './OverlayPanel.tsx';

@@ -10,9 +10,9 @@ import { TrialProgress, ModelLimitations, ExperimentFields, ExperimentHeader } f
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { PlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import { useExperimentWords, useWords } from '../state/language.tsx';
-import { attachExperimentPage, openTrialOnStage, useExperiment } from '../state/experiments/askStore.ts';
+import { attachExperimentPage, openTrialOnStage, useExperiment } from '../state/experiments/experimentStore.ts';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { useLayoutName } from '../state/roomStore.ts';
+import { useLayoutName } from '../state/layoutStore.ts';
 import { useTimelineState } from '../state/timelineStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { RunPreviewProps } from './ImportedLogsPage.tsx';

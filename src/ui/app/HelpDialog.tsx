@@ -4,7 +4,7 @@ import { offlineStatusStore } from '../../session/offline/offlineStatus.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Dialog } from '../components/Dialog.tsx';
 import { useOnDemandWords, useNoticeWords, useWords } from '../state/language.tsx';
-import { switchToNewerVersion } from '../state/newerVersion.ts';
+import { switchToNewerVersion } from '../state/siteUpdates.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { showInvitation } from '../state/uiStore.ts';
 import { type ActionGroup, actions, shortcutLabel } from './actions.ts';

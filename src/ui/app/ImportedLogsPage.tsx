@@ -6,7 +6,7 @@ import { termsWithLeader } from '../../session/importedLogs/logs.ts';
 import { useTermColors } from '../components/termColors.ts';
 import { ImportedLogsView } from '../features/importedLogs/ImportedLogsView.tsx';
 import { ReplayedElections, SimulatedRunHeader } from '../features/importedLogs/ElectionReplay.tsx';
-import { useImportedLogsState, useOpenLogs } from '../state/importedLogs/foreignStore.ts';
+import { useImportedLogsState, useOpenLogs } from '../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { uiStore } from '../state/uiStore.ts';

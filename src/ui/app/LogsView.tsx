@@ -4,7 +4,7 @@ import { lastLogIndex } from '../../session/facts/clusterFacts.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { DictPanel } from '../features/dict/DictPanel.tsx';
 import { LogsPanel } from '../features/logs/LogsPanel.tsx';
-import { useLayoutState } from '../state/roomStore.ts';
+import { useLayoutState } from '../state/layoutStore.ts';
 import { useClusterState, usePageState } from '../state/PageProvider.tsx';
 
 // These re-exports serve views that draw the logs at their own size: exported images, embedded pages and the presenter. As a

@@ -11,7 +11,7 @@ import type { OverlayPageName } from '../state/address/historyEntry.ts';
 import { focusWithoutRing } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
-import { useLayoutName } from '../state/roomStore.ts';
+import { useLayoutName } from '../state/layoutStore.ts';
 import { showOverlayPage, uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { RunPreviewProps } from './ImportedLogsPage.tsx';

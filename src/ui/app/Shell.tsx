@@ -11,8 +11,8 @@ import { StageHeadline } from '../features/stage/StageHeadline.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
 import { isChunkLoadError, useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { useLayoutName, useLayoutState } from '../state/roomStore.ts';
-import { trackBookmarks } from '../state/storyWalk.ts';
+import { useLayoutName, useLayoutState } from '../state/layoutStore.ts';
+import { trackBookmarks } from '../state/storyNavigation.ts';
 import { type DialogName, openDialog, useUiState } from '../state/uiStore.ts';
 import { CalmLayout } from './calm/CalmLayout.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
@@ -140,7 +140,7 @@ function useCliFiles(files: RunFileActions): void {
   const { notHanded } = useWords().files;
   useEffect(() => {
     if (!new URLSearchParams(location.search).has('handed')) return;
-    import('../state/handed.ts')
+    import('../state/cliFiles.ts')
       .then(({ openCliFiles: openHanded }) => openHanded(page, files.openFiles))
       .catch(() => page.notify('bad', notHanded));
   }, [files, page, notHanded]);

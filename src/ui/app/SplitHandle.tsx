@@ -1,7 +1,7 @@
 /** The draggable divider that resizes the stage, the inspector or the timeline. */
 import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
-import { pointerPositionIn } from '../state/pointing.ts';
-import { panelSizeLimits, setPanelSize, useLayoutState, type ResizablePanel } from '../state/roomStore.ts';
+import { pointerPositionIn } from '../state/highlights.ts';
+import { panelSizeLimits, setPanelSize, useLayoutState, type ResizablePanel } from '../state/layoutStore.ts';
 import { useWords } from '../state/language.tsx';
 import styles from './SplitHandle.module.css';
 

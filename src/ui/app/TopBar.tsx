@@ -15,7 +15,7 @@ import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import type { OverlayPageName } from '../state/address/historyEntry.ts';
 import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { setLayoutPreferences, textSizes, useLayoutState } from '../state/roomStore.ts';
+import { setLayoutPreferences, textSizes, useLayoutState } from '../state/layoutStore.ts';
 import { openDialog, showOverlayPage, showTab } from '../state/uiStore.ts';
 import { BugChip, FullLayoutSwitch, Logo } from './TopBarParts.tsx';
 import { type PhonePanel, phonePanelLabels } from './panel.ts';

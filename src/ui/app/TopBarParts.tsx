@@ -8,7 +8,7 @@ import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { useAccidentalClickGuard } from '../components/useAccidentalClickGuard.ts';
 import { useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
-import { useLayoutState } from '../state/roomStore.ts';
+import { useLayoutState } from '../state/layoutStore.ts';
 import { toggleFullLayout } from './layoutToggles.ts';
 import styles from './TopBarParts.module.css';
 

@@ -13,7 +13,7 @@ import { MiniTimeline } from '../features/transport/MiniTimeline.tsx';
 import { PlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import { useWords } from '../state/language.tsx';
 import { usePageState } from '../state/PageProvider.tsx';
-import { type LayoutName, setLayoutPreferences, useLayoutState } from '../state/roomStore.ts';
+import { type LayoutName, setLayoutPreferences, useLayoutState } from '../state/layoutStore.ts';
 import { showTab, type StatusLineKind, useUiState } from '../state/uiStore.ts';
 import { usePublishTimelineHeight } from './calm/CalmFrame.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';

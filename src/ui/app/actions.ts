@@ -12,10 +12,10 @@ import { crashLeader } from '../../session/page/faultActions.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
 import type { RunFileActions } from '../features/run/useRunFiles.ts';
-import { addNode, sendCommandAndNotify, stopClients } from '../state/clusterActs.ts';
-import { setPresenting } from '../state/roomStore.ts';
+import { addNode, sendCommandAndNotify, stopClients } from '../state/clusterActions.ts';
+import { setPresenting } from '../state/layoutStore.ts';
 import { shiftStepUnit, nextSpeed, stepBack, stepForward } from '../state/stepping.ts';
-import { skipToOutcome, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyWalk.ts';
+import { skipToOutcome, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyNavigation.ts';
 import { type DialogName, collapseStatusLine, showInvitation, showOverlayPage, showTab, uiStore } from '../state/uiStore.ts';
 import { toggleFullLayout, toggleLogsPanel, toggleTimeline } from './layoutToggles.ts';
 
@@ -280,7 +280,7 @@ const pageActions: readonly PageAction[] = [
     keysLabel: 'Shift W',
     menu: 'runs',
     icon: { Icon: Code, px: 15, alone: true },
-    run: ({ page }) => void import('../state/editor/openWrite.ts').then(({ openEditor: openWrite }) => openWrite(page)),
+    run: ({ page }) => void import('../state/editor/openEditor.ts').then(({ openEditor: openWrite }) => openWrite(page)),
   },
   { id: 'numbers', group: 'page', keys: ['Shift+n'], keysLabel: 'Shift N', menu: 'runs', run: () => showOverlayPage('numbers') },
   { id: 'lesson', group: 'page', keys: ['q'], when: showsLesson, run: (tools) => tools.focusLesson() },

@@ -3,7 +3,7 @@
  * layout is active.
  */
 import { setCalmPartPreference, isCalmPartShown } from '../state/calmParts.ts';
-import { layoutStore, setLayoutPreferences } from '../state/roomStore.ts';
+import { layoutStore, setLayoutPreferences } from '../state/layoutStore.ts';
 import { showTab, uiStore } from '../state/uiStore.ts';
 
 export function toggleFullLayout(): void {

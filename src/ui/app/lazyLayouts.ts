@@ -1,6 +1,6 @@
 /** Loads the full layout and the phone layout lazily, because the calm page that a new visitor sees needs neither. */
 import { lazyComponent } from '../components/lazyComponent.tsx';
-import { layoutStore } from '../state/roomStore.ts';
+import { layoutStore } from '../state/layoutStore.ts';
 
 export const WideLayout = lazyComponent(async () => (await import('./WideLayout.tsx')).WideLayout);
 export const MobileLayout = lazyComponent(async () => (await import('./MobileLayout.tsx')).MobileLayout);

@@ -35,7 +35,7 @@ export function preloadParts(words: FirstWords): void {
 
 /** In production builds, caches the site for offline use and offers newer versions when they appear. */
 export function startUpdateChecks(page: Page): void {
-  if (import.meta.env.PROD) import('../state/newerVersion.ts').then((versions) => versions.watchForUpdates(page)).catch(() => undefined);
+  if (import.meta.env.PROD) import('../state/siteUpdates.ts').then((versions) => versions.watchForUpdates(page)).catch(() => undefined);
 }
 
 /**
@@ -44,7 +44,7 @@ export function startUpdateChecks(page: Page): void {
  */
 export function startRunTracking(page: Page): void {
   import('../state/address/runHistory.ts').then(({ RunHistory }) => new RunHistory(page)).catch(() => undefined);
-  import('../state/unkept.ts').then(({ warnIfUnsaved: warnUnkept }) => warnUnkept(page)).catch(() => undefined);
+  import('../state/unsavedWarning.ts').then(({ warnIfUnsaved: warnUnkept }) => warnUnkept(page)).catch(() => undefined);
   // No rule can have fired before the first event, so delay the download until then.
   const stop = page.first.store.subscribe(({ frame }) => {
     if (frame.eventCount === 0) return;

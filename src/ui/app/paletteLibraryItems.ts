@@ -4,8 +4,8 @@
  */
 import type { LibraryWords } from '../../i18n/catalogue.ts';
 import { buildLibrarySections } from '../features/library/librarySections.ts';
-import { lessonsByKind, openLesson } from '../state/lessons/walk.ts';
-import { openBuiltInRun } from '../state/offered.ts';
+import { lessonsByKind, openLesson } from '../state/lessons/lessonNavigation.ts';
+import { openBuiltInRun } from '../state/builtInRuns.ts';
 import type { PaletteContext, PaletteItem } from './paletteItems.ts';
 
 export function libraryPaletteItems({ page, asked: { find } }: Pick<PaletteContext, 'page' | 'asked'>, words: LibraryWords): PaletteItem[] {

@@ -12,7 +12,7 @@ import { StagePanel } from '../features/stage/StagePanel.tsx';
 import { StatusLine, useStatusKind } from '../features/statusLine/StatusLine.tsx';
 import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { useLayoutName } from '../state/roomStore.ts';
+import { useLayoutName } from '../state/layoutStore.ts';
 import { useUiState } from '../state/uiStore.ts';
 import { useActionMenu } from './useActionMenu.ts';
 import styles from './MobileLayout.module.css';

@@ -9,7 +9,7 @@ import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { useDownloadSchedule } from '../state/files.ts';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
-import { layoutStore, setLayoutPreferences } from '../state/roomStore.ts';
+import { layoutStore, setLayoutPreferences } from '../state/layoutStore.ts';
 import { openDialog, showTab } from '../state/uiStore.ts';
 import type { ActionContext } from './actions.ts';
 

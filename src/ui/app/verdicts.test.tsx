@@ -37,18 +37,18 @@ import { StepUnitField } from '../features/transport/PlayButtons.tsx';
 import { CourseStepRail } from '../features/editor/CourseRail.tsx';
 import { RuleRail, RuleVerdictView } from '../features/editor/RuleRail.tsx';
 import { addressBar } from '../state/address/runHistory.ts';
-import { editorStore } from '../state/editor/desk.ts';
+import { editorStore } from '../state/editor/editorStore.ts';
 import * as files from '../state/files.ts';
 import { WordsProvider } from '../state/language.tsx';
 import { PageProvider } from '../state/PageProvider.tsx';
-import { openExercise, showRuleAnswer, showSolution } from '../state/editor/openPlace.ts';
+import { openExercise, showRuleAnswer, showSolution } from '../state/editor/openExercise.ts';
 import {
   findCourseExercise,
   saveExerciseProgress,
   exerciseProgressOf,
   type RuleExerciseRef,
   ruleExerciseIds,
-} from '../state/editor/writePlaces.ts';
+} from '../state/editor/exercises.ts';
 import { CoursePresentation } from './editor/CourseParts.tsx';
 
 // The editor's stores keep their subscribers for good, so this file shares its modules with no other.

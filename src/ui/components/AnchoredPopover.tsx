@@ -5,7 +5,7 @@
 import { Popover as Radix } from 'radix-ui';
 import { type ReactNode, useMemo } from 'react';
 import { preventAutoFocus } from '../state/focus.ts';
-import { useLayoutName } from '../state/roomStore.ts';
+import { useLayoutName } from '../state/layoutStore.ts';
 import { Dialog } from './Dialog.tsx';
 import styles from './AnchoredPopover.module.css';
 

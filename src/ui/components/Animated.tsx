@@ -5,7 +5,7 @@
 import { usePresence } from 'framer-motion';
 import { animate } from 'framer-motion/dom/mini';
 import { type HTMLAttributes, type RefObject, useEffectEvent, useLayoutEffect, useRef } from 'react';
-import { useReducedMotion } from '../state/roomStore.ts';
+import { useReducedMotion } from '../state/layoutStore.ts';
 
 /** An animation of CSS properties from one value to another. Eases out unless `linear` is set. */
 export interface StyleAnimation {

@@ -5,7 +5,7 @@ import { type RefObject, useEffect, useRef, useState } from 'react';
 import { copyToClipboard } from '../state/files.ts';
 import { useOnDemandWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
-import { useLayoutName } from '../state/roomStore.ts';
+import { useLayoutName } from '../state/layoutStore.ts';
 import { Button } from './Button.tsx';
 import styles from './LinkField.module.css';
 

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { TextReference, ReferencePart, RichText, TextPart } from '../../i18n/text.ts';
 import { useCluster } from '../state/PageProvider.tsx';
-import { selectionForMention, useSelectMention, useHighlightOnHover } from '../state/pointing.ts';
+import { selectionForMention, useSelectMention, useHighlightOnHover } from '../state/highlights.ts';
 import { termColors } from './termColors.ts';
 import styles from './RichTextView.module.css';
 

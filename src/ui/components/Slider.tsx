@@ -2,7 +2,7 @@
 import type { ComponentProps, KeyboardEvent, PointerEvent } from 'react';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
-import { pointerPositionIn } from '../state/pointing.ts';
+import { pointerPositionIn } from '../state/highlights.ts';
 import { stepBack, stepForward } from '../state/stepping.ts';
 import { LazyBoundary, lazyComponent } from './lazyComponent.tsx';
 import styles from './Slider.module.css';

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
-import { layoutStore, setLayoutPreferences } from './roomStore.ts';
+import { layoutStore, setLayoutPreferences } from './layoutStore.ts';
 
 /**
  * An optional part of the calm page. Besides `logs` and `timeline`, `knows` is the leader's view of the followers' logs, and

@@ -1,12 +1,12 @@
 /** Checks that everything the first release saved in the browser's storage can still be read in full. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { isBookmark } from './storyWalk.ts';
-import { isLessonProgress } from './lessons/walk.ts';
-import { isPollList } from './presenting/hands.ts';
-import { parseLayoutPreferences } from './roomStore.ts';
+import { isBookmark } from './storyNavigation.ts';
+import { isLessonProgress } from './lessons/lessonNavigation.ts';
+import { isPollList } from './presenting/classPolls.ts';
+import { parseLayoutPreferences } from './layoutStore.ts';
 import { parseRulesSeen } from './rulesSeen.ts';
-import { type EntriesByKey, validEntriesOf } from './shared.ts';
+import { type EntriesByKey, validEntriesOf } from './persistentStore.ts';
 
 const { local } = JSON.parse(readFileSync(new URL('../../session/page/storage/testFirstStore.json', import.meta.url), 'utf8')) as {
   readonly local: Readonly<Record<string, string>>;

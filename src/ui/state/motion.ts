@@ -5,7 +5,7 @@ import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { Frame } from '../../session/contract/frame.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import { usePage, usePageState } from './PageProvider.tsx';
-import { useReducedMotion } from './roomStore.ts';
+import { useReducedMotion } from './layoutStore.ts';
 
 /** Returns a gate that is open if the change to `frame` should be animated. It stays closed for users who prefer reduced motion. */
 export function useAnimationGate(frame: Frame): AnimationGate {

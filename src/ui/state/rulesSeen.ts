@@ -7,7 +7,7 @@ import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { RuleFirings } from '../../trace/noteRanking.ts';
-import { PersistentStore } from './shared.ts';
+import { PersistentStore } from './persistentStore.ts';
 
 type RulesSeen = ReadonlySet<RuleId>;
 

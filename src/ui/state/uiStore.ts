@@ -9,7 +9,7 @@ import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { EventId } from '../../trace/ids.ts';
 import { initialHistoryEntry, type OverlayPageName } from './address/historyEntry.ts';
 import { autoOpenCalmPart, isCalmPartShown, showCalmPart } from './calmParts.ts';
-import { layoutStore, setLayoutPreferences } from './roomStore.ts';
+import { layoutStore, setLayoutPreferences } from './layoutStore.ts';
 
 /** An area of the layout that has tabs. */
 export type TabArea = 'left' | 'right' | 'phone';

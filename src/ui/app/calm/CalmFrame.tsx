@@ -3,7 +3,7 @@
 
 import { type ReactNode, useLayoutEffect } from 'react';
 import { useWords } from '../../state/language.tsx';
-import type { LayoutName } from '../../state/roomStore.ts';
+import type { LayoutName } from '../../state/layoutStore.ts';
 import styles from './CalmFrame.module.css';
 
 /**

@@ -16,8 +16,8 @@ import { usePlayButtonAction } from '../../features/transport/usePlayButtonActio
 import { CalmPageContext, setCalmPartPreference, resetLogsOnNewRun, useIsCalmPartShown } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import type { LayoutName } from '../../state/roomStore.ts';
-import { togglePlayOrRestart } from '../../state/storyWalk.ts';
+import type { LayoutName } from '../../state/layoutStore.ts';
+import { togglePlayOrRestart } from '../../state/storyNavigation.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import type { TopBarAction } from '../actions.ts';
 import { FullLayoutSwitch, MinimalTopBar } from '../TopBarParts.tsx';

@@ -9,7 +9,7 @@ import { SCENARIO_VERSION, type ScenarioDocument } from '../../../trace/scenario
 import { describeRefusal } from '../../../i18n/en/refusals.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { openUrlHash } from '../../state/address/openAddress.ts';
-import { shareHashOf } from '../../state/address/shareable.ts';
+import { shareHashOf } from '../../state/address/shareLinks.ts';
 import { currentFrame, toClusterNow } from './driverState.ts';
 import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
 import { StepPlayer } from './stepPlayer.ts';

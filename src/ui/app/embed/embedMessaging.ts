@@ -25,7 +25,7 @@ import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { goToStoryMoment, togglePlayOrRestart } from '../../state/storyWalk.ts';
+import { goToStoryMoment, togglePlayOrRestart } from '../../state/storyNavigation.ts';
 
 /** Minimum interval between two `moment` messages, in real ms. */
 const REPORT_INTERVAL_MS = 100;

@@ -14,7 +14,7 @@ import { LogsPanel } from '../../features/logs/LogsPanel.tsx';
 import { type CalmPart, isCalmPartShown, showCalmPart, useIsCalmPartShown } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { usePage, usePageState } from '../../state/PageProvider.tsx';
-import { type LayoutName, setPresenting, useMediaQuery } from '../../state/roomStore.ts';
+import { type LayoutName, setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
 import { openDialog, showTab, uiStore, useUiState } from '../../state/uiStore.ts';
 import { MinimalTopBar } from '../TopBarParts.tsx';
 import { CalmFrame } from '../calm/CalmFrame.tsx';

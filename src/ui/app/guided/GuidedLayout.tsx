@@ -10,7 +10,7 @@ import { StoryPage } from '../../features/story/StoryPage.tsx';
 import { useStory } from '../../features/story/StoryText.tsx';
 import { CalmPageContext } from '../../state/calmParts.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { goToStoryMoment } from '../../state/storyWalk.ts';
+import { goToStoryMoment } from '../../state/storyNavigation.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { panelsInDock } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';

@@ -7,7 +7,7 @@ import { stepUiNeeds } from '../../../session/lessons/practice.ts';
 import { LessonContent } from '../../features/lesson/LessonPanel.tsx';
 import { type LessonView, useLesson } from '../../features/lesson/useLesson.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
-import { useLessonAnnotations } from '../../state/pointing.ts';
+import { useLessonAnnotations } from '../../state/highlights.ts';
 import {
   revealOutcome,
   lessonKindOf,
@@ -15,7 +15,7 @@ import {
   resetLessonStep,
   useIsSummaryShown,
   useQuestionPhase,
-} from '../../state/lessons/walk.ts';
+} from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { GuidedFrame, type GuidedLayoutProps } from './GuidedFrame.tsx';
 import { RunPlaybackBar, SegmentPlaybackBar } from './GuidedStage.tsx';

@@ -27,10 +27,10 @@ import { BranchMenu, SpeedControl } from '../../features/transport/PlaybackBar.t
 import { usePlayButtonAction } from '../../features/transport/usePlayButtonAction.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { skipToOutcome, togglePlayOrRestart } from '../../state/storyWalk.ts';
+import { skipToOutcome, togglePlayOrRestart } from '../../state/storyNavigation.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { showTab } from '../../state/uiStore.ts';
-import { useElementSize } from '../../state/useBox.ts';
+import { useElementSize } from '../../state/useElementSize.ts';
 import { MoreToolsMenu } from '../panelParts.tsx';
 import { pickQuickActions } from './quickActions.ts';
 import frameStyles from './GuidedFrame.module.css';

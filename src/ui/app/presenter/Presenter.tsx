@@ -15,13 +15,13 @@ import { useLesson } from '../../features/lesson/useLesson.ts';
 import type { MatrixSizes } from '../../features/logs/geometry.ts';
 import { useStory } from '../../features/story/StoryText.tsx';
 import { VirtualTimeDisplay } from '../../features/transport/PlaybackBar.tsx';
-import { useEditorState } from '../../state/editor/desk.ts';
+import { useEditorState } from '../../state/editor/editorStore.ts';
 import { focusWithoutRing } from '../../state/focus.ts';
 import { useAllWords, useLessonWords, usePresenterWords, useWords } from '../../state/language.tsx';
-import { useIsSummaryShown, useQuestionPhase } from '../../state/lessons/walk.ts';
+import { useIsSummaryShown, useQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
 import { ClusterProvider, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { pollKeyOf, usePolls } from '../../state/presenting/hands.ts';
-import { type SpeakerNotesContent, openPresenterEndpoint, type PresenterEndpoint } from '../../state/presenting/notesLine.ts';
+import { pollKeyOf, usePolls } from '../../state/presenting/classPolls.ts';
+import { type SpeakerNotesContent, openPresenterEndpoint, type PresenterEndpoint } from '../../state/presenting/notesChannel.ts';
 import {
   beginPresentation,
   endPresentation,
@@ -29,10 +29,10 @@ import {
   performPresenterAction,
   handlePresenterKey,
   usePresentationState,
-} from '../../state/presenting/talk.ts';
+} from '../../state/presenting/presentation.ts';
 import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import { uiStore } from '../../state/uiStore.ts';
-import { useElementSize } from '../../state/useBox.ts';
+import { useElementSize } from '../../state/useElementSize.ts';
 import { panelsInDock, type Panel } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import { ClusterStatusSummary } from '../TopBar.tsx';

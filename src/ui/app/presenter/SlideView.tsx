@@ -10,10 +10,10 @@ import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import { usePresenterWords } from '../../state/language.tsx';
-import { useGoalPreviews, useRevealAnnotations } from '../../state/lessons/walk.ts';
+import { useGoalPreviews, useRevealAnnotations } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { setHandCount, pollKeyOf, usePolls, currentPoll } from '../../state/presenting/hands.ts';
-import { performPresenterAction, usePresentationState } from '../../state/presenting/talk.ts';
+import { setHandCount, pollKeyOf, usePolls, currentPoll } from '../../state/presenting/classPolls.ts';
+import { performPresenterAction, usePresentationState } from '../../state/presenting/presentation.ts';
 import type { SlideAside, Slide } from './slide.ts';
 import styles from './SlideView.module.css';
 

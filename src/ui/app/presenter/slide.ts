@@ -9,10 +9,10 @@ import type { LessonWords, PresenterWords, Words } from '../../../i18n/catalogue
 import { plainText } from '../../../i18n/text.ts';
 import type { LessonView } from '../../features/lesson/useLesson.ts';
 import type { StoryView } from '../../features/story/StoryText.tsx';
-import type { QuestionPhase } from '../../state/lessons/walk.ts';
-import { pollOptionsOf, type PollOption, correctOptionIndex, type ShowOfHands, currentPoll } from '../../state/presenting/hands.ts';
-import type { ExpectedAnswer, SpeakerNotesContent } from '../../state/presenting/notesLine.ts';
-import { isQuestionShown } from '../../state/presenting/talk.ts';
+import type { QuestionPhase } from '../../state/lessons/lessonNavigation.ts';
+import { pollOptionsOf, type PollOption, correctOptionIndex, type ShowOfHands, currentPoll } from '../../state/presenting/classPolls.ts';
+import type { ExpectedAnswer, SpeakerNotesContent } from '../../state/presenting/notesChannel.ts';
+import { isQuestionShown } from '../../state/presenting/presentation.ts';
 
 export interface Slide {
   /** The heading, in the largest type. Null if the slide has only text. */

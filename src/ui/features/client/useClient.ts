@@ -9,7 +9,7 @@ import type { RequestRecord } from '../../../trace/event.ts';
 import { toRequestCommand, validateDictCommand } from '../../../trace/request.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { autoOpenCalmPart } from '../../state/calmParts.ts';
-import { waitForReply } from '../../state/clusterActs.ts';
+import { waitForReply } from '../../state/clusterActions.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 
 /** The requests that the user has sent by hand, and the operations for sending more. */

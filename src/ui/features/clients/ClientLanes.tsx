@@ -10,9 +10,9 @@ import { reachedByKeyboard } from '../../state/focus.ts';
 import { useOnDemandWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { pointerPositionIn } from '../../state/pointing.ts';
+import { pointerPositionIn } from '../../state/highlights.ts';
 import { selectClientOperation, useUiState } from '../../state/uiStore.ts';
-import { useElementSize } from '../../state/useBox.ts';
+import { useElementSize } from '../../state/useElementSize.ts';
 import styles from './ClientLanes.module.css';
 
 const HEADER_WIDTH = 76;

@@ -5,7 +5,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { attemptsByOperation, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
-import { stopClients } from '../../state/clusterActs.ts';
+import { stopClients } from '../../state/clusterActions.ts';
 import { useOnDemandWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { openDialog, useUiState } from '../../state/uiStore.ts';

@@ -16,7 +16,7 @@ import {
   draftToOptions,
 } from '../../state/formDrafts.ts';
 import { pageTranslation, useOnDemandWords, useWords } from '../../state/language.tsx';
-import { openBuiltInRun } from '../../state/offered.ts';
+import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import styles from './CompareDialog.module.css';
 

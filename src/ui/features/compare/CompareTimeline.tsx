@@ -9,9 +9,9 @@ import type { Words } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { pixelRatio } from '../../state/roomStore.ts';
+import { pixelRatio } from '../../state/layoutStore.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
-import { type MeasuredSize, useElementSize } from '../../state/useBox.ts';
+import { type MeasuredSize, useElementSize } from '../../state/useElementSize.ts';
 import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { useComparisonLabels } from './ComparePanel.tsx';
 import {

@@ -21,7 +21,7 @@ import { RichTextView } from '../../components/RichTextView.tsx';
 import { copyToClipboard } from '../../state/files.ts';
 import { useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { useMediaQuery } from '../../state/roomStore.ts';
+import { useMediaQuery } from '../../state/layoutStore.ts';
 import styles from './ConsolePanel.module.css';
 
 const LINE_PX = 17;

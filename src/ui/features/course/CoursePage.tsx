@@ -11,14 +11,20 @@ import { fewestActionsToSolve } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
 import { pageTranslation, useOnDemandWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
-import { clearCourseProgress, type CourseProgress, lessonsByKind, openLesson, useCourseProgress } from '../../state/lessons/walk.ts';
+import {
+  clearCourseProgress,
+  type CourseProgress,
+  lessonsByKind,
+  openLesson,
+  useCourseProgress,
+} from '../../state/lessons/lessonNavigation.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { clearPolls } from '../../state/presenting/hands.ts';
-import { startLecture } from '../../state/presenting/talk.ts';
-import { useLayoutName } from '../../state/roomStore.ts';
+import { clearPolls } from '../../state/presenting/classPolls.ts';
+import { startLecture } from '../../state/presenting/presentation.ts';
+import { useLayoutName } from '../../state/layoutStore.ts';
 import { useRulesSeen } from '../../state/rulesSeen.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
-import { clearExerciseProgress, useExerciseProgress } from '../../state/editor/writePlaces.ts';
+import { clearExerciseProgress, useExerciseProgress } from '../../state/editor/exercises.ts';
 import styles from './CoursePage.module.css';
 import { JumpToWriteRaftButton, WriteRaftSection } from './WriteRaftSection.tsx';
 

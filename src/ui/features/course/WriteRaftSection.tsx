@@ -6,13 +6,13 @@ import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { useLessonWords, useWriteWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { firstUnsolvedExercise, ruleExerciseIds, useExerciseProgress } from '../../state/editor/writePlaces.ts';
+import { firstUnsolvedExercise, ruleExerciseIds, useExerciseProgress } from '../../state/editor/exercises.ts';
 import styles from './CoursePage.module.css';
 
 /** Returns a function that opens a course task in the editor. The editor and the grader are loaded only then. */
 function useOpenTask(): (id: string) => void {
   const page = usePage();
-  return (id) => void import('../../state/editor/openPlace.ts').then(({ openExercise: openPlace }) => openPlace(page, id));
+  return (id) => void import('../../state/editor/openExercise.ts').then(({ openExercise: openPlace }) => openPlace(page, id));
 }
 
 export function WriteRaftSection() {

@@ -21,7 +21,7 @@ import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { type AnimationGate, useAnimationGate } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { useLayoutName } from '../../state/roomStore.ts';
+import { useLayoutName } from '../../state/layoutStore.ts';
 import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import styles from './DictPanel.module.css';
 

@@ -6,8 +6,8 @@ import type { CodeAwaitingConsent } from '../../../session/contract/pageCode.ts'
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
-import type { EditorLineMark } from '../../state/editor/desk.ts';
-import { changedLineNumbers } from '../../state/editor/keptTexts.ts';
+import type { EditorLineMark } from '../../state/editor/editorStore.ts';
+import { changedLineNumbers } from '../../state/editor/savedSources.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { CodeEditor, type EditorHandle } from './CodeEditor.tsx';
 import styles from './CodeFileMenu.module.css';

@@ -7,7 +7,7 @@ import { EditorState, StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { type Ref, useEffectEvent, useImperativeHandle, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { EditorLineMark } from '../../state/editor/desk.ts';
+import type { EditorLineMark } from '../../state/editor/editorStore.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import styles from './CodeEditor.module.css';
 import { type MountedLineMark, setMarksEffect } from './editorMarks.ts';

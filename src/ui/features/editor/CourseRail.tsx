@@ -8,13 +8,13 @@ import { usesMixedCluster, type KnownCourseStep, stepsOfPart } from '../../../gr
 import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
-import { editorStore, showEditorRail, useEditorState } from '../../state/editor/desk.ts';
+import { editorStore, showEditorRail, useEditorState } from '../../state/editor/editorStore.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { setPresenting } from '../../state/roomStore.ts';
+import { setPresenting } from '../../state/layoutStore.ts';
 import { showOverlayPage, showTab } from '../../state/uiStore.ts';
-import { openExercise, showSolution } from '../../state/editor/openPlace.ts';
-import { getTestRunner, STUDENT_NODE } from '../../state/editor/ownVerdicts.ts';
+import { openExercise, showSolution } from '../../state/editor/openExercise.ts';
+import { getTestRunner, STUDENT_NODE } from '../../state/editor/testResults.ts';
 import {
   type CourseExercise,
   findCourseExercise,
@@ -23,7 +23,7 @@ import {
   adjacentExerciseId,
   ruleExerciseIds,
   useExerciseProgress,
-} from '../../state/editor/writePlaces.ts';
+} from '../../state/editor/exercises.ts';
 import styles from './CourseRail.module.css';
 import { TestList, useTestSummary, useTestResults } from './TestList.tsx';
 

@@ -11,7 +11,7 @@ import type { CodeTracePoint, Diagnostic, TracedValue } from '../../../trace/use
 import { Button } from '../../components/Button.tsx';
 import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColors, termColorVars } from '../../components/termColors.ts';
-import { useEditorState } from '../../state/editor/desk.ts';
+import { useEditorState } from '../../state/editor/editorStore.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster } from '../../state/PageProvider.tsx';
 import styles from './UserCodeEditor.module.css';

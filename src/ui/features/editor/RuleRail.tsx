@@ -8,11 +8,11 @@ import { ruleArgumentsByName, type RuleCase, formatRuleValue } from '../../../gr
 import type { ObservedRuleCall } from '../../../grader/rules/ruleFailure.ts';
 import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { setEditorMarks } from '../../state/editor/desk.ts';
+import { setEditorMarks } from '../../state/editor/editorStore.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { getRuleGrader, useRuleVerdict } from '../../state/editor/ruleVerdicts.ts';
-import { type RuleExerciseRef, ruleExerciseIds } from '../../state/editor/writePlaces.ts';
+import { type RuleExerciseRef, ruleExerciseIds } from '../../state/editor/exercises.ts';
 import styles from './CourseRail.module.css';
 import { TaskRail, useCoursePlace } from './CourseRail.tsx';
 

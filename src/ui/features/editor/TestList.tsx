@@ -16,12 +16,12 @@ import {
 import { tallyVerdicts, type TestVerdict } from '../../../grader/testVerdict.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { goToLine, showEditorRail, useEditorState } from '../../state/editor/desk.ts';
-import { deleteRegressionTest, useRegressionTests } from '../../state/editor/keptTests.ts';
-import { useEditorSyncState } from '../../state/editor/writing.ts';
+import { goToLine, showEditorRail, useEditorState } from '../../state/editor/editorStore.ts';
+import { deleteRegressionTest, useRegressionTests } from '../../state/editor/regressionTests.ts';
+import { useEditorSyncState } from '../../state/editor/editorSync.ts';
 import { useWriteWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { useLayoutName, useMediaQuery } from '../../state/roomStore.ts';
+import { useLayoutName, useMediaQuery } from '../../state/layoutStore.ts';
 import { showTab } from '../../state/uiStore.ts';
 import {
   getTestRunner,
@@ -30,7 +30,7 @@ import {
   railOfExercise,
   coursePartOfExercise,
   useEditorTestResults,
-} from '../../state/editor/ownVerdicts.ts';
+} from '../../state/editor/testResults.ts';
 import styles from './TestList.module.css';
 
 type ListedTest = Pick<TestVerdict, 'test' | 'name'>;

@@ -4,8 +4,8 @@
  */
 import { type ReactNode, type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
-import { editorStore, useEditorState } from '../../state/editor/desk.ts';
-import { useEditorSyncState } from '../../state/editor/writing.ts';
+import { editorStore, useEditorState } from '../../state/editor/editorStore.ts';
+import { useEditorSyncState } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { CodeEditor, type CodeEditorProps, type EditorHandle } from './CodeEditor.tsx';

@@ -13,7 +13,7 @@ import {
   ViewPlugin,
   WidgetType,
 } from '@codemirror/view';
-import type { EditorLineMark } from '../../state/editor/desk.ts';
+import type { EditorLineMark } from '../../state/editor/editorStore.ts';
 
 /** A line mark with the DOM elements into which React renders its inline values (`lane`) and its note. */
 export interface MountedLineMark extends Pick<EditorLineMark, 'line' | 'tone' | 'columns'> {

@@ -3,11 +3,11 @@ import { type KeyboardEvent, type MouseEvent, useEffect, useId, useLayoutEffect,
 import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useExperimentWords } from '../../state/language.tsx';
-import { selectTrial, useExperiment } from '../../state/experiments/askStore.ts';
+import { selectTrial, useExperiment } from '../../state/experiments/experimentStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { pointerPositionIn } from '../../state/pointing.ts';
-import { pixelRatio, useReducedMotion } from '../../state/roomStore.ts';
-import { useElementSize } from '../../state/useBox.ts';
+import { pointerPositionIn } from '../../state/highlights.ts';
+import { pixelRatio, useReducedMotion } from '../../state/layoutStore.ts';
+import { useElementSize } from '../../state/useElementSize.ts';
 import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { noTrialEnded, paintPlot } from './paintPlot.ts';
 import {

@@ -23,7 +23,7 @@ import {
   setExperimentSystem,
   stopTrials,
   useExperiment,
-} from '../../state/experiments/askStore.ts';
+} from '../../state/experiments/experimentStore.ts';
 import styles from './Experiments.module.css';
 
 export function ExperimentHeader({ onFile }: { onFile: () => void }) {

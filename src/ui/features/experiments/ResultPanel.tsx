@@ -10,7 +10,7 @@ import { LinkField } from '../../components/LinkField.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useExperimentWords } from '../../state/language.tsx';
-import { experimentStore, setExperimentSystem, useExperiment } from '../../state/experiments/askStore.ts';
+import { experimentStore, setExperimentSystem, useExperiment } from '../../state/experiments/experimentStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { RESULT_EXPORT_FORMATS, downloadResult } from './exportResult.ts';
 import { DotPlot, StatisticsTable } from './DotPlot.tsx';

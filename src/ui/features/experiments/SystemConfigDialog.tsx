@@ -11,7 +11,7 @@ import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useCopyToClipboard } from '../../components/LinkField.tsx';
 import { pageTranslation, useExperimentWords } from '../../state/language.tsx';
-import { setExperimentSystem, useExperiment } from '../../state/experiments/askStore.ts';
+import { setExperimentSystem, useExperiment } from '../../state/experiments/experimentStore.ts';
 import styles from './Experiments.module.css';
 
 export function SystemConfigDialog({ system, onClose }: { system: ModelledSystem; onClose: () => void }) {

@@ -8,7 +8,7 @@ import { experimentLink } from '../../../session/experiments/experimentInput.ts'
 import type { Json } from '../../../trace/scenario.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { runFileName, downloadBlob, downloadTextFile } from '../../state/files.ts';
-import { type ExperimentState, experimentStore } from '../../state/experiments/askStore.ts';
+import { type ExperimentState, experimentStore } from '../../state/experiments/experimentStore.ts';
 import { type CanvasPalette, type DrawingContext, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { createSvgElement } from '../../viz/svgElement.ts';
 import { SvgContext } from '../../viz/svgPen.ts';

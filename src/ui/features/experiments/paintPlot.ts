@@ -2,7 +2,7 @@
 import type { ColumnSummary } from '../../../experiments/experimentResult.ts';
 import type { PublishedStatistics } from '../../../experiments/experimentDefinition.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
-import { advisedColumn } from '../../state/experiments/askStore.ts';
+import { advisedColumn } from '../../state/experiments/experimentStore.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
 import type { Point } from '../../viz/plane.ts';
 import { variesOnlyTimeout, type PlotGeometry, quantileToY } from './plotGeometry.ts';

@@ -5,7 +5,7 @@
 import { scaleLinear, scaleLog } from 'd3';
 import type { ExperimentTrial } from '../../../experiments/trials.ts';
 import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
-import { advisedColumn, type ExperimentState } from '../../state/experiments/askStore.ts';
+import { advisedColumn, type ExperimentState } from '../../state/experiments/experimentStore.ts';
 import type { Box, Point } from '../../viz/plane.ts';
 
 export type PlotForm = 'dots' | 'curves';

@@ -25,7 +25,7 @@ import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { pageTranslation, useAllWords, useOnDemandWords } from '../../state/language.tsx';
-import { openBuiltInRun } from '../../state/offered.ts';
+import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { highlightRuleEvents, useTimelineState } from '../../state/timelineStore.ts';
 import styles from './Figure2Panel.module.css';

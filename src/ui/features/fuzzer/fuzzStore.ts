@@ -178,5 +178,5 @@ export async function returnToPreviousRun(page: Page): Promise<void> {
   page.endComparison();
   if ((await page.openSavedRun(previousRun)) !== null || previousRun.setup.cluster.code === undefined) return;
   // The user may have edited the code in the meantime, so rerun with the editor's current source.
-  (await import('../../state/editor/writing.ts')).getEditorSync(page).rerunNow();
+  (await import('../../state/editor/editorSync.ts')).getEditorSync(page).rerunNow();
 }

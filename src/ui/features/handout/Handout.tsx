@@ -7,7 +7,7 @@ import { isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { termColorVars } from '../../components/termColors.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
-import { useMediaQuery } from '../../state/roomStore.ts';
+import { useMediaQuery } from '../../state/layoutStore.ts';
 import { useAllWords } from '../../state/language.tsx';
 import styles from './Handout.module.css';
 

@@ -22,7 +22,7 @@ import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { gradeAnswersFile } from '../../state/bringFiles.ts';
+import { gradeAnswersFile } from '../../state/openFiles.ts';
 import { downloadTextFile } from '../../state/files.ts';
 import {
   pastedAnswersStore,
@@ -41,7 +41,7 @@ import {
 } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { useLayoutName } from '../../state/roomStore.ts';
+import { useLayoutName } from '../../state/layoutStore.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import styles from './HomeworkPage.module.css';
 

@@ -25,7 +25,7 @@ import { LinkField } from '../../components/LinkField.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { openHomeworkTask, currentHomeworkRun, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
-import { useGoalPreviews } from '../../state/lessons/walk.ts';
+import { useGoalPreviews } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import styles from './HomeworkTaskPanel.module.css';

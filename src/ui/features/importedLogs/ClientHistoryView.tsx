@@ -10,10 +10,10 @@ import {
   type ImportedHistory,
   type HistoryOperation,
 } from '../../../session/importedLogs/clientHistories.ts';
-import { selectLogLine, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/foreignStore.ts';
+import { selectLogLine, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
-import { pointerPositionIn } from '../../state/pointing.ts';
-import { useElementSize } from '../../state/useBox.ts';
+import { pointerPositionIn } from '../../state/highlights.ts';
+import { useElementSize } from '../../state/useElementSize.ts';
 import { HistoryChart } from './HistoryChart.tsx';
 import { LogTextPanel } from './LogTextPanel.tsx';
 import styles from './ClientHistoryView.module.css';

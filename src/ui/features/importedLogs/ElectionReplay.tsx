@@ -15,10 +15,10 @@ import {
   useImportedLogsState,
   useOpenLogs,
   explainReplayStop,
-} from '../../state/importedLogs/foreignStore.ts';
+} from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { useLayoutName } from '../../state/roomStore.ts';
+import { useLayoutName } from '../../state/layoutStore.ts';
 import { LogLineLink } from './EventMark.tsx';
 import styles from './ElectionReplay.module.css';
 

@@ -12,9 +12,9 @@ import {
   type ImportedHistory,
   type HistoryOperation,
 } from '../../../session/importedLogs/clientHistories.ts';
-import { selectLogLine, useImportedLogsState } from '../../state/importedLogs/foreignStore.ts';
+import { selectLogLine, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
-import { useElementSize } from '../../state/useBox.ts';
+import { useElementSize } from '../../state/useElementSize.ts';
 import { chevronPath } from '../../viz/glyphPaths.ts';
 import { truncateToWidth } from '../../viz/labels/settle.ts';
 import styles from './HistoryChart.module.css';

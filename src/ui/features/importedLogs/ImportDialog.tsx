@@ -14,8 +14,8 @@ import {
   lastExpressionStorage,
   reimportFileAs,
   reimportRange,
-} from '../../state/importedLogs/bringLogs.ts';
-import { type LogImportState, useImportedLogsState } from '../../state/importedLogs/foreignStore.ts';
+} from '../../state/importedLogs/importLogFiles.ts';
+import { type LogImportState, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import styles from './ImportDialog.module.css';
 

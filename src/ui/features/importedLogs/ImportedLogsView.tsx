@@ -8,7 +8,7 @@ import { firstLogViolation, overallLogOutcome } from '../../../importers/checks/
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { termColors } from '../../components/termColors.ts';
-import { showImportSettings } from '../../state/importedLogs/bringLogs.ts';
+import { showImportSettings } from '../../state/importedLogs/importLogFiles.ts';
 import {
   updateLeaderSelection,
   importedLogsStore,
@@ -22,9 +22,9 @@ import {
   stepLogLine,
   useImportedLogsState,
   useOpenLogs,
-} from '../../state/importedLogs/foreignStore.ts';
+} from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
-import { useLayoutName } from '../../state/roomStore.ts';
+import { useLayoutName } from '../../state/layoutStore.ts';
 import { LogLineLink, ImportedRoleIcon, useStateAtSelectedLine, useNodeNames, useSelectedTime } from './EventMark.tsx';
 import { HistoryChartSection, LinearizabilityResult, ClientHistoryView, useSelectedHistory } from './ClientHistoryView.tsx';
 import { LogTimeline } from './LogTimeline.tsx';

@@ -5,7 +5,7 @@ import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 
 import type { ImportedMessage } from '../../../importers/importedTrace.ts';
 import { searchLogLines, type ImportedLogs, compactJsonLogLine } from '../../../session/importedLogs/logs.ts';
 import { SegmentedControl } from '../../components/Controls.tsx';
-import { showImportSettings } from '../../state/importedLogs/bringLogs.ts';
+import { showImportSettings } from '../../state/importedLogs/importLogFiles.ts';
 import {
   importedLogsStore,
   selectLogLine,
@@ -13,7 +13,7 @@ import {
   showOnlyParsedLines,
   useImportedLogsState,
   useOpenLogs,
-} from '../../state/importedLogs/foreignStore.ts';
+} from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { EventIcon, LogLineLink, useNodeNames } from './EventMark.tsx';
 import styles from './LogTextPanel.module.css';

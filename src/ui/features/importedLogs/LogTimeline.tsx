@@ -1,11 +1,11 @@
 /** Renders the timeline of imported logs on a canvas, and handles zooming, panning and clicks. */
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { frameLoop } from '../../../session/page/frameLoop.ts';
-import { selectLogEvent, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/foreignStore.ts';
+import { selectLogEvent, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
-import { pointerPositionIn } from '../../state/pointing.ts';
-import { pixelRatio } from '../../state/roomStore.ts';
-import { useElementSize } from '../../state/useBox.ts';
+import { pointerPositionIn } from '../../state/highlights.ts';
+import { pixelRatio } from '../../state/layoutStore.ts';
+import { useElementSize } from '../../state/useElementSize.ts';
 import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { ImportedRoleIcon, useStateAtSelectedLine, useNodeNames, useSelectedTime } from './EventMark.tsx';
 import {

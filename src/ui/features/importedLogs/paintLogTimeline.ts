@@ -6,7 +6,7 @@ import type { ImportedMessage, ProcessLifetime } from '../../../importers/import
 import { clockKindOf } from '../../../importers/timestamps.ts';
 import type { ImportedLogs } from '../../../session/importedLogs/logs.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
-import { type LeaderChangeSelection, numberedStatementsOf } from '../../state/importedLogs/foreignStore.ts';
+import { type LeaderChangeSelection, numberedStatementsOf } from '../../state/importedLogs/importedLogsStore.ts';
 import { canvasColorsOf } from '../../viz/canvasPalette.ts';
 import {
   type AxisPlayhead,

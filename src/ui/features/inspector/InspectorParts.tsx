@@ -16,7 +16,7 @@ import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { useSelectMention } from '../../state/pointing.ts';
+import { useSelectMention } from '../../state/highlights.ts';
 import { showTab } from '../../state/uiStore.ts';
 import inspectorStyles from './Inspector.module.css';
 import factTableStyles from './FactTable.module.css';

@@ -7,7 +7,7 @@ import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { useDryRun } from '../../state/useForesight.ts';
+import { useDryRun } from '../../state/useDryRun.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { Countdown, type FactRow, FactTable, MissingSelection, InspectorHeader, TermValue, ExplanationView } from './InspectorParts.tsx';
 import styles from './Inspector.module.css';

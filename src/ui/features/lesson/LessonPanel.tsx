@@ -37,11 +37,11 @@ import {
   useGoalPreviews,
   useQuestionPhase,
   useCourseProgress,
-} from '../../state/lessons/walk.ts';
-import { openBuiltInRun } from '../../state/offered.ts';
+} from '../../state/lessons/lessonNavigation.ts';
+import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { setPresenting } from '../../state/roomStore.ts';
-import { skipToOutcome } from '../../state/storyWalk.ts';
+import { setPresenting } from '../../state/layoutStore.ts';
+import { skipToOutcome } from '../../state/storyNavigation.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import { PredictionStepView } from './Prediction.tsx';
 import { RevealStepView } from './Reveal.tsx';
@@ -183,7 +183,9 @@ function LessonSummary({ lesson: { card } }: { lesson: CourseLesson }) {
           <p>{ask.text}</p>
           <Button
             onClick={() =>
-              void import('../../state/experiments/askStore.ts').then(({ openExperimentFromLesson: askFromLesson }) => askFromLesson(ask))
+              void import('../../state/experiments/experimentStore.ts').then(({ openExperimentFromLesson: askFromLesson }) =>
+                askFromLesson(ask),
+              )
             }
           >
             {all.app.over.numbers}

@@ -9,7 +9,7 @@ import { Button } from '../../components/Button.tsx';
 import { GlossaryText } from '../../components/GlossaryText.tsx';
 import { termColors, termColorVars } from '../../components/termColors.ts';
 import { useLessonWords } from '../../state/language.tsx';
-import { updateLessonAttempt, useLessonAttempt, useQuestionPhase } from '../../state/lessons/walk.ts';
+import { updateLessonAttempt, useLessonAttempt, useQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { AnswerOptions, PredictionOutcome } from './PredictionOutcome.tsx';
 import type { LessonView } from './useLesson.ts';

@@ -25,7 +25,7 @@ import {
   useLessonAttempt,
   useQuestionPhase,
   useRevealAnnotations,
-} from '../../state/lessons/walk.ts';
+} from '../../state/lessons/lessonNavigation.ts';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { timelineOf, useTimelineState } from '../../state/timelineStore.ts';
 import { AnswerOptions, PredictionOutcome } from './PredictionOutcome.tsx';

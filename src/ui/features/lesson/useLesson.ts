@@ -3,9 +3,9 @@
 import { useEffect } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { LessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { findLesson, useLessonAttempt, useQuestionPhase } from '../../state/lessons/walk.ts';
+import { findLesson, useLessonAttempt, useQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { setPredictedLog } from '../../state/pointing.ts';
+import { setPredictedLog } from '../../state/highlights.ts';
 
 /** The open lesson and its current step. */
 export interface LessonView {

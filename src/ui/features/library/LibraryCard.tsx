@@ -9,7 +9,7 @@ import type { StoryLevel } from '../../../trace/scenario.ts';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { termColors } from '../../components/termColors.ts';
 import { useLibraryWords } from '../../state/language.tsx';
-import type { StoryBookmark } from '../../state/storyWalk.ts';
+import type { StoryBookmark } from '../../state/storyNavigation.ts';
 import type { LibraryItem } from './librarySections.ts';
 import styles from './LibraryCard.module.css';
 

@@ -5,11 +5,11 @@ import { sketches } from 'virtual:sketches';
 import type { Page } from '../../../session/contract/page.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
 import { Button } from '../../components/Button.tsx';
-import { hasSavedLogs } from '../../state/importedLogs/bringLogs.ts';
-import { useImportedLogsState } from '../../state/importedLogs/foreignStore.ts';
+import { hasSavedLogs } from '../../state/importedLogs/importLogFiles.ts';
+import { useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
 import { useLibraryWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import type { StoryBookmarks } from '../../state/storyWalk.ts';
+import type { StoryBookmarks } from '../../state/storyNavigation.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import { ViolatedPropertyTag, DifficultyLevel, type OpenItemHandler, TimelineThumbnail, ProgressBadge } from './LibraryCard.tsx';
 import { daysAgo, findLastUnfinished, type LibraryItem, type LibrarySection, findNextUnseen } from './librarySections.ts';
@@ -84,7 +84,7 @@ export function LibraryNav({ steps, savedRunCount, marks, currentSection, onGo, 
 }
 
 async function openLogs(page: Page): Promise<void> {
-  const { restoreImportedLogs: logsAgain } = await import('../../state/importedLogs/bringLogs.ts');
+  const { restoreImportedLogs: logsAgain } = await import('../../state/importedLogs/importLogFiles.ts');
   if (await logsAgain(page)) showOverlayPage('foreign');
 }
 

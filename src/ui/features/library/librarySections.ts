@@ -9,8 +9,8 @@ import { translateStory } from '../../../scenarios/translation.ts';
 import type { ScenarioDocument, StoryLevel } from '../../../trace/scenario.ts';
 import type { LibraryWords } from '../../../i18n/catalogue.ts';
 import { pageTranslation } from '../../state/language.tsx';
-import { builtInRunKey, type BuiltInRunId } from '../../state/offered.ts';
-import type { StoryBookmark, StoryBookmarks } from '../../state/storyWalk.ts';
+import { builtInRunKey, type BuiltInRunId } from '../../state/builtInRuns.ts';
+import type { StoryBookmark, StoryBookmarks } from '../../state/storyNavigation.ts';
 
 /** One built-in run as the library lists it. */
 export interface LibraryItem {

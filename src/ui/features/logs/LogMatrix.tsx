@@ -24,8 +24,8 @@ import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx'
 import { useAllWords } from '../../state/language.tsx';
 import { useAnimationGate } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { pointerPositionIn, usePredictedLog, useLessonAnnotations } from '../../state/pointing.ts';
-import { layoutStore } from '../../state/roomStore.ts';
+import { pointerPositionIn, usePredictedLog, useLessonAnnotations } from '../../state/highlights.ts';
+import { layoutStore } from '../../state/layoutStore.ts';
 import {
   logColumnsOf,
   type ColumnWindow,

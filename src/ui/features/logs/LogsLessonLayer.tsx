@@ -10,7 +10,7 @@ import type { GoalPreview } from '../../../session/lessons/practice.ts';
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords, useLessonWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import type { PredictedLog, LessonAnnotations } from '../../state/pointing.ts';
+import type { PredictedLog, LessonAnnotations } from '../../state/highlights.ts';
 import { columnX, xAfterColumn, type LogColumns, type MatrixSizes } from './geometry.ts';
 import { LogCellContent } from './LogRow.tsx';
 import styles from './LogsLessonLayer.module.css';

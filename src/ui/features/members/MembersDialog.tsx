@@ -19,7 +19,7 @@ import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
-import { addNode, waitForReply } from '../../state/clusterActs.ts';
+import { addNode, waitForReply } from '../../state/clusterActions.ts';
 import { useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useUiState } from '../../state/uiStore.ts';

@@ -5,7 +5,12 @@ import type { Root } from 'react-dom/client';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { loadWords } from '../../state/language.tsx';
-import { type ExpectedAnswer, type SpeakerNotesContent, openNotesEndpoint, type MessageToNotes } from '../../state/presenting/notesLine.ts';
+import {
+  type ExpectedAnswer,
+  type SpeakerNotesContent,
+  openNotesEndpoint,
+  type MessageToNotes,
+} from '../../state/presenting/notesChannel.ts';
 import styles from './NotesPage.module.css';
 
 type TeacherWords = PresenterWords['teacher'];

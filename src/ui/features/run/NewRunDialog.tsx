@@ -21,7 +21,7 @@ import {
 } from '../../components/Field.tsx';
 import { pageTranslation, useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { layoutStore } from '../../state/roomStore.ts';
+import { layoutStore } from '../../state/layoutStore.ts';
 import { showTab } from '../../state/uiStore.ts';
 import {
   countChangedSettings,

@@ -37,7 +37,7 @@ async function openText(page: Page, words: FileWords, name: string, size: number
 async function openFiles(page: Page, words: FileWords, given: readonly File[], entries: readonly FileSystemEntry[] = []): Promise<void> {
   // If the module that recognises other file types fails to load, treat the file as a scenario. The scenario parser then reports
   // what is wrong with it.
-  const others = await import('../../state/bringFiles.ts').catch(() => null);
+  const others = await import('../../state/openFiles.ts').catch(() => null);
   const inFolders = entries.some(({ isDirectory }) => isDirectory) ? await others?.listDroppedFiles(entries).catch(() => []) : [];
   const files = inFolders !== undefined && inFolders.length > 0 ? inFolders : given;
   const [file] = files;

@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import { encode } from 'uqr';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useOnDemandWords } from '../../state/language.tsx';
-import { layoutStore } from '../../state/roomStore.ts';
+import { layoutStore } from '../../state/layoutStore.ts';
 import styles from './QrCode.module.css';
 
 /** The target size of the small code beside the link, in px. Modules are whole px and at least 2 px, so a long link's code is larger. */

@@ -4,7 +4,7 @@ import { useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import type { Envelope } from '../../../trace/event.ts';
 import { termColors } from '../../components/termColors.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { pixelRatio } from '../../state/roomStore.ts';
+import { pixelRatio } from '../../state/layoutStore.ts';
 import { onThemeChange } from '../../viz/canvasPalette.ts';
 import { pointOnTrack, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';

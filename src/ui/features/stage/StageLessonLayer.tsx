@@ -1,7 +1,7 @@
 /** Draws a lesson's annotations on the stage: the roles that its goals require, and numbered badges for the rules that it explains. */
 import type { NodeId } from '../../../raft/types.ts';
 import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
-import type { LessonAnnotations } from '../../state/pointing.ts';
+import type { LessonAnnotations } from '../../state/highlights.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import { boxAround, type Box, boxesOverlap, type Segment } from '../../viz/plane.ts';

@@ -9,7 +9,7 @@ import type { OnDemandWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { preventAutoFocus } from '../../state/focus.ts';
 import { useOnDemandWords } from '../../state/language.tsx';
-import { pointerPositionIn } from '../../state/pointing.ts';
+import { pointerPositionIn } from '../../state/highlights.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import type { Box } from '../../viz/plane.ts';

@@ -8,7 +8,7 @@ import type { Words } from '../../../i18n/catalogue.ts';
 import type { CommandType, LinkEnd, RunCommand, Slowness } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
-import { sendCommandAndNotify } from '../../state/clusterActs.ts';
+import { sendCommandAndNotify } from '../../state/clusterActions.ts';
 import { bothDirections, type CutState, type NodePair } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/plane.ts';
 

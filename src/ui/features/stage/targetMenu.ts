@@ -6,7 +6,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { afterFrame, frameLoop } from '../../../session/page/frameLoop.ts';
-import { showClientHistory } from '../../state/clusterActs.ts';
+import { showClientHistory } from '../../state/clusterActions.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { bothDirections } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/plane.ts';

@@ -17,7 +17,7 @@ import { RoleIcon, PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
-import { compareWithoutBugs, rerunWithoutBugs } from '../../state/offered.ts';
+import { compareWithoutBugs, rerunWithoutBugs } from '../../state/builtInRuns.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { showTab, violationAtPlayhead } from '../../state/uiStore.ts';
 import styles from './StatusLine.module.css';

@@ -8,7 +8,7 @@ import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { LoadingFallback, lazyComponent } from '../../components/lazyComponent.tsx';
 import { useWords } from '../../state/language.tsx';
-import { openBuiltInRun } from '../../state/offered.ts';
+import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { dismissInvitation, statusLineKindOf, type StatusLineKind, useStatusLine } from '../../state/uiStore.ts';
 import { diamondPath } from '../../viz/glyphPaths.ts';

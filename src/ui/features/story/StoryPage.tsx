@@ -11,7 +11,7 @@ import { ContinueButton, ReadingPane } from '../../components/ReadingPane.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { goToNextChapter, goToPreviousChapter, restartStory } from '../../state/storyWalk.ts';
+import { goToNextChapter, goToPreviousChapter, restartStory } from '../../state/storyNavigation.ts';
 import { ChapterText, StoryEnding, StoryFoot, StoryHead, StoryText, type StoryView, useStory } from './StoryText.tsx';
 import styles from './StoryPage.module.css';
 

@@ -2,8 +2,8 @@
 import { ChevronLeft, ChevronRight, Presentation } from 'lucide-react';
 import { useStore } from 'zustand';
 import { IconButton } from '../../components/Controls.tsx';
-import { setPresenting, useMediaQuery } from '../../state/roomStore.ts';
-import { setStoryCollapsed, storyRailStore } from '../../state/storyWalk.ts';
+import { setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
+import { setStoryCollapsed, storyRailStore } from '../../state/storyNavigation.ts';
 import { usePageState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { StoryFoot, StoryHead, StoryText, type StoryView, StoryProgress, useStory } from './StoryText.tsx';

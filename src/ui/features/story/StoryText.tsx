@@ -17,9 +17,9 @@ import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { pageTranslation, useAllWords } from '../../state/language.tsx';
-import { openBuiltInRun, rerunWithoutBugs } from '../../state/offered.ts';
+import { openBuiltInRun, rerunWithoutBugs } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { useHighlightOnHover } from '../../state/pointing.ts';
+import { useHighlightOnHover } from '../../state/highlights.ts';
 import {
   goToStoryMoment,
   isEndingOpen,
@@ -28,7 +28,7 @@ import {
   goToPreviousChapter,
   storyRailStore,
   restartStory,
-} from '../../state/storyWalk.ts';
+} from '../../state/storyNavigation.ts';
 import styles from './StoryText.module.css';
 
 /**

@@ -14,7 +14,7 @@ import { NodeName, RoleIcon } from '../../components/InlineMarks.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { timelineOf, useFrameIgnoringTimers } from '../../state/timelineStore.ts';
-import { useElementSize } from '../../state/useBox.ts';
+import { useElementSize } from '../../state/useElementSize.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
 import { type LaneLayout, layoutLanes } from '../../viz/lanePicture.ts';
 import { paintTimeline } from './paintTimeline.ts';

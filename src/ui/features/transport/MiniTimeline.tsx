@@ -12,9 +12,9 @@ import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import { pixelRatio } from '../../state/roomStore.ts';
+import { pixelRatio } from '../../state/layoutStore.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
-import { type MeasuredSize, useElementSize } from '../../state/useBox.ts';
+import { type MeasuredSize, useElementSize } from '../../state/useElementSize.ts';
 import { onThemeChange, canvasColorsOf, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import styles from './MobileTransport.module.css';
 

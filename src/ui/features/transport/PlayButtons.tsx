@@ -8,7 +8,7 @@ import { Menu } from '../../components/Menu.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { setStepUnit, stepBack, stepForward, useStepUnit } from '../../state/stepping.ts';
-import { togglePlayOrRestart } from '../../state/storyWalk.ts';
+import { togglePlayOrRestart } from '../../state/storyNavigation.ts';
 import { usePlayButtonAction } from './usePlayButtonAction.ts';
 import styles from './PlayButtons.module.css';
 import grainControlStyles from './GrainControl.module.css';

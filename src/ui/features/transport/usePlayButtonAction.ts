@@ -1,7 +1,7 @@
 /** Decides what the play button does at the current moment. */
 import { canPlay } from '../../../session/facts/clusterFacts.ts';
 import { useClusterState, usePage, usePageState, useStateOfCluster } from '../../state/PageProvider.tsx';
-import { isStoryFinished } from '../../state/storyWalk.ts';
+import { isStoryFinished } from '../../state/storyNavigation.ts';
 
 /**
  * Returns what the play button would do: `pause`, `play`, `again` to replay a story that has ended, or `off` if there is nothing

@@ -8,7 +8,7 @@ import { Popover } from '../../components/Menu.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { pageTranslation, useWords } from '../../state/language.tsx';
-import { compareWithoutBugs, rerunWithoutBugs } from '../../state/offered.ts';
+import { compareWithoutBugs, rerunWithoutBugs } from '../../state/builtInRuns.ts';
 import { showTab } from '../../state/uiStore.ts';
 import styles from './EnabledBugsChip.module.css';
 

@@ -12,9 +12,9 @@ import type { RunStory } from '../../../session/contract/frame.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { OnDemandWords } from '../../../i18n/catalogue.ts';
 import { loadWords } from '../language.tsx';
-import { builtInRunKey, parseBuiltInRunKey, type BuiltInRunId, openBuiltInRun } from '../offered.ts';
+import { builtInRunKey, parseBuiltInRunKey, type BuiltInRunId, openBuiltInRun } from '../builtInRuns.ts';
 import { showTab } from '../uiStore.ts';
-import { parseShortAddress, currentShortAddress } from './shareable.ts';
+import { parseShortAddress, currentShortAddress } from './shareLinks.ts';
 
 /**
  * Opens what `hash` names and returns whether that succeeded. On failure the current run stays open, and a notice explains why,
@@ -22,13 +22,13 @@ import { parseShortAddress, currentShortAddress } from './shareable.ts';
  */
 export async function openUrlHash(page: Page, hash: string): Promise<boolean> {
   const kind = linkKindOf(hash);
-  if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/askStore.ts')).openExperimentHash(page, hash);
+  if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/experimentStore.ts')).openExperimentHash(page, hash);
   if (kind !== null && kind !== 'r') return (await import('../homework/openHomework.ts')).openHomeworkLink(page, hash);
   if (isLinkHash(hash)) return openLink(page, hash);
   const [, talk] = /^#talk=(\d{1,3})$/.exec(hash) ?? [];
-  if (talk !== undefined) return (await import('../presenting/talk.ts')).openLectureByLength(page, talk);
+  if (talk !== undefined) return (await import('../presenting/presentation.ts')).openLectureByLength(page, talk);
   const [write, place] = /^#write(?:=(.+))?$/.exec(hash) ?? [];
-  if (write !== undefined) return (await import('../editor/openWrite.ts')).openEditorAt(page, place ?? null);
+  if (write !== undefined) return (await import('../editor/openEditor.ts')).openEditorAt(page, place ?? null);
   const named = parseShortAddress(hash);
   if (named === null) return false;
   return 'lesson' in named.offered ? openStep(page, named.offered.lesson, named.at) : openRun(page, named.offered, named.at);
@@ -36,7 +36,7 @@ export async function openUrlHash(page: Page, hash: string): Promise<boolean> {
 
 async function openStep(page: Page, lesson: string, at: string | null): Promise<boolean> {
   const step = /^[1-9]\d?$/.test(at ?? '') ? Number(at) - 1 : undefined;
-  const isOpen = await (await import('../lessons/walk.ts')).openLesson(page, lesson, step);
+  const isOpen = await (await import('../lessons/lessonNavigation.ts')).openLesson(page, lesson, step);
   if (!isOpen) page.notify('bad', (await loadWords('asked')).share.noLesson(lesson));
   return isOpen;
 }

@@ -12,11 +12,11 @@ import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { type RunWithView, openRunWithView, captureRunWithView } from '../../../session/page/initialRun.ts';
 import { loadWords } from '../language.tsx';
-import { setPresenting, layoutStore } from '../roomStore.ts';
+import { setPresenting, layoutStore } from '../layoutStore.ts';
 import { openDialog, showOverlayPage, uiStore } from '../uiStore.ts';
 import { parseHistoryEntry, type HistoryEntry, type ScreenName } from './historyEntry.ts';
 import { openUrlHash } from './openAddress.ts';
-import { addressBarHash } from './shareable.ts';
+import { addressBarHash } from './shareLinks.ts';
 
 /** Maximum number of runs cached for Back and Forward. Older ones are still listed under Recent. */
 const MAX_CACHED_RUNS = 20;
@@ -164,7 +164,9 @@ export class RunHistory {
     // After a reload, imported logs must be read again first.
     const isThere =
       shows !== 'foreign' ||
-      (await import('../importedLogs/bringLogs.ts').then(({ restoreImportedLogs: logsAgain }) => logsAgain(this.#page)).catch(() => false));
+      (await import('../importedLogs/importLogFiles.ts')
+        .then(({ restoreImportedLogs: logsAgain }) => logsAgain(this.#page))
+        .catch(() => false));
     showScreen(isThere ? shows : 'run');
   }
 

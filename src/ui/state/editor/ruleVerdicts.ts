@@ -6,11 +6,11 @@ import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
-import { editorStore, setPlayFailedTest } from './desk.ts';
+import { editorStore, setPlayFailedTest } from './editorStore.ts';
 import { type ResultForSource, useIsResultStale } from './staleness.ts';
 import { loadWords } from '../language.tsx';
-import { isPreviewShown, playPreviewRun, showPreviewRun, type PreviewRun } from './stageRuns.ts';
-import { findCourseExercise, saveExerciseProgress, type RuleExerciseRef } from './writePlaces.ts';
+import { isPreviewShown, playPreviewRun, showPreviewRun, type PreviewRun } from './previewRuns.ts';
+import { findCourseExercise, saveExerciseProgress, type RuleExerciseRef } from './exercises.ts';
 
 /** The delay after a keystroke: longer than the gap between two keys, and shorter than the pause between two words. */
 const DEBOUNCE_MS = 140;

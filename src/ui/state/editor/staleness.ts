@@ -2,7 +2,7 @@
  * Detects verdicts that are out of date. Each verdict is stored with the source that it was computed for. It therefore becomes
  * stale with the first keystroke, before any new job has started, and a late result for an older source is stale on arrival.
  */
-import { useEditorState } from './desk.ts';
+import { useEditorState } from './editorStore.ts';
 
 export interface ResultForSource {
   /** The source that was graded, or null if there is no verdict about the editor's code. */

@@ -28,7 +28,7 @@ import { LinkError } from '../../../session/links/linkContents.ts';
 import { nodeIdsAfterCommands } from '../../../session/links/version1.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { HomeworkWords } from '../../../i18n/catalogue.ts';
-import { linkContentsOf } from '../address/shareable.ts';
+import { linkContentsOf } from '../address/shareLinks.ts';
 import { loadWords } from '../language.tsx';
 
 /**
@@ -37,7 +37,7 @@ import { loadWords } from '../language.tsx';
  */
 export async function openHomeworkLink(page: Page, hash: string): Promise<boolean> {
   const kind = linkKindOf(hash);
-  if (kind === 'w' || kind === 'c') return (await import('../editor/openPlace.ts')).openExercise(page, hash.slice(1));
+  if (kind === 'w' || kind === 'c') return (await import('../editor/openExercise.ts')).openExercise(page, hash.slice(1));
   return kind === 'a' ? openHomeworkAnswer(page, hash) : openHomeworkTask(page, hash, null);
 }
 

@@ -10,7 +10,7 @@ import { Button } from '../../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../../components/Controls.tsx';
 import { termColorVars } from '../../../components/termColors.ts';
 import { chooseFiles, copyToClipboard } from '../../../state/files.ts';
-import { addDroppedLogFiles, addLogFiles } from '../../../state/importedLogs/bringLogs.ts';
+import { addDroppedLogFiles, addLogFiles } from '../../../state/importedLogs/importLogFiles.ts';
 import {
   updateLeaderSelection,
   type LeaderChangeSelection,
@@ -18,9 +18,9 @@ import {
   selectLogLine,
   showSurroundingLines,
   useOpenLogs,
-} from '../../../state/importedLogs/foreignStore.ts';
+} from '../../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../../state/language.tsx';
-import { useLayoutName } from '../../../state/roomStore.ts';
+import { useLayoutName } from '../../../state/layoutStore.ts';
 import { EventIcon, useNodeNames } from '../EventMark.tsx';
 import { formatLogTime } from '../paintLogTimeline.ts';
 import { LogTextPanel } from '../LogTextPanel.tsx';
@@ -304,7 +304,7 @@ function CloseCalls({ choice }: { choice: LeaderChangeSelection }) {
 function TimeoutExperimentOffer({ choice: { report, change } }: { choice: LeaderChangeSelection }) {
   const words = useImportedLogWords().lostLeader.otherTimeout(report, change);
   const ask = (): void =>
-    void import('../../../state/experiments/askStore.ts').then(({ openExperimentFromLogs: askAboutLogs }) => askAboutLogs(report));
+    void import('../../../state/experiments/experimentStore.ts').then(({ openExperimentFromLogs: askAboutLogs }) => askAboutLogs(report));
   return (
     <p className={styles.otherTimeout}>
       {words.text} <Button onClick={ask}>{words.ask}</Button>

@@ -7,7 +7,7 @@ import { axisOf, cursorAxisPosition } from '../../../../session/facts/timeline/t
 import { embedRunInPng } from '../../../../session/links/runInImage.ts';
 import { Button } from '../../../components/Button.tsx';
 import { SegmentedControl } from '../../../components/Controls.tsx';
-import { encodedRunHashOf, type ShareLinkOptions } from '../../../state/address/shareable.ts';
+import { encodedRunHashOf, type ShareLinkOptions } from '../../../state/address/shareLinks.ts';
 import { runFileName, downloadBlob, copyToClipboard } from '../../../state/files.ts';
 import { useAllWords, useOnDemandWords } from '../../../state/language.tsx';
 import { usePage } from '../../../state/PageProvider.tsx';

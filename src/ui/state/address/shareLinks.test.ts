@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { formatShortAddress, parseShortAddress } from './shareLinks.ts';
+
+it.each([
+  ['#scenario=figure-7', { offered: { scenario: 'figure-7' }, at: null }],
+  ['#scenario=figure-8-overwritten&at=c', { offered: { scenario: 'figure-8-overwritten' }, at: 'c' }],
+  ['#bug=forgets-its-vote&at=148', { offered: { bug: 'forgets-its-vote' }, at: '148' }],
+  ['#comparison=pre-vote', { offered: { comparison: 'pre-vote' }, at: null }],
+  ['#lesson=figure-8&at=3', { offered: { lesson: 'figure-8' }, at: '3' }],
+])('%s names what comes with the page', (address, named) => {
+  expect(parseShortAddress(address)).toEqual(named);
+  expect(formatShortAddress(named)).toBe(address);
+});
+
+it.each(['', '#', '#scenario=', '#top', '#at=c', '#v1.r.AAAA'])('%j names none', (address) => {
+  expect(parseShortAddress(address)).toBeNull();
+});

@@ -1,0 +1,134 @@
+// Builds URL hashes for the current run. An unchanged built-in run or lesson gets a short hash that names it; any other run is
+// encoded in full.
+
+import type { Page } from '../../../session/contract/page.ts';
+import { storyRows } from '../../../session/facts/story/storyFacts.ts';
+import { isPastMoment, hasReachedMoment, isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
+import { writeRunLink } from '../../../session/links/link.ts';
+import { type LinkContents, fingerprintRun } from '../../../session/links/linkContents.ts';
+import { captureView } from '../../../session/page/initialRun.ts';
+import type { VirtualMs } from '../../../trace/ids.ts';
+import { RUN_VERSION } from '../../../trace/run.ts';
+import { editorUrlHash, editorStore } from '../editor/editorStore.ts';
+import { parseBuiltInRunKey, type BuiltInRunId } from '../builtInRuns.ts';
+import { openBuiltInStoryKey } from '../storyNavigation.ts';
+import { currentSidePanel } from '../uiStore.ts';
+
+/**
+ * The contents of a short URL hash that names a built-in run or lesson, such as `#scenario=figure-8-overwritten&at=c` or
+ * `#lesson=figure-8&at=3`.
+ */
+export interface ShortAddress {
+  readonly offered: BuiltInRunId | LessonRef;
+  /** The position: a chapter's letter, an event number, a time such as `1.25s`, or a lesson step counted from 1. Null for the start. */
+  readonly at: string | null;
+}
+
+/** Identifies a lesson of the course, a challenge or a find-the-bug exercise. */
+export interface LessonRef {
+  readonly lesson: string;
+}
+
+/** Formats a short address as a URL hash, including the `#`. */
+export function formatShortAddress({ offered, at }: ShortAddress): string {
+  const [[kind, name] = []] = Object.entries(offered);
+  return `#${kind}=${name}${at === null ? '' : `&at=${at}`}`;
+}
+
+/** Parses a URL hash as a short address. Returns null if it isn't one. */
+export function parseShortAddress(hash: string): ShortAddress | null {
+  const params = new URLSearchParams(hash.slice(1));
+  const at = params.get('at');
+  const [scenario, bug, comparison, lesson] = ['scenario', 'bug', 'comparison', 'lesson'].map((kind) => params.get(kind) ?? '');
+  if (scenario) return { offered: { scenario }, at };
+  if (bug) return { offered: { bug }, at };
+  if (comparison) return { offered: { comparison }, at };
+  return lesson ? { offered: { lesson }, at } : null;
+}
+
+/** Chooses what a link includes besides the run: its other branches, the current moment and the view settings. */
+export interface ShareLinkOptions {
+  readonly branches: boolean;
+  readonly moment: boolean;
+  readonly view: boolean;
+}
+
+/** Returns the address of the current lesson step. Null if no lesson is open, or the user has acted in the step or played past its end. */
+function currentStepAddress(page: Page): ShortAddress | null {
+  const { story, frame } = page.first.store.getState();
+  if (story?.lesson === undefined || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
+  return { offered: { lesson: story.lesson.id }, at: String(story.lesson.step + 1) };
+}
+
+/**
+ * Returns the short address of the exact current moment. Null unless the run is an unchanged built-in run, or is at the start of
+ * an unchanged lesson step.
+ */
+export function currentShortAddress(page: Page): ShortAddress | null {
+  const { story, frame } = page.first.store.getState();
+  if (story?.lesson !== undefined) return frame.eventCount === story.lesson.begins.event ? currentStepAddress(page) : null;
+  const key = openBuiltInStoryKey({ story });
+  const offered = key === null ? null : parseBuiltInRunKey(key);
+  if (offered === null || story === null || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
+  const chapter = storyRows(story).find((row) => row.kind === 'chapter' && row.at.event === frame.eventCount && row.at.time === frame.time);
+  if (chapter?.kind === 'chapter') return { offered, at: chapter.letter };
+  return { offered, at: frame.eventCount === 0 && frame.time === 0 ? null : currentPosition(page) };
+}
+
+/**
+ * Returns the short hash for the address bar: the lesson step, the open editor exercise, or the built-in run with the last
+ * chapter reached. Null if the run has none.
+ */
+export function addressBarHash(page: Page): string | null {
+  const step = currentStepAddress(page);
+  if (step !== null) return formatShortAddress(step);
+  const { code } = page.first.store.getState().setup.cluster;
+  if (code !== undefined) return editorStore.getState().open?.kept.isKnownSource(code.text) === true ? editorUrlHash() : null;
+  const named = currentShortAddress(page);
+  const { story, frame } = page.first.store.getState();
+  if (named === null || story === null) return null;
+  const reached = storyRows(story).findLast((row) => row.kind === 'chapter' && hasReachedMoment(frame, row.at));
+  return formatShortAddress({ ...named, at: reached?.kind === 'chapter' ? reached.letter : null });
+}
+
+/** Returns the current position as an event number, or as a time if time has passed since that event. */
+function currentPosition({ first }: Page): string {
+  const { frame, events } = first.store.getState();
+  const last = events.findLast(({ id }) => id <= frame.eventCount);
+  return last === undefined || frame.time > last.time ? timeText(frame.time) : String(frame.eventCount);
+}
+
+function timeText(time: VirtualMs): string {
+  return `${time / 1000}s`;
+}
+
+/** Returns a URL hash for sharing the current run: a short one if that can express `parts`, or else the encoded run. */
+export function shareHashOf(page: Page, parts: ShareLinkOptions): string {
+  const named = currentShortAddress(page);
+  const { branches } = page.first.store.getState().frame;
+  if (named !== null && !parts.view && (!parts.branches || branches.length === 1)) {
+    return formatShortAddress(parts.moment ? named : { ...named, at: null });
+  }
+  return encodedRunHashOf(page, parts);
+}
+
+/** Returns a URL hash that always encodes the whole run, so that it opens the same even if the built-in runs change. */
+export function encodedRunHashOf(page: Page, parts: ShareLinkOptions): string {
+  return writeRunLink(linkContentsOf(page, parts));
+}
+
+/** Collects the contents of a link to the current run, with the requested parts. */
+export function linkContentsOf(page: Page, { branches, moment, view }: ShareLinkOptions): LinkContents {
+  const run = page.toSavedRun();
+  if (run === null) throw new Error('a run is on show');
+  const { frame, events, story } = page.first.store.getState();
+  const alone = run.branches
+    .filter(({ id }) => id === run.branch)
+    .map((branch) => ({ ...branch, id: 0, partedAt: 0, partedAfter: 0, begunBy: null }));
+  return {
+    run: { ...run, story: null, ...(branches ? {} : { branches: alone, branch: 0 }), ...(moment ? {} : { events: 0, time: 0 }) },
+    made: { core: RUN_VERSION, seen: moment ? fingerprintRun(frame, events) : null },
+    view: view ? { ...captureView(page), panel: currentSidePanel() } : null,
+    told: openBuiltInStoryKey({ story }),
+  };
+}

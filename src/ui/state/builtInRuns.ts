@@ -1,0 +1,82 @@
+// Names and opens the runs that ship with the page: library scenarios, known bugs and comparisons. Their documents are loaded
+// when the first one is opened. Also reruns the current run without its bugs.
+
+import type { ComparisonPreset } from '../../scenarios/comparisons.ts';
+import type { Cluster } from '../../session/contract/cluster.ts';
+import type { Page } from '../../session/contract/page.ts';
+import type { FirstWords, Words } from '../../i18n/catalogue.ts';
+import { pageTranslation } from './language.tsx';
+import { beginBookmark } from './storyNavigation.ts';
+
+/** Identifies a library scenario, a known bug's scenario or a preset comparison by its file name. */
+export type BuiltInRunId = { readonly scenario: string } | { readonly bug: string } | { readonly comparison: string };
+
+/** Returns a key such as `scenario/figure-7`. It includes the kind because names are unique only within a kind. */
+export function builtInRunKey(runId: BuiltInRunId): string {
+  if ('scenario' in runId) return `scenario/${runId.scenario}`;
+  return 'bug' in runId ? `bug/${runId.bug}` : `comparison/${runId.comparison}`;
+}
+
+/** Parses a key made by `builtInRunKey`. Returns null if its kind is unknown. */
+export function parseBuiltInRunKey(key: string): BuiltInRunId | null {
+  const [kind, name = ''] = key.split('/');
+  if (kind === 'scenario') return { scenario: name };
+  if (kind === 'bug') return { bug: name };
+  return kind === 'comparison' ? { comparison: name } : null;
+}
+
+/** Opens a built-in run, paused at its start or, with `resume`, at its bookmark. Returns false and shows a notice if it can't be opened. */
+export async function openBuiltInRun(page: Page, words: FirstWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
+  const [{ name, text: english, options }, { translateStory: translatedStory }] = await Promise.all([
+    loadBuiltInRun(runId),
+    import('../../scenarios/translation.ts'),
+  ]);
+  if (english === undefined) {
+    page.notify('bad', words.story.notFound(name));
+    return false;
+  }
+  const text = translatedStory(english, pageTranslation);
+  const bookmark = beginBookmark(builtInRunKey(runId), text);
+  if (!(await page.openScenario(text, name))) return false;
+  if (options !== undefined) await page.compare({ options });
+  if (resume && bookmark?.seen === false) page.first.seekEvent(bookmark.from.event, bookmark.from.time);
+  return true;
+}
+
+interface BuiltInRun {
+  readonly name: string;
+  readonly text?: string;
+  readonly options?: ComparisonPreset['options'];
+}
+
+async function loadBuiltInRun(runId: BuiltInRunId): Promise<BuiltInRun> {
+  if ('scenario' in runId) {
+    const { libraryScenarios: library } = await import('../../scenarios/library.ts');
+    return { name: runId.scenario, ...library.find(({ id }) => id === runId.scenario) };
+  }
+  if ('bug' in runId) {
+    const { zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
+    return { name: runId.bug, ...zooScenarios.find(({ id }) => id === runId.bug) };
+  }
+  const { comparisonPresets: comparisons } = await import('../../scenarios/comparisons.ts');
+  return { name: runId.comparison, ...comparisons.find(({ id }) => id === runId.comparison) };
+}
+
+/** Plays the same seed and commands again with all bugs disabled, and shows a notice with a button that re-enables them. */
+export async function rerunWithoutBugs(page: Page, cluster: Cluster, words: Words['zoo']): Promise<void> {
+  const { setup, title } = cluster.store.getState();
+  const { bugs } = setup.cluster;
+  const opened = await page.rerun({ bugs: [] }, title === null ? null : words.titleWithout(title));
+  if (!opened) return;
+  page.notify('info', words.isWithout(bugs), {
+    label: words.putBack(bugs.length),
+    run: () => void page.rerun({ bugs }, title).then(() => page.play()),
+  });
+  page.play();
+}
+
+/** Plays the run from the start as a comparison, with its bugs on the left and without them on the right. */
+export async function compareWithoutBugs(page: Page): Promise<void> {
+  page.seekStart();
+  if (await page.compare({ bugs: [] })) page.play();
+}

@@ -1,0 +1,133 @@
+/**
+ * Holds the state of the Write Raft editor: the open document, its current source, the rail (side panel) beside the stage, and
+ * the highlighted lines.
+ */
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { showTab } from '../uiStore.ts';
+import { type SavedSource, getSavedSource, MY_RAFT_DOCUMENT } from './savedSources.ts';
+
+export interface EditorLineMark {
+  /** Counted from 1. */
+  readonly line: number;
+  /**
+   * The line's style. If any line is marked `ran`, all unmarked lines are dimmed. `blamed` is red, and `warn` is for code that is
+   * merely unfinished.
+   */
+  readonly tone: 'ran' | 'decided' | 'blamed' | 'warn';
+  /** An annotation to the right of the line, connected to it by dots. */
+  readonly lane?: ReactNode;
+  /** An annotation below the line, on the same background. */
+  readonly note?: ReactNode;
+  /** The columns to underline, counted from 0. The end is exclusive. */
+  readonly columns?: readonly [from: number, to: number];
+}
+
+export interface EditorMarkSet {
+  readonly lines: readonly EditorLineMark[];
+  /** Replaces the event's description in the strip above the source. */
+  readonly head?: ReactNode;
+  /** True to show these marks instead of the lines that ran in the current event, not in addition to them. */
+  readonly alone?: boolean;
+}
+
+/** Describes a document to open in the editor. It is saved across reloads, so its field names are fixed. */
+export interface EditorDocumentSpec {
+  /** The name that the document is saved under. */
+  readonly name: string;
+  /** The initial source, which a reset also restores. */
+  readonly start: string;
+  /** The file name for the top bar and for downloads. */
+  readonly file?: string;
+  /** The exercise or homework that the document belongs to. While it is open, the URL is `#write=PLACE`. */
+  readonly place?: string;
+  /** False if edits shouldn't rerun the current run, because the code that opened the document passes the source to the nodes itself. */
+  readonly remakes?: boolean;
+}
+
+export interface OpenEditorDocument extends EditorDocumentSpec {
+  readonly kept: SavedSource;
+}
+
+interface EditorStoreState {
+  /** The open document. Null until a run with user code has been opened. */
+  readonly open: OpenEditorDocument | null;
+  /** The editor's current source. */
+  readonly text: string;
+  /** The latest source that loaded without errors, updated shortly after the last keystroke. Null if there is none yet. */
+  readonly lastValidSource: string | null;
+  /** The visible rail, as an id from app/editor/slots.tsx. */
+  readonly rail: string | null;
+  /** Line marks by the feature that set them, newest last. */
+  readonly marks: ReadonlyMap<string, EditorMarkSet>;
+  /** A request to move the cursor to a line. Each request is a new object, so that the same line can be requested twice. */
+  readonly lineRequest: { readonly line: number } | null;
+  /** Plays the failing test when the user presses Ctrl+Enter. Null if no test fails. */
+  readonly playFailedTest: (() => void) | null;
+}
+
+export const editorStore = createStore<EditorStoreState>(() => ({
+  open: null,
+  text: '',
+  lastValidSource: null,
+  rail: null,
+  marks: new Map(),
+  lineRequest: null,
+  playFailedTest: null,
+}));
+
+export function useEditorState<T>(selector: (state: EditorStoreState) => T): T {
+  return useStore(editorStore, selector);
+}
+
+let stopFollowing = (): void => undefined;
+
+/**
+ * Opens a document in the editor. Call this before opening a run with its source: a run with unknown source is treated as someone
+ * else's code.
+ */
+export function openEditorDocument(text: EditorDocumentSpec): SavedSource {
+  const kept = getSavedSource(text.name, text.start);
+  const isOther = editorStore.getState().open?.kept !== kept;
+  stopFollowing();
+  kept.setInitialSource(text.start);
+  stopFollowing = kept.store.subscribe((now) => editorStore.setState({ text: now.text }));
+  editorStore.setState({
+    open: { ...text, kept },
+    text: kept.store.getState().text,
+    ...(isOther && { lastValidSource: null, lineRequest: null }),
+  });
+  return kept;
+}
+
+/** Returns the short URL hash of the open document. Null if none is open, or it is neither an exercise nor the user's own Raft. */
+export function editorUrlHash(): string | null {
+  const { open } = editorStore.getState();
+  if (open?.place !== undefined) return `#write=${open.place}`;
+  return open?.name === MY_RAFT_DOCUMENT ? '#write' : null;
+}
+
+/** Shows a rail beside the stage. Null gives its space to the stage. */
+export function showEditorRail(rail: string | null): void {
+  editorStore.setState({ rail });
+}
+
+/** Replaces the line marks of `owner`. Null removes them. */
+export function setEditorMarks(owner: string, marks: EditorMarkSet | null): void {
+  const all = new Map(editorStore.getState().marks);
+  if (!all.delete(owner) && marks === null) return;
+  editorStore.setState({ marks: marks === null ? all : all.set(owner, marks) });
+}
+
+/** Switches to the Code tab and moves the cursor to `line`. */
+export function goToLine(line: number): void {
+  showTab('right', 'code');
+  showTab('phone', 'code');
+  editorStore.setState({ lineRequest: { line } });
+}
+
+/** Sets the function that plays the failing test, or null if no test fails. */
+export function setPlayFailedTest(play: (() => void) | null): void {
+  editorStore.setState({ playFailedTest: play });
+}

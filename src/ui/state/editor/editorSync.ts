@@ -1,0 +1,244 @@
+/**
+ * Keeps the editor and the open run in sync, in both directions.
+ *
+ * From editor to run: shortly after the last keystroke, the source is checked in the sandbox. If it loads, the run is simulated
+ * again from the start with the new source. A further keystroke cancels that work. The user can instead apply the last change
+ * "from now on", which restores the old source for the past and records a `code` command at the current moment.
+ *
+ * From run to editor: when a run with user code opens, for example through Back or a link, the editor switches to the document
+ * that its source came from. Unknown source goes into a guest document, so it never overwrites the user's own.
+ */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
+import type { NodeId } from '../../../raft/types.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { whileBusy } from '../../../session/page/busy.ts';
+import { isCodeTrusted, openTabs, trustCode } from '../../../session/page/code/consent.ts';
+import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { startJob } from '../../../session/sandbox/jobs.ts';
+import { changedLineRange, type Diagnostic } from '../../../trace/userCodeReport.ts';
+import type { EventId } from '../../../trace/ids.ts';
+import { addressBar } from '../address/runHistory.ts';
+import { asRecord } from '../persistentStore.ts';
+import { editorUrlHash, editorStore, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
+import { getSavedSource, MY_RAFT_DOCUMENT } from './savedSources.ts';
+
+/** The delay after the last keystroke. Checking the source and rerunning take the rest of half a second. */
+const DEBOUNCE_MS = 350;
+
+/**
+ * The delay after typing `node.`, while the user reads the completions. Together with the next line that is valid JavaScript, and
+ * it would stop a node.
+ */
+const COMPLETION_DEBOUNCE_MS = 3000;
+
+function debounceFor(before: string, text: string): number {
+  const [line = 1] = changedLineRange(before, text);
+  return text.split('\n', line).at(-1)?.endsWith('node.') === true ? COMPLETION_DEBOUNCE_MS : DEBOUNCE_MS;
+}
+
+export const myRaftDocument: EditorDocumentSpec = { name: MY_RAFT_DOCUMENT, start: WHOLE_RAFT };
+/** The name of the document for source that came with a run and isn't the user's. */
+export const GUEST_DOCUMENT = 'guest';
+
+export interface CheckedSource {
+  readonly text: string;
+  /** False if the source can't be loaded, in which case the nodes keep their current code. */
+  readonly runs: boolean;
+  readonly slips: readonly Diagnostic[];
+  /** The check didn't finish and was terminated, so no line can be blamed. */
+  readonly stuck?: true;
+}
+
+interface EditorSyncState {
+  /** The result of the latest check. Null if the open document hasn't been checked yet. */
+  readonly checked: CheckedSource | null;
+  /** True while a change is being checked or applied to the run. */
+  readonly busy: boolean;
+  /** The run's source before the last change, for as long as that change can still be applied "from now on" instead. */
+  readonly previousSource: string | null;
+  /** The event that the run was at after its latest rerun. */
+  readonly rerunAtEvent: EventId | null;
+}
+
+const initialState: EditorSyncState = { checked: null, busy: false, previousSource: null, rerunAtEvent: null };
+export const editorSyncStore = createStore<EditorSyncState>(() => initialState);
+
+export function useEditorSyncState<T>(selector: (state: EditorSyncState) => T): T {
+  return useStore(editorSyncStore, selector);
+}
+
+/** Returns the `code` commands of the current branch, which replace the nodes' source during the run, in order. */
+export function codeChangesInRun(
+  page: Page,
+): { readonly text: string; readonly nodes: readonly NodeId[] | undefined; readonly after: EventId }[] {
+  const run = page.toSavedRun();
+  const commands = run?.branches.find(({ id }) => id === run.branch)?.commands ?? [];
+  return commands.flatMap(({ command, afterEvents }) =>
+    command.type === 'code' ? [{ text: command.text, nodes: command.nodes, after: afterEvents }] : [],
+  );
+}
+
+/** Returns the source that `node` was running at `event`. Without those arguments, returns the latest source given to any node. */
+export function runningSourceOf(page: Page, node: NodeId | null = null, event: EventId = Infinity): string | undefined {
+  const given = codeChangesInRun(page).findLast(({ nodes, after }) => after < event && (node === null || nodes?.includes(node) !== false));
+  return given?.text ?? page.first.store.getState().setup.cluster.code?.text;
+}
+
+/** Saves the open document and rail for this tab, so that a reload restores them. */
+const editorStorage = tabOnlyStorage('desk');
+
+function loadLastDocument(): { readonly text: EditorDocumentSpec; readonly rail: string | null } | null {
+  try {
+    const { text, rail } = asRecord(JSON.parse(editorStorage.read() ?? 'null'));
+    const { name, start } = asRecord(text);
+    if (typeof name !== 'string' || typeof start !== 'string') return null;
+    return {
+      text: name === MY_RAFT_DOCUMENT ? myRaftDocument : (text as EditorDocumentSpec),
+      rail: typeof rail === 'string' ? rail : null,
+    };
+  } catch {
+    return null;
+  }
+}
+
+class EditorSync {
+  readonly #page: Page;
+  /** Cancels the work on the previous source. */
+  #job = new AbortController();
+  /** The documents that have been open in this page, newest first. Back may return to a run of any of them. */
+  #recentDocuments = [loadLastDocument()].filter((entry) => entry !== null);
+
+  constructor(page: Page) {
+    this.#page = page;
+    page.watchRuns({ beforeSwitch: () => this.#job.abort(), opened: () => this.#adopt() });
+    editorStore.subscribe((now, before) => {
+      if (now.open !== before.open || now.rail !== before.rail) this.#remember();
+      if (now.open?.kept !== before.open?.kept) {
+        editorSyncStore.setState(initialState);
+        this.#scheduleCheck(0, false);
+      } else if (now.text !== before.text) this.#scheduleCheck(debounceFor(before.text, now.text), true);
+    });
+    this.#remember();
+    this.#adopt();
+  }
+
+  /** Reruns with the editor's source at once, without the usual delay. */
+  rerunNow(): void {
+    this.#scheduleCheck(0, true);
+  }
+
+  /**
+   * Applies the last change only from the current moment, to `nodes` or by default to all nodes with user code. The earlier part
+   * of the run gets its old source back.
+   */
+  async applyFromNowOn(nodes?: readonly NodeId[]): Promise<void> {
+    const { previousSource } = editorSyncStore.getState();
+    const { lastValidSource } = editorStore.getState();
+    const { code } = this.#page.first.store.getState().setup.cluster;
+    if (previousSource === null || lastValidSource === null || code === undefined) return;
+    editorSyncStore.setState({ busy: true });
+    const { signal } = this.#job;
+    await whileBusy(this.#page.store, async () => {
+      if (code.text !== previousSource && (await (await this.#page.code()).remake({ ...code, text: previousSource })) !== 'done') return;
+      const to = nodes ?? code.nodes;
+      await this.#page.first.command({
+        type: 'code',
+        text: lastValidSource,
+        lines: changedLineRange(previousSource, lastValidSource),
+        ...(to && { nodes: to }),
+      });
+      if (nodes === undefined) editorSyncStore.setState({ previousSource: null });
+    }).finally(() => this.#finish(signal));
+  }
+
+  #remember(): void {
+    const { open, rail } = editorStore.getState();
+    if (open === null) return;
+    const { kept: _kept, ...text } = open;
+    this.#recentDocuments = [{ text, rail }, ...this.#recentDocuments.filter((entry) => entry.text.name !== text.name)];
+    editorStorage.write(JSON.stringify({ text, rail }));
+  }
+
+  /** Opens the document that a newly opened run's source belongs to: one of the user's, or else the guest document. */
+  #adopt(): void {
+    const text = runningSourceOf(this.#page);
+    editorSyncStore.setState({ previousSource: null, rerunAtEvent: null });
+    if (text === undefined) return;
+    const known = [...this.#recentDocuments, { text: myRaftDocument, rail: null }].filter(({ text: { name, start } }) =>
+      getSavedSource(name, start).isKnownSource(text),
+    );
+    const entry = known.find((each) => each.text.name !== GUEST_DOCUMENT) ?? known[0];
+    if (entry === undefined) {
+      getSavedSource(GUEST_DOCUMENT, text).replace(text, 'link');
+      openEditorDocument({ name: GUEST_DOCUMENT, start: text });
+      showEditorRail(null);
+    } else if (entry.text.name !== editorStore.getState().open?.name) {
+      openEditorDocument(entry.text);
+      showEditorRail(entry.rail);
+    }
+    editorStore.getState().open?.kept.markAsRun(text);
+    this.#scheduleCheck(0, false);
+  }
+
+  #scheduleCheck(afterMs: number, remakes: boolean): void {
+    this.#job.abort();
+    this.#job = new AbortController();
+    const { signal } = this.#job;
+    const rest = new Promise((resolve) => setTimeout(resolve, afterMs));
+    editorSyncStore.setState({ busy: true });
+    void whileBusy(this.#page.store, () => rest.then(() => (signal.aborted ? undefined : this.#check(remakes, signal)))).finally(() =>
+      this.#finish(signal),
+    );
+  }
+
+  /** Clears `busy`, unless a newer change is already being handled. */
+  #finish(work: AbortSignal): void {
+    if (work === this.#job.signal) editorSyncStore.setState({ busy: false });
+  }
+
+  async #check(remakes: boolean, signal: AbortSignal): Promise<void> {
+    const { open, text } = editorStore.getState();
+    const { code } = this.#page.first.store.getState().setup.cluster;
+    if (open === null || code === undefined) return;
+    const known = editorSyncStore.getState().checked;
+    const checked = known?.text === text && known.stuck === undefined ? known : await checkInSandbox(text, code.rule, signal);
+    if (signal.aborted) return;
+    editorSyncStore.setState({ checked });
+    if (!checked.runs) return;
+    const had = runningSourceOf(this.#page);
+    const before = open.kept.beforeLastChange();
+    if (remakes && open.remakes !== false && (had !== text || code.text !== text)) {
+      const end = await (await this.#page.code()).remake({ ...code, text });
+      if (end === 'stopped' && !signal.aborted) editorSyncStore.setState({ checked: { ...checked, runs: false, stuck: true } });
+      if (end !== 'done') return;
+      const remadeAt = this.#page.first.store.getState().frame.eventCount;
+      editorSyncStore.setState({
+        previousSource: before?.ran === true && code.rule === undefined ? before.text : null,
+        rerunAtEvent: remadeAt,
+      });
+      // A link in the address bar no longer describes this run.
+      addressBar.replaceHash(editorUrlHash() ?? '');
+    }
+    open.kept.markAsRun(text);
+    if (!signal.aborted) editorStore.setState({ lastValidSource: text });
+  }
+}
+
+/** Checks whether `text` loads, and returns its diagnostics. Loading runs its top-level code, so this happens in the sandbox. */
+export async function checkInSandbox(text: string, rule: string | undefined, signal?: AbortSignal): Promise<CheckedSource> {
+  await openTabs.ready;
+  trustCode(text);
+  const end = isCodeTrusted(text) ? await startJob('checkCode', { text, rule }, signal && { signal }) : null;
+  return end?.is === 'done' ? { text, ...end.result } : { text, runs: false, slips: [], stuck: true };
+}
+
+const syncs = new WeakMap<Page, EditorSync>();
+
+/** Returns the page's `EditorSync`. The first call starts it, and from then on edits are applied to the page's run. */
+export function getEditorSync(page: Page): EditorSync {
+  const sync = syncs.get(page) ?? new EditorSync(page);
+  syncs.set(page, sync);
+  return sync;
+}

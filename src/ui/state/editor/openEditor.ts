@@ -1,0 +1,121 @@
+/** Opens and leaves the Write Raft editor, from a button, a URL, an opened file or a watched file. Also downloads its source. */
+import { escapeAndTruncate } from '../../../base/quote.ts';
+import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
+import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { readFileText, normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
+import { whileBusy } from '../../../session/page/busy.ts';
+import { hasCodeCrashedTab, isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
+import { firstVisitSetup } from '../../../session/page/initialRun.ts';
+import { loadWords } from '../language.tsx';
+import { downloadTextFile } from '../files.ts';
+import { showOverlayPage, showTab } from '../uiStore.ts';
+import { waitForPendingPreviews } from './previewRuns.ts';
+import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
+import { getSavedSource, MY_RAFT_DOCUMENT } from './savedSources.ts';
+import { checkInSandbox, myRaftDocument, getEditorSync } from './editorSync.ts';
+
+/** The run without user code that was open before the editor, restored on leaving. */
+let runBeforeEditor: SavedRun | null = null;
+
+function hasCode(page: Page): boolean {
+  return page.first.store.getState().setup.cluster.code !== undefined;
+}
+
+/**
+ * Opens the editor with five nodes running a document. The default is the user's own Raft, which starts as a complete
+ * implementation. Returns whether the run opened.
+ */
+export function openEditor(page: Page, text: EditorDocumentSpec = myRaftDocument): Promise<boolean> {
+  return whileBusy(page.store, async () => {
+    const { open } = editorStore.getState();
+    const isOpen = hasCode(page) && open?.name === text.name && open.place === undefined;
+    showTab('right', 'code');
+    showTab('phone', 'code');
+    if (isOpen) showOverlayPage(null);
+    return isOpen || openRun(page, text);
+  });
+}
+
+async function openRun(page: Page, toOpen: EditorDocumentSpec): Promise<boolean> {
+  await waitForPendingPreviews();
+  if (!hasCode(page)) runBeforeEditor = page.toSavedRun();
+  getEditorSync(page);
+  showEditorRail(null);
+  const saved = openEditorDocument(toOpen);
+  const { text: now, versions } = saved.store.getState();
+  // The saved source may be half-written. If it doesn't load, run the latest version that did.
+  const earlier = versions.find((version) => version.ran && isCodeTrusted(version.text))?.text ?? WHOLE_RAFT;
+  const text = now === WHOLE_RAFT || (await checkInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : earlier;
+  for (const each of new Set([text, WHOLE_RAFT])) {
+    trustCode(each);
+    saved.markAsRun(each);
+    if (await page.newRun({ ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text: each } } })) {
+      page.play();
+      return true;
+    }
+  }
+  return false;
+}
+
+/** Opens the editor for `#write` (if `place` is null) or for `#write=PLACE`. */
+export async function openEditorAt(page: Page, place: string | null): Promise<boolean> {
+  return place === null ? openEditor(page) : (await import('./openExercise.ts')).openExercise(page, place);
+}
+
+/** Returns to the run that was open before the editor, or starts a new one. The user's source stays saved. */
+export async function leaveEditor(page: Page): Promise<void> {
+  if (runBeforeEditor === null || (await page.openSavedRun(runBeforeEditor)) !== null) await page.newRun(firstVisitSetup);
+}
+
+/** Copies the open document's source into the user's own Raft and opens that. Its previous source is kept as a version. */
+export async function copyToMyRaft(page: Page): Promise<void> {
+  getSavedSource(MY_RAFT_DOCUMENT, WHOLE_RAFT).replace(editorStore.getState().text, 'link');
+  await openEditor(page);
+}
+
+/** Downloads a document's source. The extension is `.ts` instead of `.js` if the source has type annotations. */
+export async function downloadSource({ file, kept }: OpenEditorDocument): Promise<void> {
+  const { text } = kept.store.getState();
+  const name = file ?? (await loadWords('editor')).file;
+  const hasTypes = /^\s*(export )?(interface|type) \w|function \w+\(\s*\w+: /m.test(text);
+  downloadTextFile(text, hasTypes ? name.replace(/\.js$/, '.ts') : name, 'text/plain');
+}
+
+/**
+ * Maximum size of a code file in bytes. It is far above what nodes accept, so that the editor can explain why a long source is
+ * rejected.
+ */
+const MAX_FILE_BYTES = 4_000_000;
+const MAX_NAME_LENGTH = 60;
+
+/**
+ * Loads a code file into the open document, or into the user's own Raft if the editor is closed. The previous source is kept as a
+ * version.
+ */
+export async function openCodeFile(page: Page, file: File): Promise<void> {
+  const { files: words } = await loadWords('editor');
+  const name = escapeAndTruncate(file.name, MAX_NAME_LENGTH);
+  if (file.size > MAX_FILE_BYTES) return page.notify('bad', words.tooLarge(name, file.size));
+  const read = await readFileText(file).catch(() => null);
+  if (read === null || read.includes('\0')) return page.notify('bad', words.noText(name));
+  if (read.trim() === '') return page.notify('bad', words.empty(name));
+  const open = hasCode(page) ? editorStore.getState().open : null;
+  const saved = open?.kept ?? getSavedSource(MY_RAFT_DOCUMENT, WHOLE_RAFT);
+  const before = saved.store.getState().text;
+  saved.replace(normalizePastedCode(read), 'file');
+  if (open === null) await openEditor(page);
+  showOverlayPage(null);
+  showTab('right', 'code');
+  if (saved.store.getState().text === before) return page.notify('info', words.same(name));
+  return page.notify('good', words.opened(name), { label: words.undo, run: () => saved.replace(before, 'version') });
+}
+
+/** Shows the latest contents of a watched file. It gets a separate document, so the user's own Raft isn't overwritten. */
+export async function showWatchedFile(page: Page, file: string, read: string): Promise<void> {
+  const text = normalizePastedCode(read);
+  const name = 'watched';
+  getSavedSource(name, text).replace(text, 'file');
+  // If the document is already open, keep the rail and run that the user has chosen.
+  if (!hasCode(page) || editorStore.getState().open?.name !== name) await openEditor(page, { name, start: text, file });
+}

@@ -1,0 +1,157 @@
+/**
+ * Opens a one-rule exercise, a course step or code homework. It puts the source into the editor, shows the matching rail and
+ * opens a run on the stage.
+ */
+import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
+import { stepsOfPart } from '../../../grader/course/courseSteps.ts';
+import {
+  rebaseStepSource,
+  declarationLineRanges,
+  solutionSourceOfStep,
+  starterSourceOfPart,
+  starterSourceOfStep,
+} from '../../../grader/course/stepSources.ts';
+import { buildRuleSource } from '../../../grader/rules/ruleExercises.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { readCodeAnswerLink, readCodeTaskLink } from '../../../session/homework/codeHomework.ts';
+import { linkKindOf } from '../../../session/links/link.ts';
+import { LinkError } from '../../../session/links/linkContents.ts';
+import { whileBusy } from '../../../session/page/busy.ts';
+import { hasCodeCrashedTab } from '../../../session/page/code/consent.ts';
+import { addressBar } from '../address/runHistory.ts';
+import { editorStore, goToLine, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
+import { getSavedSource } from './savedSources.ts';
+import { checkInSandbox, getEditorSync } from './editorSync.ts';
+import { loadWords } from '../language.tsx';
+import { showOverlayPage, showTab } from '../uiStore.ts';
+import { getTestRunner, railOfExercise, buildDemoRun } from './testResults.ts';
+import { getRuleGrader } from './ruleVerdicts.ts';
+import { createDemoCluster, waitForPendingPreviews, showPreviewRun } from './previewRuns.ts';
+import {
+  type CourseExercise,
+  findCourseExercise,
+  saveExerciseProgress,
+  firstUnsolvedExercise,
+  exerciseProgressOf,
+  type RuleExerciseRef,
+  ruleExerciseIds,
+  savedStepSolutions,
+} from './exercises.ts';
+
+/**
+ * Opens the exercise `id`, which is the text after `#write=` or a homework link without its `#`. Returns whether that succeeded;
+ * a notice reports an invalid id or a run that can't be opened.
+ */
+export function openExercise(page: Page, id: string): Promise<boolean> {
+  return whileBusy(page.store, async () => {
+    await waitForPendingPreviews();
+    const place = findCourseExercise(id === 'rule' ? firstUnsolvedExercise(ruleExerciseIds) : id);
+    const isOpen = await (place === null ? openHomework(page, id) : place.is === 'rule' ? openRule(page, place) : openStep(page, place));
+    if (!isOpen) return false;
+    if (place !== null) saveExerciseProgress(place.id, { at: Date.now() });
+    showOverlayPage(null);
+    showTab('right', 'code');
+    showTab('phone', 'rail');
+    return true;
+  });
+}
+
+async function openRule(page: Page, { id, exercise }: RuleExerciseRef): Promise<boolean> {
+  getEditorSync(page);
+  openEditorDocument({ name: id, start: buildRuleSource(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
+  showEditorRail('rule');
+  const isOpen = await getRuleGrader(page).begin();
+  if (isOpen) goToLine(2);
+  return isOpen;
+}
+
+async function openStep(page: Page, { id, step }: Extract<CourseExercise, { is: 'step' }>): Promise<boolean> {
+  const start = starterSourceOfStep(step, savedStepSolutions());
+  const before = exerciseProgressOf(id)?.start ?? start;
+  const name = `step/${id}`;
+  const saved = getSavedSource(name, before);
+  saved.replace(rebaseStepSource(saved.store.getState().text, before, start), 'version');
+  saveExerciseProgress(id, { start });
+  return openWithCluster(page, { name, start, place: id }, step.functions);
+}
+
+async function openWithCluster(page: Page, toOpen: EditorDocumentSpec, writes: readonly string[]): Promise<boolean> {
+  getEditorSync(page);
+  const saved = openEditorDocument(toOpen);
+  showEditorRail(railOfExercise(toOpen.place));
+  const { text: now } = saved.store.getState();
+  // The saved source may be half-written. If it doesn't load, run the initial source instead.
+  const text = now === toOpen.start || (await checkInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : toOpen.start;
+  // A second click on Next may have opened another document during the check.
+  if (editorStore.getState().open?.kept !== saved) return false;
+  saved.markAsRun(text);
+  getTestRunner(page);
+  const shows = async (each: string): Promise<boolean> => showPreviewRun(page, await buildDemoRun(each));
+  // A user who declines to run source that crashed a tab still gets the editor, to fix it.
+  if (!(await shows(text)) && !(hasCodeCrashedTab(text) && text !== toOpen.start && (await shows(toOpen.start)))) return false;
+  page.play();
+  const [[from, to] = [1, 1]] = declarationLineRanges(now, writes);
+  goToLine(Math.max(from, to - 1));
+  return true;
+}
+
+function documentNameOf(what: 'task' | 'answer', link: string): string {
+  const hash = createHash();
+  hashText(hash, link);
+  return `${what}/${hashDigest(hash)}`;
+}
+
+async function openHomework(page: Page, place: string): Promise<boolean> {
+  const link = `#${place}`;
+  const words = await loadWords('write');
+  try {
+    if (linkKindOf(link) === 'w') {
+      const { stage } = readCodeTaskLink(link);
+      return await openWithCluster(
+        page,
+        { name: documentNameOf('task', link), start: starterSourceOfPart(stage), place },
+        stepsOfPart(stage === 'holdOut' ? 'stand' : stage)[0]?.functions ?? [],
+      );
+    }
+    if (linkKindOf(link) === 'c') return await openAnswer(page, place);
+    page.notify('bad', words.noPlace(place));
+  } catch (error) {
+    if (!(error instanceof LinkError)) throw error;
+    page.notify('bad', (await loadWords('asked')).share.trouble(error.reason));
+  }
+  return false;
+}
+
+/** Opens a student's submitted code. It doesn't run until the user consents. */
+async function openAnswer(page: Page, place: string): Promise<boolean> {
+  const { name, code, task } = readCodeAnswerLink(`#${place}`);
+  const title = (await loadWords('write')).homework.answerOf(name);
+  if (!(await showPreviewRun(page, createDemoCluster(title, { text: code }, 'S1', task.stage === 'snapshots'), false))) return false;
+  getEditorSync(page);
+  const saved = openEditorDocument({ name: documentNameOf('answer', place), start: code, place });
+  // The verdict must be about the submitted code, so replace any edits made to it since.
+  saved.replace(code, 'link');
+  saved.markAsRun(code);
+  showEditorRail('homework');
+  addressBar.replaceHash(`#write=${place}`);
+  getTestRunner(page);
+  return true;
+}
+
+/** Replaces the editor's source, keeping the old one as a version. Returns a function that restores it. */
+function replaceSource(textOf: (start: string) => string): () => void {
+  const { open, text } = editorStore.getState();
+  open?.kept.replace(textOf(open.start), 'solution');
+  return () => open?.kept.replace(text, 'version');
+}
+
+/** Fills the rule's function in the editor with `body`. Returns a function that restores the previous source. */
+export function showRuleAnswer({ exercise }: RuleExerciseRef, body: string): () => void {
+  return replaceSource(() => buildRuleSource(exercise, body));
+}
+
+export function showSolution(place: CourseExercise): () => void {
+  return place.is === 'rule'
+    ? showRuleAnswer(place, place.exercise.solution)
+    : replaceSource((start) => solutionSourceOfStep(place.step, start));
+}

@@ -1,0 +1,161 @@
+import { describe, expect, it } from 'vitest';
+import type { SharedTextStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
+import { changedLineNumbers, SavedSource } from './savedSources.ts';
+
+const START = Array.from({ length: 20 }, (_, i) => `line ${i + 1}`).join('\n');
+const edit = (text: string, line: number, more = '!'): string => text.replace(new RegExp(`^line ${line}\\b.*`, 'm'), `$&${more}`);
+
+/** A browser's storage with so much room, its clock, and its tabs. */
+class Device {
+  room = Infinity;
+  now = 0;
+  readonly kept = new Map<string, string>();
+  readonly #listeners: { readonly tab: object; readonly hear: (text: string | null) => void }[] = [];
+
+  /** `session` outlives a reload of the same tab; null: the browser forbids it. A tab that is `asleep` hears nothing. */
+  open(session: Map<string, string> | null = new Map(), asleep = false): SavedSource {
+    const tab = {};
+    const place = (key: string): SharedTextStorage => ({
+      read: () => this.kept.get(key) ?? null,
+      write: (text) => {
+        const others = [...this.kept].reduce((sum, [name, value]) => sum + (name === key ? 0 : value.length), 0);
+        if (others + text.length > this.room) return false;
+        this.kept.set(key, text);
+        if (key === 'text') for (const each of this.#listeners) if (each.tab !== tab) each.hear(text);
+        return true;
+      },
+      subscribe: (hear) => void (asleep || this.#listeners.push({ tab, hear })),
+    });
+    const spare = { read: () => session?.get('text') ?? null, write: (text: string) => session?.set('text', text) !== undefined };
+    return new SavedSource(START, { text: place('text'), versions: place('versions'), ran: place('ran'), spare }, () => (this.now += 1));
+  }
+}
+
+const textOf = (kept: SavedSource): string => kept.store.getState().text;
+const versionsOf = (kept: SavedSource): string[] => kept.store.getState().versions.map(({ text }) => text);
+
+describe('a text', () => {
+  it('is there after every key, with nothing else called, even when it is empty', () => {
+    const device = new Device();
+    const kept = device.open();
+    for (const text of [edit(START, 3), edit(START, 3, '!?'), '']) {
+      kept.recordEdit(text);
+      expect(textOf(device.open())).toBe(text);
+    }
+  });
+
+  it('takes a new start only as long as nobody has written', () => {
+    const kept = new Device().open();
+    kept.setInitialSource('other');
+    expect(textOf(kept)).toBe('other');
+    kept.recordEdit('mine');
+    kept.setInitialSource('third');
+    expect(textOf(kept)).toBe('mine');
+  });
+
+  it.each(['{', '7', '{"text":7}', '[null,{"text":1}]'])('begins at its start if storage has %s', (junk) => {
+    const device = new Device();
+    for (const key of ['text', 'versions', 'ran']) device.kept.set(key, junk);
+    expect(device.open().store.getState()).toEqual({ text: START, versions: [], saved: 'device' });
+  });
+});
+
+describe('versions', () => {
+  it('are one for each place where somebody typed, and one more after a rest', () => {
+    const device = new Device();
+    const kept = device.open();
+    kept.recordEdit(edit(START, 3));
+    kept.recordEdit(edit(textOf(kept), 3));
+    kept.recordEdit(edit(textOf(kept), 15));
+    device.now += 60_000;
+    kept.recordEdit(edit(textOf(kept), 15));
+    expect(kept.store.getState().versions.map(({ before }) => before)).toEqual([15, 15, 3]);
+    expect(versionsOf(device.open()).at(-1)).toBe(START);
+  });
+
+  it('undo a reset after a reload, of a megabyte too', () => {
+    const device = new Device();
+    const long = 'x'.repeat(1_000_000);
+    const kept = device.open();
+    kept.recordEdit(long);
+    kept.replace(START, 'reset');
+    expect(device.open().beforeLastChange()?.text).toBe(long);
+    kept.recordEdit(edit(START, 3));
+    expect(device.kept.get('versions')?.length).toBeLessThan(2000);
+    expect(versionsOf(kept)).toContain(long);
+  });
+
+  it('lead back to the last text that ran, past one that was half written', () => {
+    const kept = new Device().open();
+    kept.markAsRun(START);
+    kept.recordEdit(edit(START, 3, '('));
+    kept.recordEdit(edit(textOf(kept), 15, ')'));
+    expect(kept.beforeLastChange()?.text).toBe(START);
+    expect([kept.isKnownSource(START), kept.isKnownSource(textOf(kept)), kept.isKnownSource(edit(START, 3, '('))]).toEqual([
+      true,
+      true,
+      false,
+    ]);
+  });
+});
+
+describe('two tabs', () => {
+  it('follow each other', () => {
+    const device = new Device();
+    const [one, other] = [device.open(), device.open()];
+    one.recordEdit(edit(START, 3));
+    other.recordEdit(edit(textOf(other), 15));
+    expect(textOf(one)).toBe(edit(edit(START, 3), 15));
+  });
+
+  it('lose nothing when one has slept through the other’s work', () => {
+    const device = new Device();
+    const sleeper = device.open(new Map(), true);
+    device.open().recordEdit(edit(START, 3));
+    sleeper.recordEdit(edit(START, 15));
+    expect(versionsOf(device.open())).toContain(edit(START, 3));
+  });
+});
+
+describe('storage that refuses', () => {
+  it('gives up versions for the text', () => {
+    const device = new Device();
+    device.room = 5500;
+    const kept = device.open();
+    kept.recordEdit('a'.repeat(2000));
+    kept.recordEdit('b'.repeat(4000));
+    expect(textOf(device.open())).toBe('b'.repeat(4000));
+    expect(versionsOf(kept)).toContain('a'.repeat(2000));
+  });
+
+  it('leaves the text with the tab, until there is room again', () => {
+    const device = new Device();
+    const session = new Map<string, string>();
+    device.room = 0;
+    device.open(session).recordEdit('mine');
+    const reloaded = device.open(session);
+    expect(reloaded.store.getState()).toMatchObject({ text: 'mine', saved: 'tab' });
+    device.room = Infinity;
+    reloaded.recordEdit('newer');
+    expect(device.open(session).store.getState()).toMatchObject({ text: 'newer', saved: 'device' });
+  });
+
+  it('says so when there is no place at all, and still has text and versions', () => {
+    const device = new Device();
+    device.room = 0;
+    const kept = device.open(null);
+    kept.recordEdit('mine');
+    expect(kept.store.getState()).toMatchObject({ text: 'mine', saved: 'nowhere', versions: [{ text: START }] });
+  });
+});
+
+it.each(['\uFEFFa\r\nb\r\n', '```js\na\nb\n```', '\n~~~ typescript\r\na\r\nb\r\n~~~\r\n'])('%j is plain code', (given) => {
+  expect(normalizePastedCode(given)).toBe('a\nb\n');
+});
+
+it('names the lines that are new, or the place where some are gone', () => {
+  expect(changedLineNumbers(START, START)).toEqual([]);
+  expect(changedLineNumbers(START, `new\n${edit(START, 15)}`)).toEqual([1, 16]);
+  expect(changedLineNumbers(START, START.replace('line 7\n', ''))).toEqual([7]);
+});

@@ -1,0 +1,252 @@
+/**
+ * Saves the source code that the user writes, one named document at a time, with a version history.
+ *
+ * Every keystroke is written to the browser's storage at once, and other tabs pick it up. Before each change the previous source
+ * is kept as a version; continuous typing in one place counts as a single change. If the device's storage is full, the stored
+ * versions are dropped first, and then the source moves to the tab's own storage.
+ *
+ * Each document also records hashes of the sources that nodes have run. That is how the page tells whether a run's code is an
+ * earlier state of the user's document or someone else's code.
+ */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
+import { deviceStorage, type SharedTextStorage, type TextStorage, tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { asRecord } from '../persistentStore.ts';
+
+/** The name of the document that holds the user's own Raft, outside any exercise. */
+export const MY_RAFT_DOCUMENT = 'mine';
+
+const replacements = ['reset', 'file', 'version', 'solution', 'link', 'tab'] as const;
+/** The reason why a document's whole source was replaced. */
+export type SourceReplaceReason = (typeof replacements)[number];
+
+export interface SourceVersion {
+  readonly text: string;
+  /** When this version was replaced, in ms since 1970. */
+  readonly until: number;
+  /** The change that followed this version: the number of the line that was edited, or the reason why the whole source was replaced. */
+  readonly before: number | SourceReplaceReason;
+  /** True if nodes have run this version. */
+  readonly ran: boolean;
+}
+
+export interface SavedSourceState {
+  readonly text: string;
+  /** Earlier versions, newest first. */
+  readonly versions: readonly SourceVersion[];
+  /** Where the source is saved: on the device, only in this tab because the device's storage is full, or nowhere. */
+  readonly saved: 'device' | 'tab' | 'nowhere';
+}
+
+export interface SourceStorages {
+  readonly text: SharedTextStorage;
+  readonly versions: TextStorage;
+  /** Hashes of the sources that nodes have run. */
+  readonly ran: TextStorage;
+  /** Fallback storage with its own quota, for when the device's storage is full. */
+  readonly spare: TextStorage;
+}
+
+/** Consecutive edits count as one change while they are at most this many lines and less than this many ms apart. */
+const EDIT_GROUPING = { lines: 2, restMs: 30_000 } as const;
+/**
+ * The maximum number of versions in memory. Storage is shared with other documents, so it gets only the newest versions that fit
+ * into `characters`.
+ */
+const VERSION_LIMITS = { count: 40, characters: 150_000 } as const;
+
+/** The number of hashes kept; an evening of typing produces a few hundred. A run with an older source opens as someone else's code. */
+const MAX_RUN_HASHES = 300;
+
+/** One document's source and version history, saved on every change and synchronised across tabs. */
+export class SavedSource {
+  readonly store: StoreApi<SavedSourceState>;
+  readonly #storages: SourceStorages;
+  readonly #now: () => number;
+  /** The raw value that this tab last read from or wrote to the device's storage. */
+  #seen: string | null;
+  #typing: { readonly line: number; readonly at: number } | null = null;
+  /** An in-memory copy of the hashes in `SourceStorages.ran`, in case storage refuses them. */
+  #ran: readonly string[] = [];
+
+  constructor(start: string, places: SourceStorages, now: () => number = Date.now) {
+    this.#storages = places;
+    this.#now = now;
+    this.#seen = places.text.read();
+    const spare = parseSource(places.spare.read());
+    const text = spare ?? parseSource(this.#seen) ?? start;
+    this.store = createStore<SavedSourceState>(() => ({
+      text,
+      versions: parseVersions(places.versions.read()),
+      saved: spare === null ? 'device' : 'tab',
+    }));
+    places.text.subscribe((kept) => this.#onStorageChange(kept));
+  }
+
+  /** Sets the initial source. Has no effect once the user has edited the document. */
+  setInitialSource(start: string): void {
+    if (this.#seen === null && this.store.getState().saved === 'device') this.store.setState({ text: start });
+  }
+
+  /** Records the source after a keystroke, a paste or the editor's own undo. */
+  recordEdit(text: string): void {
+    const before = this.store.getState().text;
+    if (text === before) return;
+    const typing = { line: firstChangedLine(before, text), at: this.#now() };
+    const last = this.#typing;
+    const continuesEdit =
+      last !== null && Math.abs(typing.line - last.line) <= EDIT_GROUPING.lines && typing.at - last.at < EDIT_GROUPING.restMs;
+    // A large paste or deletion is a separate change, wherever it happens.
+    if (!continuesEdit || Math.abs(text.length - before.length) > 200) this.#addVersion(before, typing.line);
+    this.#typing = typing;
+    this.#write(text);
+  }
+
+  /** Replaces the whole source. The previous source becomes the newest version. */
+  replace(text: string, why: SourceReplaceReason): void {
+    const before = this.store.getState().text;
+    if (text === before) return;
+    this.#addVersion(before, why);
+    this.#typing = null;
+    this.#write(text);
+  }
+
+  /** Records that nodes are running `text`. */
+  markAsRun(text: string): void {
+    const hash = hashOf(text);
+    this.#ran = [...this.#runHashes().filter((other) => other !== hash), hash].slice(-MAX_RUN_HASHES);
+    this.#storages.ran.write(this.#ran.join(' '));
+  }
+
+  /** Returns true if `text` is the current source, or an earlier one that nodes have run. */
+  isKnownSource(text: string): boolean {
+    return text === this.store.getState().text || this.#runHashes().includes(hashOf(text));
+  }
+
+  #runHashes(): string[] {
+    return [...new Set([...this.#ran, ...(this.#storages.ran.read()?.split(' ') ?? [])])];
+  }
+
+  /**
+   * Returns the version before the last change. It prefers versions that nodes have run, to skip half-written ones. Null if there
+   * was no change.
+   */
+  beforeLastChange(): SourceVersion | null {
+    const { text, versions } = this.store.getState();
+    const others = versions.filter((version) => version.text !== text);
+    return others.find(({ ran }) => ran) ?? others[0] ?? null;
+  }
+
+  #addVersion(text: string, before: SourceVersion['before']): void {
+    const version: SourceVersion = { text, until: this.#now(), before, ran: this.#runHashes().includes(hashOf(text)) };
+    // Merge both lists: another tab may have added versions, and storage may lack the long ones.
+    const known = [...this.store.getState().versions, ...parseVersions(this.#storages.versions.read())].toSorted(
+      (a, b) => b.until - a.until,
+    );
+    const versions = [version, ...known]
+      .filter((each, i, all) => all.findIndex((other) => other.text === each.text) === i)
+      .slice(0, VERSION_LIMITS.count);
+    this.store.setState({ versions });
+    let remaining: number = VERSION_LIMITS.characters;
+    // Always try to store the newest version, however long, because it is needed to undo a reset.
+    const fitting = versions.filter((each, i) => i === 0 || (each.text.length <= remaining && (remaining -= each.text.length) >= 0));
+    if (!this.#storages.versions.write(JSON.stringify(fitting))) this.#storages.versions.write(JSON.stringify(fitting.slice(1)));
+  }
+
+  #write(text: string): void {
+    const { text: device, versions, spare } = this.#storages;
+    // A tab that the browser had suspended may have missed another tab's write.
+    const there = device.read();
+    const missed = there === this.#seen ? null : parseSource(there);
+    if (missed !== null) this.#addVersion(missed, 'tab');
+    const kept = JSON.stringify({ text });
+    // If storage is full, drop the stored versions to make space for the source. They remain in memory.
+    const onDevice = device.write(kept) || (versions.write('[]') && device.write(kept));
+    this.#seen = onDevice ? kept : there;
+    const inTab = !onDevice && spare.write(kept);
+    if (!inTab && this.store.getState().saved === 'tab') spare.write('');
+    this.store.setState({ text, saved: onDevice ? 'device' : inTab ? 'tab' : 'nowhere' });
+  }
+
+  #onStorageChange(kept: string | null): void {
+    const text = parseSource(kept);
+    this.#seen = kept;
+    // The storage was cleared. Keep the source in memory; the next keystroke saves it again.
+    if (text === null) return;
+    const { text: own, saved } = this.store.getState();
+    if (saved === 'device') this.store.setState({ versions: parseVersions(this.#storages.versions.read()) });
+    else {
+      this.#addVersion(own, 'tab');
+      this.#storages.spare.write('');
+    }
+    this.#typing = null;
+    this.store.setState({ text, saved: 'device' });
+  }
+}
+
+const documents = new Map<string, SavedSource>();
+
+/** Returns the document with this name, creating it on first use. `start` is its source until the user edits it. */
+export function getSavedSource(name: string, start: string): SavedSource {
+  const kept =
+    documents.get(name) ??
+    new SavedSource(start, {
+      text: deviceStorage(`text.${name}`),
+      versions: deviceStorage(`versions.${name}`),
+      ran: deviceStorage(`ran.${name}`),
+      spare: tabOnlyStorage(`text.${name}`),
+    });
+  documents.set(name, kept);
+  return kept;
+}
+
+/** Returns the number, from 1, of the first line that differs. */
+function firstChangedLine(before: string, after: string): number {
+  let line = 1;
+  for (let i = 0; i < before.length && before[i] === after[i]; i += 1) if (before[i] === '\n') line += 1;
+  return line;
+}
+
+/**
+ * Returns the numbers, from 1, of the lines in `after` that aren't in `before`. If lines were only deleted, returns the line
+ * after the deletion.
+ */
+export function changedLineNumbers(before: string, after: string): number[] {
+  if (before === after) return [];
+  const [old, now] = [before.split('\n'), after.split('\n')];
+  const head = firstChangedLine(before, after) - 1;
+  let tail = 0;
+  while (tail < Math.min(old.length, now.length) - head && old.at(-1 - tail) === now.at(-1 - tail)) tail += 1;
+  const known = new Set(old.slice(head, old.length - tail));
+  const lines = now.slice(head, now.length - tail).flatMap((line, i) => (known.has(line) ? [] : [head + i + 1]));
+  return lines.length > 0 ? lines : [head + 1];
+}
+
+function hashOf(text: string): string {
+  const hash = createHash();
+  hashText(hash, text);
+  return hashDigest(hash);
+}
+
+function parseJsonOrNull(kept: string | null): unknown {
+  try {
+    return JSON.parse(kept ?? 'null');
+  } catch {
+    return null;
+  }
+}
+
+function parseSource(kept: string | null): string | null {
+  const { text } = asRecord(parseJsonOrNull(kept));
+  return typeof text === 'string' ? text : null;
+}
+
+function parseVersions(kept: string | null): SourceVersion[] {
+  const all = parseJsonOrNull(kept);
+  return (Array.isArray(all) ? all : []).flatMap((each): SourceVersion[] => {
+    const { text, until, before, ran } = asRecord(each);
+    if (typeof text !== 'string' || typeof until !== 'number') return [];
+    const known = typeof before === 'number' ? before : replacements.find((why) => why === before);
+    return [{ text, until, before: known ?? 'version', ran: ran === true }];
+  });
+}

@@ -1,0 +1,304 @@
+/**
+ * Runs the grader's tests whenever the editor's source changes, holds their results, and shows the run of a failing test on the
+ * stage.
+ *
+ * Tests start once the new source has loaded without errors, and a later change cancels them. Outside an exercise, the long tests
+ * run only while the Tests rail is open. When the results arrive, the stage switches to the selected or first failing test, or to
+ * a demonstration cluster if none fails. It doesn't switch if the user has opened another run or acted in this one.
+ */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { usesMixedCluster } from '../../../grader/course/courseSteps.ts';
+import { extractLearnerDeclarations } from '../../../grader/course/stepSources.ts';
+import { type CoursePart, longRunningTests } from '../../../grader/testList.ts';
+import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../../grader/testVerdict.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import {
+  type CodeAnswer,
+  type CodeTestResult,
+  type CodeTask,
+  readCodeAnswerLink,
+  readCodeTaskLink,
+  summarizeTestVerdicts,
+} from '../../../session/homework/codeHomework.ts';
+import { linkKindOf } from '../../../session/links/link.ts';
+import { whileBusy } from '../../../session/page/busy.ts';
+import { isCodeTrusted } from '../../../session/page/code/consent.ts';
+import { startJob } from '../../../session/sandbox/jobs.ts';
+import { editorStore, setEditorMarks, setPlayFailedTest } from './editorStore.ts';
+import { regressionTestStore } from './regressionTests.ts';
+import { type ResultForSource, useIsResultStale } from './staleness.ts';
+import { editorSyncStore } from './editorSync.ts';
+import { loadWords } from '../language.tsx';
+import { createDemoCluster, isPreviewShown, isPreviewUntouched, playPreviewRun, showPreviewRun, type PreviewRun } from './previewRuns.ts';
+import { findCourseExercise, saveExerciseProgress } from './exercises.ts';
+
+/** The node that runs the student's code while the others run the built-in Raft. */
+export const STUDENT_NODE = 'S2';
+
+export interface CodeHomework {
+  readonly task: CodeTask;
+  /** The submitted answer, or null while the student is still writing it. */
+  readonly answer: CodeAnswer | null;
+}
+
+let lastRead: { readonly place: string; readonly homework: CodeHomework } | null = null;
+
+/**
+ * Returns the homework encoded in an exercise id, or null if the id isn't a homework link. The link must have been validated when
+ * it was opened.
+ */
+export function codeHomeworkOf(place: string | undefined): CodeHomework | null {
+  const kind = linkKindOf(`#${place}`);
+  if (place === undefined || (kind !== 'w' && kind !== 'c')) return null;
+  if (lastRead?.place !== place) {
+    const answer = kind === 'c' ? readCodeAnswerLink(`#${place}`) : null;
+    lastRead = { place, homework: { task: answer?.task ?? readCodeTaskLink(`#${place}`), answer } };
+  }
+  return lastRead.homework;
+}
+
+/** Returns the course part whose tests apply to an exercise. Free play uses the last part, which includes all tests. */
+export function coursePartOfExercise(place: string | undefined): CoursePart {
+  const at = findCourseExercise(place);
+  return (at?.is === 'step' ? at.step.part : codeHomeworkOf(place)?.task.stage) ?? 'holdOut';
+}
+
+/**
+ * Returns the rail that lists an exercise's tests. The fuzzer runs beside every rail except `course`, where the Raft isn't
+ * complete yet.
+ */
+export function railOfExercise(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
+  if (place === undefined) return 'tests';
+  return codeHomeworkOf(place) !== null ? 'homework' : coursePartOfExercise(place) === 'holdOut' ? 'holdOut' : 'course';
+}
+
+export const testKeyOf = ({ test, name }: Pick<TestVerdict, 'test' | 'name'>): string => (name === undefined ? test : `${test} ${name}`);
+
+interface TestResultsState extends ResultForSource {
+  /** The name of the document that was tested. */
+  readonly of: string | null;
+  /** The verdicts for `text`, by `testKeyOf`. */
+  readonly verdicts: ReadonlyMap<string, TestVerdict>;
+  /** The overall result, or null while tests are running. */
+  readonly result: CodeTestResult | null;
+  /** The grader's full report. Null while tests are running, or if they didn't finish. */
+  readonly summary: CodeGradeResult | null;
+  /** The key of the test that the user has selected. */
+  readonly chosen: string | null;
+}
+
+const initialState: TestResultsState = { of: null, text: null, verdicts: new Map(), result: null, summary: null, chosen: null };
+const verdictStore = createStore<TestResultsState>(() => initialState);
+
+/**
+ * Returns the latest test results. If the source has changed since, `isStale` is set and the overall result is null; the
+ * individual verdicts remain, and must be displayed greyed out.
+ */
+export function useEditorTestResults(): TestResultsState & { readonly isStale: boolean } {
+  const state = useStore(verdictStore);
+  const isStale = useIsResultStale(state);
+  return isStale ? { ...state, result: null, summary: null, isStale } : { ...state, isStale };
+}
+
+/**
+ * Returns the test whose details are shown: the selected one while it is failed or waiting, or else the first failed test, or
+ * else the first waiting one.
+ */
+export function displayedTestOf({ verdicts, chosen }: Pick<TestResultsState, 'verdicts' | 'chosen'>): TestVerdict | null {
+  const picked = verdicts.get(chosen ?? '');
+  if (picked !== undefined && (picked.status === 'failed' || picked.status === 'waiting')) return picked;
+  const all = [...verdicts.values()];
+  return all.find(({ status }) => status === 'failed') ?? all.find(({ status }) => status === 'waiting') ?? null;
+}
+
+/**
+ * Builds a demonstration run of five nodes with `text` as their code. In the first parts of the course only one node runs it,
+ * unless `all` is true.
+ */
+export async function buildDemoRun(text: string, all = false): Promise<PreviewRun> {
+  const { open } = editorStore.getState();
+  const place = findCourseExercise(open?.place);
+  const step = place?.is === 'step' ? place.step : null;
+  const isOne = step !== null && usesMixedCluster(step.part) && !all;
+  const { cluster } = await loadWords('write');
+  const code = { text, ...(isOne && { nodes: [STUDENT_NODE] }) };
+  return createDemoCluster(
+    isOne ? cluster.one(STUDENT_NODE) : cluster.all,
+    code,
+    step?.leads === true ? STUDENT_NODE : 'S1',
+    coursePartOfExercise(open?.place) === 'snapshots',
+  );
+}
+
+async function runOfTest(verdict: TestVerdict | null): Promise<PreviewRun | null> {
+  if (verdict === null || verdict.finding === null) return null;
+  const { run, event } = verdict.finding;
+  return { title: (await loadWords('ownTests')).titleOf(verdict), run, event };
+}
+
+/** Verdicts arrive one at a time, and are batched for this long before the rail re-renders. */
+const RENDER_BATCH_MS = 60;
+
+class LiveTestRunner {
+  readonly #page: Page;
+  #job = new AbortController();
+  /** The latest grading request, as JSON. The next field is the source for which the stage was last updated. */
+  #lastRequest = '';
+  #stagedSource = '';
+
+  constructor(page: Page) {
+    this.#page = page;
+    const update = (): void => this.#update();
+    editorSyncStore.subscribe(update);
+    regressionTestStore.subscribe(update);
+    editorStore.subscribe(
+      (now, before) => (now.open !== before.open || now.rail !== before.rail || now.lastValidSource !== before.lastValidSource) && update(),
+    );
+    page.first.store.subscribe((now, before) => {
+      if (now.setup !== before.setup) update();
+      if (now.title !== before.title || now.frame.eventCount !== before.frame.eventCount) this.#markFailingLine();
+    });
+    editorStore.subscribe((now, before) => now.text !== before.text && this.#markFailingLine());
+    update();
+  }
+
+  /** Selects a test in the rail and shows its run on the stage. */
+  async selectTest(key: string): Promise<void> {
+    verdictStore.setState({ chosen: key });
+    const run = await runOfTest(displayedTestOf(verdictStore.getState()));
+    if (run !== null) await this.#show(() => showPreviewRun(this.#page, run));
+  }
+
+  async play(): Promise<void> {
+    const run = await runOfTest(displayedTestOf(verdictStore.getState()));
+    if (run !== null) await this.#show(() => playPreviewRun(this.#page, run));
+  }
+
+  /** Replaces the test's run on the stage with a demonstration cluster. */
+  async showDemoRun(all: boolean): Promise<void> {
+    const { lastValidSource, open } = editorStore.getState();
+    const run = await buildDemoRun(lastValidSource ?? open?.start ?? '', all);
+    await this.#show(async () => (await showPreviewRun(this.#page, run)) && this.#page.play());
+  }
+
+  #show(show: () => Promise<unknown>): Promise<void> {
+    // Mark the tested source as run. Otherwise, if the user has edited it since, the editor would treat the run as someone else's code.
+    editorStore.getState().open?.kept.markAsRun(verdictStore.getState().text ?? '');
+    return whileBusy(this.#page.store, show).then(() => this.#markFailingLine());
+  }
+
+  #request(): GradeRequest | null {
+    const { open, rail } = editorStore.getState();
+    const { checked } = editorSyncStore.getState();
+    const { code } = this.#page.first.store.getState().setup.cluster;
+    if (open === null || code === undefined || code.rule !== undefined || checked?.runs !== true || !isCodeTrusted(checked.text))
+      return null;
+    const stage = coursePartOfExercise(open.place);
+    const isOne = findCourseExercise(open.place) !== null && usesMixedCluster(stage);
+    return {
+      code: { text: checked.text, ...(isOne && { nodes: [STUDENT_NODE] }) },
+      ...(stage !== 'holdOut' && { stages: [stage] }),
+      kept: regressionTestStore.getState()[open.name] ?? [],
+      // The long tests take seconds of CPU time, so run them only when their results are visible.
+      quick: open.place === undefined && rail !== 'tests',
+    };
+  }
+
+  #update(): void {
+    const name = editorStore.getState().open?.name ?? null;
+    if (verdictStore.getState().of !== name) {
+      this.#job.abort();
+      this.#lastRequest = '';
+      this.#stagedSource = editorStore.getState().text;
+      verdictStore.setState({ ...initialState, of: name });
+      setPlayFailedTest(null);
+      this.#markFailingLine();
+    }
+    const request = this.#request();
+    const asked = JSON.stringify(request);
+    const alreadyRanAll = request?.quick === true && this.#lastRequest === JSON.stringify({ ...request, quick: false });
+    if (request !== null && asked !== this.#lastRequest && !alreadyRanAll) {
+      this.#lastRequest = asked;
+      void whileBusy(this.#page.store, () => this.#grade(request));
+    } else void this.#updateStage();
+  }
+
+  async #grade(request: GradeRequest): Promise<void> {
+    this.#job.abort();
+    this.#job = new AbortController();
+    const { signal } = this.#job;
+    const { text } = request.code;
+    const known = verdictStore.getState();
+    const verdicts = new Map(text === known.text ? known.verdicts : []);
+    // The same source may be graded again with more tests: the long ones, or a new regression test.
+    verdictStore.setState({ result: null, summary: null });
+    let timer: ReturnType<typeof setTimeout> | null = null;
+    const draw = (): void => {
+      timer = null;
+      if (!signal.aborted) verdictStore.setState({ text, verdicts: new Map(verdicts), result: null });
+    };
+    const onProgress = (verdict: TestVerdict): void => {
+      verdicts.set(testKeyOf(verdict), verdict);
+      // The short tests finish almost at once, so keep the previous verdicts on screen until a long test reports.
+      if (longRunningTests.includes(verdict.test)) timer ??= setTimeout(draw, RENDER_BATCH_MS);
+    };
+    const end = await startJob('judge', request, { signal, onProgress });
+    if (timer !== null) clearTimeout(timer);
+    const { open } = editorStore.getState();
+    if (end.is === 'cancelled' || signal.aborted || open === null) return;
+    const summary = end.is === 'done' ? end.result : null;
+    const all = summary?.verdicts ?? [];
+    const result: CodeTestResult =
+      end.is === 'done' ? summarizeTestVerdicts(coursePartOfExercise(open.place), text, all) : { kind: 'stuck' };
+    verdictStore.setState({ text, verdicts: new Map(all.map((verdict) => [testKeyOf(verdict), verdict])), result, summary });
+    setPlayFailedTest(result.kind === 'notYet' ? () => void this.play() : null);
+    const place = findCourseExercise(open.place);
+    if (result.kind === 'passed' && place?.is === 'step')
+      saveExerciseProgress(place.id, { done: true, written: extractLearnerDeclarations(place.step, open.start, text) });
+    await this.#updateStage();
+    this.#markFailingLine();
+  }
+
+  /**
+   * After the source has changed, shows the failing test's run, or a demonstration cluster if no test fails. Does nothing if the
+   * user has chosen a run.
+   */
+  async #updateStage(): Promise<void> {
+    const state = verdictStore.getState();
+    // Wait until the editor has rerun the current run with the new source.
+    const { lastValidSource } = editorStore.getState();
+    if (state.result === null || lastValidSource === null || lastValidSource === this.#stagedSource || lastValidSource !== state.text)
+      return;
+    this.#stagedSource = lastValidSource;
+    if (!isPreviewUntouched(this.#page)) return;
+    const run = await runOfTest(displayedTestOf(state));
+    const { cluster } = await loadWords('write');
+    if (verdictStore.getState().of !== state.of) return;
+    const isAtWork = [cluster.all, cluster.one(STUDENT_NODE)].includes(this.#page.toSavedRun()?.title ?? '');
+    if (run !== null && !isPreviewShown(this.#page, run)) await this.#show(() => showPreviewRun(this.#page, run));
+    else if (run === null && !isAtWork) await this.showDemoRun(false);
+  }
+
+  /** Marks the suspect line in red while the stage is at the event where the displayed test failed. */
+  #markFailingLine(): void {
+    const state = verdictStore.getState();
+    const finding = displayedTestOf(state)?.finding;
+    const { frame, story } = this.#page.first.store.getState();
+    const isThere = story?.passing === true && story.end.event === finding?.event && frame.eventCount === finding.event;
+    const { text, open } = editorStore.getState();
+    const isStart = open?.place !== undefined && text === open.start;
+    const line = isThere && state.text === text && !isStart ? finding.line : null;
+    if (line === (editorStore.getState().marks.get('tests')?.lines[0]?.line ?? null)) return;
+    setEditorMarks('tests', line === null ? null : { lines: [{ line, tone: 'blamed' }] });
+  }
+}
+
+const runners = new WeakMap<Page, LiveTestRunner>();
+
+/** Returns the page's test runner. The first call starts it, and from then on the editor's source is graded whenever it changes. */
+export function getTestRunner(page: Page): LiveTestRunner {
+  const runner = runners.get(page) ?? new LiveTestRunner(page);
+  runners.set(page, runner);
+  return runner;
+}

@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { buildEmbedSnippet, defaultEmbedOptions, parseEmbedOptions } from './embedOptions.ts';
+
+it('an address says what is shown, and how', () => {
+  expect(parseEmbedOptions('?embed=1')).toEqual({ options: defaultEmbedOptions, error: null });
+  expect(parseEmbedOptions('?embed=1&show=timeline,stage&theme=dark&autoplay=1')).toEqual({
+    options: { panels: ['stage', 'timeline'], theme: 'dark', autoplay: true },
+    error: null,
+  });
+});
+
+it.each([
+  ['?show=stage,log', 'show: expected one of "stage", "logs" or "timeline", found "log" (did you mean "logs"?)'],
+  ['?theme=black', 'theme: expected one of "light" or "dark", found "black"'],
+])('%s is answered in a sentence, and the usual is shown', (search, defect) => {
+  expect(parseEmbedOptions(search)).toEqual({ options: defaultEmbedOptions, error: defect });
+});
+
+it('the lines to paste lead to the run, and a name is text in them', () => {
+  const lines = buildEmbedSnippet('https://example.org/raft/?x#scenario=figure-7&at=c', ['stage'], 'A "run" <script>');
+  expect(lines).toBe(
+    '<iframe src="https://example.org/raft/?embed=1&amp;show=stage#scenario=figure-7&amp;at=c"\n' +
+      '  width="720" height="420" loading="lazy" title="A &quot;run&quot; &lt;script>"></iframe>',
+  );
+});

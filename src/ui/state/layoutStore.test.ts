@@ -1,0 +1,34 @@
+import { afterEach, expect, it, vi } from 'vitest';
+
+afterEach(() => vi.unstubAllGlobals());
+
+/** Loads the page in a browser that has `kept`, and writes there. */
+async function visit(kept: Record<string, string>) {
+  const storage = {
+    length: Object.keys(kept).length,
+    key: (at: number) => Object.keys(kept)[at] ?? null,
+    getItem: (key: string) => kept[key] ?? null,
+    setItem: (key: string, text: string) => (kept[key] = text),
+  };
+  vi.stubGlobal('localStorage', storage);
+  vi.resetModules();
+  const { layoutStore: roomStore, setLayoutPreferences: setRoom } = await import('./layoutStore.ts');
+  return { everything: roomStore.getState().everything, setRoom };
+}
+
+it('a newcomer gets the calm page on every visit, until they show everything', async () => {
+  const kept: Record<string, string> = { 'another-page.theme': 'dark' };
+  expect((await visit(kept)).everything).toBe(false);
+  kept['raft-playground.run'] = 'a run';
+  const second = await visit(kept);
+  expect(second.everything).toBe(false);
+  second.setRoom({ everything: true });
+  expect((await visit(kept)).everything).toBe(true);
+});
+
+it.each([
+  ['theme', 'dark'],
+  ['room', '{"textSize":125}'],
+])('a browser that has kept its %s from an earlier version opens with everything', async (name, text) => {
+  expect((await visit({ [`raft-playground.${name}`]: text })).everything).toBe(true);
+});

@@ -1,0 +1,332 @@
+// Moves through lessons and tracks the student's progress and answers. Each step opens its own segment of a run. This module
+// simulates runs itself, so it is loaded with the course and not with the page.
+
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { challenges, courseLessons, type CourseLesson, findTheBugLessons } from '../../../scenarios/course.ts';
+import type { LessonCondition } from '../../../scenarios/lesson/lessonDocument.ts';
+import { translateLesson } from '../../../scenarios/translation.ts';
+import type { ClusterState } from '../../../session/contract/cluster.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { conditionContextOf } from '../../../session/lessons/conditions.ts';
+import type { RevealedRule, LessonAnswer, RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
+import {
+  simulateLessonActions,
+  lessonStepToSavedRun,
+  simulateLessonSegment,
+  type OpenStepOptions,
+} from '../../../session/lessons/lessonRun.ts';
+import { goalPreviews, type GoalPreview } from '../../../session/lessons/practice.ts';
+import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { pageTranslation } from '../language.tsx';
+import { useClusterState } from '../PageProvider.tsx';
+import { setLessonAnnotations } from '../highlights.ts';
+import { layoutStore } from '../layoutStore.ts';
+import { type EntriesByKey, PersistentMap } from '../persistentStore.ts';
+import { goToStoryMoment } from '../storyNavigation.ts';
+import { showTab, uiStore } from '../uiStore.ts';
+
+/** A student's progress in one lesson, saved on this device. */
+export interface LessonProgress {
+  /** The completed steps, counted from 0. */
+  readonly done: readonly number[];
+  /** The step that was viewed last. */
+  readonly step: number;
+  /** True if the summary card at the end of the lesson has ever been reached. */
+  readonly finished: boolean;
+  /** The fewest actions with which the student reached a goal themselves. Absent if they haven't reached one. */
+  readonly actions?: number;
+  /** The time of the last update, in ms since 1970. */
+  readonly at: number;
+}
+
+export type CourseProgress = EntriesByKey<LessonProgress>;
+
+const lessons = new PersistentMap<LessonProgress>(deviceStorage('lessons'), isLessonProgress);
+
+export function isLessonProgress(value: unknown): value is LessonProgress {
+  if (typeof value !== 'object' || value === null) return false;
+  const { done, step, finished, at, actions = 0 } = value as Partial<Record<keyof LessonProgress, unknown>>;
+  const isCount = (each: unknown): boolean => Number.isInteger(each) && Number(each) >= 0;
+  return (
+    Array.isArray(done) &&
+    done.every(isCount) &&
+    isCount(step) &&
+    isCount(actions) &&
+    typeof finished === 'boolean' &&
+    typeof at === 'number'
+  );
+}
+
+export function useCourseProgress(): CourseProgress {
+  return useStore(lessons.store);
+}
+
+export function lessonProgressOf(lesson: string): LessonProgress | null {
+  return lessons.store.getState()[lesson] ?? null;
+}
+
+/**
+ * Updates a lesson's saved progress. `step` is the step being viewed, `done` adds a completed step, and `actions` is kept only if
+ * it beats the record.
+ */
+export function saveLessonProgress(
+  lesson: string,
+  change: { readonly step?: number; readonly done?: number; readonly finished?: true; readonly actions?: number },
+): void {
+  lessons.put(lesson, (before = { done: [], step: 0, finished: false, at: 0 }) => {
+    const done = change.done === undefined ? before.done : [...new Set([...before.done, change.done])];
+    const actions = Math.min(change.actions ?? Infinity, before.actions ?? Infinity);
+    const now = { done, step: change.step ?? before.step, finished: change.finished ?? before.finished, at: Date.now() };
+    return actions === Infinity ? now : { ...now, actions };
+  });
+}
+
+export function clearCourseProgress(): void {
+  lessons.clear();
+}
+
+/** A level of help that a student can ask for in a task step. */
+export type LessonHelpLevel = 'hint' | 'show' | 'solve';
+
+/** The student's answers and requests for help in one lesson step. They last until the page is reloaded. */
+export interface LessonAttempt {
+  /** The selected answer, which may not have been checked yet. Null if none is selected. */
+  readonly answer: LessonAnswer | null;
+  /** True once the question is closed and its outcome is being shown. */
+  readonly isRevealed: boolean;
+  /** True once the outcome has played far enough for its explanation to appear. */
+  readonly isExplained: boolean;
+  /** True while the follow-up question about what the student saw is shown. */
+  readonly showsFollowUp: boolean;
+  /** The options tried for that follow-up question, newest last. */
+  readonly followUpTries: readonly number[];
+  readonly help: readonly LessonHelpLevel[];
+}
+
+const emptyAttempt: LessonAttempt = {
+  answer: null,
+  isRevealed: false,
+  isExplained: false,
+  showsFollowUp: false,
+  followUpTries: [],
+  help: [],
+};
+
+interface AttemptsState {
+  /** Attempts by lesson and step. */
+  readonly tries: Readonly<Record<string, LessonAttempt>>;
+  /** The lesson whose summary card is shown after its last step, or null. */
+  readonly card: string | null;
+  readonly folded: boolean;
+}
+
+const store = createStore<AttemptsState>(() => ({ tries: {}, card: null, folded: false }));
+
+const keyOf = (lesson: string, step: number): string => `${lesson} ${step}`;
+
+export function useLessonAttempt(lesson: string, step: number): LessonAttempt {
+  return useStore(store, ({ tries }) => tries[keyOf(lesson, step)] ?? emptyAttempt);
+}
+
+export function lessonAttemptOf(lesson: string, step: number): LessonAttempt {
+  return store.getState().tries[keyOf(lesson, step)] ?? emptyAttempt;
+}
+
+export function updateLessonAttempt(lesson: string, step: number, change: Partial<LessonAttempt>): void {
+  store.setState(({ tries }) => ({ tries: { ...tries, [keyOf(lesson, step)]: { ...lessonAttemptOf(lesson, step), ...change } } }));
+}
+
+/** Discards the attempt at one step, or at all steps of the lesson if `step` is null. */
+export function clearLessonAttempts(lesson: string, step: number | null): void {
+  store.setState(({ tries }) => {
+    const isMeant = (key: string): boolean => (step === null ? key.startsWith(`${lesson} `) : key === keyOf(lesson, step));
+    return { tries: Object.fromEntries(Object.entries(tries).filter(([key]) => !isMeant(key))) };
+  });
+}
+
+export function useIsSummaryShown(lesson: string): boolean {
+  return useStore(store, ({ card }) => card === lesson);
+}
+
+/** Returns true if the lesson's summary card is shown. */
+export function isSummaryShown(lesson: string): boolean {
+  return store.getState().card === lesson;
+}
+
+function showSummary(lesson: string | null): void {
+  store.setState({ card: lesson });
+}
+
+export function useIsLessonCollapsed(): boolean {
+  return useStore(store, ({ folded }) => folded);
+}
+
+export function setLessonCollapsed(folded: boolean): void {
+  store.setState({ folded });
+}
+
+/** Everything in the lesson format, translated into the page's language: course lessons, challenges and find-the-bug exercises. */
+export const lessonsByKind = {
+  lesson: courseLessons.map(inPageLanguage),
+  challenge: challenges.map(inPageLanguage),
+  bug: findTheBugLessons.map(inPageLanguage),
+} as const;
+export type LessonKind = keyof typeof lessonsByKind;
+
+function inPageLanguage(lesson: CourseLesson): CourseLesson {
+  return translateLesson(lesson, pageTranslation);
+}
+
+export function findLesson(id: string): CourseLesson | null {
+  return lessonsByKind[lessonKindOf(id)].find((lesson) => lesson.id === id) ?? null;
+}
+
+export function lessonKindOf(id: string): LessonKind {
+  const kinds = Object.keys(lessonsByKind) as LessonKind[];
+  return kinds.find((kind) => lessonsByKind[kind].some((lesson) => lesson.id === id)) ?? 'lesson';
+}
+
+/** Returns the next lesson of the same kind, or null after the last. */
+export function lessonAfter(id: string): CourseLesson | null {
+  const lessons: readonly CourseLesson[] = lessonsByKind[lessonKindOf(id)];
+  return lessons[lessons.findIndex((lesson) => lesson.id === id) + 1] ?? null;
+}
+
+/**
+ * Opens a lesson at step `at`. By default it resumes where the student left off, or restarts if the lesson is finished. Returns
+ * false if there is no such lesson.
+ */
+export async function openLesson(page: Page, id: string, at?: number): Promise<boolean> {
+  const lesson = findLesson(id);
+  if (lesson === null) return false;
+  const left = lessonProgressOf(id);
+  if (left?.finished === true && at === undefined) clearLessonAttempts(id, null);
+  const step = at ?? (left === null || left.finished ? 0 : left.step);
+  await goToLessonStep(page, lesson, Math.min(step, lesson.steps.length - 1));
+  return true;
+}
+
+/** Opens a step, in the state in which the student left it. */
+export async function goToLessonStep(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+  const step = lesson.steps[at];
+  if (step === undefined) return;
+  showSummary(null);
+  saveLessonProgress(lesson.id, { step: at });
+  // Avoid needless calls: `showTab` opens the side panel, which the calm page should show only in steps that need it.
+  if ((uiStore.getState().tabs.right ?? 'logs') !== step.panel || layoutStore.getState().rightFolded) showTab('right', step.panel);
+  updateLessonAttempt(lesson.id, at, { showsFollowUp: false });
+  const { isRevealed, isExplained } = lessonAttemptOf(lesson.id, at);
+  if (step.kind === 'reveal' || (step.kind === 'predict' && isRevealed)) {
+    const ended = isExplained || prefersReducedMotion();
+    await open(page, { lesson, at, shown: 'outcome', ended, segment: simulateLessonSegment(step.run, step.at, step.until) });
+    if (!ended) page.play();
+    return;
+  }
+  const until = step.kind === 'show' ? step.until : step.at;
+  await open(page, {
+    lesson,
+    at,
+    shown: step.kind === 'predict' ? 'asks' : 'plain',
+    segment: simulateLessonSegment(step.run, step.at, until),
+  });
+  if (step.kind === 'show') playSegment(page);
+}
+
+/** Goes to the next step, or to the summary card after the last. If `done`, records the current step as completed. */
+export async function goToNextLessonStep(page: Page, lesson: CourseLesson, at: number, done: boolean): Promise<void> {
+  if (done) saveLessonProgress(lesson.id, { done: at });
+  if (at + 1 < lesson.steps.length) return goToLessonStep(page, lesson, at + 1);
+  page.pause();
+  saveLessonProgress(lesson.id, { finished: true });
+  showSummary(lesson.id);
+}
+
+/** Closes a prediction question and plays its outcome, in the following reveal step if there is one. */
+export async function revealOutcome(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+  const reveals = lesson.steps[at + 1]?.kind === 'reveal';
+  updateLessonAttempt(lesson.id, at, { isRevealed: true, isExplained: false });
+  if (reveals) {
+    updateLessonAttempt(lesson.id, at + 1, { isExplained: false });
+    return goToNextLessonStep(page, lesson, at, true);
+  }
+  saveLessonProgress(lesson.id, { done: at });
+  await goToLessonStep(page, lesson, at);
+}
+
+/** Replays the current step's segment of the run. */
+export function replayLessonStep(page: Page): void {
+  const { story } = page.first.store.getState();
+  if (story?.lesson === undefined) return;
+  goToStoryMoment(page, { time: 0, ...story.lesson.begins });
+  playSegment(page);
+}
+
+/** Plays the solution of a task step. */
+export async function playStepSolution(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+  const step = lesson.steps[at];
+  if (step?.kind !== 'do') return;
+  updateLessonAttempt(lesson.id, at, { help: [...lessonAttemptOf(lesson.id, at).help, 'solve'] });
+  await open(page, { lesson, at, shown: 'plain', segment: simulateLessonActions(step.run, step.at, step.solve) });
+  playSegment(page);
+}
+
+/** Restarts a step and discards the student's attempt at it. */
+export async function resetLessonStep(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+  clearLessonAttempts(lesson.id, at);
+  await goToLessonStep(page, lesson, at);
+}
+
+function playSegment(page: Page): void {
+  if (prefersReducedMotion()) page.seekEnd();
+  else page.play();
+}
+
+/** Returns true if the user prefers reduced motion, in which case steps jump to their end instead of playing. */
+function prefersReducedMotion(): boolean {
+  return matchMedia('(prefers-reduced-motion: reduce)').matches;
+}
+
+/** Opens a step's segment of the run, at its start or, if `ended`, at its end. Playback stops at the segment's end. */
+async function open(page: Page, step: OpenStepOptions): Promise<void> {
+  // Clear the selection first, or the inspector would appear between the two steps and take the focus.
+  page.first.select(null);
+  const failure = await page.openSavedRun(lessonStepToSavedRun(step));
+  const { lesson, at } = step;
+  if (failure !== null) throw new Error(`lesson ${lesson.id}, step ${at + 1}: ${JSON.stringify(failure)}`);
+}
+
+/** The phase of a lesson's question: waiting for an answer (`asks`), playing the outcome (`plays`), or showing the explanation (`told`). */
+export type QuestionPhase = 'asks' | 'plays' | 'told';
+
+/** Returns the phase of the current step, and records in its attempt when the explanation has been reached. */
+export function useQuestionPhase(lesson: string, at: number): QuestionPhase {
+  const { isExplained } = useLessonAttempt(lesson, at);
+  const phase = useClusterState(phaseNow);
+  useEffect(() => {
+    if (phase === 'told' && !isExplained) updateLessonAttempt(lesson, at, { isExplained: true });
+  }, [phase, isExplained, lesson, at]);
+  return phase;
+}
+
+function phaseNow({ story }: ClusterState): QuestionPhase {
+  if (story?.lesson?.outcome !== true) return 'asks';
+  return story.lesson.told === true ? 'told' : 'plays';
+}
+
+/** Marks in the panels where `rules` fired and which entries were removed, for as long as the component is mounted. */
+export function useRevealAnnotations(rules: readonly RevealedRule[], gone: readonly RemovedEntry[]): void {
+  useEffect(() => {
+    setLessonAnnotations({ ghosts: [], rules, gone });
+    return () => setLessonAnnotations(null);
+  }, [rules, gone]);
+}
+
+/** Draws previews of the unmet `goals` in the panels, until `done` is true or the component unmounts. */
+export function useGoalPreviews(goals: readonly LessonCondition[], done: boolean): void {
+  // Select a JSON string, so that frames with the same previews don't cause a re-render.
+  const ghosts = useClusterState((state) => (done ? '[]' : JSON.stringify(goalPreviews(goals, conditionContextOf(state)))));
+  useEffect(() => setLessonAnnotations({ ghosts: JSON.parse(ghosts) as GoalPreview[], rules: [], gone: [] }), [ghosts]);
+  useEffect(() => () => setLessonAnnotations(null), []);
+}

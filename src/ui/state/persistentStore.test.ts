@@ -1,0 +1,67 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { SharedTextStorage } from '../../session/page/storage/deviceStorage.ts';
+import { PersistentMap } from './persistentStore.ts';
+
+/** A place on a device, and those of its tabs that hear when another writes there. */
+class Place {
+  text: string | null = null;
+  full = false;
+  readonly #tabs: ((text: string | null) => void)[] = [];
+
+  tab(): PersistentMap<number> {
+    let own: (text: string | null) => void = () => undefined;
+    const storage: SharedTextStorage = {
+      read: () => this.text,
+      write: (text) => {
+        if (this.full) return false;
+        this.text = text;
+        for (const hear of this.#tabs) if (hear !== own) hear(text);
+        return true;
+      },
+      subscribe: (listener) => this.#tabs.push((own = listener)),
+    };
+    return new PersistentMap(storage, (value): value is number => typeof value === 'number');
+  }
+}
+
+let place: Place;
+beforeEach(() => {
+  place = new Place();
+});
+
+describe('what all tabs of a device remember', () => {
+  it('loses nothing when two tabs change it, and each hears of the other', () => {
+    const [one, other] = [place.tab(), place.tab()];
+    one.put('a', () => 1);
+    other.put('b', () => 2);
+    one.put('b', (now = 0) => now + 1);
+    expect(one.store.getState()).toEqual({ a: 1, b: 3 });
+    expect(other.store.getState()).toEqual({ a: 1, b: 3 });
+    other.clear();
+    expect(one.store.getState()).toEqual({});
+  });
+
+  it('keeps what a newer version has written, and shows what it can read', () => {
+    place.text = '{"a":1,"later":{"much":true}}';
+    const tab = place.tab();
+    expect(tab.store.getState()).toEqual({ a: 1 });
+    tab.put('b', () => 2);
+    expect(place.text).toBe('{"a":1,"later":{"much":true},"b":2}');
+  });
+
+  it('lasts as long as the page where nothing can be written', () => {
+    place.full = true;
+    const tab = place.tab();
+    tab.put('a', () => 1);
+    tab.put('b', () => 2);
+    expect(tab.store.getState()).toEqual({ a: 1, b: 2 });
+  });
+
+  it.each(['', '{', '7', 'null', '[1]', '{"a"'])('is nothing where %j stands', (text) => {
+    place.text = text;
+    const tab = place.tab();
+    expect(tab.store.getState()).toEqual({});
+    tab.put('a', () => 1);
+    expect(place.text).toBe('{"a":1}');
+  });
+});

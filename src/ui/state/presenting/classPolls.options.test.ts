@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { courseLessons } from '../../../scenarios/course.ts';
+import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import { sampleOf } from '../../../testing/sweep.ts';
+import { pollOptionsOf, correctOptionIndex } from './classPolls.ts';
+
+const questions = courseLessons.flatMap(({ name, steps }) =>
+  steps.filter((step): step is PredictStep => step.kind === 'predict').map((step) => [`${name}: ${step.question}`, step] as const),
+);
+
+it.each(sampleOf(questions, 12))('%s can be answered by hands, and by one digit', (_name, step) => {
+  const choices = pollOptionsOf(step);
+  expect(choices.length).toBeGreaterThanOrEqual(3);
+  expect(choices.length).toBeLessThanOrEqual(9);
+  expect(new Set(choices.map((choice) => JSON.stringify(choice))).size).toBe(choices.length);
+  expect(correctOptionIndex(step)).toBeGreaterThanOrEqual(0);
+});
+
+it('doesn’t put the right numbers in one place', () => {
+  const places = questions.flatMap(([, step]) => (step.asks.by === 'numbers' ? [correctOptionIndex(step)] : []));
+  expect(new Set(places).size).toBeGreaterThan(2);
+});

@@ -1,0 +1,119 @@
+// Stores the polls that a teacher takes by show of hands during a presentation, by lesson and step, on this device. Also derives
+// the options that a class can vote for.
+
+import { useStore } from 'zustand';
+import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import { correctAnswerOf, type LessonAnswer, isSameAnswer } from '../../../session/lessons/lessonAnswers.ts';
+import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { PersistentMap } from '../persistentStore.ts';
+
+/** The result of one poll by show of hands. */
+export interface ShowOfHands {
+  /** When the poll began, in ms since 1970. */
+  readonly at: number;
+  /** The number of hands for each option, in the options' order. */
+  readonly hands: readonly number[];
+}
+
+/** The largest count for one option, more than any class has. */
+export const MAX_HANDS = 999;
+const MAX_SAVED_POLLS = 8;
+
+/** The polls for each question, newest last. Keys look like `figure-8 1`. */
+const votes = new PersistentMap<readonly ShowOfHands[]>(deviceStorage('hands'), isPollList);
+
+export function pollKeyOf(lesson: string, step: number): string {
+  return `${lesson} ${step}`;
+}
+
+export function isPollList(value: unknown): value is readonly ShowOfHands[] {
+  return Array.isArray(value) && value.every(isPoll);
+}
+
+function isPoll(value: unknown): value is ShowOfHands {
+  if (typeof value !== 'object' || value === null) return false;
+  const { at, hands } = value as Partial<Record<keyof ShowOfHands, unknown>>;
+  const isCount = (each: unknown): boolean => Number.isInteger(each) && Number(each) >= 0 && Number(each) <= MAX_HANDS;
+  return typeof at === 'number' && Array.isArray(hands) && hands.every(isCount);
+}
+
+const none: readonly ShowOfHands[] = [];
+
+export function usePolls(question: string): readonly ShowOfHands[] {
+  return useStore(votes.store, (all) => all[question] ?? none);
+}
+
+export function pollsFor(question: string): readonly ShowOfHands[] {
+  return votes.store.getState()[question] ?? none;
+}
+
+/** Returns the latest poll if it belongs to the presentation that started at `began`, or else null. */
+export function currentPoll(counted: readonly ShowOfHands[], began: number): ShowOfHands | null {
+  const last = counted.at(-1);
+  return last !== undefined && last.at >= began ? last : null;
+}
+
+/** Sets the number of hands for one option in the current poll, and starts a poll if there is none. */
+export function setHandCount(
+  question: string,
+  { answer, of, began }: { readonly answer: number; readonly of: number; readonly began: number },
+  hands: number,
+): void {
+  put(question, (before) => {
+    const now = currentPoll(before, began);
+    const counted = Array.from({ length: of }, (_, i) => (i === answer ? Math.max(0, Math.min(MAX_HANDS, hands)) : (now?.hands[i] ?? 0)));
+    return [...(now === null ? before : before.slice(0, -1)), { at: now?.at ?? Date.now(), hands: counted }];
+  });
+}
+
+/** Starts a new poll on the same question and keeps the previous one. Does nothing if no hands have been counted yet. */
+export function startNewPoll(question: string, began: number): void {
+  put(question, (before) => {
+    const now = currentPoll(before, began);
+    return now !== null && now.hands.some((hands) => hands > 0) ? [...before, { at: Date.now(), hands: now.hands.map(() => 0) }] : before;
+  });
+}
+
+export function clearPolls(): void {
+  votes.clear();
+}
+
+function put(question: string, make: (before: readonly ShowOfHands[]) => readonly ShowOfHands[]): void {
+  votes.put(question, (before = none) => make(before).slice(-MAX_SAVED_POLLS));
+}
+
+// A class can't type an answer. For questions about numbers or logs, the options are therefore the correct answer and the
+// anticipated mistakes.
+
+/** An option in a poll. Null stands for "something else". */
+export type PollOption = LessonAnswer | null;
+
+const known = new WeakMap<PredictStep, readonly PollOption[]>();
+
+/** Returns the poll options for a question, in an order that doesn't reveal the correct one. */
+export function pollOptionsOf(step: PredictStep): readonly PollOption[] {
+  const choices = known.get(step) ?? buildOptions(step);
+  known.set(step, choices);
+  return choices;
+}
+
+function buildOptions(step: PredictStep): readonly PollOption[] {
+  const { asks, run } = step;
+  if (asks.by === 'choice') return asks.options.map((_, option) => ({ by: 'choice', option }));
+  if (asks.by === 'node') return [...run.setup.cluster.nodes.map(({ id }) => id), null].map((node) => ({ by: 'node', node }));
+  const right = correctAnswerOf(step);
+  const mistakes = asks.slips.flatMap((mistake): LessonAnswer[] => ('said' in mistake ? [{ by: asks.by, numbers: mistake.said }] : []));
+  return [...[right, ...mistakes].sort(byNumbers), null];
+}
+
+function byNumbers(a: LessonAnswer, b: LessonAnswer): number {
+  const [left, right] = [a, b].map((each) => ('numbers' in each ? each.numbers : []));
+  const at = left?.findIndex((number, i) => number !== right?.[i]) ?? -1;
+  return at === -1 ? (left?.length ?? 0) - (right?.length ?? 0) : (left?.[at] ?? 0) - (right?.[at] ?? Infinity);
+}
+
+/** Returns the index of the correct answer among the step's poll options. */
+export function correctOptionIndex(step: PredictStep): number {
+  const right = correctAnswerOf(step);
+  return pollOptionsOf(step).findIndex((choice) => choice !== null && isSameAnswer(choice, right));
+}

@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest';
+import { type SpeakerNotesContent, openNotesEndpoint, openPresenterEndpoint, type MessageToNotes } from './notesChannel.ts';
+
+const notes: SpeakerNotesContent = {
+  name: 'Lesson 11',
+  title: null,
+  say: ['S1 leads again.'],
+  answers: [],
+  advice: null,
+  votes: [],
+  moments: [],
+  at: 0,
+  next: null,
+  blank: false,
+  plan: null,
+  began: 1,
+  since: 2,
+  theme: 'light',
+};
+
+it('tells notes that open late what is on show, hears their keys, and says when it ends', async () => {
+  const keys: string[] = [];
+  const told: MessageToNotes[] = [];
+  const room = openPresenterEndpoint('one', (key) => keys.push(key));
+  room.show(notes);
+  const late = openNotesEndpoint('one', (each) => told.push(each));
+  await expect.poll(() => told).toEqual([{ is: 'notes', notes }]);
+  late.press('PageDown');
+  await expect.poll(() => keys).toEqual(['PageDown']);
+  room.close();
+  await expect.poll(() => told.at(-1)).toEqual({ is: 'gone' });
+  late.close();
+});
+
+it('keeps two presentations apart', async () => {
+  const [one, other]: MessageToNotes[][] = [[], []];
+  const rooms = ['one', 'other'].map((id) => openPresenterEndpoint(id, () => undefined));
+  const ends = [openNotesEndpoint('one', (each) => one?.push(each)), openNotesEndpoint('other', (each) => other?.push(each))];
+  rooms[0]?.show(notes);
+  rooms[1]?.show({ ...notes, name: 'Lesson 12' });
+  await expect.poll(() => [one?.length, other?.length]).not.toContain(0);
+  expect(JSON.stringify(one)).not.toContain('Lesson 12');
+  for (const end of [...rooms, ...ends]) end.close();
+});

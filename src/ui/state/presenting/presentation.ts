@@ -1,0 +1,351 @@
+// Controls presentation mode. It maps key and clicker presses to actions, and advances through a lesson, a story or any other run
+// one press at a time.
+
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { type CourseLesson, type LecturePlan, lecturePlans } from '../../../scenarios/course.ts';
+import type { LessonStep, PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { Page } from '../../../session/contract/page.ts';
+import { isPlayingLessonOutcome, showsStory } from '../../../session/facts/story/storyMoments.ts';
+import { conditionContextOf } from '../../../session/lessons/conditions.ts';
+import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
+import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { initialHistoryEntry } from '../address/historyEntry.ts';
+import { loadWords } from '../language.tsx';
+import {
+  lessonAttemptOf,
+  updateLessonAttempt,
+  revealOutcome,
+  clearLessonAttempts,
+  goToLessonStep,
+  isSummaryShown,
+  lessonAfter,
+  findLesson,
+  goToNextLessonStep,
+  openLesson,
+  replayLessonStep,
+  resetLessonStep,
+  playStepSolution,
+} from '../lessons/lessonNavigation.ts';
+import { setPresenting } from '../layoutStore.ts';
+import { stepBack, stepForward } from '../stepping.ts';
+import { goToNextChapter, goToPreviousChapter } from '../storyNavigation.ts';
+import { showOverlayPage } from '../uiStore.ts';
+import { pollOptionsOf, setHandCount, pollKeyOf, startNewPoll } from './classPolls.ts';
+
+/**
+ * An action that a key triggers in presentation mode. The keys are those that clickers send, digits for counting hands, and a few
+ * letters.
+ */
+export type PresenterAction =
+  | { readonly is: 'next' | 'previous' | 'again' | 'blank' | 'spotlight' | 'notes' | 'fullScreen' | 'vote' | 'leave' }
+  /** Starts typing the hand count for the option with this index, counted from 0. */
+  | { readonly is: 'answer'; readonly answer: number }
+  /** Appends a digit to that count. `rub` deletes the last digit, and `counted` finishes the entry. */
+  | { readonly is: 'digit'; readonly digit: number }
+  | { readonly is: 'rub' | 'counted' };
+
+const actionsByKey = new Map(
+  Object.entries({
+    PageDown: 'next',
+    ArrowRight: 'next',
+    ArrowDown: 'next',
+    ' ': 'next',
+    Enter: 'next',
+    PageUp: 'previous',
+    ArrowLeft: 'previous',
+    ArrowUp: 'previous',
+    Backspace: 'previous',
+    // A clicker's blank-screen button sends one of these two keys.
+    b: 'blank',
+    '.': 'blank',
+    r: 'again',
+    s: 'spotlight',
+    n: 'notes',
+    v: 'vote',
+    f: 'fullScreen',
+    // A clicker's start button sends F5, which would otherwise reload the page in front of the class.
+    F5: 'fullScreen',
+    Escape: 'leave',
+  } as const),
+);
+
+/**
+ * Maps a key to its action in presentation mode.
+ * @param key the value of `KeyboardEvent.key`
+ * @param answers the number of options whose hands can be counted; 0 if no poll is open
+ * @param counting true if an option has been chosen, so that digits are its count
+ * @returns null if the key has no meaning here
+ */
+export function presenterActionForKey(key: string, answers: number, counting: boolean): PresenterAction | null {
+  if (/^\d$/.test(key)) {
+    const digit = Number(key);
+    if (counting) return { is: 'digit', digit };
+    return digit >= 1 && digit <= answers ? { is: 'answer', answer: digit - 1 } : null;
+  }
+  if (counting && key === 'Backspace') return { is: 'rub' };
+  if (counting && key === 'Enter') return { is: 'counted' };
+  const act = actionsByKey.get(key.length === 1 ? key.toLowerCase() : key);
+  return act === undefined ? null : { is: act };
+}
+
+interface PresentationState {
+  /** When the presentation began, in ms since 1970. Earlier polls belong to another class. */
+  readonly began: number;
+  /** The key of the question whose introduction is over, so that the question itself is shown. */
+  readonly asked: string | null;
+  /** The option whose hand count is being typed, and the digits typed so far. */
+  readonly counting: { readonly answer: number; readonly typed: string } | null;
+  readonly blank: boolean;
+  readonly spotlight: boolean;
+  /** The lecture plan that sets the order of lessons. Null to follow the course's order. */
+  readonly plan: LecturePlan | null;
+}
+
+/** The state that is saved so that a presentation survives a reload. */
+interface SavedPresentation {
+  readonly began: number;
+  /** The lecture plan's length, which identifies it. */
+  readonly minutes: number | null;
+}
+
+const storage = tabOnlyStorage('talk');
+let resumed = initialHistoryEntry?.shows === 'room' ? loadPresentation() : null;
+
+export const presentationStore = createStore<PresentationState>(() => {
+  const plan = lecturePlans.find(({ minutes }) => minutes === resumed?.minutes) ?? null;
+  return { began: 0, asked: null, counting: null, blank: false, spotlight: false, plan };
+});
+presentationStore.subscribe(({ began, plan }) =>
+  storage.write(JSON.stringify({ began, minutes: plan?.minutes ?? null } satisfies SavedPresentation)),
+);
+
+function loadPresentation(): SavedPresentation | null {
+  try {
+    const { began, minutes } = JSON.parse(storage.read() ?? '') as SavedPresentation;
+    return Number.isFinite(began) ? { began, minutes } : null;
+  } catch {
+    return null;
+  }
+}
+
+export function usePresentationState<T>(selector: (state: PresentationState) => T): T {
+  return useStore(presentationStore, selector);
+}
+
+interface ShownStep {
+  readonly lesson: CourseLesson;
+  readonly at: number;
+  readonly step: LessonStep;
+}
+
+/** Returns the current lesson step, or null if the run doesn't belong to a lesson. */
+function currentLessonStep(page: Page): ShownStep | null {
+  const mark = page.first.store.getState().story?.lesson;
+  const lesson = mark === undefined ? null : findLesson(mark.id);
+  const step = lesson?.steps[mark?.step ?? 0];
+  return mark === undefined || lesson === null || step === undefined ? null : { lesson, at: mark.step, step };
+}
+
+/** Returns true if a prediction step should show its question: it has no introduction, or the teacher has moved past it. */
+export function isQuestionShown(lesson: string, at: number, { words }: PredictStep, asked: string | null): boolean {
+  return words === '' || asked === pollKeyOf(lesson, at);
+}
+
+/** Initialises a presentation. It discards earlier answers to the current lesson, so that the class gets to answer its questions. */
+export function beginPresentation(page: Page): void {
+  presentationStore.setState({ began: resumed?.began ?? Date.now(), asked: null, counting: null, blank: false });
+  resumed = null;
+  const shown = currentLessonStep(page);
+  if (shown === null || isSummaryShown(shown.lesson.id)) return;
+  clearLessonAttempts(shown.lesson.id, null);
+  const asks = page.first.store.getState().story?.lesson?.asks === true;
+  if (shown.step.kind === 'predict' && !asks) void goToLessonStep(page, shown.lesson, shown.at);
+}
+
+/** Starts presenting a lecture plan from its first lesson. */
+export async function startLecture(page: Page, plan: LecturePlan): Promise<void> {
+  await beginLesson(page, plan.parts[0]?.lesson ?? '');
+  presentationStore.setState({ plan });
+  showOverlayPage(null);
+  setPresenting(true);
+}
+
+export function endPresentation(): void {
+  presentationStore.setState({ plan: null });
+  setPresenting(false);
+}
+
+/** Returns the lesson after `id`, in the lecture plan if it is part of one and in the course otherwise. Null after the last. */
+export function nextLessonInLecture(id: string, plan: LecturePlan | null): CourseLesson | null {
+  const at = plan?.parts.findIndex(({ lesson }) => lesson === id) ?? -1;
+  return plan === null || at === -1 ? lessonAfter(id) : findLesson(plan.parts[at + 1]?.lesson ?? '');
+}
+
+async function beginLesson(page: Page, id: string): Promise<void> {
+  clearLessonAttempts(id, null);
+  await openLesson(page, id, 0);
+}
+
+let queue: Promise<void> = Promise.resolve();
+
+/** Queues `act`, so that each press starts only after the previous one has finished. */
+function enqueue(act: () => Promise<void> | void): void {
+  queue = queue.then(act).catch((error: unknown) => {
+    // Report it like any other uncaught error.
+    reportError(error);
+  });
+}
+
+/**
+ * Performs the action for a key, and returns whether the key has one. `openNotes` is called synchronously, because browsers allow
+ * opening a window only during a key press.
+ */
+export function handlePresenterKey(page: Page, key: string, openNotes: () => void): boolean {
+  const shown = currentLessonStep(page);
+  const asked = shown?.step.kind === 'predict' && isPollOpen(shown) ? shown.step : null;
+  const { counting } = presentationStore.getState();
+  const act = presenterActionForKey(key, asked === null ? 0 : pollOptionsOf(asked).length, counting !== null);
+  if (act === null) return false;
+  if (act.is === 'notes') openNotes();
+  else if (shown !== null && asked !== null && handlePollAction(act, pollKeyOf(shown.lesson.id, shown.at), pollOptionsOf(asked).length))
+    return true;
+  else performPresenterAction(page, act.is);
+  return true;
+}
+
+function isPollOpen({ lesson, at, step }: ShownStep): boolean {
+  return (
+    step.kind === 'predict' &&
+    !lessonAttemptOf(lesson.id, at).isRevealed &&
+    isQuestionShown(lesson.id, at, step, presentationStore.getState().asked)
+  );
+}
+
+/** Handles the actions that count hands. Returns false for all others. */
+function handlePollAction(act: PresenterAction, question: string, of: number): boolean {
+  const { counting, began } = presentationStore.getState();
+  const type = (answer: number, typed: string): void => {
+    presentationStore.setState({ counting: { answer, typed } });
+    setHandCount(question, { answer, of, began }, Number(typed));
+  };
+  if (act.is === 'answer') presentationStore.setState({ counting: { answer: act.answer, typed: '' } });
+  else if (act.is === 'digit' && counting !== null) type(counting.answer, `${counting.typed}${act.digit}`.slice(-3));
+  else if (act.is === 'rub' && counting !== null) type(counting.answer, counting.typed.slice(0, -1));
+  else if (act.is === 'counted') presentationStore.setState({ counting: null });
+  else if (act.is === 'vote') {
+    presentationStore.setState({ counting: null });
+    startNewPoll(question, began);
+  } else return false;
+  return true;
+}
+
+/** Performs an action that doesn't depend on a poll, such as next, previous or blanking the screen. */
+export function performPresenterAction(page: Page, act: PresenterAction['is']): void {
+  const { blank } = presentationStore.getState();
+  if (act === 'blank') presentationStore.setState({ blank: !blank });
+  else if (act === 'spotlight') presentationStore.setState(({ spotlight }) => ({ spotlight: !spotlight }));
+  else if (act === 'leave') endPresentation();
+  else if (act === 'fullScreen') toggleFullScreen();
+  else if (act === 'again') enqueue(() => again(page));
+  else if (act === 'next' || act === 'previous') {
+    presentationStore.setState({ counting: null, blank: false });
+    // If the screen was blank, the first press only restores it.
+    if (!blank) enqueue(() => (act === 'next' ? next(page) : previous(page)));
+  }
+}
+
+function toggleFullScreen(): void {
+  // The browser may refuse; its own full-screen key still works.
+  const asked = document.fullscreenElement === null ? document.documentElement.requestFullscreen() : document.exitFullscreen();
+  asked.catch(() => undefined);
+}
+
+/** Handlers for Next and Previous, for content that is neither a lesson nor a story. */
+type ClickerHandlers = Readonly<Record<'next' | 'previous', () => Promise<void> | void>>;
+let clicker: ClickerHandlers | null = null;
+
+/** Routes Next and Previous to `moves`. Returns a function that restores the default behaviour. */
+export function overrideClicker(moves: ClickerHandlers): () => void {
+  clicker = moves;
+  return () => {
+    if (clicker === moves) clicker = null;
+  };
+}
+
+function next(page: Page): Promise<void> | void {
+  if (clicker !== null) return clicker.next();
+  const shown = currentLessonStep(page);
+  if (shown !== null) return nextInLesson(page, shown);
+  if (showsStory(page.first.store.getState())) goToNextChapter(page);
+  else stepForward(page);
+}
+
+function previous(page: Page): Promise<void> | void {
+  if (clicker !== null) return clicker.previous();
+  const shown = currentLessonStep(page);
+  if (shown !== null) return previousInLesson(page, shown);
+  if (showsStory(page.first.store.getState())) goToPreviousChapter(page);
+  else stepBack(page);
+}
+
+/** Replays the most recent lesson step or story chapter. */
+function again(page: Page): void {
+  const state = page.first.store.getState();
+  if (currentLessonStep(page) !== null) {
+    if (state.story?.lesson?.asks === false) replayLessonStep(page);
+  } else if (showsStory(state)) {
+    goToPreviousChapter(page);
+    page.play();
+  }
+}
+
+async function nextInLesson(page: Page, shown: ShownStep): Promise<void> {
+  const { lesson, at, step } = shown;
+  if (isSummaryShown(lesson.id)) {
+    const ahead = nextLessonInLecture(lesson.id, presentationStore.getState().plan);
+    if (ahead !== null) await beginLesson(page, ahead.id);
+    return;
+  }
+  const { isRevealed, help } = lessonAttemptOf(lesson.id, at);
+  if (step.kind === 'predict' && !isRevealed) {
+    if (isPollOpen(shown)) return revealOutcome(page, lesson, at);
+    presentationStore.setState({ asked: pollKeyOf(lesson.id, at) });
+    return;
+  }
+  if ((page.store.getState().playing && step.kind !== 'play') || isPlayingLessonOutcome(page.first.store.getState())) {
+    // A press during playback skips to the end.
+    page.pause();
+    page.seekEnd();
+    return;
+  }
+  const solved = step.kind !== 'do' || help.includes('solve') || isPracticeStepDone(step, conditionContextOf(page.first.store.getState()));
+  return solved ? goToNextLessonStep(page, lesson, at, true) : playStepSolution(page, lesson, at);
+}
+
+async function previousInLesson(page: Page, { lesson, at, step }: ShownStep): Promise<void> {
+  const { isRevealed, help } = lessonAttemptOf(lesson.id, at);
+  if (isSummaryShown(lesson.id)) return goToLessonStep(page, lesson, at);
+  if (step.kind === 'predict' && isRevealed) return askAgain(page, lesson, at);
+  if (step.kind === 'predict' && step.words !== '' && presentationStore.getState().asked === pollKeyOf(lesson.id, at)) {
+    presentationStore.setState({ asked: null });
+    return;
+  }
+  if (step.kind === 'do' && help.includes('solve')) return resetLessonStep(page, lesson, at);
+  if (step.kind === 'reveal') return askAgain(page, lesson, at - 1);
+  if (at > 0) await goToLessonStep(page, lesson, at - 1);
+}
+
+async function askAgain(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+  updateLessonAttempt(lesson.id, at, { isRevealed: false });
+  presentationStore.setState({ asked: pollKeyOf(lesson.id, at) });
+  await goToLessonStep(page, lesson, at);
+}
+
+/** Starts the lecture that a URL such as `#talk=50` names by its length in minutes. Returns false and shows a notice if there is none. */
+export async function openLectureByLength(page: Page, minutes: string): Promise<boolean> {
+  const talk = lecturePlans.find((each) => String(each.minutes) === minutes);
+  if (talk === undefined) page.notify('bad', (await loadWords('first')).story.notFound(minutes));
+  else await startLecture(page, talk);
+  return talk !== undefined;
+}

@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest';
+import { courseLessons } from '../../scenarios/course.ts';
+import type { RunStory } from '../../session/contract/frame.ts';
+import { makeFrame } from '../../session/facts/frame.testkit.ts';
+import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
+import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
+import { FakeBrowser, waitForEngines } from '../../session/page/fakeBrowser.testkit.ts';
+import { validEntriesOf } from './persistentStore.ts';
+import { type StoryBookmark, bookmarkOf, skipToOutcome, isBookmark } from './storyNavigation.ts';
+
+it('jumps to the end of an outcome right after Again, before the engine has gone back', async () => {
+  const lesson = courseLessons.find(({ id }) => id === 'first-election');
+  const step = lesson?.steps[3];
+  if (lesson === undefined || step?.kind !== 'predict') throw new Error('this step asks nothing');
+  const segment = simulateLessonSegment(step.run, step.at, step.until);
+  const page = createPlaygroundPage(new FakeBrowser());
+  await page.openSavedRun(lessonStepToSavedRun({ lesson, at: 3, segment, shown: 'outcome', ended: true }));
+  expect(skipToOutcome(page)).toBe(false);
+
+  page.first.seekEvent(segment.from, step.at);
+  page.play();
+  expect(skipToOutcome(page)).toBe(true);
+  await waitForEngines();
+  expect(page.first.store.getState().frame).toMatchObject({ eventCount: segment.to, time: segment.time });
+});
+
+const chapter = (event: number) => ({ name: 'x', text: ['y'], look: [], until: { event, time: 0 } });
+const story: RunStory = {
+  name: 'x',
+  description: null,
+  cites: [],
+  level: 1,
+  speed: null,
+  ending: null,
+  violations: [],
+  document: '{}',
+  changed: false,
+  chapters: [chapter(3), chapter(6), chapter(9)],
+  end: { event: 9, time: 0 },
+};
+const at = (eventCount: number, before?: StoryBookmark) =>
+  bookmarkOf({ story, frame: { ...makeFrame([]), eventCount, branch: 0 } }, 5, before);
+
+describe('where a story was left', () => {
+  it('is the chapter that was read last, from its beginning', () => {
+    expect(at(0)).toBeNull();
+    expect(at(2)).toEqual({ chapter: 1, of: 3, from: { event: 0, time: 0 }, seen: false, at: 5 });
+    expect(at(3)).toMatchObject({ chapter: 2, from: { event: 3 }, seen: false });
+    expect(at(9)).toMatchObject({ chapter: 3, from: { event: 6 }, seen: true });
+  });
+
+  it('stays seen when it is begun again', () => {
+    expect(at(1, at(9) ?? undefined)).toMatchObject({ chapter: 1, seen: true });
+  });
+
+  it('is nowhere in a run that somebody has changed', () => {
+    expect(bookmarkOf({ story: { ...story, changed: true }, frame: { ...makeFrame([]), eventCount: 4 } }, 5)).toBeNull();
+  });
+});
+
+describe('what was kept', () => {
+  it('is read as far as it makes sense', () => {
+    const good = at(4);
+    expect(validEntriesOf({ 'scenario/a': good, b: { ...good, from: 3 }, c: { ...good, of: null }, d: 7 }, isBookmark)).toEqual({
+      'scenario/a': good,
+    });
+  });
+});

@@ -1,0 +1,192 @@
+// Moves through a story (a narrated run) chapter by chapter, and saves a bookmark for each built-in story on this device.
+
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { ClusterState } from '../../session/contract/cluster.ts';
+import type { RunStory } from '../../session/contract/frame.ts';
+import type { Page } from '../../session/contract/page.ts';
+import { canPlay } from '../../session/facts/clusterFacts.ts';
+import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition } from '../../session/facts/story/storyFacts.ts';
+import { hasReachedMoment, isOnStoryBranch, nextStoryStop, showsHomework } from '../../session/facts/story/storyMoments.ts';
+import { deviceStorage, inheritedTabStorage } from '../../session/page/storage/deviceStorage.ts';
+import type { StoryMoment } from '../../trace/scenario.ts';
+import { type EntriesByKey, PersistentMap } from './persistentStore.ts';
+
+/** The state of the story panel that isn't part of the run. */
+interface StoryRailState {
+  /** Whether the panel is collapsed. Null to decide by the available space. */
+  readonly folded: boolean | null;
+  /** The story whose ending the user has opened after its last chapter, or null. */
+  readonly ending: RunStory | null;
+}
+
+export const storyRailStore = createStore<StoryRailState>(() => ({ folded: null, ending: null }));
+
+export function setStoryCollapsed(folded: boolean): void {
+  storyRailStore.setState({ folded });
+}
+
+/** Seeks to a moment of the story. If the user has branched off, switches back to the story's branch first. */
+export function goToStoryMoment(page: Page, { event, time }: StoryMoment): void {
+  storyRailStore.setState({ ending: null });
+  if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);
+  page.first.seekEvent(event, time);
+}
+
+/** Returns true if the story has no further stop ahead, so that only its ending remains. */
+export function isAtLastStoryStop(state: Pick<ClusterState, 'story' | 'frame'>): boolean {
+  return state.story !== null && nextStoryStop(state) === null;
+}
+
+/**
+ * Returns true if a story has played to its end, so that Play should restart it. False for homework, which doesn't begin at the
+ * start of its run.
+ */
+export function isStoryFinished(state: ClusterState): boolean {
+  return state.story !== null && !canPlay(state) && isOnStoryBranch(state.story, state.frame) && !showsHomework(state);
+}
+
+/** Toggles playback, or restarts the story if it has finished. */
+export function togglePlayOrRestart(page: Page): void {
+  const { second, playing } = page.store.getState();
+  if (second === null && !playing && isStoryFinished(page.first.store.getState())) restartStory(page);
+  else page.toggle();
+}
+
+/** Skips to the end if the outcome of a lesson's question is playing. Returns whether it did. */
+export function skipToOutcome(page: Page): boolean {
+  const { story, frame } = page.first.store.getState();
+  // Include the end event itself, because just after *Again* the frame is still there.
+  const inOutcome = story?.lesson?.outcome === true && isOnStoryBranch(story, frame) && frame.eventCount <= story.end.event;
+  const skips = page.store.getState().playing && inOutcome;
+  if (skips) page.seekEnd();
+  return skips;
+}
+
+/** Restarts the story. If its run was changed, reopens the original scenario. */
+export function restartStory(page: Page): void {
+  const { story } = page.first.store.getState();
+  if (story?.changed === true) void page.openScenario(story.document, story.name ?? '');
+  else goToStoryMoment(page, { event: 0, time: 0 });
+}
+
+/**
+ * Plays to the end of the next chapter. Jumps there instead if playback is already running or the user prefers reduced motion.
+ * After the last chapter, opens the ending.
+ */
+export function goToNextChapter(page: Page): void {
+  const state = page.first.store.getState();
+  const { story, frame } = state;
+  if (story === null) return;
+  const place = storyPosition(story, frame);
+  if (place.is === 'changed') restartStory(page);
+  else if (place.is === 'off') goToStoryMoment(page, place);
+  else if (isAtLastStoryStop(state)) storyRailStore.setState({ ending: story });
+  else if (page.store.getState().playing || matchMedia('(prefers-reduced-motion: reduce)').matches)
+    goToStoryMoment(page, adjacentStoryRows(storyRows(story), frame).next?.at ?? story.end);
+  else page.play();
+}
+
+/** Goes from the ending back to the last chapter, or else to the end of the previous chapter. */
+export function goToPreviousChapter(page: Page): void {
+  const { story, frame } = page.first.store.getState();
+  if (story === null) return;
+  const place = storyPosition(story, frame);
+  if (place.is === 'off') goToStoryMoment(page, place);
+  else if (storyRailStore.getState().ending === story) storyRailStore.setState({ ending: null });
+  else if (place.is !== 'changed') goToStoryMoment(page, adjacentStoryRows(storyRows(story), frame).previous?.at ?? { event: 0, time: 0 });
+}
+
+/**
+ * Returns true if the story's ending should be shown: the run is past all chapters, or it is at the end of the last one and the
+ * user has `asked` to continue.
+ */
+export function isEndingOpen({ is }: StoryPosition, isAtLastStop: boolean, asked: boolean): boolean {
+  return is === 'over' || (is === 'in' && isAtLastStop && asked);
+}
+
+/** Records how far the user got in a story on this device. */
+export interface StoryBookmark {
+  /** The chapter that was read last, counted from 1. `of` is the number of chapters. */
+  readonly chapter: number;
+  readonly of: number;
+  /** The start of that chapter. */
+  readonly from: StoryMoment;
+  /** True if the story has ever been watched to its end. */
+  readonly seen: boolean;
+  /** When the bookmark was saved, in ms since 1970. */
+  readonly at: number;
+}
+
+export type StoryBookmarks = EntriesByKey<StoryBookmark>;
+
+/**
+ * Returns the bookmark for the current position. Null if there is no story, nothing has been played yet, or the user has left the
+ * story's run.
+ */
+export function bookmarkOf(
+  { story, frame }: Pick<ClusterState, 'story' | 'frame'>,
+  at: number,
+  before?: StoryBookmark,
+): StoryBookmark | null {
+  if (story === null || !isOnStoryBranch(story, frame) || frame.eventCount === 0) return null;
+  const { chapters, end } = story;
+  const of = Math.max(1, chapters.length);
+  const chapter = Math.min(of, 1 + chapters.filter(({ until }) => hasReachedMoment(frame, until)).length);
+  const from = chapters[chapter - 2]?.until ?? { event: 0, time: 0 };
+  return { chapter, of, from, seen: before?.seen === true || hasReachedMoment(frame, end), at };
+}
+
+export function isBookmark(value: unknown): value is StoryBookmark {
+  if (typeof value !== 'object' || value === null) return false;
+  const { chapter, of, from, seen, at } = value as Partial<Record<keyof StoryBookmark, unknown>>;
+  if (typeof from !== 'object' || from === null || typeof seen !== 'boolean') return false;
+  const { event, time } = from as Partial<Record<keyof StoryMoment, unknown>>;
+  return [chapter, of, event, time, at].every((number) => typeof number === 'number' && number >= 0 && Number.isFinite(number));
+}
+
+/** The built-in story that was opened last. It is still open for as long as the page's story has this document. */
+interface OpenStory {
+  readonly key: string;
+  readonly document: string;
+}
+
+const bookmarks = new PersistentMap<StoryBookmark>(deviceStorage('stories'), isBookmark);
+/** Stores the open story for this tab, so that it is still recognised after a reload. */
+const openStoryStorage = inheritedTabStorage('story');
+let open = parseOpenStory(openStoryStorage.read() ?? '');
+
+function parseOpenStory(text: string): OpenStory | null {
+  const at = text.indexOf('\n');
+  return at < 0 ? null : { key: text.slice(0, at), document: text.slice(at + 1) };
+}
+
+export function useBookmarks(): StoryBookmarks {
+  return useStore(bookmarks.store);
+}
+
+/**
+ * Declares that the story with this document is about to open, so that its progress is saved under `key`. Returns its existing
+ * bookmark, if any.
+ */
+export function beginBookmark(key: string, document: string): StoryBookmark | null {
+  open = { key, document };
+  openStoryStorage.write(`${key}\n${document}`);
+  return bookmarks.store.getState()[key] ?? null;
+}
+
+/** Returns the key of the built-in story that is open. Null if no story is open, or it isn't a built-in one. */
+export function openBuiltInStoryKey({ story }: Pick<ClusterState, 'story'>): string | null {
+  return open !== null && story?.document === open.document ? open.key : null;
+}
+
+/** Updates the bookmark of the open built-in story as the user moves through it. Returns a function that unsubscribes. */
+export function trackBookmarks(page: Page): () => void {
+  return page.first.store.subscribe((state, before) => {
+    if (open === null || state.story?.document !== open.document || state.frame === before.frame) return;
+    const known = bookmarks.store.getState()[open.key];
+    const now = bookmarkOf(state, Date.now(), known);
+    if (now === null || (known !== undefined && known.chapter === now.chapter && known.seen === now.seen)) return;
+    bookmarks.put(open.key, (before) => ({ ...now, seen: now.seen || before?.seen === true }));
+  });
+}
