@@ -5,7 +5,7 @@ import { DropdownMenu, Popover as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { preventAutoFocus } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
-import type { Point } from '../viz/plane.ts';
+import type { Point } from '../viz/geometry.ts';
 import { useForbiddenReason } from './forbiddenCommands.ts';
 import type { ContextMenuProps, MenuEntry, MenuProps } from './menuEntry.ts';
 import styles from './OverlayParts.module.css';

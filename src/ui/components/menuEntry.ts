@@ -1,7 +1,7 @@
 /** The types that describe a menu's contents. Dropdown menus and context menus take the same entries. */
 import type { ReactNode } from 'react';
 import type { CommandType } from '../../trace/command.ts';
-import type { Point } from '../viz/plane.ts';
+import type { Point } from '../viz/geometry.ts';
 
 /** One selectable item of a menu. */
 export interface MenuAction {

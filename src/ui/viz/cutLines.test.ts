@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkEnd } from '../../trace/command.ts';
-import { boxesOverlap, type Segment } from './plane.ts';
+import { boxesOverlap, type Segment } from './geometry.ts';
 import { allLinks, linksCrossedBy, layoutCuts, cutStatesByLink, splitAtOpenLinks } from './cutLines.ts';
 import { CUT_CAPTION_SIZE, placeCutCaptions } from './labels/messageSides.ts';
 import { occupiedBoxes, layoutStage } from './ring.ts';

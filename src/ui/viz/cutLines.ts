@@ -8,7 +8,7 @@
  */
 import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd } from '../../trace/command.ts';
-import { lerpPoint, segmentIntersection, distance, boxesOverlap, type Point, type Segment } from './plane.ts';
+import { lerpPoint, segmentIntersection, distance, boxesOverlap, type Point, type Segment } from './geometry.ts';
 import { occupiedBoxes, type StageGeometry } from './ring.ts';
 
 /** The link between two nodes, covering both directions. `a` comes before `b` in cluster order. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { distance, areaOutside, boxesOverlap, overlapArea } from './plane.ts';
+import { distance, areaOutside, boxesOverlap, overlapArea } from './geometry.ts';
 import {
   messageDragOutcome,
   occupiedBoxes,

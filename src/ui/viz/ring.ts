@@ -15,8 +15,8 @@ import {
   COMPACT_NODE_NAME_FONT,
   TYPICAL_LABEL_WIDTH,
 } from './labels/nodeLabels.ts';
-import { estimateTextWidth } from './labels/settle.ts';
-import { boxAround, lerpPoint, type Box, distance, type Point, projectOntoLine, type Segment } from './plane.ts';
+import { estimateTextWidth } from './labels/labelSolver.ts';
+import { boxAround, lerpPoint, type Box, distance, type Point, projectOntoLine, type Segment } from './geometry.ts';
 
 /** A node's position on the stage, together with the position of its label. */
 export interface PlacedNode extends RingNode {

@@ -15,7 +15,7 @@ import { useWords } from '../../state/language.tsx';
 import { setStepUnit, useStepUnit } from '../../state/stepping.ts';
 import { messageFilters, setMessageFilter, useTimelineState } from '../../state/timelineStore.ts';
 import { showTab, useUiState } from '../../state/uiStore.ts';
-import type { Point } from '../../viz/plane.ts';
+import type { Point } from '../../viz/geometry.ts';
 import { findPanelOrFirst, panelsInDock, type Panel, useAvailablePanels } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './CalmSides.module.css';

@@ -11,7 +11,7 @@ import { runFileName, downloadBlob, downloadTextFile } from '../../state/files.t
 import { type ExperimentState, experimentStore } from '../../state/experiments/experimentStore.ts';
 import { type CanvasPalette, type DrawingContext, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { createSvgElement } from '../../viz/svgElement.ts';
-import { SvgContext } from '../../viz/svgPen.ts';
+import { SvgContext } from '../../viz/svgContext.ts';
 import { paintPlot, type PlotPaintContext, wrapText } from './paintPlot.ts';
 import { type PlotForm, computePlotGeometry } from './plotGeometry.ts';
 

@@ -4,7 +4,7 @@ import type { PublishedStatistics } from '../../../experiments/experimentDefinit
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { advisedColumn } from '../../state/experiments/experimentStore.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
-import type { Point } from '../../viz/plane.ts';
+import type { Point } from '../../viz/geometry.ts';
 import { variesOnlyTimeout, type PlotGeometry, quantileToY } from './plotGeometry.ts';
 
 /** The drawing surface, colours and texts with which a plot is painted. */

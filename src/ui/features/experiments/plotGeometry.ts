@@ -6,7 +6,7 @@ import { scaleLinear, scaleLog } from 'd3';
 import type { ExperimentTrial } from '../../../experiments/trials.ts';
 import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
 import { advisedColumn, type ExperimentState } from '../../state/experiments/experimentStore.ts';
-import type { Box, Point } from '../../viz/plane.ts';
+import type { Box, Point } from '../../viz/geometry.ts';
 
 export type PlotForm = 'dots' | 'curves';
 export type PlotData = Pick<ExperimentState, 'plan' | 'columns' | 'answer'>;

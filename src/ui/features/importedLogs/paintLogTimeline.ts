@@ -25,7 +25,7 @@ import {
   paintViolation,
   paintMessageLines,
   ELECTION_MARK_OFFSET,
-} from '../../viz/lanePicture.ts';
+} from '../../viz/lanePainting.ts';
 
 interface LogPaintContext extends LanePaintContext {
   readonly words: ImportedLogWords;

@@ -18,8 +18,8 @@ import {
   REQUEST_LABEL_HEIGHT,
 } from '../../viz/labels/clientPlaces.ts';
 import { CUT_CAPTION_SIZE, placeCutCaptions } from '../../viz/labels/messageSides.ts';
-import { estimateTextWidth } from '../../viz/labels/settle.ts';
-import { boxAround, type Box, type Point } from '../../viz/plane.ts';
+import { estimateTextWidth } from '../../viz/labels/labelSolver.ts';
+import { boxAround, type Box, type Point } from '../../viz/geometry.ts';
 import { occupiedBoxes, type StageGeometry } from '../../viz/ring.ts';
 import styles from './Clients.module.css';
 

@@ -17,7 +17,7 @@ import {
   type NodePair,
 } from '../../viz/cutLines.ts';
 import { crossPath } from '../../viz/glyphPaths.ts';
-import { distance, type Point, type Segment, shortenSegment } from '../../viz/plane.ts';
+import { distance, type Point, type Segment, shortenSegment } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import type { MessageDrag, CutLineDrag } from './stageGestures.ts';
 import styles from './Links.module.css';

@@ -6,7 +6,7 @@ import type { Envelope } from '../../../trace/event.ts';
 import { paletteSlotColors } from '../../components/termColors.ts';
 import { type CutState, linkKey, type NodePair } from '../../viz/cutLines.ts';
 import { halfArrowPath } from '../../viz/glyphPaths.ts';
-import { lerpPoint, segmentIntersection, distance, type Segment, shortenSegment } from '../../viz/plane.ts';
+import { lerpPoint, segmentIntersection, distance, type Segment, shortenSegment } from '../../viz/geometry.ts';
 import { type StageGeometry, type MessageTrack, trackBetween, waitingMessageProgress } from '../../viz/ring.ts';
 import styles from './Links.module.css';
 

@@ -13,7 +13,7 @@ import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { checkMarkPath, crossPath, pauseIconPath, powerIconPath } from '../../viz/glyphPaths.ts';
 import { type NodeLabelPlacement, NODE_NAME_FONT, type LabelRowCount, COMPACT_NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
-import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/settle.ts';
+import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/labelSolver.ts';
 import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
 import { fineHatchFill, hatchFill } from './Links.tsx';
 import styles from './NodeMark.module.css';

@@ -25,7 +25,7 @@ import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import { useLessonAnnotations } from '../../state/highlights.ts';
 import { useReducedMotion, useLayoutState } from '../../state/layoutStore.ts';
 import { useUiState } from '../../state/uiStore.ts';
-import type { Point } from '../../viz/plane.ts';
+import type { Point } from '../../viz/geometry.ts';
 import { type PlacedNode, messageSpeedOn, type StageGeometry, layoutStage } from '../../viz/ring.ts';
 import { useStageLabelLayout } from './Clients.tsx';
 import { shouldUseCanvas } from './canvasThreshold.ts';

@@ -20,7 +20,7 @@ import {
   snapshotPath,
   snapshotSpinePath,
 } from '../../viz/glyphPaths.ts';
-import { type Box, boxesOverlap, type Point } from '../../viz/plane.ts';
+import { type Box, boxesOverlap, type Point } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import { ManualClientMark, type StageLabelLayout } from './Clients.tsx';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';

@@ -4,9 +4,9 @@ import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.
 import type { LessonAnnotations } from '../../state/highlights.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
-import { boxAround, type Box, boxesOverlap, type Segment } from '../../viz/plane.ts';
+import { boxAround, type Box, boxesOverlap, type Segment } from '../../viz/geometry.ts';
 import { leaderNotchesPath } from '../../viz/glyphPaths.ts';
-import { type LabelCandidate, placementCost, estimateTextWidth } from '../../viz/labels/settle.ts';
+import { type LabelCandidate, placementCost, estimateTextWidth } from '../../viz/labels/labelSolver.ts';
 import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
 import styles from './LessonLayer.module.css';
 

@@ -12,8 +12,8 @@ import { useOnDemandWords } from '../../state/language.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
-import type { Box } from '../../viz/plane.ts';
-import { type Callout, placeCallouts, CALLOUT_SIZE } from '../../viz/labels/markNotes.ts';
+import type { Box } from '../../viz/geometry.ts';
+import { type Callout, placeCallouts, CALLOUT_SIZE } from '../../viz/labels/callouts.ts';
 import styles from './SymbolHelpOverlay.module.css';
 
 type HelpSymbol = keyof OnDemandWords['help']['marks'];

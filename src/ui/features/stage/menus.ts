@@ -10,7 +10,7 @@ import type { Envelope } from '../../../trace/event.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
 import { sendCommandAndNotify } from '../../state/clusterActions.ts';
 import { bothDirections, type CutState, type NodePair } from '../../viz/cutLines.ts';
-import type { Point } from '../../viz/plane.ts';
+import type { Point } from '../../viz/geometry.ts';
 
 /** An open context menu of the stage, with its position in window coordinates. */
 export interface StageMenu {

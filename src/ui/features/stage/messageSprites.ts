@@ -18,7 +18,7 @@ import {
   messageGlyphRadius,
   entrySquaresOf,
 } from '../../viz/glyphPaths.ts';
-import type { Point } from '../../viz/plane.ts';
+import type { Point } from '../../viz/geometry.ts';
 
 /** The space around a symbol, in stage units, for the direction arrow, the tail of a duplicate, or the ring of a held message. */
 const MARGIN = 11;

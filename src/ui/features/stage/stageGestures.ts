@@ -11,7 +11,7 @@ import type { ClientId, NodeId } from '../../../raft/types.ts';
 import type { StageTool } from '../../../session/contract/pageState.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId, VirtualMs } from '../../../trace/ids.ts';
-import { distance, type Point, type Segment } from '../../viz/plane.ts';
+import { distance, type Point, type Segment } from '../../viz/geometry.ts';
 import { messageDragOutcome, type MessageDragOutcome, type MessageTrack } from '../../viz/ring.ts';
 
 const LONG_PRESS_MS = 500;

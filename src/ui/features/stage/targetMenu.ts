@@ -9,7 +9,7 @@ import { afterFrame, frameLoop } from '../../../session/page/frameLoop.ts';
 import { showClientHistory } from '../../state/clusterActions.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { bothDirections } from '../../viz/cutLines.ts';
-import type { Point } from '../../viz/plane.ts';
+import type { Point } from '../../viz/geometry.ts';
 import type { useCutLines } from './CutLines.tsx';
 import { buildLinkMenu, type NodeMenuContext, buildMessageMenu, buildNodeMenu, type StageMenu } from './menus.ts';
 import type { StageTarget } from './stageGestures.ts';

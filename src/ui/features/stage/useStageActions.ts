@@ -11,7 +11,7 @@ import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { skipToOutcome } from '../../state/storyNavigation.ts';
 import { bothDirections, linksCrossedBy, type CutState, type NodePair } from '../../viz/cutLines.ts';
-import { findNearestWithin, type Point } from '../../viz/plane.ts';
+import { findNearestWithin, type Point } from '../../viz/geometry.ts';
 import { pointOnTrack, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
 import type { useCutLines } from './CutLines.tsx';
 import { linkTrackOf, type LinkTracks } from './Links.tsx';

@@ -16,7 +16,7 @@ import { useCluster, useClusterState, usePage, usePageState } from '../../state/
 import { timelineOf, useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
-import { type LaneLayout, layoutLanes } from '../../viz/lanePicture.ts';
+import { type LaneLayout, layoutLanes } from '../../viz/lanePainting.ts';
 import { paintTimeline } from './paintTimeline.ts';
 import { TimelineController } from './timelineController.ts';
 import { TimelineSceneBuilder, visibleTimelineRanges, type TimelineView, createTimelineView } from './timelineScene.ts';

@@ -6,7 +6,7 @@ import { lazy, useLayoutEffect, useRef } from 'react';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { readCanvasPalette } from '../../viz/canvasPalette.ts';
-import { type RecordedSvgElement, SvgContext } from '../../viz/svgPen.ts';
+import { type RecordedSvgElement, SvgContext } from '../../viz/svgContext.ts';
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 

@@ -12,7 +12,7 @@ import {
   paintElectionMark,
   paintViolation,
   ELECTION_MARK_OFFSET,
-} from '../../viz/lanePicture.ts';
+} from '../../viz/lanePainting.ts';
 import {
   truncateFlagLabel,
   isInView,

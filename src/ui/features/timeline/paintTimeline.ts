@@ -19,7 +19,7 @@ import {
   paintMessageLines,
   type PositionedAxisTick,
   ELECTION_MARK_OFFSET,
-} from '../../viz/lanePicture.ts';
+} from '../../viz/lanePainting.ts';
 import { paintCommandLines, paintCommandFlags, paintMarks, paintManualSteps } from './paintMarks.ts';
 import { CHAPTER_DISC_SIZE, isInView, laneY, type PlacedChapter, type TimelinePaintContext, type TimelineScene } from './timelineScene.ts';
 

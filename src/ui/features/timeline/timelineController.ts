@@ -17,7 +17,7 @@ import { goToStoryMoment } from '../../state/storyNavigation.ts';
 import { pixelRatio } from '../../state/layoutStore.ts';
 import { type TimelineMarkKind, setVisibleMarkKinds, timelineStore } from '../../state/timelineStore.ts';
 import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
-import { type LaneLayout, playheadLabelSpan } from '../../viz/lanePicture.ts';
+import { type LaneLayout, playheadLabelSpan } from '../../viz/lanePainting.ts';
 import { attachTimelineGestures, playheadKeyAction, type TimelineGestures, hitTest } from './timelineGestures.ts';
 import { paintTimeline, playheadOf } from './paintTimeline.ts';
 import {

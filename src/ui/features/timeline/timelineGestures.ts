@@ -8,7 +8,7 @@ import type { TimelineMessage } from '../../../session/facts/timeline/timelineDa
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { layoutStore } from '../../state/layoutStore.ts';
 import { stepBack, stepForward } from '../../state/stepping.ts';
-import { ELECTION_MARK_OFFSET } from '../../viz/lanePicture.ts';
+import { ELECTION_MARK_OFFSET } from '../../viz/lanePainting.ts';
 import { commitBoxHalfWidth, formatCommitRange, milestoneOffset, MANUAL_TICK_HEIGHT } from './paintMarks.ts';
 import { isMessageVisible, messageStrokeOf } from './paintTimeline.ts';
 import { FLAG_LABEL_GAP, laneY, type TimelineScene, type TimelineView, createTimelineView, violationPosition } from './timelineScene.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ChapterSpan } from '../../../session/facts/story/chapterSpans.ts';
-import { layoutLanes } from '../../viz/lanePicture.ts';
+import { layoutLanes } from '../../viz/lanePainting.ts';
 import { CHAPTER_DISC_SIZE, initialView, placeChapters, scaleToFitStory } from './timelineScene.ts';
 
 const layout = layoutLanes(1064, 184, 5, true);

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
 import type { CommandMark } from '../../../session/facts/timeline/timelineData.ts';
-import { layoutLanes } from '../../viz/lanePicture.ts';
+import { layoutLanes } from '../../viz/lanePainting.ts';
 import {
   clampView,
   truncateFlagLabel,

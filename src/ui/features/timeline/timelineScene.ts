@@ -25,7 +25,7 @@ import { ruleFiredIn } from '../../../trace/noteRanking.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { type TimelineMarkKind, type TimelineMessageFilter, timelineOf, timelineStore } from '../../state/timelineStore.ts';
-import type { LanePaintContext, LaneLayout } from '../../viz/lanePicture.ts';
+import type { LanePaintContext, LaneLayout } from '../../viz/lanePainting.ts';
 
 /** Everything needed to paint one frame of the timeline, and to find what lies under the pointer. */
 export interface TimelineScene {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { boxesOverlap } from '../plane.ts';
+import { boxesOverlap } from '../geometry.ts';
 import { occupiedBoxes, layoutStage } from '../ring.ts';
 import { placeAutoClients, clientMessageTrack, clientToNodeSegment } from './clientPlaces.ts';
 

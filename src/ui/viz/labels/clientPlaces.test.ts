@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { boxesOverlap } from '../plane.ts';
+import { boxesOverlap } from '../geometry.ts';
 import { occupiedBoxes, layoutStage } from '../ring.ts';
 import { placeManualClients } from './clientPlaces.ts';
 

@@ -11,10 +11,10 @@ import {
   type Segment,
   overlapArea,
   shortenSegment,
-} from '../plane.ts';
+} from '../geometry.ts';
 import { type PlacedNode, occupiedBoxes, type StageGeometry, type MessageTrack } from '../ring.ts';
 import type { TextAnchor } from './nodeLabels.ts';
-import { type LabelCandidate, placementCost, type LabelObstacles } from './settle.ts';
+import { type LabelCandidate, placementCost, type LabelObstacles } from './labelSolver.ts';
 
 /** The position of the terminal icon, arrow and label for the manual requests sent to one node. */
 export interface ManualClientPlacement extends LabelCandidate {

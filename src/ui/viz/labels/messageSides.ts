@@ -1,8 +1,8 @@
 // Positions the labels that belong to lines on the stage: the label that travels beside a message, and the caption of a cut line.
 
-import { lerpPoint, type Box, lengthInsideBox, type Point, type Segment, overlapArea } from '../plane.ts';
+import { lerpPoint, type Box, lengthInsideBox, type Point, type Segment, overlapArea } from '../geometry.ts';
 import { pointOnTrack, messageProgressAt, type MessageTrack } from '../ring.ts';
-import { type LabelCandidate, placementCost, type LabelObstacles } from './settle.ts';
+import { type LabelCandidate, placementCost, type LabelObstacles } from './labelSolver.ts';
 
 /** A message in flight that has a label, with what is needed to choose the label's side. */
 export interface LabelledMessage {

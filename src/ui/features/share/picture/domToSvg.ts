@@ -8,7 +8,7 @@
  * attributes, and a canvas is embedded as a bitmap. Text that overflows a clipping ancestor is cut to the visible part. Only the
  * CSS that the exported views use is supported.
  */
-import type { Box } from '../../../viz/plane.ts';
+import type { Box } from '../../../viz/geometry.ts';
 import { type SvgAttributes, createSvgElement } from '../../../viz/svgElement.ts';
 import { type SvgPaint, parsePaint, parseStripes, copySvgElement, fontAttributesOf } from './inlineSvgStyles.ts';
 

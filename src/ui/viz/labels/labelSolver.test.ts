@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { boxesOverlap } from '../plane.ts';
+import { boxesOverlap } from '../geometry.ts';
 import { pointOnTrack, trackBetween } from '../ring.ts';
 import { chooseMessageLabelSides, messageLabelOffset, type LabelledMessage } from './messageSides.ts';
-import { type LabelCandidate, truncateMiddleToWidth, type LabelObstacles, solveLabelPlacement, estimateTextWidth } from './settle.ts';
+import { type LabelCandidate, truncateMiddleToWidth, type LabelObstacles, solveLabelPlacement, estimateTextWidth } from './labelSolver.ts';
 
 const spot = (left: number, top: number, dislike = 0): LabelCandidate => ({
   penalty: dislike,

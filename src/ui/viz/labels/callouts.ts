@@ -13,7 +13,7 @@ import {
   type Point,
   type Segment,
   overlapArea,
-} from '../plane.ts';
+} from '../geometry.ts';
 
 /** The size of a callout's box, in px. */
 export const CALLOUT_SIZE = { width: 232, height: 68 } as const;

@@ -2,7 +2,7 @@
  * Implements the canvas drawing API by recording SVG elements, so that code written for a canvas can also export a vector
  * picture. Only rectangular clips, full circles and uniform scaling are supported.
  */
-import type { Box } from './plane.ts';
+import type { Box } from './geometry.ts';
 import type { DrawingContext } from './canvasPalette.ts';
 
 /** One SVG element recorded by an `SvgContext`. */

@@ -6,7 +6,7 @@
 // example, the first one moves to its next best. Nothing is random, so equal input gives equal output and labels don't jump
 // between frames.
 
-import { type Box, lengthInsideBox, areaOutside, type Segment, overlapArea } from '../plane.ts';
+import { type Box, lengthInsideBox, areaOutside, type Segment, overlapArea } from '../geometry.ts';
 
 /** A position that a label could take. */
 export interface LabelCandidate {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SvgContext } from './svgPen.ts';
+import { SvgContext } from './svgContext.ts';
 
 const pen = (): SvgContext => new SvgContext((text) => text.length * 6);
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { boxAround, areaOutside, boxesOverlap } from '../plane.ts';
-import { placeCallouts } from './markNotes.ts';
+import { boxAround, areaOutside, boxesOverlap } from '../geometry.ts';
+import { placeCallouts } from './callouts.ts';
 
 const points = [100, 220, 340].flatMap((x) => [300, 420].map((y) => ({ x, y })));
 const wanted = points.map((point, mark) => ({ mark, at: [point] }));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { segmentIntersection, findNearestWithin, projectOntoLine, shortenSegment } from './plane.ts';
+import { segmentIntersection, findNearestWithin, projectOntoLine, shortenSegment } from './geometry.ts';
 
 const line = { a: { x: 0, y: 0 }, b: { x: 10, y: 0 } };
 
