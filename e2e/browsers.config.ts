@@ -1,6 +1,6 @@
 /** Configures Playwright to run the browser tests in the system's Firefox and WebKit. */
 import { defineConfig } from 'playwright/test';
-import { createBrowserLauncher, nonChromiumBrowsers } from '../tools/browsers/found.mjs';
+import { createBrowserLauncher, nonChromiumBrowsers } from '../tools/browsers/findBrowsers.mjs';
 import chromium from './playwright.config.ts';
 
 /** The Chromium configuration with one project per browser found. Example: `npm run browsers -- --project=webkit time.spec.ts`. */

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { root } from './bootstrap.mjs';
-import { ensureNonChromiumBrowsers } from './browsers/found.mjs';
+import { ensureNonChromiumBrowsers } from './browsers/findBrowsers.mjs';
 import { chunksPlugin } from './chunks.mjs';
 import { contentPolicy } from './contentPolicy.mjs';
 

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { WebSocket } from 'ws';
-import { startBidiServer, insertTextScript } from './door.mjs';
+import { startBidiServer, insertTextScript } from './bidiServer.mjs';
 
 const program = process.env.FIREFOX_PATH;
 if (program === undefined) throw new Error('FIREFOX_PATH names no Firefox.');
@@ -21,7 +21,7 @@ createInterface({ input: firefox.stderr }).on('line', (line) => {
   else startBidiServer((client) => relay(client, new WebSocket(`${address}/session`)));
 });
 
-/** @param {import('./door.mjs').Client} client @param {WebSocket} browser */
+/** @param {import('./bidiServer.mjs').Client} client @param {WebSocket} browser */
 function relay(client, browser) {
   /** @type {Map<number, (answer: any) => void>} */
   const own = new Map();
@@ -32,7 +32,7 @@ function relay(client, browser) {
       own.set(id, resolve);
       browser.send(JSON.stringify({ id, method, params }));
     });
-  /** @type {Map<number, import('./door.mjs').Command>} */
+  /** @type {Map<number, import('./bidiServer.mjs').Command>} */
   const asked = new Map();
   const opened = new Promise((resolve) => browser.on('open', resolve));
   client.onCommand(async (command) => {
@@ -73,7 +73,7 @@ async function prepare(ask) {
 /**
  * Checks whether an unsupported command can be ignored. Playwright requests device emulation before every test, even when it
  * matches the browser's defaults.
- * @param {import('./door.mjs').Command} command a command that this Firefox doesn't know
+ * @param {import('./bidiServer.mjs').Command} command a command that this Firefox doesn't know
  */
 function canIgnore({ method, params }) {
   if (method === 'emulation.setMediaFeaturesOverride') return [undefined, null, 'light'].includes(params.features['prefers-color-scheme']);

@@ -3,7 +3,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { startBidiServer, insertTextScript } from './door.mjs';
+import { startBidiServer, insertTextScript } from './bidiServer.mjs';
 import { toExpression } from './realm.mjs';
 import { uniqueId, UserContext } from './views.mjs';
 import { startDriver } from './webDriver.mjs';

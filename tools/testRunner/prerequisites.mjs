@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { ensureBrowser, hasApt, installWithApt, missingBrowser } from '../browser.mjs';
-import { ensureNonChromiumBrowsers, nonChromiumBrowsers } from '../browsers/found.mjs';
+import { ensureNonChromiumBrowsers, nonChromiumBrowsers } from '../browsers/findBrowsers.mjs';
 
 /** The full tier's unit tests run a real etcd, etcd's Raft library, and the example nodes in Go and Python. */
 const fullTierPackages = ['etcd-server', 'golang-go', 'golang-etcd-server-dev', 'python3'];
