@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CopyOnWriteArray, CopyOnWriteMap, CopyOnWriteIntMap } from './copyOnWrite.ts';
 
-describe('CowArray', () => {
+describe('CopyOnWriteArray', () => {
   it('keeps what is put in, across chunks and with holes', () => {
     const array = new CopyOnWriteArray<number>();
     array.set(700, 7);
@@ -23,7 +23,7 @@ describe('CowArray', () => {
   });
 });
 
-describe('CowSeries', () => {
+describe('CopyOnWriteIntMap', () => {
   it('keeps what is put in, however far apart', () => {
     const series = new CopyOnWriteIntMap<string>();
     const numbers = [-3, 0, 255, 256, 1_000_000_000, 2 ** 40];
@@ -50,7 +50,7 @@ describe('CowSeries', () => {
   });
 });
 
-describe('CowMap', () => {
+describe('CopyOnWriteMap', () => {
   it('lets a copy and its original go separate ways, whichever writes first', () => {
     const first = new CopyOnWriteMap<string, number>();
     first.set('a', 1);

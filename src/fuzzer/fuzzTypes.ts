@@ -12,7 +12,7 @@ import type { Violation } from '../trace/verdict.ts';
 
 /** Describes what the fuzzer should test. An empty object means the built-in Raft, in random clusters of every kind. */
 export interface FuzzTargetSpec {
-  /** User code to test: a complete Raft or a single rule. The thread must have called `allowCode`. */
+  /** User code to test: a complete Raft or a single rule. The thread must have called `allowUserCode`. */
   readonly code?: ClusterCode;
   /** The names of known bugs to switch on. */
   readonly bugs?: readonly string[];

@@ -314,7 +314,7 @@ class CodeGrader {
 
 /**
  * Runs all requested tests on user code. Yields each verdict as soon as it is known, short tests first, and yields null in
- * between so that the caller can pause or cancel. The thread must have called `allowCode`.
+ * between so that the caller can pause or cancel. The thread must have called `allowUserCode`.
  */
 export function* gradeUserCode(request: GradeRequest, inspector = javaScriptInspector): Resumable<TestVerdict | null, CodeGradeResult> {
   const grader = new CodeGrader(request, inspector);

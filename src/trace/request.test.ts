@@ -35,7 +35,7 @@ it('reads from a command who is asked for what', () => {
 const longestKey = 'k'.repeat(KEY_MAX);
 const longestValue = 'v'.repeat(VALUE_MAX);
 
-describe('validateCommand', () => {
+describe('validateDictCommand', () => {
   it('takes everything up to the limits, and the empty value', () => {
     expect(validateDictCommand({ set: [longestKey, longestValue] })).toBeNull();
     expect(validateDictCommand({ set: ['x', ''] })).toBeNull();

@@ -186,7 +186,7 @@ export class ExecRunner {
     };
   }
 
-  /** Creates the node program; pass this function to `allowCode`. The source in `code` is ignored. */
+  /** Creates the node program; pass this function to `allowUserCode`. The source in `code` is ignored. */
   readonly createProgram = (code: ClusterCode, rules: Rules): NodeProgram => {
     const program = new UserCodeProgram(code, rules, { raft: () => this.#module, rule: (_, rule) => fail({ kind: 'noRule', rule }) });
     return {
@@ -204,7 +204,7 @@ export class ExecRunner {
 
   /**
    * Replays `run` up to `event`, and returns the lines that the program of `node` read and wrote since it last started. The
-   * thread must have passed `createProgram` to `allowCode`.
+   * thread must have passed `createProgram` to `allowUserCode`.
    */
   transcriptOf(run: Run, event: EventId, node: NodeId): readonly ExecTranscriptLine[] {
     const lines: ExecTranscriptLine[] = [];

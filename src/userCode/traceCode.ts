@@ -368,7 +368,7 @@ export function traceNextEvent(simulation: Simulation): CodeTrace | null {
 
 /**
  * Replays `run` up to `event`, and traces the user code in that event. Returns null if it runs none. The thread must have called
- * `allowCode`.
+ * `allowUserCode`.
  */
 export function traceUserCodeAt(run: Run, event: EventId): CodeTrace | null {
   const { simulation, host } = startInlineRun(run, run.commands);

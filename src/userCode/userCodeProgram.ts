@@ -1,6 +1,6 @@
 /**
  * Provides the entry points for running user code on a cluster's nodes, and for checking it beforehand. A thread enables user
- * code by passing `createUserCodeProgram` to `allowCode`.
+ * code by passing `createUserCodeProgram` to `allowUserCode`.
  */
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
@@ -83,7 +83,7 @@ export function loadUserRule(source: string, rule: string): UserRuleFunction {
   return extractUserRule(loadSourceCached(source), rule);
 }
 
-/** Creates the program that runs user code on a cluster's nodes. Pass this function to `allowCode`. */
+/** Creates the program that runs user code on a cluster's nodes. Pass this function to `allowUserCode`. */
 export function createUserCodeProgram(code: ClusterCode, rules: Rules): NodeProgram {
   return new UserCodeProgram(code, rules, { raft: loadRaftCached, rule: loadUserRule });
 }

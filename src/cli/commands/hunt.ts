@@ -221,7 +221,7 @@ function parseRule(text: string, option: string): string {
     : invalidValue(option, 'the name of a rule in src/raft/rules.ts', text, Object.keys(paperRules));
 }
 
-/** Keeps the order of `HUNT_FAULTS`, so that the order on the command line doesn't change the runs. */
+/** Keeps the order of `FAULT_CATEGORIES`, so that the order on the command line doesn't change the runs. */
 function parseFaults(text: string, option: string): (typeof FAULT_CATEGORIES)[number][] {
   const names = text === 'none' ? [] : commaSeparated(oneOf(FAULT_CATEGORIES))(text, option);
   return FAULT_CATEGORIES.filter((fault) => names.includes(fault));

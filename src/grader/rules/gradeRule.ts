@@ -73,7 +73,7 @@ const RUNS_PER_UPDATE = 50;
 
 /**
  * Grades a learner's implementation of one rule. If the rule is wrong but no known run shows a failure, it yields provisional
- * verdicts while the fuzzer looks for one. The thread must have called `allowCode`.
+ * verdicts while the fuzzer looks for one. The thread must have called `allowUserCode`.
  */
 export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Resumable<RuleVerdict | null, RuleVerdict> {
   const exercise = assertDefined(findRuleExercise(request.rule), `the rule ${request.rule}`);

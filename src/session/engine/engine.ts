@@ -239,7 +239,7 @@ export class Engine {
 
   /**
    * Continues the run from the cursor without the events recorded after it, which stay in the old branch. In manual mode, `time`
-   * also moves virtual time forward (see `passTo`).
+   * also moves virtual time forward (see `advanceManualTime`).
    */
   async branchAtCursor(time?: VirtualMs): Promise<EngineUpdate> {
     if (this.#current.simulation.eventCount < this.#run.history.endEvents) this.#run.branch(null);

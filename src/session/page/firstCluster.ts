@@ -320,7 +320,7 @@ export class EngineSupervisor {
   #engine: EngineClient;
 
   /**
-   * @param onLongCall see `EngineEvents`
+   * @param onLongCall see `EngineListener`
    * @param onIdleLoss called when the engine reports that an idle node's process has died
    */
   constructor(store: StoreApi<PageState>, start: () => EngineChannel, onLongCall: EngineListener['onLongCall'], onIdleLoss: () => void) {

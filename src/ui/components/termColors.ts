@@ -1,7 +1,7 @@
 // Provides each term's colours as CSS custom properties. Colour is never the only cue: the term's number is always shown beside
 // it.
 //
-// Views only refer to a term by number. A single style sheet, installed by `useTermColours`, maps terms to their current colours,
+// Views only refer to a term by number. A single style sheet, installed by `useTermColors`, maps terms to their current colours,
 // so no view has to re-render when that mapping changes.
 
 import { type CSSProperties, useLayoutEffect } from 'react';

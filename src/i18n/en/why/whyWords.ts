@@ -240,7 +240,7 @@ function formatCheck(check: ExplanationCheck): CheckText {
   };
 }
 
-/** The last rule for leaders in Figure 2, as one sentence. `ruleBook` lists its two conditions separately. */
+/** The last rule for leaders in Figure 2, as one sentence. `ruleDescriptions` lists its two conditions separately. */
 const commitRule: RuleDescription = {
   section: 'P5.3, P5.4.2',
   sentence: 'An entry commits once a majority has it on disk and it’s from the leader’s own term.',

@@ -1,7 +1,7 @@
 // The stage: an SVG picture of the cluster, with the nodes in a ring and the links, messages and clients between them.
 //
 // React renders the stage once per frame of the run, that is, when its state changes. Movement between two frames bypasses React:
-// each message and election timer subscribes to the playback clock with `useMotion` and sets its own SVG attributes. With many
+// each message and election timer subscribes to the playback clock with `useClockAnimation` and sets its own SVG attributes. With many
 // messages in flight, a canvas draws them instead (see canvasThreshold.ts).
 //
 // Nodes, messages and links have no event handlers of their own. They identify themselves with data attributes, `StageGestures`
