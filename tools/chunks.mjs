@@ -12,13 +12,17 @@
 // Rarely used parts (the library, lessons, dialogs) load on demand, in chunks that the bundler chooses. Workers are split
 // separately: see `workerEntriesPlugin`.
 
+import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 /**
- * @param {string[]} paths with `(a|b)` for alternatives
- * @returns {RegExp} for the ids of those modules, which have backslashes on Windows
+ * @param {string[]} paths relative to the project's root
+ * @returns {RegExp} matches the ids of those modules, which have backslashes on Windows
+ * @throws if a file is missing, so that a renamed module can't silently drop out of its chunk
  */
 function pathsEndingIn(...paths) {
+  const missing = paths.find((path) => !existsSync(join(import.meta.dirname, '..', path)));
+  if (missing !== undefined) throw new Error(`tools/chunks.mjs names ${missing}, which doesn't exist.`);
   return new RegExp(paths.map((path) => `${path.replaceAll('.', '\\.').replaceAll('/', '[\\\\/]')}$`).join('|'));
 }
 
@@ -28,19 +32,41 @@ const groups = [
   { name: 'index', tags: /** @type {['$initial']} */ (['$initial']) },
   { name: 'firstWords', test: pathsEndingIn('src/i18n/en/first.ts') },
   { name: 'laterWords', test: pathsEndingIn('src/i18n/en/later.ts') },
-  { name: 'layouts', test: pathsEndingIn('src/ui/app/(WideLayout|MobileLayout|panelParts|calm/CalmSides).tsx') },
+  {
+    name: 'layouts',
+    test: pathsEndingIn(
+      'src/ui/app/WideLayout.tsx',
+      'src/ui/app/MobileLayout.tsx',
+      'src/ui/app/panelParts.tsx',
+      'src/ui/app/calm/CalmSides.tsx',
+    ),
+  },
   {
     name: 'picture',
-    test: pathsEndingIn('src/ui/(app/(LogsView|calm/Questions)|features/(timeline/Timeline|statusLine/Happened)).tsx'),
+    test: pathsEndingIn(
+      'src/ui/app/LogsView.tsx',
+      'src/ui/features/timeline/Timeline.tsx',
+      'src/ui/features/statusLine/CurrentEvent.tsx',
+      'src/ui/app/calm/Questions.tsx',
+    ),
   },
   {
     name: 'panels',
     test: pathsEndingIn(
-      'src/ui/app/(ClientsView|OverPanel|OverRunPage|Notices).tsx',
+      'src/ui/app/ClientsView.tsx',
+      'src/ui/app/OverlayPanel.tsx',
+      'src/ui/app/OverlayPage.tsx',
+      'src/ui/app/Notices.tsx',
       'src/ui/components/OverlayParts.tsx',
-      'src/ui/features/(console/ConsolePanel|feed/EventFeed|handout/Handout|inspector/Inspector|story/StoryRail).tsx',
+      'src/ui/features/console/ConsolePanel.tsx',
+      'src/ui/features/feed/EventFeed.tsx',
+      'src/ui/features/handout/Handout.tsx',
+      'src/ui/features/inspector/Inspector.tsx',
+      'src/ui/features/story/StoryRail.tsx',
       'src/ui/features/stage/targetMenu.ts',
-      'src/ui/state/(newerVersion|unkept|address/runHistory).ts',
+      'src/ui/state/siteUpdates.ts',
+      'src/ui/state/unsavedWarning.ts',
+      'src/ui/state/address/runHistory.ts',
       'src/session/page/storage/autosave.ts',
       'src/i18n/en/noticeWords.ts',
     ),

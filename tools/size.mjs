@@ -16,7 +16,7 @@ const workers = ['engineWorker', 'nodeWorker'];
 /** The additional chunks of the full layout: the layout itself, its first panels, and the messages that describe events. */
 const fullLayout = ['layouts', 'picture', 'laterWords'];
 /** The chunks of the "Write Raft" editor, including CodeMirror, which load on demand. The sandbox's script isn't counted. */
-const editorChunks = ['WriteFrame', 'openWrite', 'editorWords'];
+const editorChunks = ['EditorLayout', 'openEditor', 'editorWords'];
 
 const site = await builtSite();
 /** @type {Record<string, { file: string, name?: string, imports?: string[] }>} */

@@ -62,7 +62,7 @@ vi.mock('react', async (original) => {
   Object.assign(react.default, current);
   return { ...react, ...current };
 });
-vi.mock('../features/editor/UserCodeEditor.tsx', () => ({ DeskEditor: () => null }));
+vi.mock('../features/editor/UserCodeEditor.tsx', () => ({ UserCodeEditor: () => null }));
 
 allowUserCode(createUserCodeProgram);
 
