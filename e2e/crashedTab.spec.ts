@@ -1,5 +1,5 @@
 /** Browser tests for a tab that crashes while user code is running: nothing is lost, and no other tab runs that code without a click. */
-import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
 import { answerLinksOf, raftWithTimeoutCode, openHomeworkAnswers } from './support/codeAnswers.ts';
 import { disableLongTimers } from './support/pace.ts';
 import { Playground } from './support/playground.ts';

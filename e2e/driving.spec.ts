@@ -2,7 +2,7 @@
 import { mergeExpects, mergeTests, test as plainTest } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import type { RaftCluster } from '../src/cli/playwright/playwright.ts';
-import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
 import { expect, test } from './support/cluster.ts';
 
 const others = plainTest.extend<{ readonly key: string }>({ key: ({}, use) => use('colour') });

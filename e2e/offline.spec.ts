@@ -1,7 +1,7 @@
 /** Browser tests of the page while offline, and while a new version of the site is deployed under an open tab. */
 import { expect, type Page, test as base } from './support/test.ts';
 import { findFullBrowser } from '../tools/browser.mjs';
-import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
 import { type DeployedSite, deploySite, NON_LOCAL_HOST_ARGUMENTS } from './support/deployedSite.ts';
 import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
 import { Playground } from './support/playground.ts';

@@ -4,7 +4,7 @@
  */
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
 import { answerLinksOf, raftWithTimeoutCode, openHomeworkAnswers } from './support/codeAnswers.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';

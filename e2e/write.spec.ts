@@ -1,5 +1,5 @@
 /** Browser tests of "Write Raft", the code editor beside the stage. Its main journey is in everywhere.spec.ts. */
-import { WHOLE_RAFT } from '../src/userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
 import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
 import { builtInRaftLineOf, EditorPageObject } from './support/editorPage.ts';

@@ -1,5 +1,5 @@
 /** Builds students' answers to a coding homework (the elections part, id `stand`) and opens the teacher's table of results. */
-import { WHOLE_RAFT } from '../../src/userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../src/userCode/sources/wholeRaft.ts';
 import { writeCodeAnswerLink } from '../../src/session/homework/codeHomework.ts';
 import { Playground } from './playground.ts';
 import type { Page } from './test.ts';

@@ -1,5 +1,5 @@
 /** Page object for the "Write Raft" code editor, operated by keyboard. */
-import { WHOLE_RAFT } from '../../src/userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../src/userCode/sources/wholeRaft.ts';
 import { limitBackgroundFuzzer, paceFrames } from './pace.ts';
 import { Playground } from './playground.ts';
 import { expect, type Locator, type Page } from './test.ts';

@@ -11,8 +11,8 @@ import { type FailureKind, type FuzzRunCounts, isConclusive } from '../fuzzer/fu
 import { replayCounterexample } from '../fuzzer/replayCounterexample.ts';
 import { loadRaftCached } from '../userCode/loadCode.ts';
 import { checkUserCode } from '../userCode/userCodeProgram.ts';
-import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../userCode/texts/variants.ts';
-import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../userCode/sources/variants.ts';
+import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
 import { traceUserCodeAt } from '../userCode/traceCode.ts';
 import type { CodeTracePoint, CodeTrace } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';

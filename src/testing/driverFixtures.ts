@@ -7,7 +7,7 @@ import { scenarioCommand as command } from '../cli/commands/scenario.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../userCode/userCodeProgram.ts';
-import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
 import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import { createPlaygroundPage } from '../session/page/playgroundPage.ts';

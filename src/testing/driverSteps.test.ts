@@ -1,6 +1,6 @@
 /** Checks that the driver's `step` accepts every kind of scenario step and produces the same trace as the scenario file does. */
 import { beforeEach, expect, it } from 'vitest';
-import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { StepActionName, ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import { createPageWithDriver, ELECTION_STEPS, manualScenario, runScenarioCommand } from './driverFixtures.ts';

@@ -3,7 +3,7 @@
  * something it hasn't checked.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { WHOLE_RAFT } from '../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';

@@ -11,7 +11,7 @@ import type { RunCommand } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import { defaultNetwork, freshCluster, type ClusterCode } from '../trace/run.ts';
 import { createUserCodeProgram } from './userCodeProgram.ts';
-import { WHOLE_RAFT } from './texts/wholeRaft.ts';
+import { WHOLE_RAFT } from './sources/wholeRaft.ts';
 
 /**
  * Applies search-and-replace edits to a source. `edits` alternates between a string to find and its replacement.

@@ -9,7 +9,7 @@ import { findDeclarationLines, type LoadedUserCode, type UserObject, type UserRa
 import { unpackValue } from './packedValue.ts';
 import { identifierNameOf, rootVariableOf } from './instrument.ts';
 import { unwrapExpression, childNodesOf, isFunctionNode, startLineOf } from './scopes.ts';
-import { NODE_HANDLERS, MESSAGE_FIELDS, NODE_API_MEMBERS } from './texts/nodeInterface.ts';
+import { NODE_HANDLERS, MESSAGE_FIELDS, NODE_API_MEMBERS } from './sources/nodeInterface.ts';
 
 /** Returns warnings about code that runs but probably doesn't do what its author meant. A warning never stops a node. */
 export function findLintWarnings(loaded: LoadedUserCode, module: UserRaftModule): Diagnostic[] {

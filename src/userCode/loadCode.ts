@@ -24,7 +24,7 @@ import { NotSerializableError, packValue, type TopLevelConstants } from './packe
 import { parseSource } from './parseSource.ts';
 import { identifierNameOf, Instrumenter } from './instrument.ts';
 import { unwrapExpression, childNodesOf, startLineOf } from './scopes.ts';
-import { NODE_HANDLERS, NODE_API_MEMBERS } from './texts/nodeInterface.ts';
+import { NODE_HANDLERS, NODE_API_MEMBERS } from './sources/nodeInterface.ts';
 
 /** An object that comes from user code, and whose fields haven't been validated. */
 export type UserObject = Record<string, unknown>;

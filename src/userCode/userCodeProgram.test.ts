@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { checkUserCode, loadUserRule } from './userCodeProgram.ts';
 import { UserCodeRun, findLineContaining, editReferenceRaft } from './code.testkit.ts';
-import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './texts/variants.ts';
-import { WHOLE_RAFT } from './texts/wholeRaft.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './sources/variants.ts';
+import { WHOLE_RAFT } from './sources/wholeRaft.ts';
 
 /** `code` first in onElectionTimeout, and `top` at the end of the text. */
 const electing = (code: string, top = ''): string =>

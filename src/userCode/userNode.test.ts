@@ -11,8 +11,8 @@ import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
 import { ExecRunner } from './execNode.ts';
 import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
 import { UserCodeRun, findLineContaining, editReferenceRaft, applyEdits } from './code.testkit.ts';
-import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './texts/variants.ts';
-import { WHOLE_RAFT } from './texts/wholeRaft.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './sources/variants.ts';
+import { WHOLE_RAFT } from './sources/wholeRaft.ts';
 import { traceUserCodeAt } from './traceCode.ts';
 
 /** Elects, writes, loses its leader, and writes again. */

@@ -6,8 +6,8 @@ import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { isSpecTest } from '../../grader/testList.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { type BenchRow, count, median } from './benchTable.ts';
 
 function usedMs(): number {

@@ -4,7 +4,7 @@ import { type Browser, chromium, type Page } from 'playwright';
 import { browserArguments, ensureBrowser } from '../../../tools/browser.mjs';
 import { serveHarness } from '../../../tools/harness.mjs';
 import { serveSite } from '../../../tools/serve.mjs';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { writeRunLink } from '../../session/links/link.ts';
 import { LinkTestPage } from '../../session/links/runs.testkit.ts';
 import { framePhases } from '../../session/page/frameLoop.ts';

@@ -6,7 +6,7 @@ import { afterAll, expect, it, vi } from 'vitest';
 import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepSources.ts';
 import type { CoursePart } from '../../grader/testList.ts';
 import { editReferenceRaft, applyEdits, UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import type { GradingOptions } from '../../session/homework/codeGrading.ts';
 import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { writeTaskLink } from '../../session/homework/taskLinks.ts';

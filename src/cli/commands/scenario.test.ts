@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { scenarioCommand } from './scenario.ts';

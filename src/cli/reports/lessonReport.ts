@@ -1,5 +1,5 @@
 /** Formats a lesson for its author: the events of each step with their times, the right answers, and the goals. */
-import { describeEvent } from '../../i18n/en/happened/describeEvent.ts';
+import { describeEvent } from '../../i18n/en/events/describeEvent.ts';
 import { plainText } from '../../i18n/text.ts';
 import type { TaskStep, Lesson, LessonStep, AnswerOption, PredictStep, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
 import type { ConditionContext } from '../../session/lessons/conditions.ts';

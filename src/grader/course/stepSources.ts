@@ -5,8 +5,8 @@
  */
 import { parser } from '@lezer/javascript';
 import { assertDefined } from '../../base/assert.ts';
-import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import type { CoursePart } from '../testList.ts';
 import { type CourseStep, courseSteps, stepsOfPart } from './courseSteps.ts';
 

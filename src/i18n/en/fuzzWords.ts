@@ -19,7 +19,7 @@ import {
 import { mainNoteOf } from '../../trace/noteRanking.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { plainText, say, type TextArgument, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
-import { describeEventBriefly, describeNote } from './happened/describeEvent.ts';
+import { describeEventBriefly, describeNote } from './events/describeEvent.ts';
 import { pluralize, countWithNoun, entry, node, nodes, term } from './nouns.ts';
 import { formatDiagnostic } from './diagnostics.ts';
 import { describeViolation } from './violations.ts';

@@ -9,7 +9,7 @@ import { voterSetsOf } from '../../session/facts/members/memberFacts.ts';
 import type { Slowness } from '../../trace/command.ts';
 import type { MessageId } from '../../trace/ids.ts';
 import { formatCommand, formatMsRange } from './commandWords.ts';
-import { describeSlowness } from './happened/commandEvents.ts';
+import { describeSlowness } from './events/commandEvents.ts';
 import { configLabel, countWithNoun, formatIndexRange, formatCountdown, readModeWord } from './nouns.ts';
 
 // Formatting of nodes and times for the inspector.

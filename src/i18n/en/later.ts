@@ -4,7 +4,7 @@
  */
 import { logMatrixWords } from './logWords.ts';
 import { dictWords, handoutWords, guidedLayoutWords, suggestionWords } from './sidePanelWords.ts';
-import { describeEventBriefly, listSideEffects, describeEvent, describeRuleDecision } from './happened/describeEvent.ts';
+import { describeEventBriefly, listSideEffects, describeEvent, describeRuleDecision } from './events/describeEvent.ts';
 import { inspectorWords, whatIfWords } from './inspectorWords.ts';
 import { timelineWords } from './timelineWords.ts';
 import { explainViolation } from './violations.ts';

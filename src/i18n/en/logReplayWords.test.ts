@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { importSamples, importTexts } from '../../importers/read.testkit.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { buildTimeAxis } from '../../session/importedLogs/axis.ts';
-import { replayElections } from '../../session/importedLogs/played/replayElections.ts';
-import { extractElectionHistory } from '../../session/importedLogs/played/electionsFromLogs.ts';
+import { replayElections } from '../../session/importedLogs/replay/replayElections.ts';
+import { extractElectionHistory } from '../../session/importedLogs/replay/electionsFromLogs.ts';
 import { termsAfterEvents } from '../../session/importedLogs/logs.ts';
 import { logReplayWords as words } from './logReplayWords.ts';
 

@@ -3,13 +3,13 @@
  * narration says so.
  */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { ReplayDeviation, ElectionReplay } from '../../session/importedLogs/played/replayElections.ts';
+import type { ReplayDeviation, ElectionReplay } from '../../session/importedLogs/replay/replayElections.ts';
 import type {
   DownNode,
   ReplayNodeIndex,
   LoggedElection,
   LoggedElectionHistory,
-} from '../../session/importedLogs/played/electionsFromLogs.ts';
+} from '../../session/importedLogs/replay/electionsFromLogs.ts';
 import { pluralize, countWithNoun } from './nouns.ts';
 
 /** Limits for a chapter: the characters in its title, the characters of a node's name in the title, and the words in its text. */

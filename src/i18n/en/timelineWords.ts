@@ -7,7 +7,7 @@ import type { CommandMark, TimelineAxis } from '../../session/facts/timeline/tim
 import type { TraceEvent } from '../../trace/event.ts';
 import { plainText } from '../text.ts';
 import { describeRunCommand, formatCommand } from './commandWords.ts';
-import { describeEventBriefly, describeEvent, messageLossReason } from './happened/describeEvent.ts';
+import { describeEventBriefly, describeEvent, messageLossReason } from './events/describeEvent.ts';
 import { messageWithRoute } from './messageWords.ts';
 import { truncateText, joinWithAnd, formatTimelinePosition, roleWord } from './nouns.ts';
 import { explainViolation } from './violations.ts';

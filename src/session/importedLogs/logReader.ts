@@ -13,8 +13,8 @@ import type { DetectedFormat } from '../../importers/sniff.ts';
 import type { LogFormatId } from '../../importers/timestamps.ts';
 import type { TimeAxis } from './axis.ts';
 import type { LogRange, OversizedLogs } from './fileRanges.ts';
-import type { LoggedElectionHistory } from './played/electionsFromLogs.ts';
-import type { ElectionReplay } from './played/replayElections.ts';
+import type { LoggedElectionHistory } from './replay/electionsFromLogs.ts';
+import type { ElectionReplay } from './replay/replayElections.ts';
 
 /** The result of reading logs in the worker: the parsed logs, or the reason why they weren't read. */
 export type LogImportResult =

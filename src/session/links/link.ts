@@ -12,7 +12,7 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { fromBase64Url, toBase64Url } from '../../base/base64url.ts';
 import { createHash, hashDigest, hashText } from '../../base/hash.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
 import { type DocumentValue, ScenarioError } from '../../scenarios/decode/reader.ts';
 import { type LinkContents, LinkError } from './linkContents.ts';

@@ -4,8 +4,8 @@ import type { BlameContext } from '../../fuzzer/blame.ts';
 import { recheckCounterexample } from '../../fuzzer/explainCounterexample.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import type { FuzzBudget, FuzzCounterexample, FuzzProgress, FuzzTargetSpec } from '../../fuzzer/fuzzTypes.ts';
-import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { traceUserCodeAt } from '../../userCode/traceCode.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 

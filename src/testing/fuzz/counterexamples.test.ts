@@ -16,7 +16,7 @@ import * as hunts from '../../fuzzer/fuzzer.ts';
 import type { FuzzBudget, FuzzCounterexample, FuzzTargetSpec } from '../../fuzzer/fuzzTypes.ts';
 import { replayCounterexample } from '../../fuzzer/replayCounterexample.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';

@@ -18,7 +18,7 @@ import { fuzzSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
 import * as replayFind from '../../fuzzer/replayCounterexample.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
 
 afterEach(() => vi.restoreAllMocks());

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 
 /** A search string and its replacement. */
 export type SourceReplacement = readonly [was: string, is: string];

@@ -2,8 +2,8 @@
  * A held-out set of correct and incorrect Rafts, written after the grader's tests to measure how it does on code that it wasn't
  * designed for. Model-written and model-labelled.
  */
-import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import {
   insertAfter,
   backtrackTo,

@@ -2,8 +2,8 @@
  * Rafts that deviate from Figure 2 of the paper but are still safe and live, so the grader must accept them. Each was written to
  * stress some test or check, and has its safety argument beside it where that isn't obvious. Model-written and model-labelled.
  */
-import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/texts/variants.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import {
   insertAfter,
   backtrackTo,

@@ -11,7 +11,7 @@ import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import * as lab from '../../grader/lab/runLabTest.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 
 allowUserCode(createUserCodeProgram);
 afterEach(() => vi.restoreAllMocks());

@@ -13,7 +13,7 @@ import { runLabTest } from '../../grader/lab/runLabTest.ts';
 import type { CoursePart, GraderTestId } from '../../grader/testList.ts';
 import { type CodeGradeResult, tallyVerdicts, type TestVerdict } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { summarizeTestVerdicts } from '../../session/homework/codeHomework.ts';
 import { graderWords } from '../../i18n/en/graderWords.ts';
 import { sampleOf, sweep } from '../sweep.ts';

@@ -10,7 +10,7 @@ import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
-import { WHOLE_RAFT } from '../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import type { EngineCall } from '../../session/contract/engineProtocol.ts';
 import type { InvariantStatus } from '../../session/contract/frame.ts';

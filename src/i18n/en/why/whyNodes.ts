@@ -20,7 +20,7 @@ import type {
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { joinTexts, type ReferencePart, type TextArgument, say, type RichText } from '../../text.ts';
-import { describeEvent, describeNote, messageLossReason } from '../happened/describeEvent.ts';
+import { describeEvent, describeNote, messageLossReason } from '../events/describeEvent.ts';
 import { messageNoun, indexSpanOf } from '../messageWords.ts';
 import {
   pluralize,

@@ -21,7 +21,7 @@ import type {
   WhyQuestions,
 } from '../../../session/facts/why/whyQuestions.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
-import { describeEventBriefly, mainDecisionOf, listSideEffects, describeEvent, type EventSideEffect } from '../happened/describeEvent.ts';
+import { describeEventBriefly, mainDecisionOf, listSideEffects, describeEvent, type EventSideEffect } from '../events/describeEvent.ts';
 import { messageNoun } from '../messageWords.ts';
 import {
   pluralize,

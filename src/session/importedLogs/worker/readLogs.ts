@@ -26,7 +26,7 @@ async function handlePreview({ text, expression }: Extract<LogWorkerRequest, { r
 
 /** Imports the replay code on demand, because it includes the simulator, which few imports need. */
 async function handleReplay({ story }: Extract<LogWorkerRequest, { readonly kind: 'follow' }>): Promise<void> {
-  const { replayElections: followed } = await import('../played/replayElections.ts');
+  const { replayElections: followed } = await import('../replay/replayElections.ts');
   post({ followed: followed(story) });
 }
 

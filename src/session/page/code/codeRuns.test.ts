@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { assertDefined } from '../../../base/assert.ts';
 import { allowUserCode } from '../../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../../userCode/userCodeProgram.ts';
-import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 import type { EngineReply, EngineCall, EngineRequest } from '../../contract/engineProtocol.ts';

@@ -1,7 +1,7 @@
 /** Renders the dialog that asks for consent before code from outside is run, and a read-only code view that highlights changed lines. */
 import { Play } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
-import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { CodeAwaitingConsent } from '../../../session/contract/pageCode.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';

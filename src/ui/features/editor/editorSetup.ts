@@ -30,7 +30,7 @@ import { search, searchKeymap } from '@codemirror/search';
 import { Annotation, EditorState, type Extension, type StateEffect, type Text } from '@codemirror/state';
 import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap, lineNumbers, tooltips } from '@codemirror/view';
 import { highlightCode, tags } from '@lezer/highlight';
-import { NODE_HANDLERS, type NodeApiMember, NODE_STATE_FIELDS, NODE_API_MEMBERS } from '../../../userCode/texts/nodeInterface.ts';
+import { NODE_HANDLERS, type NodeApiMember, NODE_STATE_FIELDS, NODE_API_MEMBERS } from '../../../userCode/sources/nodeInterface.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
 import { lineMarksExtension } from './editorMarks.ts';

@@ -6,7 +6,7 @@ import type { Term } from '../../../raft/types.ts';
 import type { CauseChainLink, Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../../../trace/ids.ts';
-import type { EventSideEffect } from '../../../i18n/en/happened/describeEvent.ts';
+import type { EventSideEffect } from '../../../i18n/en/events/describeEvent.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';

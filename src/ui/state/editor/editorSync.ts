@@ -10,7 +10,7 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';

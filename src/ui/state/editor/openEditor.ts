@@ -1,6 +1,6 @@
 /** Opens and leaves the Write Raft editor, from a button, a URL, an opened file or a watched file. Also downloads its source. */
 import { escapeAndTruncate } from '../../../base/quote.ts';
-import { WHOLE_RAFT } from '../../../userCode/texts/wholeRaft.ts';
+import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { readFileText, normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';

@@ -12,8 +12,8 @@ import type { Page } from '../../../session/contract/page.ts';
 import type { OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
 import { replayElectionsInWorker, type LogImportRequest, type LogImportData } from '../../../session/importedLogs/logReader.ts';
 import { ImportedLogs } from '../../../session/importedLogs/logs.ts';
-import { type LoggedElectionHistory, extractElectionHistory } from '../../../session/importedLogs/played/electionsFromLogs.ts';
-import type { ElectionReplay } from '../../../session/importedLogs/played/replayElections.ts';
+import { type LoggedElectionHistory, extractElectionHistory } from '../../../session/importedLogs/replay/electionsFromLogs.ts';
+import type { ElectionReplay } from '../../../session/importedLogs/replay/replayElections.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 
