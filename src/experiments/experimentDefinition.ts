@@ -153,7 +153,7 @@ const KEYS = ['version', 'name', 'description', 'measure', 'fields', 'given', 'v
 
 /**
  * Parses and validates the text of an experiment file.
- * @throws `ScenarioDefect` if the text is not a valid experiment
+ * @throws `ScenarioError` if the text is not a valid experiment
  */
 export function decodeExperiment(text: string): ExperimentDefinition {
   return readExperiment(parseExperimentJson(text));
@@ -161,7 +161,7 @@ export function decodeExperiment(text: string): ExperimentDefinition {
 
 /**
  * Parses the text of an experiment file as JSON. The text may be wrapped in a Markdown code block.
- * @throws `ScenarioDefect` if the text is not valid JSON
+ * @throws `ScenarioError` if the text is not valid JSON
  */
 export function parseExperimentJson(text: string): Json {
   // Blank the fence lines instead of removing them, so that errors report the right line number.
@@ -170,7 +170,7 @@ export function parseExperimentJson(text: string): Json {
 
 /**
  * Validates a JSON value as an experiment definition and fills in its defaults.
- * @throws `ScenarioDefect` if the value is not a valid experiment
+ * @throws `ScenarioError` if the value is not a valid experiment
  */
 export function readExperiment(value: Json): ExperimentDefinition {
   const place = { path: ROOT_PATH, value };
@@ -336,7 +336,7 @@ export function validateFieldValue(field: ExperimentField, value: Json): Setting
 
 /**
  * Reads values for an experiment's fields from an object keyed by setting name, such as the one in a link.
- * @throws `ScenarioDefect` for an unknown field or an invalid value
+ * @throws `ScenarioError` for an unknown field or an invalid value
  */
 export function readFieldValues({ fields }: ExperimentDefinition, place: DocumentValue): SettingValues {
   const entries = readFields(

@@ -117,7 +117,7 @@ export const defaultExperimentSettings = Object.fromEntries(
 
 /**
  * Reads one setting's value from a JSON document and checks it against the setting's kind.
- * @throws `ScenarioDefect` if the value has the wrong type or is out of range
+ * @throws `ScenarioError` if the value has the wrong type or is out of range
  */
 export function readSettingValue(place: DocumentValue, of: SettingValueKind): SettingValue {
   if (of.kind === 'switch') return readBoolean(place);

@@ -137,7 +137,7 @@ describe('the wall between the page and its workers', () => {
       `import type { Engine } from '../engine/engine.ts';`,
       `void import('../engine/keptText.ts');`,
       `export const at = new URL('../engine/engineWorker.ts', import.meta.url);`,
-      `import { ruleBook } from '../../raft/ruleBook.ts';`,
+      `import { ruleDescriptions } from '../../raft/ruleDescriptions.ts';`,
     ];
     expect(page(lawful.join('\n'))).toEqual([]);
   });

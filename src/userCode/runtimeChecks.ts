@@ -12,7 +12,7 @@ import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
 
 /** An error in user code. Its `slip` field holds the diagnostic, which hosts copy into the trace event. */
 export class UserCodeError extends Error {
-  override readonly name = 'Slipped';
+  override readonly name = 'UserCodeError';
   readonly slip: Diagnostic;
 
   constructor(slip: Diagnostic) {

@@ -16,7 +16,7 @@ import type { SubmissionTraits } from './gradingProtocol.ts';
 
 /** Thrown when the submission thread sends a line that no real node could have produced. */
 export class BadReplyError extends Error {
-  override readonly name = 'BadReply';
+  override readonly name = 'BadReplyError';
 }
 
 /** A user node's validated reply to one input: either an error, or its state changes and outcome. */

@@ -179,7 +179,7 @@ const FOUND_MAX = 100;
 
 /** Thrown for an invalid scenario or lesson document. Its message is one sentence: the path, what was expected, and what was found. */
 export class ScenarioError extends Error {
-  override readonly name = 'ScenarioDefect';
+  override readonly name = 'ScenarioError';
 
   constructor(
     /** The location in the document, such as `cluster.nodes[1].log[3]`, or `line 3, column 7` if the text isn't valid JSON. */

@@ -489,12 +489,12 @@ describe('what is refused', () => {
   });
 
   it.each(defects)('%s', (_what, document, message) => {
-    expect(complaint(document)).toBe(`ScenarioDefect: ${message}`);
+    expect(complaint(document)).toBe(`ScenarioError: ${message}`);
   });
 
   it('names the actions there are when there is none', () => {
     expect(complaint(documentWithSteps({ note: 'hello' }))).toMatch(
-      /^ScenarioDefect: steps\[0\]: expected one of the actions "campaign", .* found none$/,
+      /^ScenarioError: steps\[0\]: expected one of the actions "campaign", .* found none$/,
     );
     expect(complaint(documentWithSteps({ compaign: 'S1' }))).toMatch(/ or \d+ more, found "compaign" \(did you mean "campaign"\?\)$/);
   });

@@ -19,7 +19,7 @@ const PROGRESS_INTERVAL_MS = 100;
 
 /** Thrown when the page cancels the current call. The run is left as it was before the call. */
 export class WorkCancelledError extends Error {
-  override readonly name = 'Cancelled';
+  override readonly name = 'WorkCancelledError';
 }
 
 /** Time-slices the engine's current call, reports its progress and aborts it when it is cancelled. */
@@ -116,7 +116,7 @@ export class CancellableWork {
 
 /** Thrown inside the engine when a request can't be carried out. The run is left unchanged, and `reason` is sent to the page. */
 export class RequestRefusedError extends Error {
-  override readonly name = 'Refusal';
+  override readonly name = 'RequestRefusedError';
   readonly reason: RefusalReason;
 
   constructor(reason: RefusalReason) {

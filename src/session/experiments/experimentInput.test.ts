@@ -56,7 +56,7 @@ describe('a question’s address', () => {
   });
 
   it('is refused when it’s cut off, or names what the question doesn’t have', () => {
-    expect(() => parseExperimentHash(experimentHash(createExperimentInput(own)).slice(0, -20))).toThrow(trouble('cutOff'));
+    expect(() => parseExperimentHash(experimentHash(createExperimentInput(own)).slice(0, -20))).toThrow(reason('cutOff'));
     for (const contents of [[own, {}, [2, 1]], [own, { nodes: 3 }], ['election-timeout', { nodes: 99 }], [null]])
       expect(() => parseExperimentHash(packLink('q', contents))).toThrow(trouble('impossible'));
   });

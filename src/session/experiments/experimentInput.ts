@@ -49,7 +49,7 @@ export const DEFAULT_EXPERIMENT_ID = 'election-timeout';
 /**
  * Returns the input for an experiment with all fields at their presets. `source` is the name of a built-in experiment or a JSON
  * document.
- * @throws `ScenarioDefect` for an unknown name or an invalid document
+ * @throws `ScenarioError` for an unknown name or an invalid document
  */
 export function createExperimentInput(source: Json): ExperimentInput {
   const question =
@@ -80,7 +80,7 @@ export function switchExperiment(before: ExperimentInput, id: string): Experimen
 
 /**
  * Returns the input for the experiment that a lesson card refers to, with the card's field values.
- * @throws `ScenarioDefect` for an unknown experiment or an invalid value
+ * @throws `ScenarioError` for an unknown experiment or an invalid value
  */
 export function experimentFromLessonCard({ question, values }: CardExperimentLink): ExperimentInput {
   const input = createExperimentInput(question);
@@ -132,8 +132,8 @@ export function experimentLink(input: ExperimentInput): string {
 
 /**
  * Parses a URL hash made by `experimentHash` or `experimentLink`.
- * @throws `LinkDefect` for a malformed link
- * @throws `ScenarioDefect` for an unknown experiment name
+ * @throws `LinkError` for a malformed link
+ * @throws `ScenarioError` for an unknown experiment name
  */
 export function parseExperimentHash(hash: string): ExperimentInput {
   const named = NAMED_EXPERIMENT_HASH.exec(hash);

@@ -85,7 +85,7 @@ export function writeTaskV1({ title, text, start, allowed, goals, most, ownSeeds
   );
 }
 
-/** @throws `ScenarioDefect` with the path of the invalid part */
+/** @throws `ScenarioError` with the path of the invalid part */
 function readTaskV1(place: DocumentValue): HomeworkTask {
   const { at } = readTuple(place, 'a task', 8);
   const start = readRun(at(2, 'start'));
@@ -113,7 +113,7 @@ function writeAnswerV1({ task, name, run }: HomeworkAnswer): readonly unknown[] 
   return [writeTaskV1(task), name, writeRun(run)];
 }
 
-/** @throws `ScenarioDefect` with the path of the invalid part */
+/** @throws `ScenarioError` with the path of the invalid part */
 function readAnswerV1(place: DocumentValue): HomeworkAnswer {
   const { at } = readTuple(place, 'an answer', 3);
   return {

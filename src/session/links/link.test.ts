@@ -16,7 +16,7 @@ import { readRunLink, prependChecksum, compressPayload, decompressPayload, write
 import { allScenarioDocuments, linkOfScenario, linkOfLongLecture } from './runs.testkit.ts';
 import { readRunV1 } from './version1.ts';
 
-/** Why `hash` can't be opened; null: it can. Anything but a LinkDefect is thrown on. */
+/** Why `hash` can't be opened; null: it can. Anything but a LinkError is thrown on. */
 function troubleOf(hash: string): LinkErrorReason | null {
   try {
     readRunLink(hash);

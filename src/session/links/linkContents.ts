@@ -26,7 +26,7 @@ export type LinkErrorReason =
 
 /** Thrown when a share link cannot be opened. */
 export class LinkError extends Error {
-  override readonly name = 'LinkDefect';
+  override readonly name = 'LinkError';
 
   constructor(readonly reason: LinkErrorReason) {
     super(JSON.stringify(reason));

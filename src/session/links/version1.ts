@@ -49,7 +49,7 @@ export function writeRunV1({ run, made, view, told }: LinkContents): readonly un
 
 /**
  * Parses and validates the JSON of a version 1 link to a run.
- * @throws `ScenarioDefect` with the path of the invalid part
+ * @throws `ScenarioError` with the path of the invalid part
  */
 export function readRunV1(place: DocumentValue): LinkContents {
   const { at } = readTuple(place, 'a run', 7);

@@ -1,6 +1,6 @@
 /**
  * Tests homework grading with both the grader and the user code on this thread, so that a test can access the messages between
- * them. src/cli/homeworkProgram.test.ts uses real processes.
+ * them. src/cli/commands/homework.test.ts uses real processes.
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';

@@ -71,7 +71,7 @@ export interface LongCall {
 
 /** Thrown for calls to an engine that the page has terminated. */
 export class EngineClosedError extends Error {
-  override readonly name = 'EngineGone';
+  override readonly name = 'EngineClosedError';
 }
 
 /** An engine is reported as silent if it has a call pending and sends nothing for this many beats of the watchdog timer (5 seconds). */

@@ -214,7 +214,7 @@ const types = Object.keys(keys) as EmbedCommand['type'][];
 
 /**
  * Validates a message from the host and returns its command. `letters` are the letters of the run's chapters.
- * @throws `ScenarioDefect` with a description of what was expected
+ * @throws `ScenarioError` with a description of what was expected
  */
 export function parseEmbedCommand(message: unknown, letters: readonly string[]): EmbedCommand {
   const place: DocumentValue = { path: 'message', value: message as Json };
