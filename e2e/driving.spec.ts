@@ -1,4 +1,4 @@
-/** Tests the package's public Playwright fixture against the promises in docs/playwright.md. */
+/** Tests the package's public Playwright fixture against the promises in docs/implement/playwright.md. */
 import { mergeExpects, mergeTests, test as plainTest } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import type { RaftCluster } from '../src/cli/playwright/playwright.ts';
@@ -117,7 +117,7 @@ test('code that throws is named with its line, and its run does not hold', { tag
 
 test('the names that are kept for tests of the page are on it', { tag: '@full' }, async ({ cluster }) => {
   const { page } = cluster;
-  const manual = await readFile(new URL('../docs/playwright.md', import.meta.url), 'utf8');
+  const manual = await readFile(new URL('../docs/implement/playwright.md', import.meta.url), 'utf8');
   const rows = (manual.split('| `data-testid`')[1] ?? '').split('\n').filter((line) => line.startsWith('| `'));
   const kept = rows.flatMap((row) => [...(row.split('|')[1] ?? '').matchAll(/`(.+?)`/g)].map(([, name = '']) => name));
   expect(kept.length).toBeGreaterThan(15);

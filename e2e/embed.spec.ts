@@ -13,7 +13,7 @@ let course: string;
 test.beforeAll(async ({ baseURL }) => {
   const text = await readFile(new URL('../docs/embed.html', import.meta.url), 'utf8');
   const page = text.replace('<base href="./" />', `<base href="${baseURL}" />`);
-  const manual = await readFile(new URL('../docs/embedding.md', import.meta.url), 'utf8');
+  const manual = await readFile(new URL('../docs/teach/embedding.md', import.meta.url), 'utf8');
   const [sandbox] = /(?<=`)sandbox="[^"]+"/.exec(manual) ?? [];
   const sandboxed = page.replaceAll('<iframe', `<iframe ${sandbox}`);
   server = createServer(({ url }, response) =>

@@ -53,7 +53,7 @@ test(
   { tag: '@full' },
   async ({ page }) => {
     test.setTimeout(600_000);
-    const [, example = ''] = /```ts\n([^]*?)```/.exec(readFileSync(join(root, 'docs/playwright.md'), 'utf8')) ?? [];
+    const [, example = ''] = /```ts\n([^]*?)```/.exec(readFileSync(join(root, 'docs/implement/playwright.md'), 'utf8')) ?? [];
     npm(folder, 'install', packed, `@playwright/test@${version}`);
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
     const launchOptions = { args: browserArguments(), executablePath: process.env['CHROMIUM_PATH'] };
@@ -112,8 +112,8 @@ test(
       .filter((file) => file.endsWith('.md'))
       .flatMap((file) => named(file, /\]\(([^)#:\s]+)(?:#[^)\s]*)?\)/g).map((path) => join(dirname(file), path)));
     const inUsage = files.filter((file) => file.endsWith('.mjs')).flatMap((file) => named(file, /\b(docs\/[\w/.-]+\w)/g));
-    expect(linked).toContain(join('docs', 'playwright.md'));
-    expect(inUsage).toContain('docs/foreign-traces.md');
+    expect(linked).toContain(join('docs', 'implement', 'playwright.md'));
+    expect(inUsage).toContain('docs/operate/log-formats.md');
     expect([...linked, ...inUsage].filter((path) => !existsSync(join(home, path)))).toEqual([]);
 
     const scriptsIn = (top: string): string[] =>

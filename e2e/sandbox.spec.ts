@@ -125,7 +125,7 @@ test('a link’s code waits for a click, once, and in another page as well', { t
   await page.goto(`${baseURL}${link}`);
   await expect(page.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
 
-  // With the least that docs/embedding.md asks for.
+  // With the least that docs/teach/embedding.md asks for.
   const around = `<iframe title="run" width="900" height="600" sandbox="allow-scripts allow-same-origin" src="${baseURL}?embed=1${link}"></iframe>`;
   const course = await listening((_request, response) => response.setHeader('content-type', 'text/html').end(around));
   await page.goto(`http://${course.host}/`);

@@ -13,7 +13,7 @@ import { libraryScenarios } from '../src/scenarios/library.ts';
 import { root } from './bootstrap.mjs';
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
-const raft = read('docs/raft.md');
+const raft = read('docs/learn/raft-algorithm.md');
 
 const files = ['docs', 'e2e', 'src', 'tools'].flatMap((folder) =>
   readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path.replaceAll('\\', '/')}`),
@@ -87,7 +87,7 @@ it('every command that installs from git has the option that npm 12 needs', () =
   );
 });
 
-it('README.md and docs/page.md count what there is', () => {
+it('README.md and docs/learn/using-the-page.md count what there is', () => {
   const textOf = (path: string): string => read(path).replace(/\s+/g, ' ');
   const runs = libraryScenarios.length + bugZoo.length + comparisonPresets.length;
   const readme = textOf('README.md');
@@ -98,7 +98,7 @@ it('README.md and docs/page.md count what there is', () => {
     `${invariants.length} invariants`,
   ])
     expect(readme).toContain(count);
-  const page = textOf('docs/page.md');
+  const page = textOf('docs/learn/using-the-page.md');
   for (const count of [
     `${courseLessons.length} lessons`,
     `${runs} runs`,
@@ -111,7 +111,7 @@ it('README.md and docs/page.md count what there is', () => {
   }
 });
 
-it('docs/raft.md lists the zoo as it is', () => {
+it('docs/learn/raft-algorithm.md lists the zoo as it is', () => {
   const rows = raft.split('\n').filter((line) => /^\| \d+ \|/.test(line));
   expect(rows).toEqual(
     bugZoo.map(
@@ -120,15 +120,15 @@ it('docs/raft.md lists the zoo as it is', () => {
   );
 });
 
-it('docs/raft.md lists the invariants by their names', () => {
+it('docs/learn/raft-algorithm.md lists the invariants by their names', () => {
   const listed = [...raft.matchAll(/^(\d+)\. \*\*(.+?)\*\*:/gm)].map(([, number, name]) => [Number(number), name]);
   expect(listed).toEqual(invariants.map(({ number, property }) => [number, property]));
 });
 
-it('the page to copy in docs/embedding.md talks as the one in docs/embed.html does, which the browser tests try', () => {
+it('the page to copy in docs/teach/embedding.md talks as the one in docs/embed.html does, which the browser tests try', () => {
   const scriptOf = (file: string) => {
     const [, script = file] = /<script>([^]*?)<\/script>/.exec(read(`docs/${file}`)) ?? [];
     return script.split('\n').map((line) => line.trim());
   };
-  expect(scriptOf('embedding.md')).toEqual(scriptOf('embed.html'));
+  expect(scriptOf('teach/embedding.md')).toEqual(scriptOf('embed.html'));
 });

@@ -64,7 +64,7 @@ it('the workflows may only read the repository, and use no action made for Node 
     'upload-artifact': 6,
   };
   const used = [
-    ...`${workflow}${['.github/workflows/fuzz.yml', 'docs/commands.md'].map((path) => readFileSync(join(root, path), 'utf8')).join()}`.matchAll(
+    ...`${workflow}${['.github/workflows/fuzz.yml', 'docs/reference/installation.md'].map((path) => readFileSync(join(root, path), 'utf8')).join()}`.matchAll(
       /actions\/([\w-]+)@v(\d+)/g,
     ),
   ];

@@ -1,4 +1,4 @@
-// A whole Raft as a node of Raft Playground. docs/own-node.md describes the lines that it reads and writes.
+// A whole Raft as a node of Raft Playground. docs/implement/node-interface.md describes the lines that it reads and writes.
 //
 //	npx raft-playground test --exec "go run raft_node.go"
 //

@@ -13,7 +13,7 @@ export type BugName = string;
 
 /** A known implementation mistake: its description, and the rule override that reproduces it. */
 export interface Bug {
-  /** The bug's number in the published list (docs/raft.md), starting at 1. */
+  /** The bug's number in the published list (docs/learn/raft-algorithm.md), starting at 1. */
   readonly number: number;
   readonly name: BugName;
   /** The faulty behaviour, phrased to complete the sentence "a node that …". */

@@ -1,4 +1,4 @@
-// Checks Raft's 16 invariants (listed in invariants.ts, explained in docs/raft.md) after every event of a simulated run.
+// Checks Raft's 16 invariants (listed in invariants.ts, explained in docs/learn/raft-algorithm.md) after every event of a simulated run.
 //
 // The checker observes nodes from outside and keeps its own records: a history of the whole run (`GhostState`) and each node's
 // state after its previous event (`PreviousNodeState`). Only what an event changed is checked, so the cost per event doesn't grow

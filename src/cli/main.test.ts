@@ -46,7 +46,7 @@ describe.each(commands)('$name', ({ name, alias, options }) => {
 
   it('is listed in the program’s help and in the manual', async () => {
     expect((await run(['help'])).stdout).toContain(`\n  ${name} `);
-    expect(readFileSync('docs/commands.md', 'utf8')).toContain(`| \`${name}`);
+    expect(readFileSync('docs/reference/command-line.md', 'utf8')).toContain(`| \`${name}`);
   });
 
   it('is suggested for a typo, and so is each of its options', async () => {

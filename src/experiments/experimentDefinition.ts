@@ -1,6 +1,6 @@
 /**
  * Defines an experiment and reads one from its JSON file: the fields that the user can change, the settings that vary between
- * columns, what is measured, and how many trials are run. docs/numbers.md specifies the file format.
+ * columns, what is measured, and how many trials are run. docs/operate/experiments.md specifies the file format.
  */
 import { quoteList } from '../base/quote.ts';
 import {

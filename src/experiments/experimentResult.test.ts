@@ -1,6 +1,6 @@
 /**
  * Checks the results of the built-in experiments against what is known from Raft's rules, from publications and from incident
- * reports. See docs/numbers.md.
+ * reports. See docs/reference/verification.md.
  */
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';

@@ -1,6 +1,6 @@
 /**
  * Defines every setting that an experiment can fix, vary or let the user change, with its range and default. Also works out which
- * election timeouts a cluster's stalls would trip. docs/numbers.md explains each setting.
+ * election timeouts a cluster's stalls would trip. docs/operate/experiments.md explains each setting.
  */
 import type { ReadMode } from '../raft/types.ts';
 import {

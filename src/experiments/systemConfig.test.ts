@@ -157,7 +157,7 @@ describe('with real runs', () => {
     expect(perDay('Consul', { stallMs: 600 })?.causes.replaced).toBeGreaterThan(4);
   });
 
-  // The medians that `npm run bench -- failover` measured; docs/numbers.md has them.
+  // The medians that `npm run bench -- failover` measured; docs/reference/verification.md has them.
   it.each([
     ['etcd', 3, 1270],
     ['hashicorp/raft', 3, 2900],

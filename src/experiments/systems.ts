@@ -1,6 +1,6 @@
 /**
  * Describes the real Raft systems that experiments can model: how each one's timers behave, which election timeouts it accepts,
- * and its default. docs/numbers.md names the sources.
+ * and its default. docs/operate/experiments.md names the sources.
  */
 import { type ExperimentSettings, type SettingValues, resolveTiming } from './experimentSettings.ts';
 

@@ -92,7 +92,7 @@ export function nodeNameAt(position: NodeIndex): string {
   return `S${position + 1}`;
 }
 
-// The invariants of docs/raft.md that concern elections and replication. They work on views, so the same code checks the model
+// The election and replication invariants of docs/learn/raft-algorithm.md. They work on views, so the same code checks the model
 // and the real implementation. Each function reads as little state as it can (one step, two logs, or a log and the committed
 // entries) so that its result can be memoised: a search meets the same pair of logs thousands of times.
 //

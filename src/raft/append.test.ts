@@ -26,7 +26,7 @@ function replyOf(outcome: Outcome): AppendEntriesReply {
   return reply;
 }
 
-describe('the append table of docs/raft.md, follower 1 2', () => {
+describe('the append table, follower 1 2', () => {
   const table: readonly [prevLogTerm: Term, prevLogIndex: number, terms: Term[], after: Term[] | null][] = [
     [2, 2, [3], [1, 2, 3]],
     [1, 1, [3, 4], [1, 3, 4]],

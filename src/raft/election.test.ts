@@ -77,7 +77,7 @@ describe('starting an election', () => {
   });
 });
 
-describe('the vote table of docs/raft.md', () => {
+describe('the vote table', () => {
   const table: readonly [log: Term[], lastTerm: Term, lastIndex: number, vote: boolean][] = [
     [[1], 1, 1, true],
     [[1], 1, 2, true],

@@ -85,7 +85,7 @@ const challengeDocuments = {
 /** All challenges, sorted by number. They are numbered separately from the lessons. */
 export const challenges: readonly LessonWithId[] = readLessons(challengeDocuments);
 
-// Lecture plans: sequences of lessons, with the minutes that each takes in front of a class. `docs/teaching.md` describes the
+// Lecture plans: sequences of lessons, with the minutes that each takes in front of a class. `docs/teach/lectures.md` describes the
 // rest of each lecture.
 
 export interface LecturePart {

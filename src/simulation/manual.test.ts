@@ -1,6 +1,6 @@
 /**
  * Tests the manual network mode, in which no timer fires and no message arrives until a command says so. See "Network modes" in
- * docs/scenario-format.md.
+ * docs/reference/scenario-format.md.
  */
 import { describe, expect, it } from 'vitest';
 import type { Envelope } from '../trace/event.ts';

@@ -90,10 +90,10 @@ it('gives every recorded etcd history its verdict', () => {
   expect(verdicts.filter(([, found, known]) => found !== known)).toEqual([]);
 });
 
-/** Go, Rust and Java were run by hand when the text was written: they take seconds to compile. */
+/** Only the Python example is run, because the one in Go takes seconds to compile. */
 fullOnly(it)('reads what the documented Python prints', () => {
   requireProgram('python3');
-  const doc = readFileSync(join(library, '..', '..', 'docs', 'foreign-traces.md'), 'utf8');
+  const doc = readFileSync(join(library, '..', '..', 'docs', 'operate', 'log-formats.md'), 'utf8');
   const trace = read(spawnSync('python3', ['-c', /```python\n(.*?)```/s.exec(doc)?.[1] ?? ''], { encoding: 'utf8' }).stderr);
   expect(trace.files[0]?.format).toBe('raftLine');
   expect(trace.messages).toMatchObject([{ type: 'RequestVote', from: 'S1', to: 'S2', term: 1, sent: 1, received: 2 }]);

@@ -112,7 +112,7 @@ describe('a table of answers', () => {
 });
 
 it('opens the manual’s scenario as it is copied, also from Windows-1252', () => {
-  const manual = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'scenario-format.md'), 'utf8');
+  const manual = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'reference', 'scenario-format.md'), 'utf8');
   const example = /```jsonc\n(.*?)```/s.exec(manual)?.[1] ?? '';
   expect(JSON.stringify(decodeScenario(decodeFileBytes(ansi(example.replace('old leader returns', 'Zürich // West')))))).toContain(
     '"name":"Zürich // West"',

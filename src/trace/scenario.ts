@@ -1,5 +1,5 @@
 // The types of the scenario file format, version 1, and of the final state that running a scenario produces. The page, the
-// command line and external scripts all exchange these. Optional fields have defaults; docs/scenario-format.md is the reference.
+// command line and external scripts all exchange these. Optional fields have defaults; docs/reference/scenario-format.md is the reference.
 //
 // docs/scenario.schema.json is generated from `ScenarioDocument`, so the doc comments here appear in the editors of people who
 // write scenario files.
@@ -347,7 +347,7 @@ export interface ScenarioState {
 }
 
 // A story narrates a run in chapters, each of which ends at a moment worth stopping at. It has no effect on the run. See
-// "Stories" in docs/scenario-format.md.
+// "Stories" in docs/reference/scenario-format.md.
 
 /** The difficulty of a story: 1 for beginners, 2 for people who have the Raft paper at hand, 3 for subtle cases. */
 export type StoryLevel = 1 | 2 | 3;

@@ -17,7 +17,7 @@ export interface Violation {
 
 /** The description of one invariant that the checkers test: its name, its source and a one-sentence statement. */
 export interface Invariant {
-  /** The invariant's number in the list in docs/raft.md. */
+  /** The invariant's number in the list in docs/learn/raft-algorithm.md. */
   readonly number: number;
   readonly property: string;
   readonly section: string;

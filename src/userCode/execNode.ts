@@ -1,6 +1,6 @@
 /**
  * Runs an external program, written in any language, as a Raft node (`--exec`). The program reads one line of JSON per input and
- * writes one line in reply; docs/own-node.md specifies the protocol.
+ * writes one line in reply; docs/implement/node-interface.md specifies the protocol.
  *
  * The program's state can't be copied, but the simulation needs copies of nodes for checkpoints. So each node state is linked to
  * the list of all exchanges since the node started. When the simulation steps a node from any state but the program's latest,

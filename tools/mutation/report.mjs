@@ -9,7 +9,7 @@
  * @property {string} mutation what was there → what was put in its place
  * @property {string} status as Stryker says
  *
- * @typedef {{ file: string, line: string, mutation: string, kind: string, why: string }} Reason `kind` is one of those in docs/mutation.md
+ * @typedef {{ file: string, line: string, mutation: string, kind: string, why: string }} Reason results.md explains each `kind`
  * @typedef {{ file: string, killed: number, timedOut: number, survived: number }} FileScore
  * @typedef {{ line: number, column: number }} Position
  * @typedef {object} StrykerResult

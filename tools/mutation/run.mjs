@@ -4,7 +4,7 @@
 //   npm run mutation                                    all of src/raft
 //   npm run mutation -- --files src/raft/quorum.ts,…    these files only
 //   npm run mutation -- --concurrency 1                 the number of processes (default 2)
-//   npm run mutation -- --write                         all of src/raft, and updates the tables in docs/mutation.md
+//   npm run mutation -- --write                         all of src/raft, and updates the tables in tools/mutation/results.md
 //
 // Exits with 1 if the score is below the minimum or a surviving mutant has no reason.
 
@@ -45,7 +45,7 @@ if (files === null) {
   for (const { file, line, mutation } of outdated) process.stdout.write(`\nA reason that nothing needs: ${file}  ${line}  ${mutation}\n`);
 }
 if (write) {
-  const path = join(root, 'docs/mutation.md');
+  const path = join(root, 'tools/mutation/results.md');
   writeFileSync(path, replaceTables(readFileSync(path, 'utf8'), { figures, survivors: formatSurvivorTable(explained) }));
 }
 

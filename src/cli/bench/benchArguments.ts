@@ -14,7 +14,7 @@ const ROUNDS = { usual: 9, most: 1000 };
 
 export const BENCH_SPEC = {
   name: 'bench',
-  summary: 'Measure the figures of docs/performance.md',
+  summary: 'Measure the figures of docs/reference/performance.md',
   usage: ['[OPTIONS] [SECTION…]'],
   operands: { SECTION: `Measure only these: ${SECTIONS.join(', ')}` },
   maxOperands: 'any',

@@ -1,4 +1,4 @@
-/** The figures as the table of docs/performance.md. */
+/** The figures as the table of docs/reference/performance.md. */
 export interface BenchRow {
   readonly what: string;
   readonly figure: string;

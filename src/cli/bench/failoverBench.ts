@@ -1,4 +1,4 @@
-/** The failover that "Which election timeout?" predicts for a system, against that system itself. docs/numbers.md has the method. */
+/** Compares the failover time that the simulation predicts with that of real systems. See docs/reference/verification.md. */
 import { summarizeTrials } from '../../experiments/experimentResult.ts';
 import { runTrials, planExperiment } from '../../experiments/trials.ts';
 import { builtInExperiment } from '../../experiments/builtInExperiments.ts';

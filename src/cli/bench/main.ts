@@ -1,4 +1,4 @@
-/** `npm run bench`: the table of docs/performance.md, or a comparison with another commit. */
+/** `npm run bench`: the table of docs/reference/performance.md, or a comparison with another commit. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-/** `raft-playground check-logs`: checks other systems' logs against Raft's rules. docs/foreign-traces.md */
+/** `raft-playground check-logs`: checks other systems' logs against Raft's rules. docs/operate/checking-logs.md */
 import type { ImportProgress } from '../../importers/read.ts';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -54,7 +54,7 @@ export const checkLogsCommand = defineCommand(
     summary: 'Check logs of etcd, Consul, Jepsen and others',
     description: 'It reports violations of Raft’s rules and explains changes of leader: as text on a terminal, and as JSON in a pipe.',
     usage: ['[OPTIONS] FILE…'],
-    operands: { FILE: 'A log, a folder, or a gzip, zip or tar archive; - is standard input (docs/foreign-traces.md)' },
+    operands: { FILE: 'A log, a folder, or a gzip, zip or tar archive; - is standard input (docs/operate/log-formats.md)' },
     maxOperands: 'any',
     options: OPTIONS,
     examples: [

@@ -148,7 +148,7 @@ describe('experiment', () => {
   });
 
   it('reads the documentation’s example as people save it', async () => {
-    const page = readFileSync('docs/numbers.md', 'utf8');
+    const page = readFileSync('docs/operate/experiments.md', 'utf8');
     const [fenced = '', text = ''] = /```json\n([^]*?)```/.exec(page) ?? [];
     const saved = [text, fenced, `\uFEFF${text.replaceAll('\n', '\r\n')}`, Buffer.from(`\uFEFF${text}`, 'utf16le')];
     const answers = await Promise.all(

@@ -1,4 +1,4 @@
-/** `raft-playground experiment`: measures a cluster over many simulated trials. docs/numbers.md */
+/** `raft-playground experiment`: measures a cluster over many simulated trials. docs/operate/experiments.md */
 import { didYouMean } from '../../base/spelling.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { summarizeTrials, type ExperimentResult } from '../../experiments/experimentResult.ts';

@@ -1,4 +1,4 @@
-/** `raft-playground homework`: grades students' answers. docs/teaching.md */
+/** `raft-playground homework`: grades students' answers. docs/teach/homework.md */
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { describeLinkError } from '../../i18n/en/shareWords.ts';
 import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';

@@ -1,4 +1,4 @@
-/** `raft-playground scenario`: runs a scenario and prints its final state. docs/scenario-format.md */
+/** `raft-playground scenario`: runs a scenario and prints its final state. docs/reference/scenario-format.md */
 import { writeFileSync } from 'node:fs';
 import type { Resumable } from '../../base/resumable.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
@@ -25,7 +25,7 @@ import { codeNotAllowed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const OPTIONS = {
   json: { help: 'Print the final state as JSON, as in a pipe' },
-  trace: { value: 'FILE', help: 'Write every event to FILE, one JSON object a line (docs/trace-format.md)' },
+  trace: { value: 'FILE', help: 'Write every event to FILE, one JSON object a line (docs/reference/trace-format.md)' },
   full: { help: 'With --trace: add every node’s state and the messages in flight to each line' },
   schedule: { value: 'FILE', help: 'Write the run as a manual scenario, in which every delivery, loss, timer and write is a step' },
   event: { value: 'N', parse: integer(1), help: 'With --schedule: write only event N and what led to it' },

@@ -1,4 +1,4 @@
-/** `raft-playground test`: runs the page's tests on a user's Raft. docs/own-tests.md */
+/** `raft-playground test`: runs the page's tests on a user's Raft. docs/implement/testing-your-raft.md */
 import { existsSync, watchFile, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { quote } from '../../base/quote.ts';
@@ -33,7 +33,7 @@ const parseStage = oneOf(courseParts, (name) => name.toLowerCase().replaceAll(/^
 const OPTIONS = {
   new: { help: 'Write a complete, working Raft to FILE, for you to change' },
   snapshots: { help: 'With --new: one that takes snapshots' },
-  exec: { value: 'COMMAND', help: 'Test a program in any language instead of a file (docs/own-node.md)' },
+  exec: { value: 'COMMAND', help: 'Test a program in any language instead of a file (docs/implement/node-interface.md)' },
   stage: {
     value: 'NAME',
     multiple: true,

@@ -1,4 +1,4 @@
-/** Is a run's schedule the same as the run, and does a cone come to its event? docs/scenario-format.md, "Schedules" */
+/** Is a run's schedule the same as the run, and does a cone come to its event? docs/reference/scenario-format.md, "Schedules" */
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';

@@ -62,7 +62,7 @@ export function openTrace(file: string, withStates: boolean): TraceFile {
 }
 
 // What one line of a full trace says: the event, and everything that somebody who has only the text needs to check it.
-// docs/trace-format.md is its contract.
+// docs/reference/trace-format.md is its contract.
 
 /** Raised when a field changes its meaning or goes; a new field doesn't raise it. */
 const TRACE_FORMAT = 2;

@@ -1,5 +1,5 @@
 /**
- * `import { test, expect } from 'raft-playground/playwright'`: scenario tests of Raft, docs/playwright.md. The fixture
+ * `import { test, expect } from 'raft-playground/playwright'`: scenario tests of Raft, docs/implement/playwright.md. The fixture
  * serves the page by itself; a test that fails leaves a picture and the command that opens its run at that moment.
  */
 import { expect as plainExpect, test as plainTest, type TestInfo } from '@playwright/test';

@@ -139,7 +139,7 @@ const sentences: { readonly [Kind in Diagnostic['kind']]: (slip: Diagnostic & { 
     `The program didn’t answer ${input} within ${seconds} seconds. It has to write one line for each line that it reads, and flush it.${stderrSuffix(says)}`,
   garbage: ({ text }) =>
     `The program has to answer each line with one JSON object, and wrote this: ${text}\nPrint your own notes to standard error.`,
-  badReply: ({ field, value }) => `In the program’s answer, ${field} is ${value}. docs/own-node.md says what it has to be.`,
+  badReply: ({ field, value }) => `In the program’s answer, ${field} is ${value}. docs/implement/node-interface.md says what it has to be.`,
   differs: ({ input }) =>
     `The program gave another answer to ${input} the second time. It may use no clock, chance or threads, and has to forget everything at start.`,
 };

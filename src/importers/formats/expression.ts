@@ -1,7 +1,7 @@
 /**
  * Parses logs in an unsupported format with a regular expression that the user supplies. The expression's named groups capture
  * the node, term, role and so on. It is applied repeatedly along each line, so `(?<node>S\d)|term (?<term>\d+)` finds both values
- * in either order. The first match of each group counts. See docs/foreign-traces.md.
+ * in either order. The first match of each group counts. See docs/operate/log-formats.md.
  */
 import { closestWord } from '../../base/spelling.ts';
 import type { MessageEndpoint, LineFormat, LineReader, LogRecorder } from '../recorder.ts';

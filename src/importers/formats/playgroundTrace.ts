@@ -1,5 +1,5 @@
 // Parses the playground's own trace files, which `--trace` writes with one JSON event per line. With `--full`, each line also has
-// the complete node states. See docs/trace-format.md.
+// the complete node states. See docs/reference/trace-format.md.
 
 import type { NodeId, Role } from '../../raft/types.ts';
 import { TraceStateChecker } from '../checks/traceStates.ts';

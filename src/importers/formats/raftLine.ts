@@ -1,6 +1,6 @@
 /**
  * Parses `@raft {…}` lines, the JSON log format that the playground defines for use by any Raft implementation. Text before
- * `@raft` is ignored. See docs/foreign-traces.md.
+ * `@raft` is ignored. See docs/operate/log-formats.md.
  */
 import type { NodeId, Role } from '../../raft/types.ts';
 import type { ImportedEventDraft, MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';

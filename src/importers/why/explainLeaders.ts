@@ -11,7 +11,7 @@
  *
  * For example, suppose the leader logs a 3 s disk sync that spans the time in which its followers timed out. `leaderDiskSlow`
  * then reports the cause `disk`. It is certain only if the leader logged other lines during the sync, because a frozen process
- * would also report a slow sync. See docs/lost-leader.md.
+ * would also report a slow sync. See docs/operate/leader-loss.md.
  */
 import { type EvidenceIndex, buildStatement } from './evidenceIndex.ts';
 import { detectDownMember } from './downMembers.ts';

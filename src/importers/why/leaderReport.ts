@@ -1,10 +1,10 @@
 /**
  * Defines the report that answers "Why did we lose our leader?" as plain data, and ranks leader changes by severity. Members are
- * identified by `ReportedMember.name`. See docs/lost-leader.md.
+ * identified by `ReportedMember.name`. See docs/operate/leader-loss.md.
  */
 import type { LineRef, LogTimeMs } from '../timestamps.ts';
 
-/** The cause of a lost leader. docs/lost-leader.md explains each value. */
+/** The cause of a lost leader. docs/operate/leader-loss.md explains each value. */
 export type LeaderLossCause =
   | 'disk'
   | 'cpu'

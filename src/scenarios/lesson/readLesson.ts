@@ -70,7 +70,7 @@ export function readLesson(document: Json): Lesson {
   };
 }
 
-/** Reads a lesson's runs: scenarios by name, in the format of docs/scenario-format.md, where `version` is optional. */
+/** Reads a lesson's runs: scenarios by name, in the format of docs/reference/scenario-format.md, where `version` is optional. */
 function readRuns(input: DocumentValue): ReadonlyMap<string, Scenario> {
   const fields: DocumentFields = readFields(input, null, 'runs by name (an object)');
   return new Map(

@@ -18,7 +18,7 @@
 //
 // Steps normally have no times, and independent events may be reordered so that one step delivers a whole broadcast. If the run
 // depends on clock readings (see `dependsOnClocks`), the steps keep their original order and virtual times.
-// docs/scenario-format.md defines exactly what "equivalent" means.
+// docs/reference/scenario-format.md defines exactly what "equivalent" means.
 
 import type { NodeId, RequestId } from '../../raft/types.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';

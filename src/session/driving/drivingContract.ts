@@ -1,5 +1,5 @@
 /**
- * The automation API that the page exposes as `await window.playground` (version 1, see docs/playwright.md). Third-party tests
+ * The automation API that the page exposes as `await window.playground` (version 1, see docs/implement/playwright.md). Third-party tests
  * depend on it, so it may only be extended: nothing may be removed or change its meaning.
  */
 import type { NodeId, ReadMode, Term } from '../../raft/types.ts';

@@ -1,6 +1,6 @@
 /**
  * Generates the source of a Playwright test that reproduces a scenario, for the *Copy as Playwright test* action (see
- * docs/playwright.md).
+ * docs/implement/playwright.md).
  */
 import type { FuzzCounterexample } from '../../fuzzer/fuzzTypes.ts';
 import type { ScenarioDocument, StepDocument } from '../../trace/scenario.ts';

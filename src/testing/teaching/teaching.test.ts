@@ -22,9 +22,9 @@ interface Question {
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const questions = JSON.parse(read('quiz.json')) as readonly Question[];
-const quiz = read('../../../docs/quiz.md').split(/^### /m).slice(1);
-const answers = read('../../../docs/quiz-answers.md').split(/^### /m).slice(1);
-const teaching = read('../../../docs/teaching.md');
+const quiz = read('../../../docs/teach/quiz.md').split(/^### /m).slice(1);
+const answers = read('../../../docs/teach/quiz-answers.md').split(/^### /m).slice(1);
+const teaching = read('../../../docs/teach/lectures.md');
 
 function stateAfter({ cluster }: Question, steps: readonly object[]): ScenarioState {
   const options = { noOpOnElection: false };

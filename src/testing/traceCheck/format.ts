@@ -1,5 +1,5 @@
 /**
- * Types and helpers for the parts of a full trace that the checks read. They are written from docs/trace-format.md and import
+ * Types and helpers for the parts of a full trace that the checks read. They are written from docs/reference/trace-format.md and import
  * nothing from the project, so that the checks prove that the documented format is enough to verify a run.
  */
 

@@ -1,4 +1,4 @@
-/** The trace check for the key-value state machine, which it reimplements from docs/trace-format.md. */
+/** The trace check for the key-value state machine, which it reimplements from docs/reference/trace-format.md. */
 import { nodesOf, termAt, type TracedCheck } from './format.ts';
 import { TracedHistory } from './history.ts';
 

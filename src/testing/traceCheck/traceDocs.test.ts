@@ -1,4 +1,4 @@
-// Checks that docs/trace-format.md documents every field of a trace, and that its example is a line from a real run.
+// Checks that docs/reference/trace-format.md documents every field of a trace, and that its example is a line from a real run.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { sweep } from '../sweep.ts';
 import { randomTrace, scenarioTrace } from './traces.testkit.ts';
 
-const doc = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'trace-format.md'), 'utf8');
+const doc = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'reference', 'trace-format.md'), 'utf8');
 /** Objects with keys of their own, such as ids, and what is said elsewhere. */
 const open = new Set(['nextIndex', 'matchIndex', 'state', 'notes', 'reason', 'refused', 'command', 'run', 'options']);
 

@@ -1,4 +1,4 @@
-// etcd's Raft library, unchanged, as a node for `raft-playground test --exec` (docs/own-node.md).
+// etcd's Raft library, unchanged, as a node for `raft-playground test --exec` (docs/implement/node-interface.md).
 //
 // The library's messages travel whole, in the field "wire". The other fields are only what the checkers read.
 package main

@@ -1,6 +1,6 @@
 /**
  * Lists the API that user code can call and the handlers that it should define, for the editor's autocompletion and the lint
- * warnings. docs/own-node.md is the full reference.
+ * warnings. docs/implement/node-interface.md is the full reference.
  */
 
 /** A field, method or handler of the API for user code, with its description for autocompletion. */

@@ -229,7 +229,7 @@ function OpenError({ why }: { why: string }) {
 
 /**
  * Starts the embedded page. It saves nothing and has no global keyboard shortcuts. The cluster starts only when the iframe
- * scrolls into view, so a host page can have many embeds. See docs/embedding.md.
+ * scrolls into view, so a host page can have many embeds. See docs/teach/embedding.md.
  */
 export async function startEmbed(root: Root): Promise<void> {
   const page = createBrowserPage();

@@ -155,7 +155,7 @@ function throttle(run: () => void): () => void {
   };
 }
 
-// The message format, version 1, as described in docs/embedding.md. A message is a plain object with the key `raftPlayground`.
+// The message format, version 1, as described in docs/teach/embedding.md. A message is a plain object with the key `raftPlayground`.
 // Incoming messages are untrusted and are validated field by field.
 
 const PROTOCOL_KEY = 'raftPlayground';

@@ -79,7 +79,7 @@ function VirtualLines({
 
 type ConsoleView = 'tail' | NodeFileName;
 
-/** The panel's views, named as in the raftos lab (see docs/page.md): one shell command and three files. */
+/** The panel's views, named as in the raftos lab (see docs/learn/using-the-page.md): one shell command and three files. */
 const views: readonly { value: ConsoleView; label: string }[] = [
   { value: 'tail', label: 'tail -f' },
   ...(['.log', '.storage', '.state_machine'] as const).map((file) => ({ value: file, label: file })),

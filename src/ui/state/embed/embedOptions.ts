@@ -1,4 +1,4 @@
-/** Parses the query parameters of an embedded page, and generates the `<iframe>` snippet that embeds a run. See docs/embedding.md. */
+/** Parses the query parameters of an embedded page, and generates the `<iframe>` snippet that embeds a run. See docs/teach/embedding.md. */
 import { readEnum, ScenarioError } from '../../../scenarios/decode/reader.ts';
 import type { ThemeChoice } from '../../../session/contract/pageState.ts';
 
