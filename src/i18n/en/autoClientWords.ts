@@ -5,7 +5,7 @@
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { RequestAttempt } from '../../session/facts/requestAttempts.ts';
 import type { ClientOperation, ClientSettings } from '../../trace/client.ts';
-import { operationLabels, formatOperation } from './clientWords.ts';
+import { operationLabels, formatOperation } from './operationWords.ts';
 import { countWithNoun, formatMs } from './nouns.ts';
 import { plainText } from '../text.ts';
 import { describeRequestFailure } from './refusals.ts';

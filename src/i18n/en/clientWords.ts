@@ -184,38 +184,6 @@ export function formatResultShort({ outcome, asks: asked, result }: ClientOperat
   return words === '' ? '' : `→ ${words}`;
 }
 
-/** Formats an operation together with its result: `append list←c1.3 → 4`. */
-export function formatOperation(of: ClientOperation): string {
-  return joinWithSpace(formatRequestShort(of.asks), formatResultShort(of));
-}
-
-/**
- * Returns alternative labels for an operation, longest first, so that the caller can pick one that fits: the full text, the text
- * without its verb, only the key or value, and the operation's number.
- */
-export function operationLabels(of: ClientOperation): readonly string[] {
-  const { asks: asked, number, result: found } = of;
-  const result = Array.isArray(found) && found.length > 1 ? `→ ${found.length} values` : formatResultShort(of);
-  const about = valueOrKeyOf(asked);
-  // For a read of a list, the key alone would say little.
-  const brief = asked.op === 'read' && Array.isArray(found) ? 'read' : about;
-  return [joinWithSpace(formatRequestShort(asked), result), joinWithSpace(about, result), brief, `#${number}`, String(number)];
-}
-
-/** Returns the value that a request writes, or else its key. */
-function valueOrKeyOf(asked: ClientRequest): string {
-  if (asked.op === 'read') return asked.key;
-  if (asked.op !== 'propose' || asked.command === null) return asked.op;
-  const { command } = asked;
-  if ('set' in command) return command.set[1];
-  if ('append' in command) return command.append[1];
-  return 'delete' in command ? command.delete : command.cas[2];
-}
-
-function joinWithSpace(first: string, second: string): string {
-  return second === '' ? first : `${first} ${second}`;
-}
-
 function resultWords(result: ClientReply['result']): string {
   if (result === null) return '';
   if (typeof result === 'boolean') return result ? 'was there' : 'was not there';

@@ -2,7 +2,8 @@
 
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
 import type { FailureReason } from '../../session/contract/refusalReason.ts';
-import type { ActiveConfiguration, ConfigChangeEffects, ConfigChangePlan } from '../../session/facts/members/memberFacts.ts';
+import type { ActiveConfiguration } from '../../session/facts/members/memberFacts.ts';
+import type { ConfigChangeEffects, ConfigChangePlan } from '../../session/facts/members/configChangePlan.ts';
 import type { OptionDescriptor } from '../../session/facts/optionTable.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
 import { pluralize, capitalize, configClause, countWithNoun, spellNumber, node, nodes } from './nouns.ts';

@@ -10,11 +10,11 @@ import {
   memberActionsOf,
   membershipStatus,
   nextNodeName,
-  planConfigChange,
   memberRolesOf,
   leaderTransferTargets,
   targetMembersOf,
 } from './memberFacts.ts';
+import { planConfigChange } from './configChangePlan.ts';
 import { describeRequestRefusal } from './requestRefusal.ts';
 
 const joint: Configuration = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2', 'S3'], learners: ['S5'] };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '../../../trace/client.ts';
-import { operationLabels } from '../../../i18n/en/clientWords.ts';
+import { operationLabels } from '../../../i18n/en/operationWords.ts';
 import { axisTicks, findNearestBar, layOutBars, pickFittingLabel, timeToX } from './ClientLanes.tsx';
 
 const operation = (number: number, begunAt: number, endedAt: number | null): ClientOperation => ({

@@ -5,15 +5,13 @@ import type { RequestRefusal } from '../../../session/contract/refusalReason.ts'
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import {
   clusterConfig,
-  symmetricDifference,
   membershipStatus,
-  type ConfigChangePlan,
-  planConfigChange,
   type MemberRole,
   type MemberRoles,
   memberRolesOf,
   targetMembersOf,
 } from '../../../session/facts/members/memberFacts.ts';
+import { symmetricDifference, type ConfigChangePlan, planConfigChange } from '../../../session/facts/members/configChangePlan.ts';
 import { describeRequestRefusal } from '../../../session/facts/members/requestRefusal.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
