@@ -18,9 +18,7 @@ const siteSources = [
   'docs/embed.html',
   'tools/chunks.mjs',
   'tools/contentPolicy.mjs',
-  'tools/chunks.mjs',
-  'tools/sitePlugins.mjs',
-  'tools/sitePlugins.mjs',
+  'tools/plainExports.mjs',
   'tools/sandbox.mjs',
   'tools/sitePlugins.mjs',
 ];
