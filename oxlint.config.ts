@@ -41,7 +41,7 @@ const asProperties = (globals: readonly { readonly name: string; readonly messag
 
 export default defineConfig({
   plugins: ['typescript', 'import', 'react'],
-  categories: { correctness: 'off' },
+  categories: { correctness: 'error' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   ignorePatterns: ['dist/', 'lib/', 'node_modules/', 'coverage/', 'test-results/', 'playwright-report/', '.cache/'],
   rules: {
@@ -64,6 +64,14 @@ export default defineConfig({
     'typescript/await-thenable': 'error',
     'typescript/no-unnecessary-type-assertion': 'error',
     'typescript/only-throw-error': 'error',
+    // These rules report what React Compiler can't optimise. The page isn't built with it, and memoises by hand.
+    'react/immutability': 'off',
+    'react/incompatible-library': 'off',
+    'react/preserve-manual-memoization': 'off',
+    'react/purity': 'off',
+    'react/refs': 'off',
+    'react/set-state-in-effect': 'off',
+    'react/static-components': 'off',
   },
   overrides: [
     {
@@ -108,6 +116,11 @@ export default defineConfig({
       // The command line, tests and tools print to a terminal.
       files: ['src/cli/**', 'src/testing/**', 'tools/**', 'e2e/**', '**/*.test.ts'],
       rules: { 'no-console': 'off' },
+    },
+    {
+      // Playwright reads a fixture's dependencies from its first parameter, which must be an object pattern even if it is empty.
+      files: ['e2e/**'],
+      rules: { 'no-empty-pattern': ['error', { allowObjectPatternsAsParameters: true }] },
     },
     {
       // These tools read their configuration from a default export.

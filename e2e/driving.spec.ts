@@ -10,7 +10,7 @@ const merged = mergeTests(test, others);
 const mergedExpect = mergeExpects(
   expect,
   expect.extend({
-    toBeShouted: (text: unknown) => ({ pass: text === String(text).toUpperCase(), message: () => `“${text}” is not shouted.` }),
+    toBeShouted: (text: unknown) => ({ pass: text === String(text).toUpperCase(), message: () => `“${String(text)}” is not shouted.` }),
   }),
 );
 
@@ -55,6 +55,7 @@ test.describe('what was done by hand is copied', { tag: '@full' }, () => {
     expect(first).toBe("import { expect, test } from 'raft-playground/playwright';");
     await cluster.open();
     const bodies: ((fixtures: { readonly cluster: RaftCluster }) => Promise<void>)[] = [];
+    // oxlint-disable-next-line typescript/no-implied-eval -- runs the example from the documentation
     const declare = new Function('test', 'expect', rest.join('\n')) as (...args: unknown[]) => void;
     declare((_name: string, body: (typeof bodies)[number]) => bodies.push(body), expect);
     for (const body of bodies) await body({ cluster });

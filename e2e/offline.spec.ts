@@ -50,7 +50,9 @@ test.describe('for a new visitor', () => {
 
   test('the page and its library work without a connection', async ({ page, context }) => {
     const playground = await Playground.openCalm(page);
-    await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+    await page.evaluate(async () => {
+      await navigator.serviceWorker.ready;
+    });
     await context.setOffline(true);
     await page.reload();
     await playground.idle();

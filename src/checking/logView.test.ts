@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { hasQuorum, quorumsOverlap, type ObservedConfig } from './logView.ts';
 
-const names = (text: string): string[] => [...text];
+const names = (text: string): string[] => Array.from(text);
 const config = (voters: string, outgoing = ''): ObservedConfig => ({
   voters: names(voters),
   votersOutgoing: names(outgoing),

@@ -269,9 +269,13 @@ function findLag(run: CheckedRun): ClusterLag | null {
     if (JSON.stringify(node.config) !== JSON.stringify(first.config)) return differs('members');
     // User code need not apply an empty entry, in which case its sessions count entries differently.
     if (!run.runsUserCode && JSON.stringify([...node.sessions]) !== JSON.stringify([...first.sessions])) return differs('sessions');
-    if (JSON.stringify([...node.dict].sort()) !== JSON.stringify([...first.dict].sort())) return differs('data');
+    if (serializeDict(node) !== serializeDict(first)) return differs('data');
   }
   return null;
+}
+
+function serializeDict({ dict }: ObservedMemory): string {
+  return JSON.stringify([...dict].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 function serializeEntriesAfter({ log }: NonNullable<ObservedNode['node']>, from: LogIndex): string {

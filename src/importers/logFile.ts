@@ -230,11 +230,20 @@ export class LogFileReader {
     const { name, bytes, format, expression, firstLine } = this.#source;
     const place = { file: this.record.file, line: firstLine ?? 1 };
     const archive = detectArchiveKind(bytes);
-    if (archive !== null) return void this.#warnings.add('archive', place, { archive });
-    if (bytes.length === 0) return void this.#warnings.add(firstLine === undefined ? 'empty' : 'outside', place);
+    if (archive !== null) {
+      this.#warnings.add('archive', place, { archive });
+      return undefined;
+    }
+    if (bytes.length === 0) {
+      this.#warnings.add(firstLine === undefined ? 'empty' : 'outside', place);
+      return undefined;
+    }
     if (expression !== undefined) return expression.format(name);
     const detected = format === undefined ? detectFormat(bytes, this.#decode) : { format, also: null };
-    if (detected === null) return void this.#warnings.add('unknownFormat', place);
+    if (detected === null) {
+      this.#warnings.add('unknownFormat', place);
+      return undefined;
+    }
     const { also } = detected;
     this.#checksForOtherFormat = also === null;
     if (also !== null) this.#warnings.add('mixed', { ...place, line: also.line }, { format: also.format });

@@ -22,17 +22,17 @@ import type { MessageFilter, StepFailureReason, ReasonFormatter } from './decode
 export interface SteppableWorld {
   readonly simulation: Simulation;
   /** Runs the next event if it is due by virtual time `until`. Returns false if none is due. */
-  runOne(until: VirtualMs): boolean;
+  readonly runOne: (until: VirtualMs) => boolean;
 }
 
 /** The environment that a scenario runs in: a simulation, a way to advance it, and the results of the invariant checks. */
 export interface ScenarioWorld extends SteppableWorld {
   /** Returns the violations found so far. */
-  violations(): readonly Violation[];
+  readonly violations: () => readonly Violation[];
   /** Returns whether the clients' history so far is linearizable, or null if the check reached a cost limit. */
-  linearizable(): boolean | null;
+  readonly linearizable: () => boolean | null;
   /** Returns the hash of the trace so far. */
-  traceHash(): string;
+  readonly traceHash: () => string;
 }
 
 /** Thrown when a scenario step can't be completed. The runner turns it into a `StepReport`. */

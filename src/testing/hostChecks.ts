@@ -26,7 +26,7 @@ export type HostFactory = () => NodeHost;
 export interface HostCheck {
   readonly name: string;
   /** Runs the check, and rejects with a description of the problem if it fails. */
-  run(makeHost: HostFactory): Promise<void>;
+  readonly run: (makeHost: HostFactory) => Promise<void>;
 }
 
 function assertEqual(a: unknown, b: unknown, what: string): void {
@@ -240,7 +240,9 @@ const checks: Record<string, (host: NodeHost, makeHost: HostFactory) => Promise<
 
   'so are they where a leader keeps its log for a follower, and takes snapshots short of lastApplied': async (_host, makeHost) => {
     const { run, events } = fuzzSeed(17, { arm: 'load' });
-    await withHost(makeHost, async (host) => void (await traceOn(new ComparingHost(host), run, events)));
+    await withHost(makeHost, async (host) => {
+      await traceOn(new ComparingHost(host), run, events);
+    });
   },
 
   'the same run gives the same trace as on this thread': async (_host, makeHost) => {

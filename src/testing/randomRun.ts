@@ -14,7 +14,7 @@ export interface RandomRun {
   readonly simulation: Simulation;
   readonly host: InlineHost;
   /** Processes the next event or issues a random command. Always returns true: when no event is left, it issues a command. */
-  advance(): boolean;
+  readonly advance: () => boolean;
 }
 
 export interface RandomRunOptions {

@@ -51,8 +51,9 @@ const MESSAGE_HANDLER = /^on(Message|RequestVote|AppendEntries|InstallSnapshot)(
 function collectFieldUses(tree: Node): FieldUses {
   const [read, assigned, readOfMessage] = [new Map<string, number>(), new Map<string, number>(), new Map<string, number>()];
   const uses: FieldUses = { read, assigned, readOfMessage, keys: new Set(), mentioned: new Set(), changedMessages: [] };
-  const add = (to: Map<string, number>, key: Node): void =>
-    void (to.has(identifierNameOf(key)) || to.set(identifierNameOf(key), startLineOf(key)));
+  const add = (to: Map<string, number>, key: Node): void => {
+    if (!to.has(identifierNameOf(key))) to.set(identifierNameOf(key), startLineOf(key));
+  };
   const addAll = (to: Map<string, number>, pattern: Node | undefined): void => {
     if (pattern?.type !== 'ObjectPattern') return;
     for (const one of pattern.properties) if (one.type === 'ObjectProperty' && !one.computed) add(to, one.key);

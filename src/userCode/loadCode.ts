@@ -104,6 +104,7 @@ export function compileSource(
   for (const [name, hook] of Object.entries({ ...runtimeChecks, ...hooks })) given[`$$${name}`] = hook;
   // The inner arrow function lets user code declare a name that is also a parameter here, such as `module`.
   const compile = (): unknown =>
+    // oxlint-disable-next-line typescript/no-implied-eval -- running user code is the purpose of this file
     new Function(
       ...Object.keys(given),
       'module,exports,$$sites,$$later',

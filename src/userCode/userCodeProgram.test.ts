@@ -236,6 +236,7 @@ describe('the text means what it would mean anywhere', () => {
     'const f = (a, b = a + 1) => ({ a, b }); const g = function h(n) { return n ? n + h(n - 1) : 0 }; return f(1).b + g(300) + Object.prototype.hasOwnProperty.call(f(1), "a")',
     'const a = 1, b = 2, c = 3; return Number(a < b > (c)) + [3, 1].sort((x, y) => x - y)\n  .map((x) => x * 2) // twice\n  .at(-1)',
   ])('%s', (body) => {
+    // oxlint-disable-next-line typescript/no-implied-eval -- the uninstrumented source gives the expected result
     const plain = new Function(body) as () => number;
     expect(loadUserRule(`function leaseMs() {\n${body}\n}`, 'leaseMs')()).toBe(plain());
   });

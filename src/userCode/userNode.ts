@@ -109,7 +109,12 @@ for (const [name, method] of Object.entries(nodeMethods))
       frozen
   )(Object.freeze(method));
 for (const [field, get] of Object.entries(members)) {
-  Object.defineProperty(userNodePrototype, field, { get, set: () => throwDiagnostic({ kind: 'fieldTaken', field, by: 'node' }) });
+  Object.defineProperty(userNodePrototype, field, {
+    get,
+    set() {
+      throwDiagnostic({ kind: 'fieldTaken', field, by: 'node' });
+    },
+  });
 }
 Object.freeze(userNodePrototype);
 

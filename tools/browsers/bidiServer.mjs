@@ -25,7 +25,7 @@ export function startBidiServer(welcome) {
     socket.on('close', () => process.exit());
     welcome({
       tell: (message) => socket.send(JSON.stringify(message)),
-      onCommand: (hear) => socket.on('message', (data) => void hear(JSON.parse(String(data)))),
+      onCommand: (hear) => socket.on('message', (/** @type {Buffer} */ data) => void hear(JSON.parse(String(data)))),
     });
   });
 }

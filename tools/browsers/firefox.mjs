@@ -49,7 +49,7 @@ function relay(client, browser) {
     const isDone = message.error === 'unknown command' && command !== undefined && canIgnore(command);
     client.tell(isDone ? { type: 'success', id: message.id, result: {} } : message);
   };
-  browser.on('message', (data) => {
+  browser.on('message', (/** @type {Buffer} */ data) => {
     const message = JSON.parse(String(data));
     const answer = own.get(message.id);
     if (answer === undefined) void pass(message);

@@ -6,9 +6,9 @@ import { createStyle, type Style, supportsColor } from './style.ts';
 
 export interface Terminal {
   /** Writes to standard output. */
-  print(text: string): void;
+  readonly print: (text: string) => void;
   /** Writes one line to standard error. */
-  printError(line: string): void;
+  readonly printError: (line: string) => void;
   /** Standard output is a terminal, so a summary is printed in place of JSON. */
   readonly isInteractive: boolean;
   /** For standard output. */
@@ -17,12 +17,12 @@ export interface Terminal {
    * Shows how far long work has got, on standard error. It may be called often. On a terminal each line replaces the previous one, and any
    * other output erases it. Elsewhere a line is logged every `logEveryMs`, by default never.
    */
-  progress(line: string, logEveryMs?: number): void;
-  clearProgress(): void;
+  readonly progress: (line: string, logEveryMs?: number) => void;
+  readonly clearProgress: () => void;
   /** Real time in milliseconds. */
-  now(): number;
+  readonly now: () => number;
   /** Calls `listener` at the next Ctrl+C instead of ending the process. Returns a function that undoes this. */
-  onInterrupt(listener: () => void): () => void;
+  readonly onInterrupt: (listener: () => void) => () => void;
 }
 
 /** Work that ends sooner shows no progress. */

@@ -189,8 +189,8 @@ class RuleCallRecorder {
     const exercise = this.#exercise;
     const answer = callRule(this.#userRule, args);
     const asked = compareRuleCase(exercise, args, answer);
-    const exposesCommonMistake = !compareRuleCase(exercise, args, (exercise.mistakes[0]?.implementation as RuleImplementation)(...args))
-      .isRight;
+    const commonMistake = assertDefined(exercise.mistakes[0], 'a common mistake').implementation as RuleImplementation;
+    const exposesCommonMistake = !compareRuleCase(exercise, args, commonMistake(...args)).isRight;
     const weight = asked.isRight ? (exposesCommonMistake ? 1 : 0) : 2;
     if (this.#bestInEvent === null || weight > this.#bestInEvent.weight) this.#bestInEvent = { asked, weight };
     // Repeating the call throws, which stops the node just as it would on the page.

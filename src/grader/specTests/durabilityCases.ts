@@ -384,7 +384,7 @@ export const stressCases: Record<SpecTestIdOfPart<'holdOut'>, readonly SpecTestC
   everySize: [4, 6, 7].map((size) =>
     defineClusterCase({ size }, (c) => {
       // Use the last nodes by name, and just enough of them for a majority.
-      const [leader = '', ...voters] = [
+      const [leader, ...voters] = [
         ...c
           .othersThan(TESTED_NODE)
           .reverse()

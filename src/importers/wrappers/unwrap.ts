@@ -59,6 +59,7 @@ const PREFIXES = [
 ].map((source) => new RegExp(`^(?:${source})`));
 
 /** Matches ANSI colour codes, including rsyslog's escaped form of them. */
+// oxlint-disable-next-line no-control-regex -- colour codes start with ESC
 const COLOR_CODES = /(?:\u001B|#033)\[[\d;]{0,30}[mK]/g;
 /** No prefix is longer than this, and a pattern can be slow on a huge line. */
 const MAX_PREFIX_LENGTH = 500;

@@ -9,9 +9,11 @@ import { describeValue, ScenarioError } from './reader.ts';
 const DEPTH_MAX = 64;
 const NUMBER_SHOWN = 40;
 // Detects UTF-16 that was decoded as UTF-8: every other character at the start is a NUL.
+// oxlint-disable-next-line no-control-regex -- NUL is what this looks for
 const UTF16 = /^(?:\uFFFD\uFFFD|\uFEFF|\uFFFE)?(?:(?:[\t-~]\u0000){2}|(?:\u0000[\t-~]){2})/;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 // The characters that need no escape in a string: all except quote, backslash and control characters.
+// oxlint-disable-next-line no-control-regex -- JSON forbids these characters in strings
 const PLAIN_TEXT = /[^"\\\u0000-\u001f]*/y;
 const ESCAPES: Readonly<Record<string, string>> = {
   '"': '"',

@@ -20,8 +20,8 @@ export interface DocumentValue {
 export interface DocumentFields {
   readonly path: string;
   readonly keys: readonly string[];
-  has(key: string): boolean;
-  at(key: string): DocumentValue;
+  readonly has: (key: string) => boolean;
+  readonly at: (key: string) => DocumentValue;
 }
 
 /** The allowed range of a number, including both ends. */
@@ -211,11 +211,9 @@ export function describeValue(value: unknown): string {
     const text = value.length > TEXT_SHOWN / 2 ? null : JSON.stringify(value);
     return text === null || text.length > TEXT_SHOWN ? `a list of ${value.length}` : escapeAndTruncate(text, 2 * TEXT_SHOWN);
   }
-  if (typeof value === 'object' && value !== null) {
-    const keys = Object.keys(value);
-    return keys.length === 0 ? '{}' : `an object with ${quoteList(keys)}`;
-  }
-  return String(value);
+  if (typeof value !== 'object' || value === null) return String(value);
+  const keys = Object.keys(value);
+  return keys.length === 0 ? '{}' : `an object with ${quoteList(keys)}`;
 }
 
 // Node ids: validating new ones, and references to existing ones.

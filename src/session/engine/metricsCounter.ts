@@ -197,7 +197,7 @@ function toLeadershipNode({ id, status, node, disk }: ObservedNode): NodeWithRol
 
 /** Returns the quorum size that nodes with these bugs use, indexed by the number of voters. Null if they use the paper's majority rule. */
 export function quorumSizesFor(bugs: readonly string[]): number[] | null {
-  const { quorumSize } = rulesWithBugs(bugs);
-  if (quorumSize === paperRules.quorumSize) return null;
-  return Array.from({ length: NODES_MAX + 1 }, (_, voters) => quorumSize(voters));
+  const rules = rulesWithBugs(bugs);
+  if (rules.quorumSize === paperRules.quorumSize) return null;
+  return Array.from({ length: NODES_MAX + 1 }, (_, voters) => rules.quorumSize(voters));
 }

@@ -56,6 +56,7 @@ describe('a window of events', () => {
     const page = await played(150_000);
     const made: number[] = [];
     let all = 0;
+    // oxlint-disable-next-line typescript/unbound-method -- called with `apply` below
     const complete = Simulation.prototype.complete;
     vi.spyOn(Simulation.prototype, 'complete').mockImplementation(function (this: Simulation, ...given) {
       made.push(this.eventCount + 1);

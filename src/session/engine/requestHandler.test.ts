@@ -3,6 +3,7 @@ import { InlineHost } from '../../hosts/inline/inlineHost.ts';
 import { Engine } from './engine.ts';
 import { createRequestHandler } from './requestHandler.ts';
 
+// oxlint-disable-next-line typescript/unbound-method -- only saved and restored
 const usual = Error.prepareStackTrace;
 afterEach(() => {
   Error.prepareStackTrace = usual;

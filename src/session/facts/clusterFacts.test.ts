@@ -67,7 +67,7 @@ describe('reading a log', () => {
 });
 
 /** The cluster of the design pictures: S5 leads term 4, S3 still believes in term 2. */
-function pictures(): { nodes: NodeFrame[]; fates(id: string, from: number, to: number): string[] } {
+function pictures(): { nodes: NodeFrame[]; fates: (id: string, from: number, to: number) => string[] } {
   const settled = { snapshotIndex: 12, snapshotTerm: 1 };
   const majority = [1, 2, 2, 3, 3, 4];
   const nodes = [

@@ -118,8 +118,8 @@ function attemptGrading(
 }
 
 interface GradingThreads {
-  answer(order: SubmissionThreadMessage): Promise<unknown>;
-  grader(order: GraderThreadMessage): Promise<GraderReport | null>;
+  readonly answer: (order: SubmissionThreadMessage) => Promise<unknown>;
+  readonly grader: (order: GraderThreadMessage) => Promise<GraderReport | null>;
 }
 
 /** Runs the tests once. The code's thread produces the next batch while the grader checks the previous one. */

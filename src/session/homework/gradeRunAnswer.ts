@@ -84,7 +84,7 @@ export function taskIdentityKey(task: HomeworkTask): string {
 export function gradeRunAnswer({ task, name, run }: HomeworkAnswer, assigned: HomeworkTask = task): TaskVerdict {
   if (taskIdentityKey(task) !== taskIdentityKey(assigned)) return { kind: 'otherTask', title: task.title };
   const { setup, branches, events } = run.run;
-  const [{ commands = [], endEvents = 0 } = {}] = branches;
+  const { commands, endEvents } = branches[0] ?? { commands: [], endEvents: 0 };
   const { core } = run.made;
   // If this version simulates the start differently from the student's version, a wrong seed or start is not the student's fault.
   const refused = (verdict: TaskVerdict): TaskVerdict =>

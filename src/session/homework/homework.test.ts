@@ -118,7 +118,7 @@ describe('an answer that isn’t one', () => {
 
   it('is refused with a reason, whatever it holds (100 links that somebody has tampered with)', () => {
     const prng = createPrng(7);
-    const [head = '', body = ''] = [writeAnswerLink(ada).slice(0, 6), writeAnswerLink(ada).slice(10)];
+    const [head, body] = [writeAnswerLink(ada).slice(0, 6), writeAnswerLink(ada).slice(10)];
     const found = new Set<string>();
     for (let i = 0; i < 100; i += 1) {
       const characters = Array.from(body);

@@ -27,7 +27,7 @@ export type LogImportResult =
 export interface LogImportJob {
   /** Rejects with an Error if the worker crashes. Never settles if the job is cancelled. */
   readonly done: Promise<LogImportResult>;
-  cancel(): void;
+  readonly cancel: () => void;
 }
 
 /** The files to import, the user's choice of format for each, and the range to read (null for everything). */
@@ -102,7 +102,7 @@ const SLOW_LINE_SEARCH_BYTES = 1 << 21;
 export interface ExpressionPreviewJob {
   /** Resolves to `slowAt`, a line number in the text, if the expression had to be stopped on that line. */
   readonly done: Promise<ExpressionPreview | { readonly slowAt: number }>;
-  cancel(): void;
+  readonly cancel: () => void;
 }
 
 /** Starts testing a valid regular expression in a new worker, on a text of at most a few thousand lines. */

@@ -169,7 +169,9 @@ function countBelow(list: Int32Array, limit: number, valueOf: (each: number) => 
 
 function findParsedLines({ files, events, operations }: ImportedTrace): Int32Array[] {
   const lists = files.map(() => new Set<number>());
-  const add = (place: LineRef | null): void => void (place === null || lists[place.file]?.add(place.line));
+  const add = (place: LineRef | null): void => {
+    if (place !== null) lists[place.file]?.add(place.line);
+  };
   events.forEach(add);
   for (const { asked, answered } of operations) [asked, answered].forEach(add);
   return lists.map((list) => Int32Array.from(list).toSorted());

@@ -100,7 +100,7 @@ export function trimTrailingDefaults(values: readonly unknown[], defaultValue: u
 /** Reads the elements of a positional array in a link. */
 export interface TupleReader {
   /** Returns the element at `index`, labelled `path` for error messages. An absent element has the value `missing`, or else null. */
-  at(index: number, path: string, missing?: number): DocumentValue;
+  readonly at: (index: number, path: string, missing?: number) => DocumentValue;
 }
 
 /**

@@ -133,7 +133,7 @@ export function afterFrame(callback: () => void): void {
 /** A throttled function that runs at most once per frame, with the most recent argument. */
 export interface OncePerFrame<T> {
   (value: T): void;
-  cancel(): void;
+  readonly cancel: () => void;
 }
 
 /** Throttles `run` to at most one call per frame, made in `phase` with the most recent argument. */

@@ -14,11 +14,11 @@ export type SandboxFailure = { readonly is: 'stuck' } | { readonly is: 'failed';
 /** The callbacks through which a sandbox worker reports to its owner. */
 export interface SandboxListener {
   /** Receives a message from the worker. If this throws, the message counts as malformed and the worker is terminated. */
-  onMessage(message: unknown): void;
+  readonly onMessage: (message: unknown) => void;
   /** Called when the worker fails or is stuck. It is called at most once, and never after `terminate`. */
-  onDeath(death: SandboxFailure): void;
+  readonly onDeath: (death: SandboxFailure) => void;
   /** Returns whether the worker currently owes a reply. Silence counts against it only then. */
-  isReplyPending(): boolean;
+  readonly isReplyPending: () => boolean;
 }
 
 /** A handle to a worker that runs in the sandbox. */

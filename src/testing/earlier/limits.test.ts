@@ -80,5 +80,6 @@ it('runs', () => {
     CLIENTS_MAX: 1000,
     EVENTS_OF_INSTANT_MAX: 100_000,
   } as const;
-  for (const [name, was] of Object.entries(were)) expect(limits[name as keyof typeof were], name).toBeGreaterThanOrEqual(was);
+  const current: Record<keyof typeof were, number> = limits;
+  for (const [name, was] of Object.entries(were)) expect(current[name as keyof typeof were], name).toBeGreaterThanOrEqual(was);
 });

@@ -34,7 +34,7 @@ describe('invariant 15 on the real nodes', () => {
   });
 
   it('holds by the paper', () => {
-    const { checker } = twoLeaders(paperRules.quorumSize);
+    const { checker } = twoLeaders((voters) => paperRules.quorumSize(voters));
     expect(checker.linearizable).toBe('linearizable');
     expect(checker.violations).toEqual([]);
   });

@@ -30,7 +30,7 @@ describe('the traces of random runs', () => {
     const events = lines.map((line) => JSON.parse(line) as TracedLine);
     const kinds = new Set(events.map(({ kind }) => kind));
     expect([...kinds].sort()).toEqual(['client', 'command', 'deliver', 'disk', 'inbox', 'lost', 'start', 'timer']);
-    const messages = new Set(events.flatMap(({ consumed, message }) => (consumed === null ? [] : message?.message.type)));
+    const messages = new Set(events.flatMap(({ consumed, message }) => (consumed === null ? [] : String(message?.message.type))));
     expect([...messages].sort()).toEqual([
       'AppendEntries',
       'AppendEntriesReply',

@@ -86,7 +86,7 @@ export class ErrorBoundary extends Component<Props, BoundaryState> {
   }
 }
 
-function CaughtError({ error, stack, part, onRetry }: { error: {}; stack: string; part: string | null; onRetry: () => void }) {
+function CaughtError({ error, stack, part, onRetry }: { error: unknown; stack: string; part: string | null; onRetry: () => void }) {
   const { failure: words } = useWords();
   const message = error instanceof Error ? error.message : String(error);
   const isMissing = isChunkLoadError(error);

@@ -38,16 +38,16 @@ export interface ActionContext {
   /** The cluster that actions apply to. */
   readonly cluster: Cluster;
   readonly words: FirstWords;
-  openDialog(name: DialogName): void;
+  readonly openDialog: (name: DialogName) => void;
   readonly files: RunFileActions;
   /** Downloads the run up to the cursor as a manual schedule, with one step for each delivery. */
-  downloadSchedule(event: null): void;
+  readonly downloadSchedule: (event: null) => void;
   /** Moves the focus to the client bar. */
-  focusClient(): void;
+  readonly focusClient: () => void;
   /** Moves the focus to the lesson, which has its own keyboard shortcuts. */
-  focusLesson(): void;
+  readonly focusLesson: () => void;
   /** Opens the explanation of the selection or the latest event: the inspector, or the Why tab on a phone. */
-  showWhy(): void;
+  readonly showWhy: () => void;
 }
 
 /** An action's id. It is derived from the message catalogue, so an action without a label doesn't compile. */
@@ -124,7 +124,7 @@ function stepSpeed(page: Page, direction: -1 | 1): void {
 }
 
 const timeActions: readonly PageAction[] = [
-  { id: 'toggle', group: 'time', keys: ['Space'], run: ({ page }) => void (skipToOutcome(page) || togglePlayOrRestart(page)) },
+  { id: 'toggle', group: 'time', keys: ['Space'], run: ({ page }) => (skipToOutcome(page) ? undefined : togglePlayOrRestart(page)) },
   { id: 'stepForward', group: 'time', keys: ['ArrowRight'], keysLabel: '→', run: ({ page }) => stepForward(page) },
   { id: 'stepBack', group: 'time', keys: ['ArrowLeft'], keysLabel: '←', run: ({ page }) => stepBack(page) },
   {

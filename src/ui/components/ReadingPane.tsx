@@ -80,7 +80,9 @@ export function ContinueButton({ ready = false, ...button }: ButtonProps & { rea
 /** Renders a sentence of feedback on the user's click, such as a hint. It is scrolled into view and announced by screen readers. */
 export function FeedbackText({ className, children }: { className: string | undefined; children: string }) {
   const line = useRef<HTMLParagraphElement>(null);
-  useLayoutEffect(() => void line.current?.scrollIntoView({ block: 'nearest' }), [children]);
+  useLayoutEffect(() => {
+    line.current?.scrollIntoView({ block: 'nearest' });
+  }, [children]);
   return (
     <p ref={line} role="status" className={className}>
       {children}

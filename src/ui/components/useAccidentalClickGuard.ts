@@ -11,7 +11,7 @@ interface ClickGuard {
    * Wraps an action in a click handler that ignores pointer clicks that come too early. Activation by keyboard or screen reader
    * always works.
    */
-  guardClick(action: () => void): (event: MouseEvent) => void;
+  readonly guardClick: (action: () => void) => (event: MouseEvent) => void;
 }
 
 /**

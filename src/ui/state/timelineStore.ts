@@ -111,6 +111,7 @@ export function useFrameIgnoringTimers(): Frame {
   const held = useClusterState(significantState, 'shallow');
   // `held` only triggers the recomputation; the frame is read from the store.
   return useMemo(() => {
+    // oxlint-disable-next-line typescript/no-meaningless-void-operator -- marks `held` as a dependency
     void held;
     return store.getState().frame;
   }, [held, store]);

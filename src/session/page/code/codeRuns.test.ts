@@ -216,7 +216,7 @@ describe('a run made again', () => {
     await page.playTo(2000);
     await page.first.command({ type: 'restart', node: old });
     await bench.remake(without(old));
-    const { to } = bench.commands?.[0] as { to: string };
+    const { to } = (bench.commands ?? [])[0] as { to: string };
     expect(to).not.toBe(old);
     expect(bench.commands).toEqual([
       { type: 'propose', to, command: write },

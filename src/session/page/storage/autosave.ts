@@ -126,7 +126,7 @@ export class Autosaver {
    * Opens a saved run as it was left. Returns null on success, 'gone' if the run is no longer saved, or else the reason for the
    * failure.
    */
-  async open(id: string): Promise<FailureReason | 'gone' | null> {
+  async open(id: string): Promise<FailureReason | null> {
     const saved = await this.runs.read(id);
     if (saved === null) return 'gone';
     return 'run' in saved ? openRunWithView(this.#page, saved) : saved;

@@ -205,7 +205,7 @@ export function createIndexedDbStorage(): RunStorage {
       inStore('readonly', async (store) => {
         const all = IDBKeyRange.bound(['row'], ['row', []]);
         const [keys, rows] = await Promise.all([promisifyRequest(store.getAllKeys(all)), promisifyRequest<unknown[]>(store.getAll(all))]);
-        return rows.map((row, i) => ({ id: String((keys[i] as IDBValidKey[])[1]), row }));
+        return rows.map((row, i) => ({ id: String((keys[i] as (string | number)[])[1]), row }));
       }),
     text: async (id) => {
       const text = await get<unknown>(['text', id], inStore);

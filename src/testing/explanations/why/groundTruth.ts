@@ -132,8 +132,8 @@ export class GroundTruth {
 
   /** Like `isMajority`, but with the quorum size that this cluster's rules use, which a bug may change. */
   isQuorumByRules({ voters, votersOutgoing }: Configuration, agrees: (id: NodeId) => boolean): boolean {
-    const { quorumSize } = rulesWithBugs(this.simulation.setup.cluster.bugs);
-    return [voters, votersOutgoing].every((half) => half.length === 0 || half.filter(agrees).length >= quorumSize(half.length));
+    const rules = rulesWithBugs(this.simulation.setup.cluster.bugs);
+    return [voters, votersOutgoing].every((half) => half.length === 0 || half.filter(agrees).length >= rules.quorumSize(half.length));
   }
 
   /** Checks whether `id` would win an election started now, with the current network cuts. */

@@ -17,8 +17,8 @@ export interface ClientBarState {
   /** Requests sent by hand, without those of automatic clients. */
   readonly requests: readonly RequestRecord[];
   readonly followRedirect: boolean;
-  setFollowRedirect(on: boolean): void;
-  send(to: NodeId, asked: ClientRequest): void;
+  readonly setFollowRedirect: (on: boolean) => void;
+  readonly send: (to: NodeId, asked: ClientRequest) => void;
 }
 
 /** Returns the client bar's state for the current cluster. */

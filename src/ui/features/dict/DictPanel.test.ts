@@ -13,7 +13,7 @@ const installed = note('snapshotInstalled', 'keepsTail', {
 });
 const taken = note('snapshotTaken', 'mayCompact', { from: 0, to: 12, term: 3, bytes: 90 });
 const node = makeNodeFrame('S1', { snapshotIndex: 12, lastApplied: 12 });
-const at = (id: number, of: string, notes: readonly (typeof installed | typeof taken)[]) => traceEvent({ id, time: id, node: of, notes });
+const at = (id: number, of: string, notes: readonly (typeof taken)[]) => traceEvent({ id, time: id, node: of, notes });
 
 it('is so after an install or a restart, until something is applied', () => {
   expect(restoredSnapshotIndex(node, [at(1, 'S1', [installed])], 1)).toBe(12);

@@ -86,7 +86,9 @@ function ExecutedLines({
   const { phone: words } = useEditorWords();
   const lines = useEditorState((state) => state.text).split('\n');
   const list = useRef<HTMLOListElement>(null);
-  useEffect(() => void list.current?.querySelector('[data-tone=blamed],[data-tone=decided]')?.scrollIntoView({ block: 'nearest' }), [run]);
+  useEffect(() => {
+    list.current?.querySelector('[data-tone=blamed],[data-tone=decided]')?.scrollIntoView({ block: 'nearest' });
+  }, [run]);
   return (
     <ol ref={list} className={styles.lines} aria-label={words.ran}>
       {generalNote !== undefined && <li data-tone="warn">{generalNote}</li>}

@@ -146,7 +146,9 @@ function FieldRow({ field, value }: { field: ExperimentField; value: SettingValu
     return () => clearTimeout(timer);
     // oxlint-disable-next-line react/exhaustive-deps -- only a key starts the wait again
   }, [typed]);
-  const finish = (): void => void (typed !== null && applyText(typed) && setTyped(null));
+  const finish = (): void => {
+    if (typed !== null && applyText(typed)) setTyped(null);
+  };
   const isWrong = isValidated && typed !== null && parseFieldInput(field, typed) === null;
   useEffect(() => (isWrong ? markFieldInvalid(field.name) : undefined), [isWrong, field.name]);
   const onlyPauses = useExperiment(({ plan }) => field.name === 'stallMs' && plan.columns[0]?.settings.timers === 'hashicorp');

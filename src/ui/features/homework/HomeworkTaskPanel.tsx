@@ -218,7 +218,9 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   if (submitted !== null && (now?.work !== submitted.work || summary(now.verdict) !== summary(submitted.verdict))) setLast('outdated');
   const result = useRef<HTMLDivElement>(null);
   // Newer browsers return a promise here, which React would call as the effect's cleanup.
-  useEffect(() => void result.current?.scrollIntoView({ block: 'nearest' }), [submitted]);
+  useEffect(() => {
+    result.current?.scrollIntoView({ block: 'nearest' });
+  }, [submitted]);
   const rejection = verdict === null || verdict.kind === 'passed' || verdict.kind === 'notYet' ? null : summary(verdict);
   const isPassed = verdict?.kind === 'passed';
   const isBefore = useClusterState(({ frame }) => frame.eventCount < view.mark.begins.event);

@@ -29,7 +29,7 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedR
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();
   const [renaming, setRenaming] = useState(false);
-  const [failure, setFailure] = useState<FailureReason | 'gone' | null>(null);
+  const [failure, setFailure] = useState<FailureReason | null>(null);
   const opener = useRef<HTMLButtonElement>(null);
   const { id, pinned, picture, facts, usedAt, size, core } = row;
   const isOpen = keeping.runs.store.getState().currentRunId === id;

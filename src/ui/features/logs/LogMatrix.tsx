@@ -361,10 +361,10 @@ export interface MatrixScroll {
   readonly scroller: RefObject<HTMLDivElement | null>;
   readonly columns: ColumnWindow;
   readonly following: boolean;
-  follow(): void;
-  onScroll(): void;
+  readonly follow: () => void;
+  readonly onScroll: () => void;
   /** Scrolls a column into view. This counts as scrolling by the user, so the matrix stops following the commit line. */
-  reveal(index: LogIndex): void;
+  readonly reveal: (index: LogIndex) => void;
 }
 
 // A scroll position within this many px of the one that was set is due to rounding, and not to the user.

@@ -163,7 +163,7 @@ function CopyIndicators({ copies }: { copies: string }) {
   const width = Math.max(2.5, pitch - 1.5);
   return (
     <svg className={styles.pips} width={pitch * copies.length} height="8" aria-hidden>
-      {[...copies].map((copy, i) => (
+      {Array.from(copies, (copy, i) => (
         <rect key={i} x={i * pitch + 0.75} y="0.5" width={width} height="7" rx="1" data-filled={copy === '1' || undefined} />
       ))}
     </svg>

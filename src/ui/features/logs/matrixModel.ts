@@ -171,7 +171,7 @@ const legendOrder: readonly LogLegendItem[] = [
 export function legendSampleTerms(frame: Frame, rows: readonly string[], from: LogIndex): ReadonlyMap<LogLegendItem, Term> {
   const terms = new Map<LogLegendItem, Term>();
   for (const [i, node] of frame.nodes.entries()) {
-    for (const [at, letter] of [...(rows[i] ?? '')].entries()) {
+    for (const [at, letter] of Array.from(rows[i] ?? '').entries()) {
       const status = byLetter.get(letter);
       const term = termAt(node, from + at);
       if (status === undefined || term === null) continue;

@@ -95,13 +95,13 @@ async function testOf(scenario: string): Promise<string> {
 /** The actions for opening files and for exporting the current run. Failures are shown as notices. */
 export interface RunFileActions {
   /** Shows the file picker, and opens the chosen files. */
-  open(): void;
-  openFiles(files: readonly File[]): void;
-  openDataTransfer(dataTransfer: DataTransfer): boolean;
-  download(): void;
-  copy(): void;
+  readonly open: () => void;
+  readonly openFiles: (files: readonly File[]) => void;
+  readonly openDataTransfer: (dataTransfer: DataTransfer) => boolean;
+  readonly download: () => void;
+  readonly copy: () => void;
   /** Copies the run to the clipboard as a Playwright test. */
-  copyTest(): void;
+  readonly copyTest: () => void;
 }
 
 export function useRunFiles(): RunFileActions {

@@ -35,18 +35,18 @@ export interface CutLineDrag extends Segment {
 export interface StageGestureDelegate {
   readonly tool: StageTool;
   /** Converts a point from window px to stage units. */
-  toStage(client: Point): Point;
-  now(): VirtualMs;
-  cutLine(index: number): Segment | null;
+  readonly toStage: (client: Point) => Point;
+  readonly now: () => VirtualMs;
+  readonly cutLine: (index: number) => Segment | null;
   /** Returns the message that the canvas draws at a point, or null if there is none. */
-  messageAt(point: Point): MessageId | null;
-  findDraggable(message: MessageId): { readonly envelope: Envelope; readonly track: MessageTrack } | null;
-  onClick(target: StageTarget, client: Point, alt: boolean): void;
-  onContextMenu(target: StageTarget, client: Point): void;
-  onCutDrawn(slice: CutLineDrag): void;
+  readonly messageAt: (point: Point) => MessageId | null;
+  readonly findDraggable: (message: MessageId) => { readonly envelope: Envelope; readonly track: MessageTrack } | null;
+  readonly onClick: (target: StageTarget, client: Point, alt: boolean) => void;
+  readonly onContextMenu: (target: StageTarget, client: Point) => void;
+  readonly onCutDrawn: (slice: CutLineDrag) => void;
   /** Called when the user starts to drag a message. Playback must pause during the drag. */
-  onDragStart(): void;
-  onDragEnd(drag: MessageDrag | null): void;
+  readonly onDragStart: () => void;
+  readonly onDragEnd: (drag: MessageDrag | null) => void;
 }
 
 interface Press {

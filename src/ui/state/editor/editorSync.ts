@@ -34,7 +34,7 @@ const DEBOUNCE_MS = 350;
 const COMPLETION_DEBOUNCE_MS = 3000;
 
 function debounceFor(before: string, text: string): number {
-  const [line = 1] = changedLineRange(before, text);
+  const [line] = changedLineRange(before, text);
   return text.split('\n', line).at(-1)?.endsWith('node.') === true ? COMPLETION_DEBOUNCE_MS : DEBOUNCE_MS;
 }
 

@@ -25,7 +25,9 @@ class Device {
         if (key === 'text') for (const each of this.#listeners) if (each.tab !== tab) each.hear(text);
         return true;
       },
-      subscribe: (hear) => void (asleep || this.#listeners.push({ tab, hear })),
+      subscribe: (hear) => {
+        if (!asleep) this.#listeners.push({ tab, hear });
+      },
     });
     const spare = { read: () => session?.get('text') ?? null, write: (text: string) => session?.set('text', text) !== undefined };
     return new SavedSource(START, { text: place('text'), versions: place('versions'), ran: place('ran'), spare }, () => (this.now += 1));

@@ -33,7 +33,7 @@ export interface LogImportState extends LogImportRequest {
     | { readonly slow: LineRef };
   /** The index of the file for which the user is writing a parsing expression. */
   readonly expressionFile: number | null;
-  cancel(): void;
+  readonly cancel: () => void;
 }
 
 /** Imported logs together with the simulated run that reproduces their elections. */

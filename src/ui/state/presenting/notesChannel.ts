@@ -72,8 +72,8 @@ export function openPresenterEndpoint(id: string, onKey: (key: string) => void):
 }
 
 export interface NotesEndpoint {
-  press(key: string): void;
-  close(): void;
+  readonly press: (key: string) => void;
+  readonly close: () => void;
 }
 
 /** Opens the notes window's end of the channel, and immediately requests the current notes. */

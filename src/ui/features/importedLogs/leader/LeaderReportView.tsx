@@ -135,7 +135,9 @@ export function EvidenceLines({ choice }: { choice: LeaderChangeSelection }) {
   const { files } = logs.read.trace;
   const count = files.reduce((sum, _, file) => sum + logs.lineCount(file), 0);
   const chosen = useRef<HTMLLIElement>(null);
-  useEffect(() => void chosen.current?.scrollIntoView({ block: 'nearest' }), [choice.sentence]);
+  useEffect(() => {
+    chosen.current?.scrollIntoView({ block: 'nearest' });
+  }, [choice.sentence]);
   return (
     <section className={styles.behind} aria-label={words.title}>
       <header>
