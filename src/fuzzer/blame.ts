@@ -7,6 +7,7 @@
  * 2. By tracing. Otherwise the blame goes to the line that made the decision in the step where the node diverged from the paper.
  *    This is only a hint.
  */
+import { diffLines, type LineChange } from '../base/lineDiff.ts';
 import type { CodeTracePoint, CodeTrace } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
@@ -19,16 +20,6 @@ export interface BlameContext {
   readonly trace: (run: Run, event: EventId) => CodeTrace | null;
   /** Sources with no known bugs, from which the user's code may have been derived. */
   readonly correctSources: readonly string[];
-}
-
-/**
- * One hunk of a diff: the user's lines `from` (inclusive) to `to` (exclusive), counted from 0, replace the lines `correct` of the
- * correct source.
- */
-interface SourceChange {
-  readonly from: number;
-  readonly to: number;
-  readonly correct: readonly string[];
 }
 
 /**
@@ -65,11 +56,11 @@ export function findFaultyChange(
   const lines = code.split('\n');
   if (lines.length > MAX_SOURCE_LINES) return null;
   const [changes = []] = correctSources
-    .map((source) => diffLines(lines, source.split('\n')))
+    .map((source) => diffLines(lines, source.split('\n'), stripCommentsAndSpace))
     .filter(({ length }) => length > 0 && length <= MAX_CHANGES)
     .sort((a, b) => sizeOf(a) - sizeOf(b));
-  const isFixedByReverting = (reverted: readonly SourceChange[]): boolean => {
-    const source = reverted.reduceRight((all, { from, to, correct }) => all.toSpliced(from, to - from, ...correct), lines).join('\n');
+  const isFixedByReverting = (reverted: readonly LineChange[]): boolean => {
+    const source = reverted.reduceRight((all, { from, to, original }) => all.toSpliced(from, to - from, ...original), lines).join('\n');
     return isCorrect(source);
   };
   const small = changes.filter(({ from, to }) => to - from <= MAX_CHANGE_LINES);
@@ -85,44 +76,12 @@ export function findFaultyChange(
   return { line: Math.max(1, lines.slice(0, change.from).findLastIndex((line) => stripCommentsAndSpace(line) !== '') + 1), by: 'gap' };
 }
 
-function sizeOf(changes: readonly SourceChange[]): number {
-  return changes.reduce((size, { from, to, correct }) => size + to - from + correct.length, 0);
+function sizeOf(changes: readonly LineChange[]): number {
+  return changes.reduce((size, { from, to, original }) => size + to - from + original.length, 0);
 }
 
 function stripCommentsAndSpace(line: string): string {
   return line.replace(/\/\/.*|^\s*\/?\*.*/, '').replace(/\s+/g, '');
-}
-
-/** Diffs two sources by their longest common subsequence of lines, ignoring comments and white space. */
-function diffLines(lines: readonly string[], correct: readonly string[]): SourceChange[] {
-  const [a, b] = [lines.map(stripCommentsAndSpace), correct.map(stripCommentsAndSpace)];
-  const width = b.length + 1;
-  const common = new Uint16Array((a.length + 1) * width);
-  const at = (i: number, j: number): number => common[i * width + j] ?? 0;
-  for (let i = a.length - 1; i >= 0; i -= 1) {
-    for (let j = b.length - 1; j >= 0; j -= 1) {
-      common[i * width + j] = a[i] === b[j] && a[i] !== '' ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
-    }
-  }
-  const changes: SourceChange[] = [];
-  let [i, j, fromI, fromJ] = [0, 0, 0, 0];
-  const close = (): void => {
-    const [theirs, ours] = [a.slice(fromI, i), b.slice(fromJ, j)];
-    if (theirs.join('') === ours.join('')) return;
-    const first = theirs.findIndex((line) => line !== '');
-    const [from, to] = first < 0 ? [fromI, fromI] : [fromI + first, fromI + theirs.findLastIndex((line) => line !== '') + 1];
-    changes.push({ from, to, correct: correct.slice(fromJ, j).filter((line) => stripCommentsAndSpace(line) !== '') });
-  };
-  while (i < a.length || j < b.length) {
-    if (i < a.length && a[i] === b[j] && a[i] !== '') {
-      close();
-      [i, j] = [i + 1, j + 1];
-      [fromI, fromJ] = [i, j];
-    } else if (j === b.length || (i < a.length && at(i + 1, j) >= at(i, j + 1))) i += 1;
-    else j += 1;
-  }
-  close();
-  return changes;
 }
 
 const fieldOfAspect: Readonly<Partial<Record<StepAspect, string>>> = {

@@ -170,16 +170,3 @@ export interface CodeTrace {
   /** The error that ended the step, or null. */
   readonly slip: Diagnostic | null;
 }
-
-/**
- * Returns the first and last line of `source` that differ from `before`, counted from 1. If lines were only removed, both are the
- * line after the removal.
- */
-export function changedLineRange(before: string, source: string): [first: number, last: number] {
-  const [old, current] = [before.split('\n'), source.split('\n')];
-  let first = 0;
-  while (first < current.length - 1 && old[first] === current[first]) first += 1;
-  let same = 0;
-  while (current.length - same - 1 > first && old.length - same > first && old.at(-1 - same) === current.at(-1 - same)) same += 1;
-  return [first + 1, current.length - same];
-}

@@ -1,5 +1,6 @@
 // Searches the event window, which is the range of events around the cursor that the page holds in memory. Also summarises client requests.
 
+import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { Note, NoteKind, NoteValues } from '../../raft/notes.ts';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
@@ -111,12 +112,5 @@ export function logIndexOfRequest(request: RequestRecord, events: readonly Trace
 }
 
 function firstEventAt(events: readonly TraceEvent[], time: VirtualMs): number {
-  let low = 0;
-  let high = events.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((events[middle]?.time ?? Infinity) < time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(events, (event) => event.time < time);
 }

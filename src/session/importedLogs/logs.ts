@@ -1,13 +1,14 @@
 // Gives the page access to imported logs: the text of each line, its events and violations, and each node's known state at that
 // point. It also has text search, and helpers that shorten lines for display.
 
+import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { Resumable } from '../../base/resumable.ts';
 import { linesOfViolation } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../importers/importedTrace.ts';
 import { asName, parseJsonObject } from '../../importers/jsonFields.ts';
 import { type KnownNodeState, NodeStateTracker } from '../../importers/knownState.ts';
 import { lineText } from '../../importers/lines.ts';
-import type { LineRef } from '../../importers/timestamps.ts';
+import type { LineRef } from '../../importers/references.ts';
 import { unwrapLine } from '../../importers/wrappers/unwrap.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import type { LogImportData } from './logReader.ts';
@@ -157,14 +158,7 @@ export class ImportedLogs {
 
 /** Returns the number of elements of a sorted list whose value is below `limit`. */
 function countBelow(list: Int32Array, limit: number, valueOf: (each: number) => number): number {
-  let low = 0;
-  let high = list.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (valueOf(list[middle] ?? 0) < limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(list, (each) => valueOf(each) < limit);
 }
 
 function findParsedLines({ files, events, operations }: ImportedTrace): Int32Array[] {

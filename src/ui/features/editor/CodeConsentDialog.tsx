@@ -7,7 +7,7 @@ import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import type { EditorLineMark } from '../../state/editor/editorStore.ts';
-import { changedLineNumbers } from '../../state/editor/savedSources.ts';
+import { changedLineNumbers } from '../../../base/lineDiff.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { CodeEditor, type EditorHandle } from './CodeEditor.tsx';
 import styles from './CodeFileMenu.module.css';

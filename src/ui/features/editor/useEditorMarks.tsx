@@ -15,7 +15,7 @@ import { whileBusy } from '../../../session/page/busy.ts';
 import type { Diagnostic } from '../../../trace/userCodeReport.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type EditorLineMark, useEditorState } from '../../state/editor/editorStore.ts';
-import { changedLineNumbers } from '../../state/editor/savedSources.ts';
+import { changedLineNumbers } from '../../../base/lineDiff.ts';
 import { runningSourceOf, useEditorSyncState } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';

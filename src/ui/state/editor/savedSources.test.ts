@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { SharedTextStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
-import { changedLineNumbers, SavedSource } from './savedSources.ts';
+import { SavedSource } from './savedSources.ts';
+import { changedLineNumbers } from '../../../base/lineDiff.ts';
 
 const START = Array.from({ length: 20 }, (_, i) => `line ${i + 1}`).join('\n');
 const edit = (text: string, line: number, more = '!'): string => text.replace(new RegExp(`^line ${line}\\b.*`, 'm'), `$&${more}`);

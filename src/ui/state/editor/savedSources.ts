@@ -12,6 +12,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
 import { deviceStorage, type SharedTextStorage, type TextStorage, tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { asRecord } from '../persistentStore.ts';
+import { firstChangedLine } from '../../../base/lineDiff.ts';
 
 /** The name of the document that holds the user's own Raft, outside any exercise. */
 export const MY_RAFT_DOCUMENT = 'mine';
@@ -198,28 +199,6 @@ export function getSavedSource(name: string, start: string): SavedSource {
     });
   documents.set(name, kept);
   return kept;
-}
-
-/** Returns the number, from 1, of the first line that differs. */
-function firstChangedLine(before: string, after: string): number {
-  let line = 1;
-  for (let i = 0; i < before.length && before[i] === after[i]; i += 1) if (before[i] === '\n') line += 1;
-  return line;
-}
-
-/**
- * Returns the numbers, from 1, of the lines in `after` that aren't in `before`. If lines were only deleted, returns the line
- * after the deletion.
- */
-export function changedLineNumbers(before: string, after: string): number[] {
-  if (before === after) return [];
-  const [old, now] = [before.split('\n'), after.split('\n')];
-  const head = firstChangedLine(before, after) - 1;
-  let tail = 0;
-  while (tail < Math.min(old.length, now.length) - head && old.at(-1 - tail) === now.at(-1 - tail)) tail += 1;
-  const known = new Set(old.slice(head, old.length - tail));
-  const lines = now.slice(head, now.length - tail).flatMap((line, i) => (known.has(line) ? [] : [head + i + 1]));
-  return lines.length > 0 ? lines : [head + 1];
 }
 
 function hashOf(text: string): string {
