@@ -3,7 +3,8 @@
  * that it returns.
  */
 import type { Message } from './messages.ts';
-import type { Note, RequestFailureReason } from './notes.ts';
+import type { Note } from './notes.ts';
+import type { RequestFailureReason } from './failureReasons.ts';
 import type { NodeCode, PackedValue } from './state.ts';
 import type { DictCommand, Entry, LocalMs, LogIndex, NodeId, ReadMode, RequestId, RequestResult, Snapshot, Term } from './types.ts';
 

@@ -15,7 +15,7 @@ import {
   noteKindsOf,
 } from './node.testkit.ts';
 import type { Outcome } from './contract.ts';
-import type { RequestFailureReason } from './notes.ts';
+import type { RequestFailureReason } from './failureReasons.ts';
 import type { RaftNode } from './state.ts';
 import type { Configuration, LocalMs, NodeId } from './types.ts';
 

@@ -1,7 +1,8 @@
 // Helpers for ignoring stale replies and refusing client requests. Each records a note with the reason (paper §5.1, §8).
 
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts';
-import { note, type RequestFailureReason } from './notes.ts';
+import { note } from './notes.ts';
+import type { RequestFailureReason } from './failureReasons.ts';
 import type { RuleId } from './ruleDescriptions.ts';
 import type { VoteReplyFacts } from './rules.ts';
 import { addNote, replyToClient, type StepState } from './step.ts';

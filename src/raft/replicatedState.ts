@@ -3,7 +3,8 @@
 import { assertDefined, unreachable } from '../base/assert.ts';
 import type { ClientReply } from './contract.ts';
 import { entryAt } from './log.ts';
-import { note, type SessionFailureReason } from './notes.ts';
+import { note } from './notes.ts';
+import type { SessionFailureReason } from './failureReasons.ts';
 import { decodeSnapshotState } from './snapshotState.ts';
 import type { RaftNode } from './state.ts';
 import { addNote, type StepState } from './step.ts';

@@ -4,7 +4,8 @@
  */
 import { isJoint } from './configAt.ts';
 import { lastIndex } from './log.ts';
-import { note, type TransferFailureReason } from './notes.ts';
+import { note } from './notes.ts';
+import type { TransferFailureReason } from './failureReasons.ts';
 import { sendEntriesTo } from './replication.ts';
 import { refuseRequest, refuseUnlessLeader } from './rejections.ts';
 import { addNote, replyToClient, sendNow, type StepState } from './step.ts';

@@ -6,6 +6,7 @@
  * names no leader, it retries at the next node. With sessions, a retry keeps its sequence number, so the command takes effect
  * only once (thesis §6.3).
  */
+import { toRequestCommand } from '../trace/request.ts';
 import { throwMissing, assertDefined } from '../base/assert.ts';
 import { nextIntBelow, nextDurationMs, nextFloat, type Prng } from '../base/prng.ts';
 import type { ClientReply } from '../raft/contract.ts';
@@ -136,7 +137,7 @@ function arrive(state: SimulationState, client: SimulatedClient): ClientTurn {
   const { asks } = operationOf(state, client);
   client.phase = 'waits';
   client.wakeAt = Math.max(client.timeoutAt, state.now);
-  return { kind: 'request', command: commandOf(asks, client.target), cause: client.cause };
+  return { kind: 'request', command: toRequestCommand(asks, client.target), cause: client.cause };
 }
 
 function timeOut(state: SimulationState, client: SimulatedClient): ClientStep {
@@ -230,12 +231,6 @@ function nextRequest({ id, settings, prng }: SimulatedClient, number: number): C
         ? { set: [key, value], ...stamp }
         : { delete: key, ...stamp };
   return { op: 'propose', command };
-}
-
-function commandOf(asks: ClientRequest, to: NodeId): RequestCommand {
-  if (asks.op === 'read') return { type: 'read', to, key: asks.key, mode: asks.mode };
-  if (asks.op === 'propose') return { type: 'propose', to, command: asks.command };
-  throw new RangeError(`clients don't ask for a ${asks.op}`);
 }
 
 function hasOpenOperation(state: SimulationState, client: SimulatedClient): boolean {

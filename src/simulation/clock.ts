@@ -1,12 +1,7 @@
-// Simulates the hardware of a node: a local clock that may run fast or slow, and a disk that survives crashes.
+// Simulates a node's local clock, which may run fast or slow, and rounds times to microseconds.
 
-import type { DiskWrite } from '../raft/contract.ts';
-import { cloneLog, compactLog, emptyLog, putEntry, truncateFrom } from '../raft/log.ts';
-import type { Message } from '../raft/messages.ts';
 import type { LocalMs } from '../raft/types.ts';
-import type { Disk } from '../trace/event.ts';
-import type { EventId, VirtualMs } from '../trace/ids.ts';
-import type { PreparedNode } from '../trace/run.ts';
+import type { VirtualMs } from '../trace/ids.ts';
 
 /** A node's local clock. It shows `localBase` at virtual time `virtualBase`, and from there runs `rate` times as fast as virtual time. */
 export interface NodeClock {
@@ -58,47 +53,4 @@ export function setClockRate(clock: NodeClock, now: VirtualMs, rate: number): vo
 /** Makes `clock` jump forward by `ms`. */
 export function advanceClock(clock: NodeClock, ms: number): void {
   clock.localBase = roundToMicros(clock.localBase + ms);
-}
-
-// The disk is kept outside the node's process, so that it survives a crash. A write becomes durable when its fsync completes, and
-// a crash loses the writes that haven't.
-
-/** A disk write whose fsync hasn't completed, with the messages (`gated`) that may be sent only once it has. */
-export interface InFlightWrite {
-  readonly write: DiskWrite;
-  /** The event that issued the write. */
-  readonly cause: EventId;
-  /** The time at which the write becomes durable, never before the previous write. Infinity if it waits for a command. */
-  doneAt: VirtualMs;
-  readonly gated: Message[];
-}
-
-/** Creates a node's disk from its initial state in the run's setup. All of that state counts as durable. */
-export function createInitialDisk(node: PreparedNode): Disk {
-  return {
-    currentTerm: node.term,
-    votedFor: node.votedFor,
-    log: { ...emptyLog(), entries: node.log.slice() },
-    snapshot: null,
-  };
-}
-
-/** Returns a copy of `disk` that can be written to without affecting the original. */
-export function cloneDisk(disk: Disk): Disk {
-  return { ...disk, log: cloneLog(disk.log) };
-}
-
-/** Applies `write` to `disk`: first term and vote, then the truncation, the snapshot, and the new entries. */
-export function applyDiskWrite(disk: Disk, write: DiskWrite): void {
-  if (write.hardState !== null) {
-    disk.currentTerm = write.hardState.currentTerm;
-    disk.votedFor = write.hardState.votedFor;
-  }
-  if (write.truncateFrom !== null) truncateFrom(disk.log, write.truncateFrom);
-  if (write.snapshot !== null) {
-    disk.snapshot = write.snapshot;
-    compactLog(disk.log, write.snapshot.lastIncludedIndex, write.snapshot.lastIncludedTerm);
-  }
-  for (const entry of write.append) putEntry(disk.log, entry);
-  if (write.fields !== undefined) disk.fields = write.fields;
 }

@@ -11,7 +11,8 @@ import type { Disk, Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import { requestReceiver } from '../trace/request.ts';
 import { startClient, stopClient } from './clients.ts';
-import { advanceClock, toLocalTime, setClockRate, roundToMicros, type InFlightWrite } from './clock.ts';
+import { advanceClock, toLocalTime, setClockRate, roundToMicros } from './clock.ts';
+import type { InFlightWrite } from './disk.ts';
 import type { EventDraft } from './eventDraft.ts';
 import { addNetworkNode, duplicateEnvelope, partitionNetwork, setCut, setLinkSettings } from './network.ts';
 import { stopProcess, scheduleWakeUp } from './applyOutcome.ts';
@@ -20,7 +21,7 @@ import { openRequest, toNodeInput, resolveRequests } from './requests.ts';
 import { createJoiningSlot, userCodeOf, type InboxItem, startParamsOf, type NodeSlot } from './slots.ts';
 import { setSlowness } from './slowness.ts';
 import { type SimulationState, slotOf } from './simulationState.ts';
-import { NO_WORK, type NodeWork } from './limits.ts';
+import { NO_WORK, type NodeWork } from './nodeWork.ts';
 
 /** Executes `command`, which must already be validated, and returns the work that a node has to do as a result. */
 export function executeCommand(state: SimulationState, draft: EventDraft, command: RunCommand): NodeWork {

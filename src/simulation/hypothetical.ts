@@ -11,7 +11,7 @@ import { executeCommand } from './commands.ts';
 import { createEventDraft, type EventDraft } from './eventDraft.ts';
 import { slotOf, type SimulationState } from './simulationState.ts';
 import { checkCommand } from './commandChecks.ts';
-import type { NodeWork } from './limits.ts';
+import type { NodeWork } from './nodeWork.ts';
 
 export type HypotheticalInput =
   /**

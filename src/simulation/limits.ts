@@ -1,12 +1,8 @@
 // Enforces the limits on the size of a run: events per instant, client requests, and messages in flight. At a limit, the run
 // stops before its next event and reports which limit it reached.
 
-import type { NodeInput } from '../raft/contract.ts';
-import type { NodeStartParams } from '../raft/node.ts';
-import type { NodeId } from '../raft/types.ts';
 import type { InFlightLimit, RunLimit } from '../trace/command.ts';
 import { EVENTS_OF_INSTANT_MAX, IN_FLIGHT_MAX, REQUESTS_MAX } from '../trace/inputLimits.ts';
-import type { MessageId } from '../trace/ids.ts';
 import { countInFlight } from './queue.ts';
 import type { SimulationState } from './simulationState.ts';
 
@@ -64,22 +60,3 @@ export function isFarFromLimits(state: SimulationState): boolean {
     requests.length < REQUESTS_MAX / 2
   );
 }
-
-// The work that the host has to perform on a node for the event that `Simulation.next` has begun.
-
-export type NodeWork =
-  /** The event involves no node's code. */
-  | { readonly op: 'none' }
-  | {
-      readonly op: 'step';
-      readonly id: NodeId;
-      readonly input: NodeInput;
-      /** The id of the message being delivered, or null if the input is something else. */
-      readonly message: MessageId | null;
-    }
-  /** Start the node's process from its disk. */
-  | { readonly op: 'start'; readonly id: NodeId; readonly start: NodeStartParams }
-  /** Kill the node's process. */
-  | { readonly op: 'stop'; readonly id: NodeId };
-
-export const NO_WORK: NodeWork = { op: 'none' };

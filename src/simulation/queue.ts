@@ -6,7 +6,7 @@ import { throwMissing } from '../base/assert.ts';
 import { heapPush, heapRemoveAt } from '../base/heap.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/ids.ts';
-import type { InFlightWrite } from './clock.ts';
+import type { InFlightWrite } from './disk.ts';
 import type { QueueItem, SimulationState } from './simulationState.ts';
 
 /** Returns the next sequence number, which orders queue items that are due at the same time. */

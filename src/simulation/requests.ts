@@ -1,7 +1,7 @@
 /** Tracks client requests, from their submission to a node until the reply (paper §8). */
 import { unreachable } from '../base/assert.ts';
 import type { ClientReply, NodeInput } from '../raft/contract.ts';
-import type { LostRequestReason } from '../raft/notes.ts';
+import type { LostRequestReason } from '../raft/failureReasons.ts';
 import type { LocalMs, NodeId, RequestId } from '../raft/types.ts';
 import type { RequestCommand } from '../trace/command.ts';
 import { requestReceiver, toClientRequest } from '../trace/request.ts';

@@ -8,7 +8,7 @@ import type { Envelope, RequestRecord } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { cloneClient, type SimulatedClient } from './clientActor.ts';
-import type { InFlightWrite } from './clock.ts';
+import type { InFlightWrite } from './disk.ts';
 import { cloneNetwork, createNetwork, type Network } from './network.ts';
 import { cloneSlot, createSlots, type NodeSlot } from './slots.ts';
 import { diskPrng } from './prngStreams.ts';

@@ -11,7 +11,8 @@ import type { RequestCommand, Slowness, Stall } from '../trace/command.ts';
 import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { freshNode, type ClusterSetup, type PreparedNode, type RunSetup } from '../trace/run.ts';
-import { cloneDisk, toLocalTime, type NodeClock, createInitialDisk, createExactClock, type InFlightWrite } from './clock.ts';
+import { toLocalTime, type NodeClock, createExactClock } from './clock.ts';
+import { cloneDisk, createInitialDisk, type InFlightWrite } from './disk.ts';
 import { processPrng } from './prngStreams.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 

@@ -3,16 +3,16 @@
 import type { Note, NoteKind } from '../raft/notes.ts';
 import type { RuleId } from '../raft/ruleDescriptions.ts';
 import type { Role } from '../raft/types.ts';
-import type { RunCommand } from './command.ts';
 import type { TraceEvent } from './event.ts';
 import type { EventId, VirtualMs } from './ids.ts';
+import { isRequestCommand } from './request.ts';
 
 /** Returns the note that best summarises `event`. Null if its kind, message or command describes it better than any note. */
 export function mainNoteOf({ kind, error, refused, command, notes }: TraceEvent): Note | null {
   if (error !== null || refused !== undefined || kind === 'lost' || kind === 'inbox' || kind === 'client') return null;
   if (kind !== 'command') return mostImportantNote(notes);
   if (command === null) return null;
-  return isRequest(command) ? mostImportantNote(notes.filter(({ what }) => responseNoteKinds.has(what))) : mostImportantNote(notes);
+  return isRequestCommand(command) ? mostImportantNote(notes.filter(({ what }) => responseNoteKinds.has(what))) : mostImportantNote(notes);
 }
 
 /** Returns the rule behind the event's main note, or null if there is none. */
@@ -20,11 +20,6 @@ export function decidingRuleOf(event: TraceEvent): RuleId | null {
   const note = mainNoteOf(event);
   // A completed write matters because of the messages that waited for it.
   return event.kind === 'disk' && event.error === null && note === null ? 'persistsFirst' : (note?.rule ?? null);
-}
-
-/** Returns true if the command sends a client request, in which case the node's response to it is the main note. */
-export function isRequest({ type }: RunCommand): boolean {
-  return type === 'propose' || type === 'read' || type === 'change' || type === 'transfer';
 }
 
 /** Returns the note of most interest to a user, or null if there are none. Ties go to the earlier note. */

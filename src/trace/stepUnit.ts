@@ -1,6 +1,5 @@
 // Decides where the Step button stops in a run, and which events are routine enough to skip.
 
-import type { Message } from '../raft/messages.ts';
 import type { Note, NoteKind } from '../raft/notes.ts';
 import type { Term } from '../raft/types.ts';
 import type { TraceEvent } from './event.ts';
@@ -130,9 +129,4 @@ function isDecisionNote(note: Note): boolean {
   if (note.what === 'snapshotSent') return note.values.offset === 0;
   if (note.what === 'commitAdvanced') return note.values.copies !== null;
   return !minorNoteKinds.has(note.what);
-}
-
-/** Returns the term that the sender was in. That is the message's term, except for a PreVote, which carries the next term (thesis §9.6). */
-export function senderTerm(message: Message): Term {
-  return message.type === 'PreVote' ? message.term - 1 : message.term;
 }

@@ -7,7 +7,7 @@ import type { Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
-import type { NodeWork } from '../../simulation/limits.ts';
+import type { NodeWork } from '../../simulation/nodeWork.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import { toNodeFailure } from '../host.ts';

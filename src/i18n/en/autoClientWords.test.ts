@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ClientOperation } from '../../trace/client.ts';
 import { autoClientWords } from './autoClientWords.ts';
-import type { RequestFailureReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 
 const asks = { op: 'propose', command: { append: ['list', 'c1.3'], client: 'c1', seq: 3 } } as const;
 const of = (is: Partial<ClientOperation> = {}): ClientOperation => ({

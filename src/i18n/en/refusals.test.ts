@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RequestFailureReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { RefusalReason } from '../../session/contract/refusalReason.ts';
 import { plainText } from '../text.ts';
 import { describeRefusal, describeRequestFailure, describeRequestRefusal } from './refusals.ts';

@@ -1,7 +1,7 @@
 // Explains why something was refused or failed: a run command, a scenario step, a client's request, or a run that reached a limit.
 
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import type { RequestFailureReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { FailureReason, RefusalReason, RequestRefusal } from '../../session/contract/refusalReason.ts';
 import type { SettingName } from '../../trace/command.ts';

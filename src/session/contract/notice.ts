@@ -1,6 +1,6 @@
 // Describes the page's one-line notices and their buttons as data. The i18n layer turns them into sentences.
 
-import type { RequestFailureReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { RunCommand } from '../../trace/command.ts';

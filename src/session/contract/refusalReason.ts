@@ -1,6 +1,6 @@
 /** The reasons for which the engine, the page or a node can refuse a request, as data for the i18n layer to put into words. */
 import type { Message } from '../../raft/messages.ts';
-import type { RequestFailureReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/ids.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';

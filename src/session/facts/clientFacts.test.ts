@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RequestFailureReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import { type ClientActor, type ClientOperation, type ClientStep, defaultClient } from '../../trace/client.ts';
 import type { RequestState, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { automaticRequestIds } from '../contract/clientOperations.ts';

@@ -1,6 +1,6 @@
 /** Reconstructs the nodes' logs at any event of a run by replaying its disk writes, for the printable handout. */
 import type { Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
-import { applyDiskWrite, createInitialDisk } from '../../simulation/clock.ts';
+import { applyDiskWrite, createInitialDisk } from '../../simulation/disk.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { NodeChange } from '../contract/dryRun.ts';
 import { initialTermColorSlots, assignTermColor } from './termColorSlots.ts';

@@ -2,7 +2,7 @@
 // pending request will get, and the current status of a message (paper §8).
 
 import type { ClientReply } from '../../raft/contract.ts';
-import type { RequestFailureReason } from '../../raft/notes.ts';
+import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { ClientOperation, ClientStep } from '../../trace/client.ts';
 import type { Envelope, RequestRecord, TraceEvent } from '../../trace/event.ts';

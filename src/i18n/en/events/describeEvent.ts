@@ -15,7 +15,8 @@ import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { ClientStep } from '../../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { firedRuleOf, isRequest, mainNoteOf, decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { firedRuleOf, mainNoteOf, decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { isRequestCommand } from '../../../trace/request.ts';
 import { type TextArgument, say, type RichText } from '../../text.ts';
 import { formatRequestShort } from '../clientWords.ts';
 import { messageNoun, messageWithRoute, messageWithSender } from '../messageWords.ts';
@@ -232,7 +233,7 @@ function describeCommandAndReaction(event: TraceEvent, note: Note | null): Event
   const asked = describeCommandEvent(event);
   if (note === null || event.command === null) return asked;
   const { full, numbers } = describeNote(event, note);
-  if (!isRequest(event.command)) return { brief: asked.brief, full, numbers };
+  if (!isRequestCommand(event.command)) return { brief: asked.brief, full, numbers };
   // The previous sentence has already named the command, so say "it" instead of repeating it.
   const answer =
     note.what === 'proposed' && event.command.type === 'propose'

@@ -11,7 +11,7 @@ import type { Note } from '../../../raft/notes.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { CommandType } from '../../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { senderTerm } from '../../../trace/stepUnit.ts';
+import { senderTerm } from '../../../trace/senderTerm.ts';
 import type { MessageId } from '../../../trace/ids.ts';
 import type { NodeChange, NodeSummary } from '../../contract/dryRun.ts';
 import {

@@ -3,7 +3,7 @@
 import { memo, useRef } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { senderTerm } from '../../../trace/stepUnit.ts';
+import { senderTerm } from '../../../trace/senderTerm.ts';
 import type { MessageId, VirtualMs } from '../../../trace/ids.ts';
 import { termColorVars } from '../../components/termColors.ts';
 import { useWords } from '../../state/language.tsx';

@@ -2,10 +2,10 @@
 
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { Message } from '../../../raft/messages.ts';
+import { senderTerm } from '../../../trace/senderTerm.ts';
 import type { Entry } from '../../../raft/types.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { Envelope } from '../../../trace/event.ts';
-import { senderTerm } from '../../../trace/stepUnit.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColors, termColorVars } from '../../components/termColors.ts';

@@ -5,9 +5,9 @@
 // StageShapes.module.css, so change them together.
 
 import type { Message } from '../../../raft/messages.ts';
+import { senderTerm } from '../../../trace/senderTerm.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { Envelope } from '../../../trace/event.ts';
-import { senderTerm } from '../../../trace/stepUnit.ts';
 import { termColors, type TermColors } from '../../components/termColors.ts';
 import {
   chevronPath,
