@@ -29,7 +29,8 @@ import { checkDiskMonotone, checkMatchIndexesForPeer, checkMonotone, checkStateO
 import { checkPersistBeforeSend } from './invariants/persistence.ts';
 import { checkRestoredState, checkSnapshot } from './invariants/snapshots.ts';
 import { checkApplied, checkCommitted, checkDictEffects } from './invariants/stateMachine.ts';
-import { ClientHistory, countStaleReads, noStaleReads, type StaleReadStats } from './linearizability/clientHistory.ts';
+import { ClientHistory } from './linearizability/clientHistory.ts';
+import { countStaleReads, noStaleReads, type StaleReadStats } from './linearizability/staleReads.ts';
 import type { LinearizabilityVerdict } from './linearizability/linearizability.ts';
 import { entryAt, sameEntry, type ObservedMemory } from './logView.ts';
 import {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { hasQuorum, quorumsOverlap, type ObservedConfig } from './logView.ts';
+import type { ObservedConfig } from './logView.ts';
+import { hasQuorum, quorumsOverlap } from './quorums.ts';
 
 const names = (text: string): string[] => Array.from(text);
 const config = (voters: string, outgoing = ''): ObservedConfig => ({

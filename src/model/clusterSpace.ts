@@ -11,8 +11,10 @@
  * A node's step depends only on its own state and one message. Each distinct step is therefore executed once and memoised, as are
  * the invariant checks, and most transitions cost only a few table lookups.
  */
-import { trackVote, InboxTable, SymmetryReducer, type NodeWithVote } from './symmetry.ts';
+import { trackVote, SymmetryReducer, type NodeWithVote } from './symmetry.ts';
+import { InboxTable } from './inboxes.ts';
 import { Interner, PairMemo } from './interning.ts';
+import { type ModelNodeView, nodeNameAt, type NodeAction, type NodeMachine, type UsedBudget } from './machine.ts';
 import {
   checkLeaderCompleteness,
   checkNodeInvariants,
@@ -22,12 +24,7 @@ import {
   recordCommitted,
   type CommittedModelEntry,
   countCommittedOnDisk,
-  type ModelNodeView,
-  nodeNameAt,
-  type NodeAction,
-  type NodeMachine,
-  type UsedBudget,
-} from './machine.ts';
+} from './invariants.ts';
 import type { StateSpace, SuccessorVisitor } from './stateSearch.ts';
 
 /** Ghost state: the budget used so far, and every entry that has been committed. No node can see it. */

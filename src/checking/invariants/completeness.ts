@@ -2,7 +2,8 @@
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { CommittedEntry, GhostState, ElectedLeader } from '../ghostState.ts';
-import { hasQuorum, type ObservedLog, type ObservedMemory, termAt } from '../logView.ts';
+import { type ObservedLog, type ObservedMemory, termAt } from '../logView.ts';
+import { hasQuorum } from '../quorums.ts';
 import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
 
 // Invariant 5: Leader Completeness (paper §5.4.3, Figure 3).

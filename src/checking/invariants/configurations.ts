@@ -5,15 +5,8 @@
  * other log has the same entries before it. Quorums are counted independently of the rules under test.
  */
 import type { LogIndex, NodeId } from '../../raft/types.ts';
-import {
-  lastEntryOf,
-  lastIndexOf,
-  quorumsOverlap,
-  type ObservedConfig,
-  type ObservedEntry,
-  type ObservedMemory,
-  termAt,
-} from '../logView.ts';
+import { lastEntryOf, lastIndexOf, type ObservedConfig, type ObservedEntry, type ObservedMemory, termAt } from '../logView.ts';
+import { quorumsOverlap } from '../quorums.ts';
 import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
 
 interface ActiveConfig {

@@ -4,7 +4,8 @@ import type { PreVoteReply, RequestVoteReply } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { VoteEvidenceSource } from '../../trace/verdict.ts';
-import { hasQuorum, lastEntryOf, lastIndexOf, type ObservedMemory } from '../logView.ts';
+import { lastEntryOf, lastIndexOf, type ObservedMemory } from '../logView.ts';
+import { hasQuorum } from '../quorums.ts';
 import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
 
 // Invariants 1 and 12: Election Safety and Votes For Oneself (paper §5.2).
