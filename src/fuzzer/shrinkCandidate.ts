@@ -8,7 +8,7 @@
  */
 import type { Message } from '../raft/messages.ts';
 import type { Rules } from '../raft/rules.ts';
-import { causalConeOf } from '../scenarios/schedule/schedule.ts';
+import { causalConeOf } from '../scenarios/schedule/causalCone.ts';
 import { type RecordedEvent, messageOriginsOf, recordEvents } from '../scenarios/schedule/record.ts';
 import { belongsInSchedule } from '../scenarios/schedule/write.ts';
 import type { RunCommand } from '../trace/command.ts';

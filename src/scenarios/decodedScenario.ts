@@ -1,7 +1,7 @@
 // Defines a scenario in the form that the runner executes: validated, with defaults filled in and node ids checked. Also defines
 // the reasons why a step can fail or have no effect.
 
-import type { RequestFailureReason } from '../raft/notes.ts';
+import type { RequestFailureReason } from '../raft/failureReasons.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { CommandRefusal, RunCommand, RunLimit } from '../trace/command.ts';
 import type { MessageId, VirtualMs } from '../trace/ids.ts';

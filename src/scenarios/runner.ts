@@ -22,10 +22,10 @@ import {
   runDueEvents,
   runUntil,
   type ScenarioWorld,
-  scenarioStateOf,
   StepFailure,
   type SteppableWorld,
 } from './world.ts';
+import { scenarioStateOf } from './scenarioState.ts';
 
 /** Reports a scenario step that failed or had no effect. `step` is its number, counting from 1. */
 export type StepReport =

@@ -3,7 +3,7 @@ import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { comparableNodeStateOf, comparableStateOf, differingStateKeys } from '../../scenarios/schedule/record.ts';
+import { comparableNodeStateOf, comparableStateOf, differingStateKeys } from '../../scenarios/schedule/comparableState.ts';
 import { buildCausalSchedule, type WorldFactory, type Schedule, buildSchedule } from '../../scenarios/schedule/schedule.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';

@@ -3,7 +3,7 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import type { Message } from '../../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import { nodeStatesOf } from '../../scenarios/world.ts';
+import { nodeStatesOf } from '../../scenarios/scenarioState.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/ids.ts';

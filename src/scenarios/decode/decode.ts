@@ -127,14 +127,14 @@ const LINKS_MAX = 3;
 /** Each chapter is labelled with one letter. */
 const CHAPTERS_MAX = 26;
 /** The same range of playback speeds as on the page. */
-const SPEED = { low: 0.001, high: 100 };
+export const PLAYBACK_SPEED_RANGE = { low: 0.001, high: 100 };
 
 function readStory(fields: DocumentFields, context: StoryContext): ParsedStory {
   const chapters = readOptional(fields.at('chapters'), [], (at) => readList(at, 'a list of chapters', CHAPTERS_MAX));
   return {
     cites: readOptional(fields.at('cites'), [], (at) => readList(at, 'a list of sections')).map(readCitation),
     level: readOptional<StoryLevel | null>(fields.at('level'), null, readLevel),
-    speed: readOptional<number | null>(fields.at('speed'), null, (at) => readNumber(at, 'virtual seconds a second', SPEED)),
+    speed: readOptional<number | null>(fields.at('speed'), null, (at) => readNumber(at, 'virtual seconds a second', PLAYBACK_SPEED_RANGE)),
     chapters: readChapters(chapters, context),
     ending: readOptional<ParsedStory['ending']>(fields.at('ending'), null, (at) => readEnding(at, context)),
   };

@@ -31,6 +31,7 @@ import {
   readText,
   readEnum,
   rejectValue,
+  atMostOneKey,
 } from './reader.ts';
 
 // Log commands: the client commands `set`, `delete`, `cas` and `append`, each with an optional session, and the other kinds of entry.
@@ -61,14 +62,6 @@ function readLogCommand(fields: DocumentFields, ids: readonly NodeId[]): Command
     return key === 'read' ? { read: readDictKey(fields.at('read')) } : { config: readConfiguration(fields.at('config'), ids) };
   }
   return readDictCommand(fields);
-}
-
-function atMostOneKey<K extends string>(fields: DocumentFields, keys: readonly K[]): K | null {
-  const given = keys.filter((key) => fields.has(key));
-  if (given.length > 1) {
-    rejectValue({ path: fields.path, value: null }, `one of ${quoteList(keys, 'or')}`, quoteList(given));
-  }
-  return given[0] ?? null;
 }
 
 /** Reads a session's `client` and `seq`. Returns null if both are absent; one without the other is an error. */

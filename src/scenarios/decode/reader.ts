@@ -164,12 +164,16 @@ export function readWordLimitedText(input: DocumentValue, what: string, maxWords
   return words <= maxWords ? text : rejectValue(input, `${what} of at most ${maxWords} words`, `${words} words`);
 }
 
+/** Returns the one key among `keys` that the object has, or null if it has none of them. Throws if it has several. */
+export function atMostOneKey<K extends string>(fields: DocumentFields, keys: readonly K[]): K | null {
+  const given = keys.filter((key) => fields.has(key));
+  if (given.length > 1) rejectValue({ path: fields.path, value: null }, `one of ${quoteList(keys, 'or')}`, quoteList(given));
+  return given[0] ?? null;
+}
+
 /** Returns the one key among `keys` that the object has. Throws if it has none of them, or several. */
 export function requireOneKey<K extends string>(fields: DocumentFields, keys: readonly K[]): K {
-  const given = keys.filter((key) => fields.has(key));
-  const [key] = given;
-  if (given.length === 1 && key !== undefined) return key;
-  return rejectValue({ path: fields.path, value: null }, `one of ${quoteList(keys, 'or')}`, given.length === 0 ? 'none' : quoteList(given));
+  return atMostOneKey(fields, keys) ?? rejectValue({ path: fields.path, value: null }, `one of ${quoteList(keys, 'or')}`, 'none');
 }
 
 /** The maximum length of each part of an error message, to keep it readable at a glance. */

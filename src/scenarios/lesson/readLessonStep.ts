@@ -17,7 +17,7 @@ import {
   rejectValue,
 } from '../decode/reader.ts';
 import { readStep } from '../decode/readStep.ts';
-import { readCitation, readStoryPointer } from '../decode/decode.ts';
+import { PLAYBACK_SPEED_RANGE, readCitation, readStoryPointer } from '../decode/decode.ts';
 import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
 import {
   type NumberToPredict,
@@ -41,7 +41,8 @@ import { readCondition, readEventPattern, readNodePattern, readMeasuredNumber } 
 const QUESTION_KEYS = ['options', 'node', 'reasons', 'numbers', 'draw', 'slips', 'right', 'otherwise'] as const;
 
 const OPTION_WORDS = 20;
-const BECAUSE_WORDS = 60;
+/** The maximum number of words in the explanation of an answer. */
+export const MAX_EXPLANATION_WORDS = 60;
 const LABEL_MAX = 40;
 const OPTIONS = { least: 2, most: 5 };
 const NUMBER = { low: 0, high: MAX_DOCUMENT_NUMBER };
@@ -73,7 +74,7 @@ function readOptions(input: DocumentValue, ids: readonly NodeId[]): AnswerOption
     return {
       text: readWordLimitedText(fields.at('text'), 'an answer', OPTION_WORDS),
       when: readCondition(fields.at('when'), ids),
-      because: readWordLimitedText(fields.at('because'), 'what it hears', BECAUSE_WORDS),
+      because: readWordLimitedText(fields.at('because'), 'what it hears', MAX_EXPLANATION_WORDS),
     };
   });
 }
@@ -82,7 +83,7 @@ function readReasons(input: DocumentValue, ids: readonly NodeId[]): Readonly<Rec
   const choices = [...ids, 'nobody'];
   const fields = readFields(input, choices, 'what each choice hears (an object)');
   return Object.fromEntries(
-    choices.map((choice) => [choice, readWordLimitedText(fields.at(choice), 'what this choice hears', BECAUSE_WORDS)]),
+    choices.map((choice) => [choice, readWordLimitedText(fields.at(choice), 'what this choice hears', MAX_EXPLANATION_WORDS)]),
   );
 }
 
@@ -102,7 +103,7 @@ function readAnswerFeedback(fields: DocumentFields): {
   readonly right: string;
   readonly otherwise: string;
 } {
-  const readFeedback = (key: string): string => readWordLimitedText(fields.at(key), 'what this answer hears', BECAUSE_WORDS);
+  const readFeedback = (key: string): string => readWordLimitedText(fields.at(key), 'what this answer hears', MAX_EXPLANATION_WORDS);
   return {
     slips: readOptional(fields.at('slips'), [], (at) => readList(at, 'a list of foreseen answers')).map(readAnticipatedMistake),
     right: readFeedback('right'),
@@ -112,7 +113,7 @@ function readAnswerFeedback(fields: DocumentFields): {
 
 function readAnticipatedMistake(input: DocumentValue): AnticipatedMistake {
   const fields = readFields(input, ['said', 'with', 'because'], 'a foreseen answer (an object)');
-  const because = readWordLimitedText(fields.at('because'), 'what it hears', BECAUSE_WORDS);
+  const because = readWordLimitedText(fields.at('because'), 'what it hears', MAX_EXPLANATION_WORDS);
   const integer = (at: DocumentValue): number => readInteger(at, 'a number', NUMBER);
   return requireOneKey(fields, ['said', 'with']) === 'said'
     ? { because, said: readList(fields.at('said'), 'a list of numbers').map(integer) }
@@ -130,11 +131,11 @@ const KEYS_BY_KIND = {
 /** The maximum number of words in the text of a lesson step. */
 export const MAX_STEP_WORDS = 60;
 const TITLE_WORDS = 16;
-const QUESTION_WORDS = 22;
+/** The maximum number of words in a question to the learner. */
+export const MAX_QUESTION_WORDS = 22;
 const RULE_WORDS = 30;
 const GOAL_WORDS = 14;
 const MS = { low: 0, high: MAX_DOCUMENT_NUMBER };
-const SPEED = { low: 0.001, high: 100 };
 
 /**
  * Reads one step of a lesson. `runs` are the lesson's scenarios by name. A step that names no run continues that of the previous
@@ -159,7 +160,7 @@ export function readLessonStep(input: DocumentValue, runs: ReadonlyMap<string, S
         kind,
         ...base,
         ...readPlayback(fields, at, null),
-        question: readWordLimitedText(fields.at('question'), 'a question', QUESTION_WORDS),
+        question: readWordLimitedText(fields.at('question'), 'a question', MAX_QUESTION_WORDS),
         asks: readQuestion(fields, runs, { run, ids }),
         after: readOptional<string | null>(fields.at('after'), null, (text) =>
           readWordLimitedText(text, 'what is said after it', MAX_STEP_WORDS),
@@ -197,7 +198,9 @@ function readPlayback(fields: DocumentFields, at: number, fallback: number | nul
   const input = fields.at('until');
   const until = input.value === undefined && fallback !== null ? fallback : readNumber(input, 'a virtual time', MS);
   if (until < at) rejectValue(input, `a time not before ${at}, where the step begins`);
-  const speed = readOptional<number | null>(fields.at('speed'), null, (given) => readNumber(given, 'virtual seconds a second', SPEED));
+  const speed = readOptional<number | null>(fields.at('speed'), null, (given) =>
+    readNumber(given, 'virtual seconds a second', PLAYBACK_SPEED_RANGE),
+  );
   return { until, speed };
 }
 

@@ -5,13 +5,15 @@
 // handles a message before its previous write is durable, the schedule switches to `{"disk": {"mode": "manual"}}`, and from there
 // on each write has its own step. Consecutive deliveries share one step if a single filter selects exactly them.
 
+import { isRequestCommand } from '../../trace/request.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/ids.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
 import { commandToStep } from '../export/writeRun.ts';
-import { InFlightTracker, reorderForFewerSteps } from './inFlight.ts';
+import { InFlightTracker } from './inFlight.ts';
+import { reorderForFewerSteps } from './reorder.ts';
 import type { RecordedEvent, MessageOrigins } from './record.ts';
 
 // The events that manual mode runs automatically after a step: completing writes, and draining a resumed node's inbox.
@@ -305,7 +307,7 @@ class ScheduleWriter {
     const { command, node } = event;
     if (command === null) return;
     if (command.type === 'drop') return this.#lose(command.message);
-    if (isRequest(command.type) && opensRequest === null) return this.#takeFromInbox(recorded);
+    if (isRequestCommand(command) && opensRequest === null) return this.#takeFromInbox(recorded);
     this.#addStep(commandStep(command, recorded, this.#options, inboxWaits), recorded);
     if (opensRequest !== null && before?.status === 'paused') this.#inboxOf(node).push({ kind: 'request', command });
   }
@@ -423,8 +425,4 @@ function isLoss({ event: { kind, command } }: RecordedEvent): boolean {
 
 function messageIdOf({ event: { message } }: RecordedEvent): MessageId {
   return message?.id ?? 0;
-}
-
-function isRequest(type: string): boolean {
-  return type === 'propose' || type === 'read' || type === 'change' || type === 'transfer';
 }

@@ -8,7 +8,8 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { ReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { type StateDifference, findDifferences } from '../../scenarios/expectation.ts';
 import { type NodeException, onFirstNodeException, runScenarioResumable, runStepResumable } from '../../scenarios/runner.ts';
-import { type ScenarioWorld, scenarioStateOf } from '../../scenarios/world.ts';
+import type { ScenarioWorld } from '../../scenarios/world.ts';
+import { scenarioStateOf } from '../../scenarios/scenarioState.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type {
