@@ -2,8 +2,8 @@
 // similar one from a broken cluster must fail.
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../testing/sweep.ts';
-import { nodeStatesAfter } from './knownState.ts';
 import {
+  nodeStatesAfter,
   leadersAndViolations,
   decode,
   loadExcerpts,

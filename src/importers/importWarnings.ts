@@ -1,6 +1,6 @@
 /** Defines the warnings about problems in imported files. Each kind is reported once per file, with its first line and a count. */
 import type { ArchiveKind } from './archiveKind.ts';
-import type { LogFormatId, LineRef } from './timestamps.ts';
+import type { LogFormatId, LineRef } from './references.ts';
 
 /** The kinds of problem that an imported file can have. */
 export type ImportWarningKind =

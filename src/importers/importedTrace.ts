@@ -10,7 +10,8 @@ import type { CallAnswer, DictCall, RegisterCall } from '../checking/linearizabi
 import type { Message } from '../raft/messages.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { StateCheckFindings } from './checks/traceStates.ts';
-import type { LogClockKind, LogFormatId, LineRef, LogTimeMs } from './timestamps.ts';
+import type { LogClockKind, LogTimeMs } from './timestamps.ts';
+import type { LogFormatId, LineRef } from './references.ts';
 import type { TermRun } from './termRuns.ts';
 import type { ImportWarning } from './importWarnings.ts';
 import type { LeaderReport } from './why/leaderReport.ts';

@@ -78,16 +78,6 @@ function addToLog(log: NodeStateTracker['log'], { last, from, terms }: ReportedL
   for (let index = from - 1; (log.terms.get(index) ?? -1) > first; index -= 1) log.terms.delete(index);
 }
 
-/** Returns the known state of each lane's node after the first `count` events. */
-export function nodeStatesAfter({ lanes, events }: Pick<ImportedTrace, 'lanes' | 'events'>, count: number): readonly KnownNodeState[] {
-  const nodes = lanes.map(() => new NodeStateTracker());
-  for (let i = 0; i < Math.min(count, events.length); i += 1) {
-    const event = events[i];
-    if (event !== undefined) nodes[event.lane]?.add(event);
-  }
-  return nodes;
-}
-
 /** A node's complete Raft log, as a line last printed it. */
 interface PrintedLog {
   readonly first: LogIndex;

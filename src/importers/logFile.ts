@@ -7,13 +7,14 @@ import { detectArchiveKind } from './archiveKind.ts';
 import type { LineFormat, LineReader, LogRecorder } from './recorder.ts';
 import type { LogLineRegex } from './formats/expression.ts';
 import { logFormats, firstLinesOf, detectFormat, formatOfSignificantLine } from './sniff.ts';
-import { clockKindOf, type LogFormatId, type Timestamp } from './timestamps.ts';
+import { clockKindOf, type Timestamp } from './timestamps.ts';
+import type { LogFormatId } from './references.ts';
 import { type DecodeBytes, scanLines, detectEncoding, lastLineNumber, lineText } from './lines.ts';
 import type { ImportedEvent, ImportedFile, ProcessLifetime } from './importedTrace.ts';
 import type { FileTimeZoneInfo } from './timeZones.ts';
 import type { WarningCollector } from './importWarnings.ts';
 import type { UnwrappedLine } from './wrappers/storeRecords.ts';
-import { LogFileLayout } from './wrappers/unwrap.ts';
+import { LogFileLayout } from './wrappers/fileLayout.ts';
 
 /** One input file for `importLogs`, with options for reading it. */
 export interface LogSource {

@@ -11,7 +11,8 @@ import type {
   ImportedOperation,
   ReportedState,
 } from './importedTrace.ts';
-import type { LogFormatId, LogTimeMs, Timestamp } from './timestamps.ts';
+import type { LogTimeMs, Timestamp } from './timestamps.ts';
+import type { LogFormatId } from './references.ts';
 import type { WarningCollector } from './importWarnings.ts';
 import { EvidenceCollector } from './why/evidenceCollector.ts';
 

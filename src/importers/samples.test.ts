@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nodeStatesAfter } from './knownState.ts';
-import { checkResults, describeMessages, importSamples, describeSpans, verdictOf } from './read.testkit.ts';
+import { nodeStatesAfter, checkResults, describeMessages, importSamples, describeSpans, verdictOf } from './read.testkit.ts';
 
 const etcdText = importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log');
 

@@ -10,8 +10,9 @@ import { playgroundTraceFormat } from './formats/playgroundTrace.ts';
 import { raftLineFormat } from './formats/raftLine.ts';
 import { type DecodeBytes, scanLines, detectEncoding } from './lines.ts';
 import type { DetectableFormat } from './recorder.ts';
-import type { LogFormatId } from './timestamps.ts';
-import { detectTableColumns, unwrapLine } from './wrappers/unwrap.ts';
+import type { LogFormatId } from './references.ts';
+import { unwrapLine } from './wrappers/unwrap.ts';
+import { detectTableColumns } from './wrappers/fileLayout.ts';
 
 /** The result of format detection: the format, and the line that identified it. */
 export interface DetectedFormat {

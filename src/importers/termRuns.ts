@@ -4,6 +4,7 @@
 // Even a log with a million entries has only one run for each leader that wrote to it. So every event can carry its node's whole
 // log, and the time to compare two logs doesn't depend on their length.
 
+import { partitionPoint } from '../base/partitionPoint.ts';
 import type { LogIndex, Term } from '../raft/types.ts';
 
 /** Consecutive entries with the same term, from index `from` up to the next run or the end of the log. `term` is null if it is unknown. */
@@ -33,13 +34,7 @@ export function encodeTermRuns(terms: readonly (Term | null)[], first: LogIndex,
 
 /** Returns the position of the run that contains `index`, or -1 if `index` is before the first run. */
 function runAt(runs: readonly TermRun[], index: LogIndex): number {
-  let [low, high] = [0, runs.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((runs[middle]?.from ?? 0) <= index) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+  return partitionPoint(runs, ({ from }) => from <= index) - 1;
 }
 
 /** Returns the term of the entry at `index`, or null if the term is unknown or the log has no such entry. */

@@ -1,4 +1,4 @@
-// Parses the timestamps that logs and their wrappers use, and defines the basic types for times, line references and format ids.
+// Parses the timestamps that logs and their wrappers use, and defines the types for times in imported logs.
 
 /** A parsed timestamp, with its precision and its time zone. */
 export interface Timestamp {
@@ -129,18 +129,8 @@ function daysSince1970(year: number, month: number, day: number): number {
   return y * 365 + Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400) + dayOfYear - 719_468;
 }
 
-/** Identifies a log format. `expression` stands for the user's own regular expression. */
-export type LogFormatId = 'playground' | 'raftLine' | 'etcd' | 'etcdTla' | 'hashicorp' | 'lab' | 'jepsen' | 'expression';
-
 /**
  * A time in an imported log, in milliseconds. It counts from 1970 if the log has dates, and otherwise from the start of the log's
  * clock. See timeZones.ts for dates without a time zone.
  */
 export type LogTimeMs = number;
-
-/** Refers to one line of one imported file. `file` is an index into the list of files. */
-export interface LineRef {
-  readonly file: number;
-  /** The line number, starting at 1. */
-  readonly line: number;
-}

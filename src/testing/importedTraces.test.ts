@@ -10,7 +10,7 @@ import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import { checkImportedTrace } from '../importers/checks/checkImportedTrace.ts';
 import type { CheckVerdict } from '../importers/checks/checkVerdict.ts';
-import { nodeStatesAfter } from '../importers/knownState.ts';
+import { nodeStatesAfter } from '../importers/read.testkit.ts';
 import { importLogs } from '../importers/read.ts';
 import type { ImportedTrace } from '../importers/importedTrace.ts';
 import { requireProgram } from './installed.ts';

@@ -6,7 +6,7 @@ import { lostLeaderWords as leaderWords } from '../../i18n/en/lostLeader.ts';
 import { type CheckVerdict, linesOfViolation } from '../../importers/checks/checkVerdict.ts';
 import { overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
-import { findLeaderTerms } from '../../importers/read.ts';
+import { findLeaderTerms } from '../../importers/leaderTerms.ts';
 import { clockKindOf } from '../../importers/timestamps.ts';
 import {
   groupChangesByCause,

@@ -16,7 +16,7 @@ import type {
 import { firstLogViolation, overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
 import type { ImportedOperation, ImportedTrace } from '../../importers/importedTrace.ts';
 import { type ExpressionError, type ExpressionGroupName, EXPRESSION_GROUP_NAMES } from '../../importers/formats/expression.ts';
-import type { LogFormatId, LineRef } from '../../importers/timestamps.ts';
+import type { LogFormatId, LineRef } from '../../importers/references.ts';
 import type { ImportWarning } from '../../importers/importWarnings.ts';
 import { countWithNoun } from './nouns.ts';
 

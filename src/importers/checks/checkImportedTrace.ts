@@ -9,7 +9,7 @@ import type { Resumable } from '../../base/resumable.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../importedTrace.ts';
 import { NodeStateTracker } from '../knownState.ts';
-import { leaderProvenBy } from '../read.ts';
+import { leaderProvenBy } from '../leaderTerms.ts';
 import type { CheckVerdict } from './checkVerdict.ts';
 import { firstUnreadLines, downgradeForUnreadInput } from './coverage.ts';
 import { CheckFindings } from './findings.ts';

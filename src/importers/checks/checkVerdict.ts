@@ -1,6 +1,6 @@
 /** Defines the checks on imported logs and their possible results, as plain data. `i18n/en/importerWords.ts` turns them into sentences. */
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { LineRef } from '../timestamps.ts';
+import type { LineRef } from '../references.ts';
 
 /** Identifies one of the safety checks on imported logs. */
 export type LogCheckId =

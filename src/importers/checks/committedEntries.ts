@@ -1,6 +1,7 @@
 // Checks State Machine Safety (paper §5.4.3) using only the terms of entries. Entries with different terms are different entries,
 // so one index must never be committed with two terms.
 
+import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { LogIndex, Term } from '../../raft/types.ts';
 import type { TermSpan } from '../termRuns.ts';
 import type { CheckFindings } from './findings.ts';
@@ -57,12 +58,6 @@ export class CommittedEntriesChecker {
 
   /** Returns the position of the first span that ends at or after `index`. */
   #firstReaching(index: LogIndex): number {
-    let [low, high] = [0, this.#spans.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#spans[middle]?.to ?? 0) < index) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(this.#spans, ({ to }) => to < index);
   }
 }

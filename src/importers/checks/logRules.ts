@@ -6,6 +6,7 @@
 // from term 5 on must have that entry. Checks that reason like this run in `end`, when all commits are known. An unknown term
 // never proves a violation.
 
+import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ImportedTrace } from '../importedTrace.ts';
 import {
@@ -229,13 +230,7 @@ function mergeHighest(before: HighestCommits | undefined, next: HighestCommits):
 }
 
 function lastUpTo(ascending: readonly HighestCommits[], term: Term): HighestCommits | undefined {
-  let [low, high] = [0, ascending.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((ascending[middle]?.term ?? 0) <= term) low = middle + 1;
-    else high = middle;
-  }
-  return ascending[low - 1];
+  return ascending[partitionPoint(ascending, (commits) => commits.term <= term) - 1];
 }
 
 /** Returns the index of a committed entry that `log` certainly lacks, or null if there is none. */

@@ -3,7 +3,7 @@
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { asWholeNumber, asObject, type JsonFields, asArray, asName } from '../jsonFields.ts';
-import type { LineRef } from '../timestamps.ts';
+import type { LineRef } from '../references.ts';
 import { type LogCheckId, MAX_STORED_VIOLATIONS, type StateViolationDetail, type StateViolation } from './checkVerdict.ts';
 
 /**

@@ -6,6 +6,7 @@
 import type { LogTimeMs } from '../timestamps.ts';
 import type { EvidenceLine, LeaderReport, ServerProduct, LogStatement, ReportedMember, StatementKind } from './leaderReport.ts';
 import type { LogEvidence, EvidenceKind } from './evidence.ts';
+import { partitionPoint } from '../../base/partitionPoint.ts';
 
 /** A log line that the member `by` wrote. Timestamps can be coarse, so the real time is somewhere from `at` to `latest`. */
 export interface MemberLine extends EvidenceLine {
@@ -201,18 +202,6 @@ function termLines(items: readonly MemberEvidence[]): TermLines[] {
 const timesOf = (list: EvidenceList): readonly LogTimeMs[] => (list.times ??= list.items.map(({ at }) => at));
 
 const countBefore = (times: readonly LogTimeMs[], time: LogTimeMs): number => partitionPoint(times, (at) => at < time);
-
-/** Returns the number of leading elements that satisfy `passes`, by binary search. All such elements must come before all others. */
-export function partitionPoint<T>(list: readonly T[], passes: (each: T) => boolean): number {
-  let low = 0;
-  let high = list.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (passes(list[middle] as T)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
 
 /** Returns the time at which a logged activity started. A line that reports a duration is written at the activity's end. */
 export const activityStartTime = ({ at, ms = 0 }: Pick<MemberEvidence, 'at' | 'ms'>): LogTimeMs => at - ms;

@@ -2,7 +2,8 @@
  * Defines the report that answers "Why did we lose our leader?" as plain data, and ranks leader changes by severity. Members are
  * identified by `ReportedMember.name`. See docs/operate/leader-loss.md.
  */
-import type { LineRef, LogTimeMs } from '../timestamps.ts';
+import type { LogTimeMs } from '../timestamps.ts';
+import type { LineRef } from '../references.ts';
 
 /** The cause of a lost leader. docs/operate/leader-loss.md explains each value. */
 export type LeaderLossCause =

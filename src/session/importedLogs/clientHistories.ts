@@ -1,7 +1,7 @@
 /** Groups the client operations of imported logs into one history per file and key, and prepares those histories for display. */
 import type { NonLinearizableHistory } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedOperation } from '../../importers/importedTrace.ts';
-import type { LineRef } from '../../importers/timestamps.ts';
+import type { LineRef } from '../../importers/references.ts';
 import type { LogImportData } from './logReader.ts';
 
 /** A client operation from imported logs, with its index. */

@@ -10,7 +10,7 @@ import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import type { ExpressionMatch } from '../../importers/formats/expression.ts';
 import type { DetectedFormat } from '../../importers/sniff.ts';
-import type { LogFormatId } from '../../importers/timestamps.ts';
+import type { LogFormatId } from '../../importers/references.ts';
 import type { TimeAxis } from './axis.ts';
 import type { LogRange, OversizedLogs } from './fileRanges.ts';
 import type { LoggedElectionHistory } from './replay/electionsFromLogs.ts';

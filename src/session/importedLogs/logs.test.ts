@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { checkImportedTrace } from '../../importers/checks/checkImportedTrace.ts';
-import type { LineRef } from '../../importers/timestamps.ts';
+import type { LineRef } from '../../importers/references.ts';
 import { importSamples, importTexts, sampleBytes } from '../../importers/read.testkit.ts';
 import { buildTimeAxis } from './axis.ts';
 import { searchLogLines, ImportedLogs } from './logs.ts';

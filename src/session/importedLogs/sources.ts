@@ -7,7 +7,7 @@ import { LogLineRegex } from '../../importers/formats/expression.ts';
 import { scanLines, detectEncoding } from '../../importers/lines.ts';
 import type { LogSource } from '../../importers/logFile.ts';
 import { logFormats, firstLinesOf, detectFormat, type DetectedFormat } from '../../importers/sniff.ts';
-import { LogFileLayout } from '../../importers/wrappers/unwrap.ts';
+import { LogFileLayout } from '../../importers/wrappers/fileLayout.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import {
   readBytes,

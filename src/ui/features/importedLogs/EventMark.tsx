@@ -4,7 +4,7 @@
 import { type ReactNode, useMemo } from 'react';
 import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../../importers/importedTrace.ts';
 import type { KnownNodeState } from '../../../importers/knownState.ts';
-import type { LineRef } from '../../../importers/timestamps.ts';
+import type { LineRef } from '../../../importers/references.ts';
 import type { Role } from '../../../raft/types.ts';
 import type { MessageKind } from '../../../session/facts/messageKind.ts';
 import { RoleIcon } from '../../components/InlineMarks.tsx';

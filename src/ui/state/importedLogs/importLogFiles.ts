@@ -4,7 +4,7 @@
 import { fromBase64Url, toBase64Url } from '../../../base/base64url.ts';
 import { detectArchiveKind } from '../../../importers/archiveKind.ts';
 import { detectFormat, SNIFFED_BYTES } from '../../../importers/sniff.ts';
-import type { LineRef } from '../../../importers/timestamps.ts';
+import type { LineRef } from '../../../importers/references.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { isJunkFile, unpackArchives } from '../../../session/importedLogs/archives.ts';
 import { decodeBytes, decodeFileBytes } from '../../../session/importedLogs/decodeBytes.ts';

@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import { linesOfViolation } from '../../../importers/checks/checkVerdict.ts';
 import { firstLogViolation } from '../../../importers/checks/coverage.ts';
 import type { DetectedFormat } from '../../../importers/sniff.ts';
-import type { LineRef } from '../../../importers/timestamps.ts';
+import type { LineRef } from '../../../importers/references.ts';
 import { type LeaderChange, type LeaderReport, type LogStatement, mostSevereReport } from '../../../importers/why/leaderReport.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';

@@ -1,0 +1,60 @@
+/** Builds each node's lane from the merged events: its process lifetimes, and its spans of one role and term. */
+import type { ImportedEvent, NodeLane, LaneSpan, ProcessLifetime } from './importedTrace.ts';
+import { NodeStateTracker } from './knownState.ts';
+
+/** The working state of a lane while `buildLanes` divides it into process lifetimes, and those into spans of one role and term. */
+interface OpenLane {
+  readonly node: NodeStateTracker;
+  readonly spans: LaneSpan[];
+  readonly lives: ProcessLifetime[];
+  life: number | null;
+  span: { readonly from: number; readonly role: LaneSpan['role']; readonly term: LaneSpan['term'] } | null;
+  last: ImportedEvent | null;
+}
+
+/**
+ * Builds each node's lane from the merged events, by working out its process lifetimes and its spans of one role and term.
+ * @param named the lanes without `spans` and `lives`
+ * @param endOf returns the last line that a process logged after its event `last`, and before the next process started at line
+ * `start` (null if none did)
+ */
+export function buildLanes(
+  named: readonly Omit<NodeLane, 'spans' | 'lives'>[],
+  events: readonly ImportedEvent[],
+  endOf: (last: ImportedEvent, start: number | null) => ProcessLifetime['until'],
+): NodeLane[] {
+  const lanes = named.map((): OpenLane => ({ node: new NodeStateTracker(), spans: [], lives: [], life: null, span: null, last: null }));
+  events.forEach((event, i) => {
+    const lane = lanes[event.lane];
+    if (lane === undefined) return;
+    if (event.kind === 'start' && lane.last !== null) {
+      const isSameFile = lane.last.file === event.file;
+      endLifetime(lane, 'restart', endOf(lane.last, isSameFile ? event.line : null));
+    }
+    lane.node.add(event);
+    lane.last = event;
+    if (event.kind === 'stop') {
+      endSpan(lane, i);
+      endLifetime(lane, 'stop', { file: event.file, line: event.line, time: event.time });
+      return;
+    }
+    lane.life ??= i;
+    const { role, term } = lane.node;
+    if (lane.span !== null && lane.span.role === role && lane.span.term === term) return;
+    endSpan(lane, i);
+    lane.span = { from: i, role, term };
+  });
+  for (const lane of lanes) if (lane.last !== null) endLifetime(lane, 'file', endOf(lane.last, null));
+  return named.map((name, i) => ({ ...name, spans: lanes[i]?.spans ?? [], lives: lanes[i]?.lives ?? [] }));
+}
+
+function endSpan(lane: OpenLane, to: number | null): void {
+  if (lane.span !== null) lane.spans.push({ role: lane.span.role, term: lane.span.term, from: lane.span.from, to });
+  lane.span = null;
+}
+
+function endLifetime(lane: OpenLane, end: ProcessLifetime['end'], until: ProcessLifetime['until']): void {
+  endSpan(lane, null);
+  if (lane.life !== null) lane.lives.push({ from: lane.life, until, end });
+  lane.life = null;
+}

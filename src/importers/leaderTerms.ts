@@ -1,0 +1,69 @@
+/** Works out which node led which term, from the leaders' own lines and from the lines of their followers. */
+import type { NodeId, Term } from '../raft/types.ts';
+import type { ImportedEvent, ImportedTrace } from './importedTrace.ts';
+import { NodeStateTracker } from './knownState.ts';
+import type { LogTimeMs } from './timestamps.ts';
+
+/**
+ * Returns the leader and term that an event proves, or null if it proves none. Besides a leader's own line, two kinds of line in
+ * a server log are proof: a follower names a leader only after hearing from it, and only a leader sends AppendEntries.
+ * @param term the term of the event's node after the event
+ */
+export function leaderProvenBy(trace: ImportedTrace, event: ImportedEvent, term: Term | null): Pick<LeaderTerm, 'leader' | 'term'> | null {
+  const { says, lane, receives, file } = event;
+  if (says.role === 'leader') return { leader: trace.lanes[lane]?.node ?? '', term };
+  if (trace.files[file]?.isServerLog !== true) return null;
+  if (typeof says.leader === 'string' && typeof says.term === 'number') return { leader: says.leader, term: says.term };
+  const message = receives === null ? undefined : trace.messages[receives];
+  return message?.type === 'AppendEntries' && message.term !== null ? { leader: message.from, term: message.term } : null;
+}
+
+/** One term of one leader, with the times at which the logs show it starting and ending. */
+export interface LeaderTerm {
+  readonly cluster: number;
+  /** Null if the term isn't logged. */
+  readonly term: Term | null;
+  readonly leader: NodeId;
+  /** The time of the first line that shows this leadership. */
+  readonly from: LogTimeMs | null;
+  /** The time at which the leader stepped down, its process ended, or a later term got a leader. Null if the logs show no end. */
+  until: LogTimeMs | null;
+}
+
+/** Lists each leader and term that the trace proves, in the order of their first evidence. */
+export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
+  const nodes = trace.lanes.map(() => ({ known: new NodeStateTracker(), lives: 0, led: undefined as LeaderTerm | undefined }));
+  const terms = new Map<string, LeaderTerm>();
+  const open = trace.clusters.map(() => new Map<NodeId, LeaderTerm>());
+  trace.events.forEach((event, at) => {
+    const [lane, node] = [trace.lanes[event.lane], nodes[event.lane]];
+    const leading = open[lane?.cluster ?? -1];
+    if (lane === undefined || node === undefined || leading === undefined) return;
+    const end = (led: LeaderTerm | undefined, time: LogTimeMs | null): void => {
+      if (led !== undefined && leading.delete(led.leader)) led.until = time;
+    };
+    const wasLeader = node.known.role === 'leader';
+    node.known.add(event);
+    if (lane.lives[node.lives]?.from === at) node.lives += 1;
+    const own = leading.get(lane.node);
+    if (event.kind === 'start') {
+      end(own, event.time);
+      // Only the restart reveals that the previous process ended at its last line.
+      const died = lane.lives[node.lives - 2]?.until.time ?? null;
+      if (wasLeader && node.led !== undefined && died !== null) node.led.until = Math.min(node.led.until ?? died, died);
+    } else if (
+      wasLeader ? node.known.role !== 'leader' : event.says.role === 'follower' && (node.known.term ?? Infinity) >= (own?.term ?? 0)
+    )
+      end(own, event.time);
+    const proved = leaderProvenBy(trace, event, node.known.term);
+    if (proved === null || (proved.term === null && wasLeader)) return;
+    const key = `${lane.cluster} ${proved.term ?? `at ${at}`} ${proved.leader}`;
+    const led = terms.get(key) ?? { cluster: lane.cluster, ...proved, from: event.time, until: null };
+    if (proved.leader === lane.node) node.led = led;
+    if (terms.has(key)) return;
+    for (const other of leading.values()) if ((other.term ?? -1) < (proved.term ?? Infinity)) end(other, event.time);
+    terms.set(key, led);
+    leading.set(led.leader, led);
+  });
+  return [...terms.values()];
+}
