@@ -1,5 +1,5 @@
 /** Finds the function that makes a test fail, for user code that is a reference Raft with some functions rewritten, as in the course. */
-import { splitDeclarations, declarationLineRanges, replaceDeclarations } from './course/stepSources.ts';
+import { splitDeclarations, declarationLineRanges, replaceDeclarations } from './course/declarations.ts';
 
 /** The most functions to try. Each one costs a compilation and a test run. */
 const MAX_CANDIDATES = 12;

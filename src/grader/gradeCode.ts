@@ -9,19 +9,19 @@ import { type BlameContext, findFaultyChange } from '../fuzzer/blame.ts';
 import { runFuzzer } from '../fuzzer/fuzzer.ts';
 import { type FailureKind, type FuzzRunCounts, isConclusive } from '../fuzzer/fuzzTypes.ts';
 import { replayCounterexample } from '../fuzzer/replayCounterexample.ts';
-import { loadRaftCached } from '../userCode/loadCode.ts';
+import { loadRaftCached } from '../userCode/raftModule.ts';
 import { checkUserCode } from '../userCode/userCodeProgram.ts';
-import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../userCode/sources/variants.ts';
-import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
+import { REFERENCE_SOURCES } from '../userCode/sources/variants.ts';
 import { traceUserCodeAt } from '../userCode/traceCode.ts';
 import type { CodeTracePoint, CodeTrace } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
 import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run, RUN_VERSION } from '../trace/run.ts';
-import { stripCommentsAndSpace } from './course/stepSources.ts';
+import { stripCommentsAndSpace } from './course/declarations.ts';
 import { findFaultyFunctionLine } from './faultyFunction.ts';
 import { severityOfViolation, isMoreSevere, type ProgramUnderTest } from './testRun.ts';
 import { labTests } from './lab/labTests.ts';
-import { runLabTest, checkDeterminism } from './lab/runLabTest.ts';
+import { runLabTest } from './lab/runLabTest.ts';
+import { checkDeterminism } from './lab/checkDeterminism.ts';
 import { detectFormatDifference, toFormatSkipFinding } from './messageFormat.ts';
 import { gradeSpecTests, type FormatFallback, passesSpecCase } from './specTests/gradeSpecTests.ts';
 import { TESTED_NODE } from './specTests/specCluster.ts';
@@ -67,7 +67,7 @@ export const javaScriptInspector: UserCodeInspector = {
   takesSnapshots: (source) => checkUserCode(source).snapshots,
   keepsMore: (source) =>
     checkUserCode(source).runs && loadRaftCached(source).persistentFields.some((field) => !PREPARED_FIELDS.includes(field)),
-  lens: { trace: traceUserCodeAt, correctSources: [WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE] },
+  lens: { trace: traceUserCodeAt, correctSources: REFERENCE_SOURCES },
 };
 
 /** The fuzzer's budget, in events: about a second on one core, plus half a second to find a shorter counterexample. */

@@ -5,7 +5,7 @@
 import { extraFieldNamesOf } from '../userCode/userMessages.ts';
 import { type ProgramUnderTest, TestEndedSignal } from './testRun.ts';
 import { voterCases } from './specTests/electionCases.ts';
-import { snapshotCases } from './specTests/durabilityCases.ts';
+import { snapshotCases } from './specTests/snapshotCases.ts';
 import { logRepairCases } from './specTests/replicationCases.ts';
 import { SpecTestCluster } from './specTests/specCluster.ts';
 import type { MessageFormatDifference, TestFinding } from './testVerdict.ts';

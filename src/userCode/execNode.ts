@@ -16,9 +16,12 @@ import type { Command, LocalMs, NodeId, Snapshot } from '../raft/types.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
-import { truncateText, describeValue, UserCodeError, type DiagnosticWithoutLine } from './runtimeChecks.ts';
-import type { UserObject, UserRaftModule } from './loadCode.ts';
-import { extractCommand, isRecord, isWholeNumber } from './userEntries.ts';
+import { UserCodeError, type DiagnosticWithoutLine } from './runtimeChecks.ts';
+import { truncateText, describeValue } from './describeValue.ts';
+import type { UserObject } from './loadCode.ts';
+import type { UserRaftModule } from './raftModule.ts';
+import { extractCommand } from './userEntries.ts';
+import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
 import { NO_CONSTANTS, packValue } from './packedValue.ts';
 import { UserCodeProgram } from './userCodeProgram.ts';
 

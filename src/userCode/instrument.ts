@@ -40,7 +40,8 @@ import type {
 } from '@babel/types';
 import { closestWord } from '../base/spelling.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
-import { truncateText, UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './runtimeChecks.ts';
+import { UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './runtimeChecks.ts';
+import { truncateText } from './describeValue.ts';
 import {
   unwrapExpression,
   diagnoseForbiddenGlobal,

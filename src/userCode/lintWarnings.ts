@@ -5,7 +5,8 @@
 import type { Node } from '@babel/types';
 import { closestWord } from '../base/spelling.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
-import { findDeclarationLines, type LoadedUserCode, type UserObject, type UserRaftModule } from './loadCode.ts';
+import type { LoadedUserCode, UserObject } from './loadCode.ts';
+import { findDeclarationLines, type UserRaftModule } from './raftModule.ts';
 import { unpackValue } from './packedValue.ts';
 import { identifierNameOf, rootVariableOf } from './instrument.ts';
 import { unwrapExpression, childNodesOf, isFunctionNode, startLineOf } from './scopes.ts';

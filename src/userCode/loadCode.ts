@@ -1,17 +1,14 @@
 /**
- * Compiles user source into callable functions, and validates it as a Raft implementation.
+ * Compiles user source into callable functions.
  *
  * The top level of a source runs once, and everything that it created is then frozen. All nodes and runs on a thread can
  * therefore share the loaded code, and none of them can leave state behind for another.
  */
 import type { Program } from '@babel/types';
-import { closestWord } from '../base/spelling.ts';
-import type { PackedValue } from '../raft/state.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
 import {
   resetRuntimeChecks,
-  describeValue,
   runtimeState,
   callUserCode,
   runtimeChecks,
@@ -20,11 +17,9 @@ import {
   UserCodeError,
   type RuntimeCheckSite,
 } from './runtimeChecks.ts';
-import { NotSerializableError, packValue, type TopLevelConstants } from './packedValue.ts';
+import type { TopLevelConstants } from './packedValue.ts';
 import { parseSource } from './parseSource.ts';
-import { identifierNameOf, Instrumenter } from './instrument.ts';
-import { unwrapExpression, childNodesOf, startLineOf } from './scopes.ts';
-import { NODE_HANDLERS, NODE_API_MEMBERS } from './sources/nodeInterface.ts';
+import { Instrumenter } from './instrument.ts';
 
 /** An object that comes from user code, and whose fields haven't been validated. */
 export type UserObject = Record<string, unknown>;
@@ -40,25 +35,6 @@ export interface LoadedUserCode {
   /** Mistakes found during instrumentation that don't prevent loading. Most of them throw only if execution reaches them. */
   readonly diagnostics: readonly Diagnostic[];
   readonly constants: TopLevelConstants;
-}
-
-/** A user's complete Raft implementation: its handlers and declared state. It comes from JavaScript source or from an external program. */
-export interface UserRaftModule {
-  readonly handlers: Readonly<Record<string, UserFunction | undefined>>;
-  /** The packed state of a node that has never run. */
-  readonly initialState: PackedValue;
-  /** The names of the fields that survive a crash. */
-  readonly persistentFields: readonly string[];
-  /** 1 if the user's log array starts with a placeholder, so that entry 1 is `log[1]`. 0 if entry 1 is `log[0]`. */
-  readonly placeholderCount: 0 | 1;
-  /** True if state is written to disk only when the code calls `node.save()`. */
-  readonly savesByHand: boolean;
-  /** True if the code has a handler for taking or installing snapshots. */
-  readonly snapshots: boolean;
-  readonly sites: readonly RuntimeCheckSite[];
-  readonly constants: TopLevelConstants;
-  /** The line on which each top-level name and each state field is declared. */
-  readonly lines: ReadonlyMap<string, number>;
 }
 
 /** The number of loop iterations and calls that user code may spend on its top level, or on one input. Inputs get more as the log grows. */
@@ -173,100 +149,6 @@ function isBuiltIn(value: object): boolean {
   return value === Reflect || (typeof maker === 'function' && /\[native code\]\s*\}\s*$/.test(Function.prototype.toString.call(maker)));
 }
 
-/** The state fields that user code must declare under these names, because the stage and the checkers read them. */
-const REQUIRED_FIELDS = ['currentTerm', 'votedFor', 'log', 'role', 'commitIndex'];
-/** The state from Figure 2 of the paper, used for a source that declares none. */
-const FIGURE_2_STATE = {
-  persistentState: { currentTerm: 0, votedFor: null, log: [{ term: 0 }] },
-  volatileState: { role: 'follower', leaderId: null, commitIndex: 0, lastApplied: 0, votes: new Set(), nextIndex: {}, matchIndex: {} },
-};
-const OPTIONAL_HANDLERS = ['onPreVote', 'onPreVoteReply', 'onTimeoutNow'];
-
-/**
- * Extracts the handlers and the declared state from loaded user code, and validates them.
- * @throws UserCodeError if there is no handler, or a state field is missing, reserved or malformed
- */
-export function createRaftModule({ tree, topLevel, sites, constants }: LoadedUserCode): UserRaftModule {
-  const names = [...NODE_HANDLERS.map(({ name }) => name), ...OPTIONAL_HANDLERS].filter((name) => typeof topLevel[name] === 'function');
-  if (names.length === 0) throw new UserCodeError({ kind: 'noHandlers', line: null });
-  const handlers = Object.fromEntries(names.map((name) => [name, topLevel[name] as UserFunction]));
-  const lines = findDeclarationLines(tree);
-  const lineOfField = (field: string): number | null => lines.get(field) ?? null;
-  const declares = 'persistentState' in topLevel || 'volatileState' in topLevel;
-  const [persistent = {}, volatile = {}] = (['persistentState', 'volatileState'] as const).map((part) => {
-    const declared = declares ? (topLevel[part] ?? {}) : FIGURE_2_STATE[part];
-    const fields: unknown = typeof declared === 'function' ? callUserCode(declared as UserFunction) : declared;
-    if (typeof fields === 'object' && fields !== null) return fields as UserObject;
-    throw new UserCodeError({ kind: 'notData', path: part, line: lineOfField(part) });
-  });
-  const state = { ...persistent, ...volatile };
-  const snapshots = 'onSnapshot' in handlers || 'onInstallSnapshot' in handlers;
-  for (const field of Object.keys(state)) {
-    const by = field in persistent && field in volatile ? 'both' : NODE_API_MEMBERS.some(({ name }) => name === field) ? 'node' : null;
-    if (by !== null) throw new UserCodeError({ kind: 'fieldTaken', field, by, line: lineOfField(field) });
-  }
-  for (const field of snapshots ? [...REQUIRED_FIELDS, 'snapshot'] : REQUIRED_FIELDS) {
-    if (field in state) continue;
-    const near = closestWord(field, Object.keys(state));
-    throw new UserCodeError({ kind: 'missingField', field, near, line: lineOfField(near ?? 'persistentState') });
-  }
-  const { log } = state;
-  if (!Array.isArray(log) || log.length > 1) {
-    throw new UserCodeError({ kind: 'badField', field: 'log', value: describeValue(log), wanted: 'list', line: lineOfField('log') });
-  }
-  const initial = packInitialState(state, constants, lines);
-  const savesByHand = topLevel['savesByHand'] === true;
-  return {
-    handlers,
-    initialState: initial,
-    persistentFields: Object.keys(persistent),
-    placeholderCount: log.length as 0 | 1,
-    savesByHand,
-    snapshots,
-    sites,
-    constants,
-    lines,
-  };
-}
-
-/**
- * Packs the declared state. It is copied first, so that each node gets mutable fields of its own instead of references to the
- * frozen top-level objects.
- */
-function packInitialState(state: UserObject, { names }: TopLevelConstants, lines: UserRaftModule['lines']): PackedValue {
-  const mutableCopy = (value: unknown, depth: number): unknown => {
-    if (typeof value !== 'object' || value === null || depth > 20) return value;
-    if (value instanceof Set) return new Set([...value].map((item) => mutableCopy(item, depth + 1)));
-    if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, mutableCopy(item, depth + 1)]));
-    const copy = (Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value) as object | null)) as UserObject;
-    for (const [key, item] of Object.entries(value)) copy[key] = mutableCopy(item, depth + 1);
-    return copy;
-  };
-  try {
-    return packValue(mutableCopy(state, 0), { names, values: new Map() });
-  } catch (error) {
-    if (!(error instanceof NotSerializableError)) throw error;
-    throw new UserCodeError({ kind: 'notData', path: error.path.join('.'), line: lines.get(error.path[0] ?? '') ?? null });
-  }
-}
-
-/** Returns the line of each top-level function and variable, and of each field of `persistentState` and `volatileState`. */
-export function findDeclarationLines(tree: Program): Map<string, number> {
-  const lines = new Map<string, number>();
-  for (const statement of tree.body) {
-    const declaration = 'declaration' in statement ? (statement.declaration ?? statement) : statement;
-    if (declaration.type === 'FunctionDeclaration' && declaration.id) lines.set(declaration.id.name, startLineOf(declaration));
-    if (declaration.type !== 'VariableDeclaration') continue;
-    for (const { id, init } of declaration.declarations) {
-      lines.set(identifierNameOf(id), startLineOf(id));
-      if (!init || !/^(persistent|volatile)State$/.test(identifierNameOf(id))) continue;
-      for (const field of childNodesOf(unwrapExpression(init)))
-        if (field.type === 'ObjectProperty') lines.set(identifierNameOf(field.key), startLineOf(field));
-    }
-  }
-  return lines;
-}
-
 /**
  * Wraps a function of a source string so that its result, or its `UserCodeError`, is cached. Only the 16 newest sources are
  * cached, because a user who is typing produces a new one twice a second.
@@ -295,8 +177,3 @@ export function memoizeBySource<Made>(make: (key: string) => Made): (key: string
  * @throws UserCodeError
  */
 export const loadSourceCached = memoizeBySource((text) => loadSource(text));
-/**
- * Loads a source as a complete Raft implementation, or returns the cached result.
- * @throws UserCodeError
- */
-export const loadRaftCached = memoizeBySource((text) => createRaftModule(loadSourceCached(text)));

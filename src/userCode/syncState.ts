@@ -17,16 +17,10 @@ import { addNote } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raft/types.ts';
 import { closestWord } from '../base/spelling.ts';
 import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
-import { describeValue, throwDiagnostic } from './runtimeChecks.ts';
-import {
-  entryFromUserCode,
-  isRecord,
-  isWholeNumber,
-  isSameCommand,
-  isSameUserEntry,
-  parseUserSnapshot,
-  entryForUserCode,
-} from './userEntries.ts';
+import { throwDiagnostic } from './runtimeChecks.ts';
+import { describeValue } from './describeValue.ts';
+import { entryFromUserCode, isSameCommand, isSameUserEntry, parseUserSnapshot, entryForUserCode } from './userEntries.ts';
+import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
 import { lineThatSetField, packOrThrowDiagnostic, type UserProcess, type UserStep } from './userProcess.ts';
 import { packValue } from './packedValue.ts';
 

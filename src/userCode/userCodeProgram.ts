@@ -11,7 +11,8 @@ import type { SourceCheckResult, Diagnostic } from '../trace/userCodeReport.ts';
 import type { ClusterCode } from '../trace/run.ts';
 import { findLintWarnings } from './lintWarnings.ts';
 import { UserCodeError } from './runtimeChecks.ts';
-import { loadSourceCached, loadRaftCached, type UserRaftModule } from './loadCode.ts';
+import { loadSourceCached } from './loadCode.ts';
+import { loadRaftCached, type UserRaftModule } from './raftModule.ts';
 import { stepUserNode, switchToUserCode } from './userNode.ts';
 import { extractUserRule, type UserRuleFunction } from './userRule.ts';
 

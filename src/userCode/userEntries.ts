@@ -8,6 +8,7 @@ import type { PackedValue } from '../raft/state.ts';
 import type { Command, Entry, Snapshot } from '../raft/types.ts';
 import type { UserObject } from './loadCode.ts';
 import { packValue, isSamePackedValue, unpackValue, type TopLevelConstants } from './packedValue.ts';
+import { isWholeNumber, isRecord, isString } from '../base/typeGuards.ts';
 
 /**
  * A standard log entry that was created by user code. `written` holds the packed original; it is absent if the original had only
@@ -16,13 +17,6 @@ import { packValue, isSamePackedValue, unpackValue, type TopLevelConstants } fro
 export interface UserLogEntry extends Entry {
   readonly written?: PackedValue;
 }
-
-/** Returns whether `value` is a safe integer of 0 or more. */
-export const isWholeNumber = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
-/** Returns whether `value` is a non-null object. Arrays count too. */
-export const isRecord = (value: unknown): value is UserObject => typeof value === 'object' && value !== null;
-
-const isString = (value: unknown): boolean => typeof value === 'string';
 const isPair = (value: unknown): boolean => Array.isArray(value) && value.length === 2 && value.every(isString);
 const OPERATIONS = new Map<string, (value: unknown) => boolean>([
   ['set', isPair],

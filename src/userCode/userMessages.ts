@@ -16,17 +16,11 @@ import type { AppendEntries, Message, MessageType } from '../raft/messages.ts';
 import type { PackedValue } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
-import { describeValue, throwDiagnostic } from './runtimeChecks.ts';
+import { throwDiagnostic } from './runtimeChecks.ts';
+import { describeValue } from './describeValue.ts';
 import type { UserObject } from './loadCode.ts';
-import {
-  entryFromUserCode,
-  isRecord,
-  isWholeNumber,
-  isSameUserEntry,
-  parseUserSnapshot,
-  entryForUserCode,
-  type UserLogEntry,
-} from './userEntries.ts';
+import { entryFromUserCode, isSameUserEntry, parseUserSnapshot, entryForUserCode, type UserLogEntry } from './userEntries.ts';
+import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
 import { packOrThrowDiagnostic, type UserProcess, type UserStep } from './userProcess.ts';
 import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
 

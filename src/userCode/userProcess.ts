@@ -25,8 +25,10 @@ import type { UserCodeState, PackedValue, RaftNode } from '../raft/state.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
 import { isStateTooLarge } from './allocation.ts';
 import { lastLineThatModified, throwOutOfMemory, throwDiagnostic } from './runtimeChecks.ts';
-import type { UserObject, UserRaftModule } from './loadCode.ts';
-import { isRecord, entryForUserCode } from './userEntries.ts';
+import type { UserObject } from './loadCode.ts';
+import type { UserRaftModule } from './raftModule.ts';
+import { entryForUserCode } from './userEntries.ts';
+import { isRecord } from '../base/typeGuards.ts';
 import { NotSerializableError, packValue, unpackValue } from './packedValue.ts';
 
 /** The state in the latest disk write. Entries from `changedFrom` onwards have changed since then; null if none have. */

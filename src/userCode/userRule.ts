@@ -4,9 +4,11 @@
  */
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
-import { resetRuntimeChecks, describeValue, runtimeState, callUserCode, UserCodeError } from './runtimeChecks.ts';
-import { OPERATION_BUDGET, findDeclarationLines, type UserFunction, type LoadedUserCode } from './loadCode.ts';
-import { isRecord, isWholeNumber } from './userEntries.ts';
+import { resetRuntimeChecks, runtimeState, callUserCode, UserCodeError } from './runtimeChecks.ts';
+import { describeValue } from './describeValue.ts';
+import { OPERATION_BUDGET, type UserFunction, type LoadedUserCode } from './loadCode.ts';
+import { findDeclarationLines } from './raftModule.ts';
+import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
 import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
 
 /** A user's implementation of one Raft rule, wrapped in runtime checks and result validation. */

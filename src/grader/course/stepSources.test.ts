@@ -8,9 +8,7 @@ import { type CoursePart, courseParts } from '../testList.ts';
 import type { TestVerdict } from '../testVerdict.ts';
 import { type CourseStep, findCourseStep, courseSteps, usesMixedCluster } from './courseSteps.ts';
 import {
-  stripCommentsAndSpace,
   rebaseStepSource,
-  declarationLineRanges,
   declaresManualSave,
   solutionSourceOfStep,
   starterSourceOfPart,
@@ -18,6 +16,7 @@ import {
   extractLearnerDeclarations,
   type LearnerCodeByStep,
 } from './stepSources.ts';
+import { stripCommentsAndSpace, declarationLineRanges } from './declarations.ts';
 
 allowUserCode(createUserCodeProgram);
 

@@ -6,7 +6,8 @@
  * comparison with a value of another type is always false and would hide a violation.
  */
 import type { MemoryPatch } from '../../hosts/worker/memoryPatch.ts';
-import { extractCommand, isRecord, isWholeNumber } from '../../userCode/userEntries.ts';
+import { extractCommand } from '../../userCode/userEntries.ts';
+import { isRecord, isString, isWholeNumber } from '../../base/typeGuards.ts';
 import { standardFieldNamesOf } from '../../userCode/userMessages.ts';
 import type { Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
@@ -28,7 +29,6 @@ export type UserNodeReply =
 type Fields = Record<string, unknown>;
 type Check = (value: unknown) => boolean;
 
-const isString: Check = (value) => typeof value === 'string';
 const isBoolean: Check = (value) => typeof value === 'boolean';
 const orNull =
   (check: Check): Check =>

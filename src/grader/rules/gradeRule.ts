@@ -12,7 +12,7 @@ import { paperRules } from '../../raft/rules.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
 import type { EventId } from '../../trace/ids.ts';
 import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run } from '../../trace/run.ts';
-import { stripCommentsAndSpace } from '../course/stepSources.ts';
+import { stripCommentsAndSpace } from '../course/declarations.ts';
 import { type RuleCaseSummary, checkAllRuleCases, type RuleImplementation } from './ruleCases.ts';
 import { findRuleExercise, type RuleExercise } from './ruleExercises.ts';
 import { type ObservedRuleCall, findInstructiveRuleCall, findFirstRuleFailure, type RuleFailure } from './ruleFailure.ts';

@@ -10,6 +10,12 @@ import type { SpecTestSetup } from './specSetup.ts';
 
 const sizes = [3, 5, 4, 7, 6, 2];
 
+/** Fails unless a message from the tested node is in flight to every other node. */
+export function expectSentToAll(c: SpecTestCluster): void {
+  const to = c.othersThan(TESTED_NODE).filter((id) => c.inFlight(TESTED_NODE, id).length === 0);
+  if (to.length > 0) c.failWithMismatch({ kind: 'unsent', node: TESTED_NODE, to });
+}
+
 function withS2Ahead(size: number, more: SpecTestSetup = {}): SpecTestSetup {
   return { size, logs: [[], [1]], ...more };
 }
@@ -116,8 +122,7 @@ export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTest
   asksEveryone: [3, 7].map((size) =>
     defineCase({ size }, (c) => {
       c.startElection(TESTED_NODE);
-      const to = c.othersThan(TESTED_NODE).filter((id) => c.inFlight(TESTED_NODE, id).length === 0);
-      if (to.length > 0) c.failWithMismatch({ kind: 'unsent', node: TESTED_NODE, to });
+      expectSentToAll(c);
     }),
   ),
   standsAgain: [

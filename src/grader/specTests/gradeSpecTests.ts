@@ -17,7 +17,9 @@ import { type CoursePart, courseParts, type SpecTestId, specTestsByPart, courseP
 import type { MessageFormatDifference, TestFinding, TestVerdict } from '../testVerdict.ts';
 import { candidateCases, voterCases } from './electionCases.ts';
 import { earlierTermCases } from './earlierTermCases.ts';
-import { persistenceCases, stressCases, snapshotCases } from './durabilityCases.ts';
+import { snapshotCases } from './snapshotCases.ts';
+import { persistenceCases } from './persistenceCases.ts';
+import { stressCases } from './stressCases.ts';
 import { replicateTo, replicationCases, establishLeader, logRepairCases } from './replicationCases.ts';
 import { SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
 import { preparedCommandsOf } from './specSetup.ts';

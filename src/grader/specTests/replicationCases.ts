@@ -6,6 +6,7 @@ import { lastIndex } from '../../raft/log.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import type { FindingSeverity } from '../testVerdict.ts';
+import { expectSentToAll } from './electionCases.ts';
 import { isSameList, defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
 
 /** Elects `leader`, and runs until its first messages as leader have been answered. A failure here counts as a setup failure. */
@@ -57,11 +58,6 @@ export function lateMessageCommitCases(command: string, prepare: (c: SpecTestClu
     defineCase({ size: 5 }, commitsWith(['S3'], 'differs'), 'remark'),
     defineCase({ size: 5 }, commitsWith(['S1', 'S3'], 'noProgress')),
   ];
-}
-
-function expectSentToAll(c: SpecTestCluster): void {
-  const to = c.othersThan(TESTED_NODE).filter((id) => c.inFlight(TESTED_NODE, id).length === 0);
-  if (to.length > 0) c.failWithMismatch({ kind: 'unsent', node: TESTED_NODE, to });
 }
 
 /** Makes S1 leader of term 1 without S2, which is in a later term. Then connects the two and calls `act`. */
@@ -423,3 +419,19 @@ export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTes
     figure7Case('S1', figure7Logs.with(1, figure7Logs[6] ?? []).with(6, figure7Logs[1] ?? [])),
   ],
 };
+
+/** Proposes the commands to the leader, and waits until the given nodes have applied them. */
+export function commitCommands(c: SpecTestCluster, leader: NodeId, commands: string[], nodes: readonly NodeId[] = c.ids): void {
+  c.given(() => {
+    const before = c.appliedValues(leader);
+    c.connectOnly(...new Set([leader, ...nodes]));
+    c.write(leader, ...commands);
+    c.expectAllApply(leader, [...before, ...commands], nodes);
+    c.exchangeMessages();
+  });
+}
+
+/** Returns the commands `x1`, `x2` and so on. */
+export function numberedCommands(count: number, name = 'x'): string[] {
+  return Array.from({ length: count }, (_, i) => `${name}${i + 1}`);
+}

@@ -1,5 +1,6 @@
 /** Parses a whole class's answers to a coding task, and flags identical code. No code is executed here; codeGrading.ts does that. */
-import { stripCommentsAndSpace, referenceSourceOfPart } from '../../grader/course/stepSources.ts';
+import { referenceSourceOfPart } from '../../grader/course/stepSources.ts';
+import { stripCommentsAndSpace } from '../../grader/course/declarations.ts';
 import { linkKindOf } from '../links/link.ts';
 import { LinkError } from '../links/linkContents.ts';
 import { findSubmissions, type Submission, type UngradableAnswer } from './batch.ts';

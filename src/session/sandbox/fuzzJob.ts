@@ -4,8 +4,7 @@ import type { BlameContext } from '../../fuzzer/blame.ts';
 import { recheckCounterexample } from '../../fuzzer/explainCounterexample.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import type { FuzzBudget, FuzzCounterexample, FuzzProgress, FuzzTargetSpec } from '../../fuzzer/fuzzTypes.ts';
-import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
-import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
+import { REFERENCE_SOURCES } from '../../userCode/sources/variants.ts';
 import { traceUserCodeAt } from '../../userCode/traceCode.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 
@@ -16,7 +15,7 @@ import type { ClusterCode } from '../../trace/run.ts';
 export function createBlameContext(clean: string | null = null): BlameContext {
   return {
     trace: traceUserCodeAt,
-    correctSources: [...(clean === null ? [] : [clean]), WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE],
+    correctSources: [...(clean === null ? [] : [clean]), ...REFERENCE_SOURCES],
   };
 }
 

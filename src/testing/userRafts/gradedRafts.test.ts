@@ -8,7 +8,7 @@ import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.t
 import { allowUserCode, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
-import { checkDeterminism } from '../../grader/lab/runLabTest.ts';
+import { checkDeterminism } from '../../grader/lab/checkDeterminism.ts';
 import { specCasesByTest } from '../../grader/specTests/gradeSpecTests.ts';
 import { type CoursePart, courseParts, type SpecTestId, specTestsByPart, coursePartOfTest } from '../../grader/testList.ts';
 import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../grader/testVerdict.ts';

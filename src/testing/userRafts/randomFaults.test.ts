@@ -9,6 +9,7 @@ import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import * as hunts from '../../fuzzer/fuzzer.ts';
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
+import * as determinism from '../../grader/lab/checkDeterminism.ts';
 import * as lab from '../../grader/lab/runLabTest.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
@@ -26,7 +27,7 @@ function tested(end: Partial<FuzzProgress>, quick = false): { status: string | u
   const clean: FuzzProgress = { phase: 'done', runs: 10, incomplete: 0, unreproduced: 0, events: 1000, arms: [], counterexample: null };
   vi.spyOn(hunts, 'runFuzzer').mockReturnValue(giving({ ...clean, ...end }));
   vi.spyOn(lab, 'runLabTest').mockImplementation(() => giving({ cluster: { remark: null }, finding: null } as never));
-  vi.spyOn(lab, 'checkDeterminism').mockReturnValue(giving(null));
+  vi.spyOn(determinism, 'checkDeterminism').mockReturnValue(giving(null));
   const judgement = runToCompletion(gradeUserCode({ code: { text: WHOLE_RAFT }, stages: ['holdOut'], quick }));
   let printed = '';
   const wishes = { verbose: false, links: true };

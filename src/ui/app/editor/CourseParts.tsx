@@ -3,7 +3,7 @@
  * presentation mode.
  */
 import { useEffect, useState } from 'react';
-import { declarationLineRanges } from '../../../grader/course/stepSources.ts';
+import { declarationLineRanges } from '../../../grader/course/declarations.ts';
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { UserCodeEditor } from '../../features/editor/UserCodeEditor.tsx';

@@ -4,7 +4,8 @@
  */
 import { useStore } from 'zustand';
 import { findCourseStep, courseSteps, type KnownCourseStep } from '../../../grader/course/courseSteps.ts';
-import type { DeclarationsByName, LearnerCodeByStep } from '../../../grader/course/stepSources.ts';
+import type { LearnerCodeByStep } from '../../../grader/course/stepSources.ts';
+import type { DeclarationsByName } from '../../../grader/course/declarations.ts';
 import { type ExerciseRuleName, findRuleExercise, type RuleExercise, ruleExercises } from '../../../grader/rules/ruleExercises.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { type EntriesByKey, asRecord, PersistentMap } from '../persistentStore.ts';

@@ -4,13 +4,8 @@
  */
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
 import { stepsOfPart } from '../../../grader/course/courseSteps.ts';
-import {
-  rebaseStepSource,
-  declarationLineRanges,
-  solutionSourceOfStep,
-  starterSourceOfPart,
-  starterSourceOfStep,
-} from '../../../grader/course/stepSources.ts';
+import { rebaseStepSource, solutionSourceOfStep, starterSourceOfPart, starterSourceOfStep } from '../../../grader/course/stepSources.ts';
+import { declarationLineRanges } from '../../../grader/course/declarations.ts';
 import { buildRuleSource } from '../../../grader/rules/ruleExercises.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { readCodeAnswerLink, readCodeTaskLink } from '../../../session/homework/codeHomework.ts';
