@@ -210,3 +210,26 @@ it('doesn’t work out entries that nobody has', () => {
   expect(trace.events.reduce((sum, { says }) => sum + (says.log?.terms.length ?? 0), 0)).toBeLessThanOrEqual(1_000_000);
   expect(importSamples('jepsen.log').events).toEqual([]);
 });
+
+describe.each(['constructor', '__proto__', 'toString'])('the name %s, which every JavaScript object has,', (name) => {
+  const tlaLine = (event: object): string =>
+    `${JSON.stringify({ ts: 1, event: { name: 'Ready', nid: '1', state: { term: 1 }, ...event } })}\n`;
+
+  it.each([
+    ['@raft', `@raft {"n":"a","send":{"type":"${name}","to":"b","ok":false}}\n`],
+    ['etcd', `raft2026/11/27 17:44:46 INFO: a1 [logterm: 1, index: 3] sent ${name} request to b1 at term 2\n`],
+    ['TLA+', tlaLine({ name: 'SendRequestVoteRequest', msg: { type: name, from: '1', to: '2' } })],
+  ])('is an unknown message type in the %s format', (_, text) => {
+    expect(importTexts(text).messages.map(({ type }) => type)).toEqual(['other']);
+  });
+
+  it('is an unknown role and an unknown event in the TLA+ format', () => {
+    const [event] = importTexts(tlaLine({ name, role: name })).events;
+    expect([event?.kind, event?.says.role]).toEqual(['note', undefined]);
+  });
+
+  it('may be a key of a malformed message field in the TLA+ format', () => {
+    const msg = { type: 'MsgApp', from: '1', to: '2', index: { [name]: 1 } };
+    expect(importTexts(tlaLine({ name: 'SendAppendEntriesRequest', msg })).messages).toHaveLength(1);
+  });
+});

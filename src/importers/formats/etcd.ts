@@ -28,27 +28,27 @@ export const etcdFormat: DetectableFormat = {
   startupPattern: /etcd Version: |"Running: "|Deprecated '--logger|server has been already initialized|configuring peer listeners/,
 };
 
-const messageTypes: Readonly<Record<string, ImportedMessageType>> = {
-  MsgVote: 'RequestVote',
-  MsgRequestVote: 'RequestVote',
-  vote: 'RequestVote',
-  MsgVoteResp: 'RequestVoteReply',
-  MsgRequestVoteResponse: 'RequestVoteReply',
-  MsgPreVote: 'PreVote',
-  MsgRequestPreVote: 'PreVote',
-  MsgPreVoteResp: 'PreVoteReply',
-  MsgRequestPreVoteResponse: 'PreVoteReply',
-  MsgApp: 'AppendEntries',
-  MsgAppend: 'AppendEntries',
-  MsgHeartbeat: 'AppendEntries',
-  MsgAppResp: 'AppendEntriesReply',
-  MsgAppendResponse: 'AppendEntriesReply',
-  MsgHeartbeatResp: 'AppendEntriesReply',
-  MsgHeartbeatResponse: 'AppendEntriesReply',
-  MsgSnap: 'InstallSnapshot',
-  MsgSnapshot: 'InstallSnapshot',
-  MsgTimeoutNow: 'TimeoutNow',
-};
+const messageTypes: ReadonlyMap<string, ImportedMessageType> = new Map([
+  ['MsgVote', 'RequestVote'],
+  ['MsgRequestVote', 'RequestVote'],
+  ['vote', 'RequestVote'],
+  ['MsgVoteResp', 'RequestVoteReply'],
+  ['MsgRequestVoteResponse', 'RequestVoteReply'],
+  ['MsgPreVote', 'PreVote'],
+  ['MsgRequestPreVote', 'PreVote'],
+  ['MsgPreVoteResp', 'PreVoteReply'],
+  ['MsgRequestPreVoteResponse', 'PreVoteReply'],
+  ['MsgApp', 'AppendEntries'],
+  ['MsgAppend', 'AppendEntries'],
+  ['MsgHeartbeat', 'AppendEntries'],
+  ['MsgAppResp', 'AppendEntriesReply'],
+  ['MsgAppendResponse', 'AppendEntriesReply'],
+  ['MsgHeartbeatResp', 'AppendEntriesReply'],
+  ['MsgHeartbeatResponse', 'AppendEntriesReply'],
+  ['MsgSnap', 'InstallSnapshot'],
+  ['MsgSnapshot', 'InstallSnapshot'],
+  ['MsgTimeoutNow', 'TimeoutNow'],
+]);
 
 /** Matches the usual form of a message: `nodeId [key: 1, key: 2] rest`. */
 const NODE_MESSAGE = /^([0-9a-f]{1,20}) (?:\[([^\]]*)\] )?(.*)$/;
@@ -194,7 +194,7 @@ class EtcdReader implements LineReader {
   #readReply(node: NodeId, [, type = '', refused, from = '', at]: RegExpExecArray): void {
     const term = Number(at);
     const granted = refused === undefined;
-    const isVote = messageTypes[type] === 'RequestVoteReply' || type === 'vote';
+    const isVote = messageTypes.get(type) === 'RequestVoteReply' || type === 'vote';
     // A candidate logs its own vote as a received reply.
     if (from === node) this.#record.addEvent(node, 'vote', isVote && granted ? { term, vote: node } : { term });
     else
@@ -302,7 +302,7 @@ function makeEndpoint(
   log: EtcdNumbers,
   granted: boolean | null = null,
 ): MessageEndpoint {
-  const type = messageTypes[name] ?? 'other';
+  const type = messageTypes.get(name) ?? 'other';
   if (type === 'PreVote' || type === 'PreVoteReply')
     return { type, from, to, term: null, granted, key: `${type} ${from} ${to} ${log.logterm} ${log.index} ${granted}`, isAmbiguous: true };
   // A reply that is logged only because of its higher term may have no matching line in the sender's log.

@@ -16,35 +16,35 @@ export const etcdTlaFormat: DetectableFormat = {
   stampOf: etcdLineTimestamp,
 };
 
-const roles: Readonly<Record<string, Role>> = {
-  StateFollower: 'follower',
-  StatePreCandidate: 'preCandidate',
-  StateCandidate: 'candidate',
-  StateLeader: 'leader',
-};
+const roles: ReadonlyMap<string, Role> = new Map([
+  ['StateFollower', 'follower'],
+  ['StatePreCandidate', 'preCandidate'],
+  ['StateCandidate', 'candidate'],
+  ['StateLeader', 'leader'],
+]);
 
-const eventKinds: Readonly<Record<string, ImportedEventKind>> = {
-  InitState: 'start',
-  BecomeFollower: 'role',
-  BecomeCandidate: 'role',
-  BecomeLeader: 'role',
-  Commit: 'commit',
-  Replicate: 'log',
-  ChangeConf: 'members',
-  ApplyConfChange: 'members',
-  SendSnapshot: 'snapshot',
-  ReceiveSnapshot: 'snapshot',
-};
+const eventKinds: ReadonlyMap<string, ImportedEventKind> = new Map([
+  ['InitState', 'start'],
+  ['BecomeFollower', 'role'],
+  ['BecomeCandidate', 'role'],
+  ['BecomeLeader', 'role'],
+  ['Commit', 'commit'],
+  ['Replicate', 'log'],
+  ['ChangeConf', 'members'],
+  ['ApplyConfChange', 'members'],
+  ['SendSnapshot', 'snapshot'],
+  ['ReceiveSnapshot', 'snapshot'],
+]);
 
-const messageTypes: Readonly<Record<string, ImportedMessageType>> = {
-  MsgVote: 'RequestVote',
-  MsgVoteResp: 'RequestVoteReply',
-  MsgApp: 'AppendEntries',
-  MsgHeartbeat: 'AppendEntries',
-  MsgAppResp: 'AppendEntriesReply',
-  MsgHeartbeatResp: 'AppendEntriesReply',
-  MsgSnap: 'InstallSnapshot',
-};
+const messageTypes: ReadonlyMap<string, ImportedMessageType> = new Map([
+  ['MsgVote', 'RequestVote'],
+  ['MsgVoteResp', 'RequestVoteReply'],
+  ['MsgApp', 'AppendEntries'],
+  ['MsgHeartbeat', 'AppendEntries'],
+  ['MsgAppResp', 'AppendEntriesReply'],
+  ['MsgHeartbeatResp', 'AppendEntriesReply'],
+  ['MsgSnap', 'InstallSnapshot'],
+]);
 
 class TlaReader implements LineReader {
   readonly #record: LogRecorder;
@@ -68,7 +68,7 @@ class TlaReader implements LineReader {
     this.#record.setTime(etcdLineTimestamp(text));
     const message = asObject(event['msg']);
     const last = asWholeNumber(event['log']);
-    const role = roles[asName(event['role']) ?? ''];
+    const role = roles.get(asName(event['role']) ?? '');
     const term = asWholeNumber(state['term']);
     const commit = asWholeNumber(state['commit']);
     const log = last === undefined ? undefined : this.#logs.update({ name, node, role, term, commit, last, message });
@@ -88,7 +88,7 @@ class TlaReader implements LineReader {
     const isNetworkMessage = endpoint !== null && endpoint.from !== endpoint.to;
     if (name.startsWith('Receive')) this.#record.addEvent(node, 'receive', says, isNetworkMessage ? { receives: endpoint } : {});
     else if (name.startsWith('Send')) this.#record.addEvent(node, 'send', says, isNetworkMessage ? { sends: [endpoint] } : {});
-    else this.#record.addEvent(node, eventKinds[name] ?? 'note', says);
+    else this.#record.addEvent(node, eventKinds.get(name) ?? 'note', says);
   }
 }
 
@@ -97,14 +97,14 @@ function makeEndpoint(message: JsonFields): MessageEndpoint | null {
   if (from === undefined || to === undefined) return null;
   const isReply = type.endsWith('Resp');
   // Put every logged field into the key, to distinguish messages as well as possible.
-  const rest = ['term', 'entries', 'logTerm', 'index', 'commit', 'vote', 'reject', 'rejectHint'].map((field) => String(message[field]));
+  const rest = ['term', 'entries', 'logTerm', 'index', 'commit', 'vote', 'reject', 'rejectHint'].map((field) => message[field]);
   return {
-    type: messageTypes[type] ?? 'other',
+    type: messageTypes.get(type) ?? 'other',
     from,
     to,
     term: asWholeNumber(message['term']) ?? null,
     granted: isReply ? message['reject'] !== true : null,
-    key: `${type} ${from} ${to} ${rest.join(' ')}`,
+    key: `${type} ${from} ${to} ${JSON.stringify(rest)}`,
     isSendLogged: true,
   };
 }

@@ -9,7 +9,7 @@
 
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { ReportedLog } from '../importedTrace.ts';
-import { asWholeNumber, type JsonFields } from '../jsonFields.ts';
+import { asName, asWholeNumber, type JsonFields } from '../jsonFields.ts';
 import { firstChangedIndex, knownTermSpans, type RunLengthLog, termOfEntry, truncateLogAfter, withTermInRange } from '../termRuns.ts';
 
 interface TlaLine {
@@ -85,7 +85,7 @@ export class TlaLogTracker {
     const log = withNamedEntry(before, offer);
     // All entries after one from the leader's own term have that term too.
     if (offer['logTerm'] === term) return withTermInRange(log, after + 1, end, term);
-    const theirs = this.#leaders.get(`${String(offer['from'])} ${term}`) ?? EMPTY;
+    const theirs = this.#leaders.get(`${asName(offer['from'])} ${term}`) ?? EMPTY;
     return knownTermSpans(theirs, after + 1, end).reduce(
       (known, span) => withTermInRange(known, span.from, span.to, span.term),
       withTermInRange(log, after + 1, end, null),

@@ -112,20 +112,20 @@ export function parseRole(value: unknown): Role | undefined {
 
 /** Parses the name of a message type, ignoring case. Returns `other` for an unknown name. */
 export function parseMessageType(name: string): ImportedMessageType {
-  return messageTypes[name.toLowerCase()] ?? 'other';
+  return messageTypes.get(name.toLowerCase()) ?? 'other';
 }
 
-const messageTypes: Readonly<Record<string, ImportedMessageType>> = {
-  requestvote: 'RequestVote',
-  requestvotereply: 'RequestVoteReply',
-  prevote: 'PreVote',
-  prevotereply: 'PreVoteReply',
-  appendentries: 'AppendEntries',
-  appendentriesreply: 'AppendEntriesReply',
-  installsnapshot: 'InstallSnapshot',
-  installsnapshotreply: 'InstallSnapshotReply',
-  timeoutnow: 'TimeoutNow',
-};
+const messageTypes: ReadonlyMap<string, ImportedMessageType> = new Map([
+  ['requestvote', 'RequestVote'],
+  ['requestvotereply', 'RequestVoteReply'],
+  ['prevote', 'PreVote'],
+  ['prevotereply', 'PreVoteReply'],
+  ['appendentries', 'AppendEntries'],
+  ['appendentriesreply', 'AppendEntriesReply'],
+  ['installsnapshot', 'InstallSnapshot'],
+  ['installsnapshotreply', 'InstallSnapshotReply'],
+  ['timeoutnow', 'TimeoutNow'],
+]);
 
 /**
  * Builds a message endpoint from `{"type": …, "to" | "from": …}`. The message is identified by its `id` if it has one, and
