@@ -58,7 +58,8 @@ export function createRaftModule({ tree, topLevel, sites, constants }: LoadedUse
   const state = { ...persistent, ...volatile };
   const snapshots = 'onSnapshot' in handlers || 'onInstallSnapshot' in handlers;
   for (const field of Object.keys(state)) {
-    const by = field in persistent && field in volatile ? 'both' : NODE_API_MEMBERS.some(({ name }) => name === field) ? 'node' : null;
+    const isInBoth = Object.hasOwn(persistent, field) && Object.hasOwn(volatile, field);
+    const by = isInBoth ? 'both' : NODE_API_MEMBERS.some(({ name }) => name === field) ? 'node' : null;
     if (by !== null) throw new UserCodeError({ kind: 'fieldTaken', field, by, line: lineOfField(field) });
   }
   for (const field of snapshots ? [...REQUIRED_FIELDS, 'snapshot'] : REQUIRED_FIELDS) {
