@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {
   describeMutant,
@@ -9,6 +10,7 @@ import {
   replaceTables,
   type Mutant,
 } from './report.mjs';
+import recordedReasons from './reasons.json';
 
 const mutant = (status: string, is: Partial<Mutant> = {}): Mutant => ({
   file: 'src/raft/quorum.ts',
@@ -70,6 +72,11 @@ describe('a mutant', () => {
 });
 
 describe('reasons', () => {
+  test('in reasons.json each name a line that still exists', () => {
+    const linesOf = (file: string): string[] => readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8').split('\n');
+    expect(recordedReasons.filter(({ file, line }) => !linesOf(file).some((text) => text.trim() === line))).toEqual([]);
+  });
+
   test('belong to the mutant of that line and that change', () => {
     const { explained, unexplained } = matchSurvivorReasons([mutant('Survived'), mutant('Survived', { line: 'return a || c;' })], [reason]);
     expect(explained.map(({ place }) => place)).toEqual(['quorum.ts:2']);
