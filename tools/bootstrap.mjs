@@ -36,11 +36,11 @@ export const cacheFolder = cacheFolderOf(root);
 export function cacheFolderOf(folder) {
   const inside = join(folder, 'node_modules', '.cache', 'raft-playground');
   if (isWritable(inside)) return inside;
-  const whose = createHash('sha256')
+  const ownerHash = createHash('sha256')
     .update(`${process.getuid?.() ?? ''} ${folder}`)
     .digest('hex')
     .slice(0, 12);
-  return join(tmpdir(), `raft-playground-${whose}`);
+  return join(tmpdir(), `raft-playground-${ownerHash}`);
 }
 
 /**
@@ -63,11 +63,11 @@ const lockStaleMs = 20_000;
 
 /**
  * Prints a message instead of a stack trace and exits with 1.
- * @param {string} sentence
+ * @param {string} message
  * @returns {never}
  */
-export function giveUp(sentence) {
-  process.stderr.write(`${sentence}\n`);
+export function giveUp(message) {
+  process.stderr.write(`${message}\n`);
   process.exit(1);
 }
 
@@ -176,8 +176,8 @@ function isForThisMachine({ os, cpu, libc }) {
 }
 
 /**
- * No package here needs its install script, and `--include=dev` holds against NODE_ENV=production. `--global=false` is for
- * `npm link`, whose scripts inherit its global mode.
+ * Runs `npm ci`. No package here needs its install script, and `--include=dev` overrides NODE_ENV=production. `--global=false` is needed
+ * under `npm link`, whose scripts inherit its global mode.
  * @param {string} folder
  * @returns {Promise<number>} npm's exit code
  */
@@ -202,10 +202,10 @@ function npmCi(folder) {
  */
 export async function takeLock(path) {
   mkdirSync(dirname(path), { recursive: true });
-  let saidSo = false;
+  let hasPrintedNotice = false;
   while (!(await tryLock(path))) {
-    if (!saidSo) process.stderr.write('Another command is at work on the same; waiting for it …\n');
-    saidSo = true;
+    if (!hasPrintedNotice) process.stderr.write('Another command is at work on the same; waiting for it …\n');
+    hasPrintedNotice = true;
     await sleep(200);
   }
   const touch = setInterval(() => {

@@ -1,4 +1,4 @@
-// Runs `raft-playground` from the sources: for `npm run scenario`, `fuzz` and the others, and for the command that `npm link` installs.
+// Runs `raft-playground` from the sources. Scripts such as `npm run scenario` use it, and so does the command that `npm link` installs.
 
 import { runFromSources } from './programs.mjs';
 

@@ -7,7 +7,7 @@ import { ensureInstalled, giveUp, root } from './bootstrap.mjs';
 import { endOnSignals } from './signals.mjs';
 import { builtOnce, builtSite, fingerprintOf } from './site.mjs';
 
-/** The entries of the child processes and threads that commands start. */
+/** The entry files of the child processes and threads that commands start. */
 export const childEntries = { codeProcess: 'src/cli/userCode/codeProcess.ts', trialWorker: 'src/cli/experiments/trialWorker.ts' };
 
 /**
@@ -27,7 +27,10 @@ export async function runFromSources({ opensBrowser }) {
   await main(args, { site: () => builtSite().catch(buildFailed), opensBrowser });
 }
 
-/** The benchmarks need a clone, so they are a program of their own, which restarts itself by `process.argv[1]`. @param {string[]} args */
+/**
+ * Runs the benchmarks. They need a clone, so they are a separate program, which starts its child processes through `process.argv[1]`.
+ * @param {string[]} args
+ */
 async function runBench(args) {
   const program = await bundledProgram('bench', 'src/cli/bench/main.ts');
   process.chdir(root);
@@ -36,11 +39,11 @@ async function runBench(args) {
 }
 
 /**
- * Bundles a program once per state of the sources.
- * @param {string} name of the folder that it is kept in
- * @param {string} entry its file, from the project's top folder
- * @param {Record<string, string>} [children] further entries, by the name of what they become
- * @returns {Promise<string>} the bundle's address, to be imported
+ * Bundles a program, or reuses the cached bundle if the sources haven't changed.
+ * @param {string} name the name of its cache folder
+ * @param {string} entry its entry file, relative to the project root
+ * @param {Record<string, string>} [children] further entry files, by output name
+ * @returns {Promise<string>} the bundle's URL, for `import()`
  */
 export async function bundledProgram(name, entry, children = {}) {
   // Leave src/ui out of the fingerprint: no program uses it, and it is the largest folder.

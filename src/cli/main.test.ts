@@ -1,4 +1,4 @@
-/** What every command has in common: help, the syntax of options, suggestions, and errors about files. */
+/** Tests the behaviour that all commands share: help, the syntax of options, suggestions, and errors about files. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -72,7 +72,7 @@ describe.each([...commands, BENCH_SPEC])('the options of $name', ({ options, exa
     }
   };
 
-  it('stand anywhere, as --x 3, as --x=3, and under their other names', () => {
+  it('may appear anywhere, as --x 3, as --x=3, and under their other names', () => {
     for (const [name, spec] of Object.entries(options as (typeof commands)[number]['options'])) {
       const value = spec.value === undefined ? [] : [VALUES.find((each) => isValid(`--${name}`, each)) ?? expect.unreachable(name)];
       const expected = parse(`--${name}`, ...value, 'a', 'b');
@@ -106,7 +106,7 @@ describe('files', () => {
   writeFileSync(empty, '');
   const readers = commands.filter(({ operands = {} }) => 'FILE' in operands).map(({ name }) => name);
 
-  it.each(readers)('%s words errors as the other commands do', async (name) => {
+  it.each(readers)('%s reports file errors as the other commands do', async (name) => {
     expect(await run([name, missing])).toEqual(refusal(`There is no file ${missing}.`));
     // The page itself reports what it can't use.
     if (name === 'serve') return;

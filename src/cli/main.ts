@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { didYouMean } from '../base/spelling.ts';
 import { quote } from '../base/quote.ts';
-import { bundledLessons, bundledScenarios, mayBeName } from './io/bundled.ts';
-import { PROGRAM, userPath } from './io/invocation.ts';
+import { bundledLessons, bundledScenarios, mayBeBundledId } from './io/bundled.ts';
+import { PROGRAM, resolveUserPath } from './io/invocation.ts';
 import { processTerminal, type Terminal } from './io/terminal.ts';
 import { type CliCommand, type CommandContext, EXIT, type Installation, runCommand } from './parser/command.ts';
 import { programHelp } from './parser/help.ts';
@@ -30,10 +30,10 @@ async function loadDefaultCommand(): Promise<CliCommand> {
 
 /** Runs the command line in this process, and sets its exit code. */
 export async function main(args: readonly string[], installation: Installation): Promise<void> {
-  process.exitCode = await dispatch(expandArguments(args, userPath('.')), { ...processTerminal(), ...installation });
+  process.exitCode = await dispatch(expandArguments(args, resolveUserPath('.')), { ...processTerminal(), ...installation });
 }
 
-/** Returns the exit code. */
+/** Runs the command that `args` names, or `serve` if it names none, and returns the exit code. */
 export async function dispatch(args: readonly string[], context: CommandContext): Promise<number> {
   const [first = '', ...rest] = args;
   if (['help', '--help', '-h'].includes(first))
@@ -43,7 +43,7 @@ export async function dispatch(args: readonly string[], context: CommandContext)
     );
   const named = findCommand(first);
   if (named !== undefined) return runCommand(await named.load(), rest, context);
-  if (mayBeName(first) && !existsSync(userPath(first))) {
+  if (mayBeBundledId(first) && !existsSync(resolveUserPath(first))) {
     // A mistyped command is reported before its options, which the default command wouldn't know.
     const names = [...(await bundledScenarios()), ...(await bundledLessons())].map(({ id }) => id);
     if (!names.includes(first)) return unknownCommand('command or file', first, names, context);

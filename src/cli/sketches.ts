@@ -1,6 +1,6 @@
 /**
- * Runs all that the page's library offers, and prints what it shows of each run beside its name: how long it takes and
- * its picture. The build asks (tools/sitePlugins.mjs), so that no visitor has to wait for a hundred runs.
+ * Plays every run in the page's library, and prints each one's duration and thumbnail as JSON. The build runs this program
+ * (tools/sitePlugins.mjs), so that visitors don't have to wait for a hundred simulations.
  */
 import { runToCompletion } from '../base/resumable.ts';
 import type { RaftOptions } from '../raft/types.ts';
@@ -26,8 +26,8 @@ const whole: ThumbnailArea = { top: 0, height: thumbnailSize.height };
 const upper: ThumbnailArea = { top: 0, height: thumbnailSize.height / 2 };
 const lower: ThumbnailArea = { ...upper, top: upper.height };
 
-/** A world that is watched, and its picture when the run is over. */
-function watched(
+/** Creates a world whose events are recorded, and a function that draws its thumbnail after the run. */
+function createRecordedWorld(
   setup: RunSetup,
   commands: readonly RecordedCommand[] = [],
 ): { world: ScenarioWorld; sketch: (place: ThumbnailArea) => ThumbnailPath[] } {
@@ -48,24 +48,27 @@ function watched(
   return { world, sketch };
 }
 
-/** `options`: what is different in a second cluster, which is drawn below the first. */
-function sketched(text: string, options: Partial<RaftOptions> | null): RunPreview {
+/**
+ * Plays a scenario and returns its preview. For a comparison, `options` has the second cluster's differences; that cluster is drawn
+ * below.
+ */
+function buildPreview(text: string, options: Partial<RaftOptions> | null): RunPreview {
   const scenario = decodeScenario(text);
   const { setup, story } = scenario;
-  const { world, sketch } = watched(setup);
+  const { world, sketch } = createRecordedWorld(setup);
   const ends = new ChapterEndTracker(world.simulation, story.chapters);
   const { run } = runToCompletion(runScenarioResumable(scenario, world, englishReasonFormatter, ends.afterStep));
   const minutes = estimateStoryMinutes(setup, story, ends.now());
   if (options === null) return { minutes, paths: sketch(whole) };
   const { cluster } = setup;
-  const second = watched({ ...setup, cluster: { ...cluster, options: { ...cluster.options, ...options } } }, run.commands);
+  const second = createRecordedWorld({ ...setup, cluster: { ...cluster, options: { ...cluster.options, ...options } } }, run.commands);
   while (second.world.runOne(world.simulation.now));
   return { minutes, paths: [...sketch(upper), ...second.sketch(lower)] };
 }
 
 const runs = [
-  ...libraryScenarios.map(({ id, text }) => [`scenario/${id}`, sketched(text, null)] as const),
-  ...zooScenarios.map(({ id, text }) => [`bug/${id}`, sketched(text, null)] as const),
-  ...comparisonPresets.map(({ id, text, options }) => [`comparison/${id}`, sketched(text, options)] as const),
+  ...libraryScenarios.map(({ id, text }) => [`scenario/${id}`, buildPreview(text, null)] as const),
+  ...zooScenarios.map(({ id, text }) => [`bug/${id}`, buildPreview(text, null)] as const),
+  ...comparisonPresets.map(({ id, text, options }) => [`comparison/${id}`, buildPreview(text, options)] as const),
 ];
 process.stdout.write(JSON.stringify(Object.fromEntries(runs)));

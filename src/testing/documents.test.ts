@@ -12,11 +12,11 @@ const EVENTS = 5000;
 
 describe('hostile documents', () => {
   it('come to a short sentence or to a run, and never to anything else', () => {
-    const came: Record<DocumentTrial['came'], number> = { refused: 0, read: 0, ran: 0, calledOff: 0 };
+    const came: Record<DocumentTrial['ending'], number> = { refused: 0, read: 0, ran: 0, calledOff: 0 };
     for (let number = 1; number <= READ; number += 1) {
       const trial = tryDocument(mutatedDocument(number), { events: number % RUN_EVERY === 0 ? EVENTS : 0, clock: () => 0 });
       expect([number, trial.findings]).toEqual([number, []]);
-      came[trial.came] += 1;
+      came[trial.ending] += 1;
     }
     // All kinds are tried.
     expect(Math.min(came.refused, came.read)).toBeGreaterThan(READ / 4);

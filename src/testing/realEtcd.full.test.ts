@@ -20,12 +20,12 @@ interface EtcdScene {
 /** By the answer that is expected. */
 const faults: Readonly<Record<string, (scene: EtcdScene) => Promise<unknown>>> = {
   async ended({ cluster, leader, others, written }) {
-    await cluster.end(leader, 'SIGKILL');
+    await cluster.kill(leader, 'SIGKILL');
     await Promise.all(others.map(async (other) => written(other, /EOF|reset by peer|connection refused/)));
     await cluster.leader(others);
   },
   async stopped({ cluster, leader, others }) {
-    await cluster.end(leader, 'SIGTERM');
+    await cluster.kill(leader, 'SIGTERM');
     await cluster.leader(others);
   },
   async stalled({ cluster, leader, others }) {
@@ -35,18 +35,18 @@ const faults: Readonly<Record<string, (scene: EtcdScene) => Promise<unknown>>> =
     await cluster.leader();
   },
   async moved({ cluster, leader, others }) {
-    await cluster.ask(leader, 'maintenance/transfer-leadership', { targetID: (await cluster.status(others[0])).id });
+    await cluster.request(leader, 'maintenance/transfer-leadership', { targetID: (await cluster.status(others[0])).id });
     await cluster.leader();
   },
   async network({ cluster, leader, id, others, written }) {
-    cluster.cutOff(leader, id);
+    cluster.isolate(leader, id);
     await cluster.leader(others);
     await Promise.all(cluster.members.map(async (member) => written(member, /i\/o timeout/)));
     await written(leader, /is starting a new election/);
   },
   async full({ cluster, leader }) {
-    await cluster.until(async () => {
-      await cluster.ask(leader, 'kv/put', { key: btoa('key'), value: btoa('x'.repeat(100_000)) });
+    await cluster.pollUntil(async () => {
+      await cluster.request(leader, 'kv/put', { key: btoa('key'), value: btoa('x'.repeat(100_000)) });
       return cluster.log(leader).includes('NOSPACE');
     });
   },
@@ -71,7 +71,7 @@ async function attempt(
     const before = new Map(cluster.members.map((member) => [member, cluster.log(member).length]));
     const others = cluster.members.filter((member) => member !== leader) as [EtcdMember, EtcdMember];
     const written: EtcdScene['written'] = async (member, line) =>
-      cluster.until(() => line.test(cluster.log(member).slice(before.get(member))));
+      cluster.pollUntil(() => line.test(cluster.log(member).slice(before.get(member))));
     await fault({ cluster, leader, id, others, written });
     return { trace: importTexts(...cluster.members.map((member) => cluster.log(member))), term };
   } catch (error) {

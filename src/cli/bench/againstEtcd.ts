@@ -1,40 +1,46 @@
-/** The core beside etcd's Raft library: by turns, in fresh processes, in processor time. */
+/**
+ * Compares the throughput of the Raft core with that of etcd's Raft library. The two run alternately in fresh processes, and are
+ * measured in processor time.
+ */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root } from '../../../tools/bootstrap.mjs';
 import { assertDefined } from '../../base/assert.ts';
-import { type BenchRow, count, median } from './benchTable.ts';
+import { type BenchRow, formatCount, median } from './benchTable.ts';
 import { benchCore } from './coreBench.ts';
 import { hasGoLibrary, withGoProgram } from './goProgram.ts';
-import { byTurns, estimateRatio, ratioText } from './pairedRatios.ts';
-import { bundleOfExport } from './sourceTree.ts';
+import { measureAlternately, estimateRatio, formatRatioEstimate } from './pairedRatios.ts';
+import { bundleBenchmark } from './sourceTree.ts';
 import { CORE_ENTRIES, CORE_WINDOWS, coreWorkload, timeInFreshProcess } from './workloads.ts';
 
-/** @param etcdSource a Go program that takes `-window N` and prints "N committed+applied entries/s" */
+/**
+ * Returns one row for each proposal window. If etcd's library isn't installed, only the core is measured.
+ * @param etcdSource a Go program that takes `-window N` and prints "N committed+applied entries/s"
+ */
 export async function coreRows(etcdSource: string, rounds: number, scratch: string): Promise<BenchRow[]> {
-  const module = assertDefined(await bundleOfExport(root, 'benchCore', join(scratch, 'core')), 'the core benchmark');
+  const module = assertDefined(await bundleBenchmark(root, 'benchCore', join(scratch, 'core')), 'the core benchmark');
   const ours = (window: number): number => 1e6 / timeInFreshProcess(coreWorkload(window), module, root);
   if (!hasGoLibrary('go.etcd.io/etcd/raft')) {
-    const against = 'etcd’s Raft needs the Debian packages golang-go and golang-etcd-server-dev';
+    const baseline = 'etcd’s Raft needs the Debian packages golang-go and golang-etcd-server-dev';
     return CORE_WINDOWS.map((window) =>
       coreRow(
         window,
         Array.from({ length: rounds }, () => ours(window)),
-        against,
+        baseline,
       ),
     );
   }
   return withGoProgram(etcdSource, async (program) => {
     const rows: BenchRow[] = [];
     for (const window of CORE_WINDOWS) {
-      const pairs = await byTurns([() => ours(window), () => etcdThroughput(program, window)], rounds, (measure) => measure());
-      const ratio = ratioText(estimateRatio(pairs.map(([here, there]) => here / there)));
-      const against = `etcd’s Raft ${count(median(pairs.map(([, there]) => there)))}: ${ratio}`;
+      const pairs = await measureAlternately([() => ours(window), () => etcdThroughput(program, window)], rounds, (measure) => measure());
+      const ratio = formatRatioEstimate(estimateRatio(pairs.map(([here, there]) => here / there)));
+      const baseline = `etcd’s Raft ${formatCount(median(pairs.map(([, there]) => there)))}: ${ratio}`;
       rows.push(
         coreRow(
           window,
           pairs.map(([here]) => here),
-          against,
+          baseline,
         ),
       );
     }
@@ -42,12 +48,12 @@ export async function coreRows(etcdSource: string, rounds: number, scratch: stri
   });
 }
 
-function coreRow(window: number, entriesPerSecond: readonly number[], against: string): BenchRow {
+function coreRow(window: number, entriesPerSecond: readonly number[], baseline: string): BenchRow {
   const { messagesPerEntry } = benchCore(window, CORE_ENTRIES / 10);
   return {
-    what: `core, 3 nodes, 64-byte commands, window ${window}: entries a second of processor time`,
-    figure: `${count(median(entriesPerSecond))} (${messagesPerEntry.toFixed(2)} messages each)`,
-    against,
+    label: `core, 3 nodes, 64-byte commands, window ${window}: entries per second of processor time`,
+    result: `${formatCount(median(entriesPerSecond))} (${messagesPerEntry.toFixed(2)} messages each)`,
+    baseline,
   };
 }
 

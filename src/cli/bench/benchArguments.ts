@@ -1,16 +1,16 @@
-/** The command line of `raft-playground bench`, which only a clone has. */
+/** Declares and validates the arguments of `raft-playground bench`, which is available only in a clone of the repository. */
 import { didYouMean } from '../../base/spelling.ts';
 import { quote } from '../../base/quote.ts';
 import type { ParsedArguments } from '../parser/options.ts';
 import { ArgumentError } from '../parser/usageError.ts';
 import { integer } from '../parser/values.ts';
-import { FEWEST_PAIRS } from './pairedRatios.ts';
+import { MIN_PAIRS } from './pairedRatios.ts';
 import { workloads } from './workloads.ts';
 
 const SECTIONS = 'core simulation seek fuzz hunt explore linearizability ask failover judge import workers page sandbox'.split(' ');
-const COMPARABLE = [...new Set(workloads.map(({ section }) => section)), 'page'];
-/** Nine is the smallest number of rounds of which one may be an outlier. */
-const ROUNDS = { usual: 9, most: 1000 };
+const COMPARABLE_SECTIONS = [...new Set(workloads.map(({ section }) => section)), 'page'];
+/** The default and maximum of `--rounds`. Nine is the smallest number of rounds that tolerates one outlier. */
+const ROUNDS = { default: 9, max: 1000 };
 
 export const BENCH_SPEC = {
   name: 'bench',
@@ -21,12 +21,12 @@ export const BENCH_SPEC = {
   options: {
     against: {
       value: 'COMMIT',
-      help: `Measure the working tree and COMMIT by turns, and print ratios. It can compare ${COMPARABLE.join(', ')}`,
+      help: `Measure the working tree and COMMIT by turns, and print ratios. It can compare ${COMPARABLE_SECTIONS.join(', ')}`,
     },
     rounds: {
       value: 'N',
-      parse: integer(FEWEST_PAIRS, ROUNDS.most),
-      help: `Measure each side of a comparison N times. Default: ${ROUNDS.usual}`,
+      parse: integer(MIN_PAIRS, ROUNDS.max),
+      help: `Measure each side of a comparison N times. Default: ${ROUNDS.default}`,
     },
     etcd: { value: 'FILE', help: 'Use this Go program for etcd’s side of the section core' },
   },
@@ -40,13 +40,13 @@ export interface BenchArguments {
   readonly etcd: string;
 }
 
-/** @throws UsageError */
+/** Validates the section names and fills in defaults. @throws UsageError for a section that is unknown or can't be compared */
 export function readBenchArguments({ options, operands }: ParsedArguments<typeof BENCH_SPEC.options>): BenchArguments {
-  const { against = null, rounds = ROUNDS.usual, etcd = 'src/cli/bench/etcdThroughput.go' } = options;
-  const allowed = against === null ? SECTIONS : COMPARABLE;
+  const { against = null, rounds = ROUNDS.default, etcd = 'src/cli/bench/etcdThroughput.go' } = options;
+  const allowed = against === null ? SECTIONS : COMPARABLE_SECTIONS;
   for (const name of operands) {
     if (!SECTIONS.includes(name)) throw new ArgumentError(`There is no section ${quote(name)}${didYouMean(name, SECTIONS)}.`);
-    if (!allowed.includes(name)) throw new ArgumentError(`--against can’t compare ${name}, only ${COMPARABLE.join(', ')}.`);
+    if (!allowed.includes(name)) throw new ArgumentError(`--against can’t compare ${name}, only ${COMPARABLE_SECTIONS.join(', ')}.`);
   }
   return { sections: new Set(operands.length > 0 ? operands : allowed), against, rounds, etcd };
 }

@@ -1,15 +1,15 @@
-/** The figures as the table of docs/reference/performance.md. */
+/** Formats benchmark results as a Markdown table, for docs/reference/performance.md. */
 export interface BenchRow {
-  readonly what: string;
-  readonly figure: string;
-  /** What it is held against: a peer measured in the same run, or the figure wanted. */
-  readonly against: string;
+  readonly label: string;
+  readonly result: string;
+  /** The reference for the result: another implementation measured in the same run, or a target. */
+  readonly baseline: string;
 }
 
-/** A Markdown table whose columns line up in a terminal too. */
+/** Formats the rows as a Markdown table, padded so that the columns also line up in a terminal. */
 export function formatTable(rows: readonly BenchRow[]): string {
-  const head: BenchRow = { what: 'what', figure: 'here', against: 'held against' };
-  const cells = [head, ...rows].map(({ what, figure, against }) => [what, figure, against]);
+  const head: BenchRow = { label: 'benchmark', result: 'result', baseline: 'compared with' };
+  const cells = [head, ...rows].map(({ label, result, baseline }) => [label, result, baseline]);
   const widths = [0, 1, 2].map((column) => Math.max(...cells.map((row) => (row[column] ?? '').length)));
   const line = (row: readonly string[]): string => `| ${row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' | ')} |`;
   const rule = `|${widths.map((width) => '-'.repeat(width + 2)).join('|')}|`;
@@ -17,17 +17,17 @@ export function formatTable(rows: readonly BenchRow[]): string {
   return [first, rule, ...rest].join('\n');
 }
 
-/** 57,012 */
-export function count(value: number): string {
+/** Rounds a number and adds thousands separators, as in `57,012`. */
+export function formatCount(value: number): string {
   return Math.round(value).toLocaleString('en-GB');
 }
 
-/** 1.53× */
-export function ratio(value: number): string {
+/** Formats a ratio with two decimals, as in `1.53×`. */
+export function formatRatio(value: number): string {
   return `${value.toFixed(2)}×`;
 }
 
-/** The middle one; of an even number, the upper of the two. */
+/** Returns the median. For an even number of values, this is the upper of the two middle ones. */
 export function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? NaN;
 }

@@ -1,4 +1,5 @@
-// The core alone: three nodes in one thread, disks and network in memory, as etcdThroughput.go measures etcd's library.
+// Benchmarks the Raft core without the simulation: three nodes on one thread, with disks and network in memory. etcdThroughput.go
+// measures etcd's library in the same way.
 
 import { createPrng } from '../../base/prng.ts';
 import type { NodeInput } from '../../raft/contract.ts';
@@ -10,15 +11,15 @@ import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
 
-export interface CoreFigures {
+export interface CoreBenchResult {
   readonly entries: number;
   readonly messagesPerEntry: number;
 }
 
 const VALUE_LENGTH = 64;
 
-/** Nodes and the messages between them; a write is durable at once. */
-class Trio {
+/** Three nodes and the queue of messages between them. Writes are durable immediately. */
+class InMemoryCluster {
   readonly nodes: RaftNode[];
   readonly #byId: Map<NodeId, RaftNode>;
   #queue: Message[] = [];
@@ -44,15 +45,15 @@ class Trio {
     this.#byId = new Map(this.nodes.map((node) => [node.id, node]));
   }
 
-  give(node: RaftNode, input: NodeInput): void {
+  handle(node: RaftNode, input: NodeInput): void {
     const outcome = step(node, input, paperRules);
     for (const message of outcome.sendNow) this.#queue.push(message);
     const last = outcome.persist.at(-1);
-    if (last !== undefined) this.give(node, { kind: 'persisted', now: 0, write: last.id });
+    if (last !== undefined) this.handle(node, { kind: 'persisted', now: 0, write: last.id });
     for (const message of outcome.sendAfterPersist) this.#queue.push(message);
   }
 
-  /** Delivers until nothing is under way. */
+  /** Delivers messages until none is in flight. */
   deliverAll(): void {
     while (this.#queue.length > 0) {
       const batch = this.#queue;
@@ -60,41 +61,41 @@ class Trio {
       for (const message of batch) {
         this.messages += 1;
         const to = this.#byId.get(message.to);
-        if (to !== undefined) this.give(to, { kind: 'message', now: 0, message });
+        if (to !== undefined) this.handle(to, { kind: 'message', now: 0, message });
       }
     }
   }
 }
 
-/** Proposes `window` commands at a time and goes on when all three nodes have applied them. */
-export function benchCore(window: number, entries: number): CoreFigures {
-  // With many at once, one batch under way per follower does best; with one there is nothing to batch.
-  const trio = new Trio(window === 1 ? null : 1);
-  const [leader, ...followers] = trio.nodes;
+/** Replicates `entries` commands. It proposes `window` of them at a time, and waits until all three nodes have applied those. */
+export function benchCore(window: number, entries: number): CoreBenchResult {
+  // With a large window, one AppendEntries in flight per follower is fastest. With a window of 1 there is nothing to batch.
+  const cluster = new InMemoryCluster(window === 1 ? null : 1);
+  const [leader, ...followers] = cluster.nodes;
   if (leader === undefined) throw new Error('no nodes');
-  trio.give(leader, { kind: 'campaign', now: 0 });
-  trio.deliverAll();
+  cluster.handle(leader, { kind: 'campaign', now: 0 });
+  cluster.deliverAll();
   if (leader.role !== 'leader') throw new Error(`${leader.id} did not become leader`);
   const value = 'v'.repeat(VALUE_LENGTH);
-  const before = trio.messages;
+  const before = cluster.messages;
   for (let done = 0; done < entries;) {
     for (let i = 0; i < window && done < entries; i += 1) {
       done += 1;
       const command = { set: [`key${done % 1000}`, value] } as const;
-      trio.give(leader, { kind: 'propose', now: 0, request: done, command });
+      cluster.handle(leader, { kind: 'propose', now: 0, request: done, command });
     }
-    trio.deliverAll();
-    // Followers learn the last commit index with the next message: here it comes at once.
+    cluster.deliverAll();
+    // Followers learn the latest commit index only from the next message, so send a heartbeat right away.
     while (followers.some(({ lastApplied }) => lastApplied < leader.lastApplied)) {
-      trio.give(leader, { kind: 'heartbeat', now: 0 });
-      trio.deliverAll();
+      cluster.handle(leader, { kind: 'heartbeat', now: 0 });
+      cluster.deliverAll();
     }
   }
-  for (const { id, lastApplied } of trio.nodes) {
+  for (const { id, lastApplied } of cluster.nodes) {
     if (lastApplied !== entries + 1) throw new Error(`${id} applied ${lastApplied} of ${entries + 1}`);
   }
   return {
     entries,
-    messagesPerEntry: (trio.messages - before) / entries,
+    messagesPerEntry: (cluster.messages - before) / entries,
   };
 }

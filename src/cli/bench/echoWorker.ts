@@ -1,4 +1,4 @@
-/** Sends back what comes over its port: the bare round trip that the worker host is measured against. */
+/** A worker that echoes every message on its port. Its round-trip rate is the baseline for the worker host's benchmark. */
 self.addEventListener(
   'message',
   ({ data }: MessageEvent<{ port: MessagePort }>) => {

@@ -1,4 +1,7 @@
-/** Three members of the etcd that is installed here, on loopback. They reach each other through proxies that can stop passing bytes on. */
+/**
+ * Runs a three-member cluster of the locally installed etcd on the loopback interface. Peer traffic goes through proxies, which can drop
+ * it to simulate a partition.
+ */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
@@ -7,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 
-export const hasEtcd = (): boolean => spawnSync('etcd', ['--version']).status === 0;
+export const isEtcdInstalled = (): boolean => spawnSync('etcd', ['--version']).status === 0;
 
 export interface EtcdMember {
   readonly name: string;
@@ -34,28 +37,28 @@ export class EtcdCluster {
   readonly #sockets = new Set<Socket>();
   readonly #flags: readonly string[];
   readonly #signal: AbortSignal;
-  #cutOff: { readonly member: EtcdMember; readonly hex: string } | null = null;
+  #isolated: { readonly member: EtcdMember; readonly hex: string } | null = null;
 
-  /** @param signal ends every wait */
+  /** @param signal aborts all waiting and all requests */
   constructor(flags: readonly string[], signal: AbortSignal) {
     this.#flags = flags;
     this.#signal = signal;
   }
 
-  /** Gives whether all three came up: another program may take a port between our asking for it and etcd's listening. */
+  /** Starts the members, and returns whether all three came up. This can fail if another program takes a port before etcd binds it. */
   async start(): Promise<boolean> {
     const held: Server[] = [];
     for (const name of ['n1', 'n2', 'n3']) {
-      const [peer, client, proxy] = [await listening(), await listening(), await listening()];
+      const [peer, client, proxy] = [await listenOnFreePort(), await listenOnFreePort(), await listenOnFreePort()];
       held.push(peer, client);
       const member = { name, peerPort: portOf(peer), clientPort: portOf(client), proxy, proxyPort: portOf(proxy), process: null };
-      proxy.on('connection', (socket) => this.#pass(socket, member));
+      proxy.on('connection', (socket) => this.#forward(socket, member));
       this.members.push(member);
     }
     await Promise.all(held.map(async (server) => once(server.close(), 'close')));
     for (const member of this.members) this.#spawn(member);
     const hasFailed = (): boolean => this.members.some(({ process }) => process?.exitCode !== null);
-    await this.until(() => hasFailed() || this.members.every((member) => this.log(member).includes('published ')));
+    await this.pollUntil(() => hasFailed() || this.members.every((member) => this.log(member).includes('published ')));
     return !hasFailed();
   }
 
@@ -72,22 +75,25 @@ export class EtcdCluster {
     };
     const args = [...Object.entries(options).map(([option, value]) => `--${option}=${value}`), ...this.#flags];
     member.process = spawn('etcd', args, { cwd: this.#folder, stdio: ['ignore', output, output] });
-    // Where no process listens, a machine refuses connections.
+    // Close the proxy too, because a real machine refuses connections once the process has exited.
     member.process.on('exit', () => member.proxy.close());
     closeSync(output);
   }
 
-  /** Starts a member that has ended, with its data and its ports. */
+  /** Restarts a stopped member with the same data and ports. */
   async restart(member: EtcdMember): Promise<void> {
     await once(member.proxy.listen(member.proxyPort, HOST), 'listening');
     this.#spawn(member);
   }
 
-  /** A cut drops bytes and closes nothing, as a network does. Raft's requests name their sender in a header. */
-  #pass(inbound: Socket, to: EtcdMember): void {
+  /**
+   * Forwards one peer connection. Like a real partition, isolation drops bytes without closing the connection. The sender is identified
+   * by the `X-Server-From` header of etcd's Raft requests.
+   */
+  #forward(inbound: Socket, to: EtcdMember): void {
     const outbound = connect(to.peerPort, HOST);
     let sender: string | undefined;
-    const isCut = (): boolean => this.#cutOff !== null && (this.#cutOff.member === to || this.#cutOff.hex === sender);
+    const isCut = (): boolean => this.#isolated !== null && (this.#isolated.member === to || this.#isolated.hex === sender);
     inbound.on('data', (bytes) => (sender ??= /X-Server-From: (\w+)/i.exec(bytes.toString('latin1'))?.[1]));
     const join = (from: Socket, onto: Socket): void => {
       this.#sockets.add(from.setNoDelay());
@@ -99,27 +105,27 @@ export class EtcdCluster {
     join(outbound, inbound);
   }
 
-  cutOff(member: EtcdMember, id: string): void {
-    this.#cutOff = { member, hex: BigInt(id).toString(16) };
+  isolate(member: EtcdMember, id: string): void {
+    this.#isolated = { member, hex: BigInt(id).toString(16) };
   }
 
-  /** Its whole lines so far. */
+  /** Returns the member's log so far, without an incomplete last line. */
   log({ name }: EtcdMember): string {
     const text = readFileSync(join(this.#folder, `${name}.log`), 'utf8');
     return text.slice(0, text.lastIndexOf('\n') + 1);
   }
 
-  /** The first answer that is neither false nor null. */
-  async until<T>(ask: () => T | false | null | Promise<T | false | null>): Promise<T> {
+  /** Polls until the callback returns something other than false or null, and returns that value. */
+  async pollUntil<T>(poll: () => T | false | null | Promise<T | false | null>): Promise<T> {
     for (;;) {
-      const answer = await ask();
+      const answer = await poll();
       if (answer !== false && answer !== null) return answer;
       await wait(POLL_MS, undefined, { signal: this.#signal });
     }
   }
 
-  /** null: no answer, or an error. */
-  async ask({ clientPort }: EtcdMember, path: string, body: object): Promise<Record<string, unknown> | null> {
+  /** Sends a request to the member's JSON API. Returns null on an error or a timeout. */
+  async request({ clientPort }: EtcdMember, path: string, body: object): Promise<Record<string, unknown> | null> {
     try {
       const signal = AbortSignal.any([this.#signal, AbortSignal.timeout(10_000)]);
       const answer = await fetch(`${url(clientPort)}/v3/${path}`, { method: 'POST', body: JSON.stringify(body), signal });
@@ -131,19 +137,19 @@ export class EtcdCluster {
   }
 
   async status(member: EtcdMember): Promise<EtcdStatus> {
-    const { header, leader, raftTerm } = await this.until(async () => this.ask(member, 'maintenance/status', {}));
+    const { header, leader, raftTerm } = await this.pollUntil(async () => this.request(member, 'maintenance/status', {}));
     return { id: (header as { member_id: string }).member_id, leader: String(leader), term: Number(raftTerm) };
   }
 
-  /** Waits until all of `among` name one of them as their leader. */
+  /** Waits until all members in `among` agree that one of them is the leader, and returns its status. */
   async leader(among: readonly EtcdMember[] = this.members): Promise<EtcdStatus & { readonly member: EtcdMember }> {
-    return this.until(async () => {
+    return this.pollUntil(async () => {
       const all = await Promise.all(among.map(async (member) => ({ ...(await this.status(member)), member })));
       return all.find(({ id, term }) => all.every((other) => other.leader === id && other.term === term)) ?? null;
     });
   }
 
-  async end({ process }: EtcdMember, signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
+  async kill({ process }: EtcdMember, signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
     if (process === null || process.exitCode !== null || process.signalCode !== null) return;
     const ended = once(process, 'exit');
     process.kill(signal);
@@ -151,13 +157,13 @@ export class EtcdCluster {
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.members.map(async (member) => this.end(member, 'SIGKILL')));
+    await Promise.all(this.members.map(async (member) => this.kill(member, 'SIGKILL')));
     for (const socket of this.#sockets) socket.destroy();
     rmSync(this.#folder, { recursive: true, force: true });
   }
 }
 
-async function listening(): Promise<Server> {
+async function listenOnFreePort(): Promise<Server> {
   const server = createServer().listen(0, HOST);
   await once(server, 'listening');
   return server;

@@ -18,7 +18,7 @@ import (
 const (
 	clusterSize  = 3
 	commandBytes = 64
-	// The log is compacted after so many applied entries, and keeps a short tail for followers.
+	// The log is compacted every compactEvery applied entries, keeping a short tail for followers.
 	compactEvery = 10000
 	keptEntries  = 100
 )
@@ -100,7 +100,7 @@ func (c *cluster) deliverAll() {
 	}
 }
 
-// replicate proposes `window` commands at a time, and goes on when all nodes have applied them.
+// replicate proposes `window` commands at a time, and waits until all nodes have applied them.
 func replicate(window, entries int) {
 	c := newCluster()
 	c.deliverAll()

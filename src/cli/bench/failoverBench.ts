@@ -4,27 +4,27 @@ import { runTrials, planExperiment } from '../../experiments/trials.ts';
 import { builtInExperiment } from '../../experiments/builtInExperiments.ts';
 import type { ModelledSystem } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
-import { type BenchRow, count, median, ratio } from './benchTable.ts';
-import { hasEtcd } from './etcdCluster.ts';
+import { type BenchRow, formatCount, median, formatRatio } from './benchTable.ts';
+import { isEtcdInstalled } from './etcdCluster.ts';
 import { hasGoLibrary } from './goProgram.ts';
-import { etcdFailovers, hashicorpFailovers } from './realFailover.ts';
+import { measureEtcdFailovers, measureHashicorpFailovers } from './realFailover.ts';
 
 interface Comparison {
   readonly system: ModelledSystem;
   readonly nodes: number;
   readonly preVote: boolean;
-  /** Null: the system isn't installed. */
+  /** Measures failover times of the real system, in ms. Null if it isn't installed. */
   readonly measure: (() => Promise<number[]>) | null;
 }
 
 const ETCD_TRIALS = 150;
 const HASHICORP_TRIALS = 300;
 
-/** Median and 95th percentile of the model, with a timeout of 1 s on one machine. */
-function predicted({ system, nodes, preVote }: Comparison): readonly [number, number] {
-  const whole = assertDefined(builtInExperiment('election-timeout'), 'the question');
-  const question = { ...whole, given: { ...whole.given, preVote }, times: 2000 };
-  const all = planExperiment(question, { nodes, roundTripMs: 0.5, writeMs: system === 'etcd' ? [1, 10] : 0, stallMs: 0 }, system);
+/** Returns the simulated median and 95th percentile in ms, for a cluster on one machine with an election timeout of 1 s. */
+function predictFailover({ system, nodes, preVote }: Comparison): readonly [number, number] {
+  const builtIn = assertDefined(builtInExperiment('election-timeout'), 'the experiment');
+  const experiment = { ...builtIn, given: { ...builtIn.given, preVote }, times: 2000 };
+  const all = planExperiment(experiment, { nodes, roundTripMs: 0.5, writeMs: system === 'etcd' ? [1, 10] : 0, stallMs: 0 }, system);
   const plan = { ...all, columns: all.columns.filter(({ settings }) => settings.timeoutMs === 1000) };
   const { half, p95 } = assertDefined(summarizeTrials(plan, [...runTrials(plan)]).columns[0], 'the column of 1 s');
   return [half ?? NaN, p95 ?? NaN];
@@ -36,30 +36,30 @@ export async function failoverRows(): Promise<BenchRow[]> {
       system: 'etcd' as const,
       nodes: 3,
       preVote,
-      measure: hasEtcd() ? () => etcdFailovers(preVote, ETCD_TRIALS) : null,
+      measure: isEtcdInstalled() ? () => measureEtcdFailovers(preVote, ETCD_TRIALS) : null,
     })),
-    // Debian's version has no PreVote.
+    // Debian's version of hashicorp/raft has no PreVote.
     ...[3, 5].map((nodes) => ({
       system: 'hashicorp/raft' as const,
       nodes,
       preVote: false,
-      measure: hasGoLibrary('github.com/hashicorp/raft') ? () => hashicorpFailovers(nodes, HASHICORP_TRIALS) : null,
+      measure: hasGoLibrary('github.com/hashicorp/raft') ? () => measureHashicorpFailovers(nodes, HASHICORP_TRIALS) : null,
     })),
   ];
-  // One after the other, so that a failure of one leaves no processes of another behind.
+  // Measure sequentially, so that a failure in one measurement leaves no processes of another behind.
   const measured: (number[] | undefined)[] = [];
   for (const { measure } of comparisons) measured.push(await measure?.());
   return comparisons.map((comparison, i) => {
     const { system, nodes, preVote } = comparison;
-    const [half, p95] = predicted(comparison);
+    const [half, p95] = predictFailover(comparison);
     const real = measured[i]?.toSorted((a, b) => a - b);
     return {
-      what: `failover with a timeout of 1 s: ${system}, ${nodes} nodes, PreVote ${preVote ? 'on' : 'off'}`,
-      figure: `predicted ${count(half)} ms median, ${count(p95)} ms at the 95th percentile`,
-      against:
+      label: `failover with a timeout of 1 s: ${system}, ${nodes} nodes, PreVote ${preVote ? 'on' : 'off'}`,
+      result: `predicted ${formatCount(half)} ms median, ${formatCount(p95)} ms at the 95th percentile`,
+      baseline:
         real === undefined
           ? `${system} is not installed here`
-          : `${count(median(real))} ms and ${count(real[Math.ceil(0.95 * real.length) - 1] ?? NaN)} ms in ${real.length} kills: ${ratio(half / median(real))}`,
+          : `${formatCount(median(real))} ms and ${formatCount(real[Math.ceil(0.95 * real.length) - 1] ?? NaN)} ms in ${real.length} kills: ${formatRatio(half / median(real))}`,
     };
   });
 }

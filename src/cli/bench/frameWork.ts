@@ -1,21 +1,21 @@
-// Main-thread work per frame, from the records of a Chromium trace.
+// Computes the main thread's processor time per frame from the records of a Chromium trace.
 
 export interface TraceRecord {
   readonly name: string;
   readonly pid: number;
   readonly tid: number;
-  /** Start, in µs of the trace's clock. */
+  /** The start time, in µs on the trace's clock. */
   readonly ts: number;
-  /** Wall time, in µs. It includes the time in which other programs had the processor. */
+  /** The wall-clock duration in µs, including time in which other programs had the processor. */
   readonly dur?: number;
   /** The thread's own processor time, in µs. */
   readonly tdur?: number;
 }
 
 /**
- * Thread time in ms from each frame that the page drew to the next one. `frameStarts` and `stampedAt` are `performance.now()` values,
- * and the trace must have the record of one `console.timeStamp()` call at `stampedAt`: it links the two clocks and names the page's thread.
- * A screen refresh that the page skipped is no frame, so what it cost is added to the frame before it.
+ * Returns the main thread's processor time, in ms, from each frame that the page drew to the next. `frameStarts` and `stampedAt` are
+ * `performance.now()` values. The trace must contain one `console.timeStamp()` call made at `stampedAt`, which aligns the two clocks and
+ * identifies the page's thread. Work during a skipped screen refresh is added to the preceding frame.
  */
 export function workPerFrame(records: readonly TraceRecord[], frameStarts: readonly number[], stampedAt: number): number[] {
   const stamp = records.find(({ name }) => name === 'TimeStamp');
@@ -25,7 +25,7 @@ export function workPerFrame(records: readonly TraceRecord[], frameStarts: reado
   const starts = frameStarts.map((at) => stamp.ts + 1000 * (at - stampedAt));
   const work = starts.slice(1).map(() => 0);
   for (const { ts, dur = 0, tdur = 0 } of tasks) {
-    // The task that draws a frame begins a little before the frame does.
+    // The task that draws a frame starts slightly before the frame's timestamp, so tasks are assigned by their end time.
     const frame = starts.findLastIndex((start) => start <= ts + dur);
     if (frame >= 0 && frame < work.length) work[frame] = (work[frame] ?? 0) + tdur / 1000;
   }

@@ -8,7 +8,7 @@ const GOPATH = '/usr/share/gocode';
 
 export const hasGoLibrary = (importPath: string): boolean => existsSync(join(GOPATH, 'src', importPath));
 
-/** Calls `use` with the built program, and removes it afterwards. @throws where Go or a library is missing */
+/** Builds the Go program, calls `use` with the executable's path, and then deletes it. @throws if Go or a library is missing */
 export async function withGoProgram<Result>(source: string, use: (program: string) => Result | Promise<Result>): Promise<Result> {
   const folder = mkdtempSync(join(tmpdir(), 'raft-bench-go-'));
   try {

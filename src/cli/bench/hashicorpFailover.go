@@ -14,7 +14,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-const patience = time.Minute
+const electionDeadline = time.Minute
 
 // The trials apply no commands and take no snapshots.
 type emptyMachine struct{}
@@ -38,8 +38,8 @@ func nextVictory(victories <-chan victory) victory {
 	select {
 	case won := <-victories:
 		return won
-	case <-time.After(patience):
-		panic("no leader within " + patience.String())
+	case <-time.After(electionDeadline):
+		panic("no leader within " + electionDeadline.String())
 	}
 }
 

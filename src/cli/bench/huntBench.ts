@@ -1,15 +1,15 @@
-/** How soon the hunt finds each bug of the zoo and how short it makes the run, in processor time. */
+/** Measures how much processor time the fuzzer needs to find each bug of the zoo, and how short its counterexamples are. */
 import { type Bug, bugZoo } from '../../bugs/zoo.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { type BenchRow, median } from './benchTable.ts';
 
-export interface TimedHunt {
-  /** Seconds until the first run broke, and from then on until the hunt's last word. */
-  readonly finding: number;
-  readonly shrinking: number;
-  /** Null: it wasn't found. */
+export interface FuzzerTiming {
+  /** Seconds of processor time until the first failing run. `shrinkSeconds` is the time from then until the fuzzer finishes. */
+  readonly searchSeconds: number;
+  readonly shrinkSeconds: number;
+  /** The number of steps in the counterexample, or null if the bug wasn't found. */
   readonly steps: number | null;
   readonly property: string | null;
 }
@@ -19,79 +19,99 @@ function processorSeconds(): number {
   return (user + system) / 1e6;
 }
 
-export function timeHunts(bug: string, seeds: readonly number[]): TimedHunt[] {
+export function timeFuzzer(bug: string, seeds: readonly number[]): FuzzerTiming[] {
   return seeds.map((seed) => {
     const began = processorSeconds();
-    const pieces = runFuzzer({ bugs: [bug] }, seed);
-    let broke: number | null = null;
-    let next = pieces.next();
-    for (; next.done !== true; next = pieces.next()) {
-      // A run that broke and couldn't be confirmed doesn't count.
-      if (next.value.phase === 'searching') broke = null;
-      else broke ??= processorSeconds();
+    const fuzzer = runFuzzer({ bugs: [bug] }, seed);
+    let failedAt: number | null = null;
+    let next = fuzzer.next();
+    for (; next.done !== true; next = fuzzer.next()) {
+      // If the fuzzer resumes searching, the failure couldn't be reproduced and doesn't count.
+      if (next.value.phase === 'searching') failedAt = null;
+      else failedAt ??= processorSeconds();
     }
     const ended = processorSeconds();
     const { counterexample } = next.value;
     const steps = counterexample?.scenario.steps?.length ?? null;
-    return { finding: (broke ?? ended) - began, shrinking: ended - (broke ?? ended), steps, property: counterexample?.property ?? null };
+    return {
+      searchSeconds: (failedAt ?? ended) - began,
+      shrinkSeconds: ended - (failedAt ?? ended),
+      steps,
+      property: counterexample?.property ?? null,
+    };
   });
 }
 
-/** The steps of the bug's own run in the zoo, which somebody has written by hand. */
-function knownSteps({ name }: Bug): number {
+/** Returns the number of steps in the bug's reference scenario in the zoo, not counting expectations. */
+function referenceStepCount({ name }: Bug): number {
   const text = zooScenarios.find(({ id }) => id === name)?.text ?? '';
   return decodeScenario(text).steps.filter(({ kind }) => kind !== 'expect').length;
 }
 
-const stepsOf = (hunts: readonly TimedHunt[]): number[] => hunts.flatMap(({ steps }) => steps ?? []);
+const stepsOf = (timings: readonly FuzzerTiming[]): number[] => timings.flatMap(({ steps }) => steps ?? []);
 
-function line(name: string, ...cells: readonly string[]): string {
-  const as = cells.at(-1);
-  return [name.padEnd(44), ...cells.slice(0, -1).map((cell) => cell.padStart(15)), `   ${as}`].join('');
+function formatRow(name: string, ...cells: readonly string[]): string {
+  const properties = cells.at(-1);
+  return [name.padEnd(44), ...cells.slice(0, -1).map((cell) => cell.padStart(15)), `   ${properties}`].join('');
 }
 
-export function huntTableHead(seeds: number): string {
-  return `of ${seeds} seeds: median / worst\n${line('', 'found, s', 'shrunk, s', 'steps', 'the zoo’s own', 'as')}`;
+export function formatZooTableHeader(seeds: number): string {
+  return `of ${seeds} seeds: median / worst\n${formatRow('', 'found, s', 'shrunk, s', 'steps', 'the zoo’s own', 'as')}`;
 }
 
-export function huntTableRow(bug: Bug, hunts: readonly TimedHunt[]): string {
-  const both = (values: readonly number[], digits: number): string =>
+export function formatZooTableRow(bug: Bug, timings: readonly FuzzerTiming[]): string {
+  const medianAndWorst = (values: readonly number[], digits: number): string =>
     values.length === 0 ? '–' : `${median(values).toFixed(digits)} / ${Math.max(...values).toFixed(digits)}`;
-  const seconds = (of: 'finding' | 'shrinking'): string =>
-    both(
-      hunts.map((each) => each[of]),
+  const seconds = (of: 'searchSeconds' | 'shrinkSeconds'): string =>
+    medianAndWorst(
+      timings.map((each) => each[of]),
       2,
     );
-  const steps = stepsOf(hunts);
-  const missed = steps.length < hunts.length ? `  not found from ${hunts.length - steps.length}` : '';
-  const as = [...new Set(hunts.flatMap(({ property }) => property ?? []))].join(', ');
-  return line(`${bug.number} ${bug.name}`, seconds('finding'), seconds('shrinking'), both(steps, 0), String(knownSteps(bug)), as + missed);
+  const steps = stepsOf(timings);
+  const missed = steps.length < timings.length ? `  not found from ${timings.length - steps.length}` : '';
+  const properties = [...new Set(timings.flatMap(({ property }) => property ?? []))].join(', ');
+  return formatRow(
+    `${bug.number} ${bug.name}`,
+    seconds('searchSeconds'),
+    seconds('shrinkSeconds'),
+    medianAndWorst(steps, 0),
+    String(referenceStepCount(bug)),
+    properties + missed,
+  );
 }
 
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
-/** Some minutes of work. */
-export function huntRows(): BenchRow[] {
+/** Fuzzes every bug of the zoo with ten seeds, and summarises the results. This takes several minutes. */
+export function bugDetectionRows(): BenchRow[] {
   const bugs = bugZoo.map((bug) => {
-    const hunts = timeHunts(bug.name, SEEDS);
+    const timings = timeFuzzer(bug.name, SEEDS);
     return {
-      found: stepsOf(hunts).length,
-      finding: median(hunts.map(({ finding }) => finding)),
-      shrinking: median(hunts.map(({ shrinking }) => shrinking)),
-      times: median(stepsOf(hunts)) / knownSteps(bug),
+      found: stepsOf(timings).length,
+      searchSeconds: median(timings.map(({ searchSeconds }) => searchSeconds)),
+      shrinkSeconds: median(timings.map(({ shrinkSeconds }) => shrinkSeconds)),
+      times: median(stepsOf(timings)) / referenceStepCount(bug),
     };
   });
   const of = (figure: keyof (typeof bugs)[number]): number[] => bugs.map((each) => each[figure]);
-  const both = (values: readonly number[], unit: string): string =>
-    `${median(values).toFixed(2)}${unit} for the middle bug, ${Math.max(...values).toFixed(2)}${unit} for the worst`;
+  const medianAndWorst = (values: readonly number[], unit: string): string =>
+    `${median(values).toFixed(2)}${unit} for the median bug, ${Math.max(...values).toFixed(2)}${unit} for the worst`;
   const found = of('found').reduce((sum, count) => sum + count, 0);
   return [
     {
-      what: `hunt: processor time until a bug of the zoo is found, median of ${SEEDS.length} seeds`,
-      figure: `${both(of('finding'), ' s')}; found in ${found} of ${bugs.length * SEEDS.length} hunts`,
-      against: 'wanted: all, each within 3 s',
+      label: `fuzzer: processor time to find a bug of the zoo, median of ${SEEDS.length} seeds`,
+      result: `${medianAndWorst(of('searchSeconds'), ' s')}; found in ${found} of ${bugs.length * SEEDS.length} searches`,
+      baseline: 'target: all, each within 3 s',
     },
-    { what: 'the same, from then on until the shortest run', figure: both(of('shrinking'), ' s'), against: 'wanted: 2 s' },
-    { what: 'the same, its steps against those of the zoo’s own run', figure: both(of('times'), '×'), against: 'wanted: at most 2×' },
+    {
+      label: 'fuzzer: processor time to shrink the counterexample',
+      result: medianAndWorst(of('shrinkSeconds'), ' s'),
+      baseline: 'target: 2 s',
+    },
+    {
+      label: 'fuzzer: steps of the counterexample, relative to the zoo’s scenario',
+      result: medianAndWorst(of('times'), '×'),
+      baseline: 'target: at most 2×',
+    },
   ];
 }

@@ -1,26 +1,26 @@
-/** How fast the log of a real cluster is read: etcd's own lines, repeated until there are a million. */
+/** Measures how fast logs are imported. The input is a real etcd cluster's log, repeated up to a million lines. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runToCompletion } from '../../base/resumable.ts';
 import { importLogs } from '../../importers/read.ts';
 import { decodeBytes } from '../../session/importedLogs/decodeBytes.ts';
 
-export interface ImportFigures {
+export interface ImportBenchResult {
   readonly lines: number;
   readonly megabytes: number;
-  /** Of the processor: a machine that is busy with other things takes longer. */
+  /** Processor time. The wall-clock time is longer on a busy machine. */
   readonly seconds: number;
 }
 
 const LINES = 1_000_000;
 const SAMPLES = join('src', 'importers', 'samples', 'etcd-text');
 
-/** Three files, as three members write them; a quarter of the lines is Raft's. @throws if lines are missing */
-export function benchImport(): ImportFigures {
+/** Imports the logs of three members, in which a quarter of the lines come from Raft. @throws if too few lines were read */
+export function benchImport(): ImportBenchResult {
   const sources = ['n1.log', 'n2.log', 'n3.log'].map((name) => {
     const text = readFileSync(join(SAMPLES, name), 'utf8');
     const lines = text.split('\n').length - 1;
-    // Each time on another day, since the same lines twice count once.
+    // Give each repetition a different date, because the importer discards duplicate lines.
     const days = Array.from({ length: Math.ceil(LINES / 3 / lines) }, (_, i) =>
       new Date(Date.UTC(2026, 0, 1 + i)).toISOString().slice(0, 10),
     );

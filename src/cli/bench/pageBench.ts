@@ -1,4 +1,4 @@
-// What the page costs: processor time while it plays, main-thread work per frame, and time until it answers.
+// Benchmarks the page in Chromium: processor load during playback, main-thread time per frame, and time until it is interactive.
 
 import { type Browser, chromium, type Page } from 'playwright';
 import { browserArguments, ensureBrowser } from '../../../tools/browser.mjs';
@@ -12,27 +12,27 @@ import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { RaftCluster } from '../playwright/raftCluster.ts';
 import { showEverything } from '../playwright/showEverything.ts';
 import { type BenchRow, median } from './benchTable.ts';
-import { benchMoments } from './pageMomentsBench.ts';
-import { type BrowserLoad, browserLoad, type FrameFigures, frameFigures, type Spread, spread } from './playingBench.ts';
-import type { WorkerFigures } from './workerBench.ts';
+import { benchInteractions } from './pageMomentsBench.ts';
+import { type BrowserLoad, measureBrowserLoad, type FrameStats, measureFrames, type MedianAndP95, medianAndP95 } from './playingBench.ts';
+import type { WorkerBenchResult } from './workerBench.ts';
 
-/** What the harness page offers. */
+/** The part of the test harness page's API that this file calls. */
 interface BenchPage {
-  benchWorkers(virtualMs: number): Promise<WorkerFigures>;
+  benchWorkers(virtualMs: number): Promise<WorkerBenchResult>;
 }
 
-/** How long a page is watched for each figure. A comparison has many rounds, so each is shorter. */
+/** How long the page is observed for each measurement. A comparison has many rounds, so its rounds are shorter. */
 const WATCH_MS = { playing: 10_000, paused: 3000, compared: 3000 };
-/** Time for fetching later scripts and for fades to end, before anything is measured. */
+/** How long to wait before measuring, so that lazily loaded scripts arrive and transitions end. */
 const SETTLE_MS = 2000;
 
-/** Headless Chromium, drawing in software. */
-export async function launch(): Promise<Browser> {
+/** Launches headless Chromium with software rendering. */
+export async function launchBrowser(): Promise<Browser> {
   const executablePath = await ensureBrowser(() => undefined);
   return chromium.launch({ executablePath, args: [...browserArguments(), '--disable-gpu'] });
 }
 
-export async function benchWorkerHost(browser: Browser): Promise<WorkerFigures> {
+export async function benchWorkerHost(browser: Browser): Promise<WorkerBenchResult> {
   const site = await serveHarness();
   const page = await browser.newPage();
   await page.goto(site.url);
@@ -43,149 +43,150 @@ export async function benchWorkerHost(browser: Browser): Promise<WorkerFigures> 
   return figures;
 }
 
-const NOTHING = 'nothing to hold it against';
+const NO_BASELINE = 'no baseline';
 
 export async function pageRows(browser: Browser): Promise<BenchRow[]> {
   const url = `http://127.0.0.1:${await serveSite({ port: 0, host: '127.0.0.1' })}/`;
-  const starts = await startRows(browser, url);
+  const starts = await startupRows(browser, url);
   const calm = await benchPlaying(browser, 'calm', url);
   const all = await benchPlaying(browser, 'everything', url);
-  const crowd = await benchPlaying(browser, 'everything', url + (await crowded()));
-  const moments = await benchMoments(browser, url);
-  const phases = (of: keyof Spread): string[] => framePhases.map((phase) => all.phaseMs[phase][of].toFixed(1));
+  const crowd = await benchPlaying(browser, 'everything', url + (await busyClusterLink()));
+  const moments = await benchInteractions(browser, url);
+  const phases = (of: keyof MedianAndP95): string[] => framePhases.map((phase) => all.phaseMs[phase][of].toFixed(1));
   return [
     ...starts,
-    loadRow('calm page, five nodes at 1/20×', calm.playing, 'wanted: 20 %'),
-    loadRow('all panels, five nodes at 1/20×', all.playing, 'wanted: 30 %'),
-    loadRow('all panels, nine nodes at 1/20×, some 200 messages under way', crowd.playing, NOTHING),
-    loadRow('all panels, paused', all.paused, 'wanted: no frames'),
+    loadRow('calm page, five nodes at 1/20×', calm.playing, 'target: 20 %'),
+    loadRow('all panels, five nodes at 1/20×', all.playing, 'target: 30 %'),
+    loadRow('all panels, nine nodes at 1/20×, about 200 messages in flight', crowd.playing, NO_BASELINE),
+    loadRow('all panels, paused', all.paused, 'target: no frames'),
     frameRow('calm page, five nodes at 1/20×', calm.frameMs, 4),
     frameRow('all panels, five nodes at 1/20×', all.frameMs, 6),
     {
-      what: 'of it in the page’s own callbacks, in wall time: time, elements, canvases',
-      figure: `${phases('median').join(' + ')} ms median, ${phases('p95').join(', ')} ms at the 95th percentile`,
-      against: NOTHING,
+      label: 'of which in the page’s frame callbacks, in wall time: time, elements, canvases',
+      result: `${phases('median').join(' + ')} ms median, ${phases('p95').join(', ')} ms at the 95th percentile`,
+      baseline: NO_BASELINE,
     },
-    frameRow('all panels, nine nodes at 1/20×, some 200 messages under way', crowd.frameMs, 10),
+    frameRow('all panels, nine nodes at 1/20×, about 200 messages in flight', crowd.frameMs, 10),
     {
-      what: 'page: from a click on a node to the frame that shows it selected',
-      figure: `${moments.selectMs.toFixed(0)} ms`,
-      against: 'wanted: under 50 ms',
-    },
-    {
-      what: 'page: from a link with 60 actions to its moment',
-      figure: `${moments.linkMs.toFixed(0)} ms`,
-      against: 'wanted: under 300 ms',
+      label: 'page: from a click on a node to the frame that shows it selected',
+      result: `${moments.selectMs.toFixed(0)} ms`,
+      baseline: 'target: under 50 ms',
     },
     {
-      what: 'page: opening a lesson; finding out a prediction’s answer',
-      figure: `${moments.lessonMs.toFixed(0)} ms; ${moments.answerMs.toFixed(0)} ms`,
-      against: 'wanted: under 200 ms; under 100 ms',
+      label: 'page: from a link with 60 actions to its moment',
+      result: `${moments.linkMs.toFixed(0)} ms`,
+      baseline: 'target: under 300 ms',
+    },
+    {
+      label: 'page: opening a lesson; revealing a prediction’s answer',
+      result: `${moments.lessonMs.toFixed(0)} ms; ${moments.answerMs.toFixed(0)} ms`,
+      baseline: 'target: under 200 ms; under 100 ms',
     },
   ];
 }
 
 export interface PageCost {
-  readonly what: string;
+  readonly label: string;
   readonly unit: string;
   readonly value: number;
 }
 
-/** One round of `--against` for one site, in a fresh browser. */
-export async function pageCosts(url: string): Promise<PageCost[]> {
-  const browser = await launch();
-  // The first load also starts the browser's own processes.
-  await since(await newPage(browser, 'calm'), url, answersPlay);
-  const startMs = await since(await newPage(browser, 'calm'), url, answersPlay);
-  const costs = [{ what: 'calm page: until Start answers, in wall time', unit: 'ms', value: startMs }];
-  for (const [what, shows, link] of [
+/** Measures one site in a fresh browser, for one round of `--against`. */
+export async function measurePageCosts(url: string): Promise<PageCost[]> {
+  const browser = await launchBrowser();
+  // Discard the first load, which also starts the browser's helper processes.
+  await timeFromNavigation(await newPage(browser, 'calm'), url, probePlayButton);
+  const startMs = await timeFromNavigation(await newPage(browser, 'calm'), url, probePlayButton);
+  const costs = [{ label: 'calm page: until Start responds, in wall time', unit: 'ms', value: startMs }];
+  for (const [label, layout, link] of [
     ['calm page', 'calm', ''],
     ['all panels', 'everything', ''],
-    ['nine nodes, some 200 messages', 'everything', await crowded()],
+    ['nine nodes, about 200 messages', 'everything', await busyClusterLink()],
   ] as const) {
-    const page = await playingPage(browser, shows, url + link);
-    const { coreShare } = await browserLoad(browser, page, WATCH_MS.compared);
-    const { frameMs } = await frameFigures(browser, page, WATCH_MS.compared);
-    costs.push({ what: `${what}: share of a core`, unit: '%', value: 100 * coreShare });
-    costs.push({ what: `${what}: main-thread time per frame, 95th percentile`, unit: 'ms', value: frameMs.p95 });
+    const page = await openPlayingPage(browser, layout, url + link);
+    const { coreShare } = await measureBrowserLoad(browser, page, WATCH_MS.compared);
+    const { frameMs } = await measureFrames(browser, page, WATCH_MS.compared);
+    costs.push({ label: `${label}: share of a core`, unit: '%', value: 100 * coreShare });
+    costs.push({ label: `${label}: main-thread time per frame, 95th percentile`, unit: 'ms', value: frameMs.p95 });
     await page.close();
   }
   await browser.close();
   return costs;
 }
 
-function loadRow(what: string, { coreShare, framesPerSecond }: BrowserLoad, against: string): BenchRow {
+function loadRow(label: string, { coreShare, framesPerSecond }: BrowserLoad, baseline: string): BenchRow {
   return {
-    what: `${what}: share of a core, all browser processes`,
-    figure: `${(100 * coreShare).toFixed(0)} %, ${framesPerSecond.toFixed(0)} frames a second`,
-    against,
+    label: `${label}: share of a core, all browser processes`,
+    result: `${(100 * coreShare).toFixed(0)} %, ${framesPerSecond.toFixed(0)} frames per second`,
+    baseline,
   };
 }
 
-function frameRow(what: string, frameMs: Spread, wantedMs: number): BenchRow {
+function frameRow(label: string, frameMs: MedianAndP95, targetMs: number): BenchRow {
   return {
-    what: `${what}: main-thread time per frame`,
-    figure: `${frameMs.median.toFixed(1)} ms median, ${frameMs.p95.toFixed(1)} ms at the 95th percentile`,
-    against: `wanted: ${wantedMs} ms at the 95th percentile`,
+    label: `${label}: main-thread time per frame`,
+    result: `${frameMs.median.toFixed(1)} ms median, ${frameMs.p95.toFixed(1)} ms at the 95th percentile`,
+    baseline: `target: ${targetMs} ms at the 95th percentile`,
   };
 }
 
-/** Wall time, since that is what a visitor waits: these two rows need a quiet machine. */
-async function startRows(browser: Browser, url: string): Promise<BenchRow[]> {
-  const ms: Record<BenchedPage, number[]> = { calm: [], everything: [] };
+/** Measures start-up in wall-clock time, since that is what a visitor waits for. These two rows therefore need an idle machine. */
+async function startupRows(browser: Browser, url: string): Promise<BenchRow[]> {
+  const ms: Record<PageLayout, number[]> = { calm: [], everything: [] };
   for (let i = 0; i < 5; i += 1) {
-    for (const shows of ['everything', 'calm'] as const) ms[shows].push(await since(await newPage(browser, shows), url, answersPlay));
+    for (const layout of ['everything', 'calm'] as const)
+      ms[layout].push(await timeFromNavigation(await newPage(browser, layout), url, probePlayButton));
   }
   return [
     {
-      what: 'calm page: from the start of loading to five nodes up, drawn, and Start answering',
-      figure: `${(median(ms.calm) / 1000).toFixed(2)} s`,
-      against: 'wanted: 0.5 s',
+      label: 'calm page: from the start of loading to five nodes up, drawn, and Start responding',
+      result: `${(median(ms.calm) / 1000).toFixed(2)} s`,
+      baseline: 'target: 0.5 s',
     },
     {
-      what: 'all panels: from the start of loading to five nodes up, drawn, and ▶ answering',
-      figure: `${(median(ms.everything) / 1000).toFixed(2)} s`,
-      against: 'wanted: 1.0 s',
+      label: 'all panels: from the start of loading to five nodes up, drawn, and ▶ responding',
+      result: `${(median(ms.everything) / 1000).toFixed(2)} s`,
+      baseline: 'target: 1.0 s',
     },
   ];
 }
 
-interface PlayingFigures extends FrameFigures {
+interface PlayingFigures extends FrameStats {
   readonly playing: BrowserLoad;
   readonly paused: BrowserLoad;
 }
 
-async function benchPlaying(browser: Browser, shows: BenchedPage, url: string): Promise<PlayingFigures> {
-  const page = await playingPage(browser, shows, url);
-  const playing = await browserLoad(browser, page, WATCH_MS.playing);
-  const frames = await frameFigures(browser, page, WATCH_MS.playing);
+async function benchPlaying(browser: Browser, layout: PageLayout, url: string): Promise<PlayingFigures> {
+  const page = await openPlayingPage(browser, layout, url);
+  const playing = await measureBrowserLoad(browser, page, WATCH_MS.playing);
+  const frames = await measureFrames(browser, page, WATCH_MS.playing);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.waitForTimeout(SETTLE_MS);
-  const paused = await browserLoad(browser, page, WATCH_MS.paused);
+  const paused = await measureBrowserLoad(browser, page, WATCH_MS.paused);
   await page.close();
   return { ...frames, playing, paused };
 }
 
-/** A page that plays, with a leader. */
-async function playingPage(browser: Browser, shows: BenchedPage, url: string): Promise<Page> {
-  const page = await newPage(browser, shows);
+/** Opens a page, starts playback, and waits until a leader is elected. */
+async function openPlayingPage(browser: Browser, layout: PageLayout, url: string): Promise<Page> {
+  const page = await newPage(browser, layout);
   await page.goto(url);
-  // The editor's page plays on its own.
+  // The editor's page starts playback automatically.
   if (!url.endsWith('#write')) await page.getByRole('button', { name: /^(Play|Start)$/ }).click();
   await page.waitForFunction(() => /^S\d+ leads term/.test(document.title));
   await page.waitForTimeout(SETTLE_MS);
   return page;
 }
 
-export interface CodeFigures {
-  /** From handing in a text to the run of 10 s being on show again. */
-  readonly remakeMs: Spread;
-  /** Of the stage beside the editor, while the hunt runs. */
+export interface UserCodeBenchResult {
+  /** The time from submitting new source code until the 10 s run has been replayed and is displayed. */
+  readonly replayMs: MedianAndP95;
+  /** The frame rate of the stage beside the editor while the fuzzer runs. */
   readonly framesPerSecond: number;
-  readonly frameMs: Spread;
+  readonly frameMs: MedianAndP95;
 }
 
-export async function benchCode(browser: Browser): Promise<CodeFigures> {
+export async function benchUserCode(browser: Browser): Promise<UserCodeBenchResult> {
   const url = `http://127.0.0.1:${await serveSite({ port: 0, host: '127.0.0.1' })}/`;
   const page = await newPage(browser, 'everything');
   const cluster = new RaftCluster(page, url);
@@ -205,14 +206,14 @@ export async function benchCode(browser: Browser): Promise<CodeFigures> {
     return taken;
   }, WHOLE_RAFT);
   await page.close();
-  const writing = await playingPage(browser, 'everything', `${url}#write`);
-  const { frameMs, framesPerSecond } = await frameFigures(browser, writing, WATCH_MS.playing);
+  const writing = await openPlayingPage(browser, 'everything', `${url}#write`);
+  const { frameMs, framesPerSecond } = await measureFrames(browser, writing, WATCH_MS.playing);
   await writing.close();
-  return { remakeMs: spread(times), framesPerSecond, frameMs };
+  return { replayMs: medianAndP95(times), framesPerSecond, frameMs };
 }
 
-/** The address of nine nodes with slow links, so that some 200 messages are under way, once somebody leads. */
-async function crowded(): Promise<string> {
+/** Returns a link to a run of nine nodes with a leader, whose slow network keeps about 200 messages in flight. */
+async function busyClusterLink(): Promise<string> {
   const page = new LinkTestPage();
   await page.open({
     seed: 1,
@@ -224,8 +225,8 @@ async function crowded(): Promise<string> {
   return writeRunLink(page.link);
 }
 
-/** In the page, every frame: clicks ▶ once five nodes are there, and gives the time when the button has changed. */
-function answersPlay(): number | false {
+/** Runs in the page on every frame. Clicks ▶ once five nodes are up, and returns the time once the button has changed to Pause. */
+function probePlayButton(): number | false {
   const button = (name: string): HTMLElement | undefined =>
     [...document.querySelectorAll('button')].find((each) => (each.ariaLabel ?? each.textContent) === name);
   if (button('Pause') !== undefined) return performance.now();
@@ -233,19 +234,19 @@ function answersPlay(): number | false {
   return false;
 }
 
-type BenchedPage = 'calm' | 'everything';
+type PageLayout = 'calm' | 'everything';
 
-async function newPage(browser: Browser, shows: BenchedPage): Promise<Page> {
+async function newPage(browser: Browser, layout: PageLayout): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
-  if (shows === 'everything') await showEverything(page);
+  if (layout === 'everything') await showEverything(page);
   return page;
 }
 
-/** Milliseconds from the start of the navigation, as `happened` tells them in a page of its own. */
-async function since(page: Page, url: string, happened: () => number | false): Promise<number> {
+/** Loads `url`, polls `probe` in the page until it returns a time, and closes the page. Returns that time, in ms since navigation began. */
+async function timeFromNavigation(page: Page, url: string, probe: () => number | false): Promise<number> {
   await page.goto(url, { waitUntil: 'commit' });
-  const said = await page.waitForFunction(happened, undefined, { polling: 'raf' });
-  const ms = Number(await said.jsonValue());
+  const handle = await page.waitForFunction(probe, undefined, { polling: 'raf' });
+  const ms = Number(await handle.jsonValue());
   await page.close();
   return ms;
 }

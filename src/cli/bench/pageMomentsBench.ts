@@ -1,4 +1,4 @@
-// How long somebody waits in the page for what was asked for: from the act to the frame that shows it.
+// Measures interaction latency: the time from a click or a navigation to the first frame that shows its result.
 
 import type { Browser, Page } from 'playwright';
 import { writeRunLink } from '../../session/links/link.ts';
@@ -6,67 +6,69 @@ import { linkOfLongLecture } from '../../session/links/runs.testkit.ts';
 import { showEverything } from '../playwright/showEverything.ts';
 import { median } from './benchTable.ts';
 
-interface MomentFigures {
+interface InteractionLatencies {
   readonly selectMs: number;
   readonly linkMs: number;
   readonly lessonMs: number;
   readonly answerMs: number;
 }
 
-interface MeasuredClick {
-  /** What is clicked, or an address to go to, from its `#` on. */
+interface MeasuredInteraction {
+  /** The selector of an element to click. Alternatively, `hash` is a URL fragment to navigate to. */
   readonly click?: string;
   readonly hash?: string;
-  /** What is on the screen then: an element, and how its text has to be. */
+  /** The selector of the element that shows the result. `text` is a regular expression that its text must match. */
   readonly element: string;
   readonly text: string;
 }
 
-const TIMES = 7;
-/** Lessons whose second step asks with choices. An answer that was found out is known from then on. */
-const ASKED = ['first-election', 'what-the-client-sees', 'figure-8'];
+const REPETITIONS = 7;
+/** Lessons whose second step is a multiple-choice question. Each is used only once, because answers are cached. */
+const MULTIPLE_CHOICE_LESSONS = ['first-election', 'label-the-client-sees', 'figure-8'];
 const LESSON = 'section[aria-label=Lesson]';
 
-export async function benchMoments(browser: Browser, url: string): Promise<MomentFigures> {
+export async function benchInteractions(browser: Browser, url: string): Promise<InteractionLatencies> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce', serviceWorkers: 'block' });
   await showEverything(page);
   await page.goto(url);
   await page.locator('html[data-idle=true]').waitFor();
   const row = (node: string): string => `button[aria-pressed][aria-label^="${node}, "]`;
-  const selectMs = await repeated(TIMES, (i) => {
+  const selectMs = await medianOfRepeats(REPETITIONS, (i) => {
     const node = `S${2 + (i % 3)}`;
-    return took(page, { click: row(node), element: '[data-testid=inspector] h2', text: `^${node}` });
+    return timeInteraction(page, { click: row(node), element: '[data-testid=inspector] h2', text: `^${node}` });
   });
   const link = await linkOfLongLecture();
   const clock = { element: '[data-testid=clock]', text: `^${(link.run.time / 1000).toFixed(3)}` };
-  const linkMs = await repeated(TIMES, async () => {
-    await took(page, { hash: '#scenario=first-election', element: '[data-testid=clock]', text: '^0.000' });
-    return took(page, { hash: writeRunLink(link), ...clock });
+  const linkMs = await medianOfRepeats(REPETITIONS, async () => {
+    await timeInteraction(page, { hash: '#scenario=first-election', element: '[data-testid=clock]', text: '^0.000' });
+    return timeInteraction(page, { hash: writeRunLink(link), ...clock });
   });
-  const lessonMs = await repeated(TIMES, async (i) =>
-    took(page, {
+  const lessonMs = await medianOfRepeats(REPETITIONS, async (i) =>
+    timeInteraction(page, {
       hash: `#lesson=${i % 2 === 0 ? 'first-election' : 'figure-8'}&at=1`,
       element: LESSON,
       text: i % 2 === 0 ? 'First election.*Step 1' : 'Figure 8.*Step 1',
     }),
   );
-  const answerMs = await repeated(ASKED.length, async (i) => {
-    await took(page, { hash: `#lesson=${ASKED[i]}&at=2`, element: LESSON, text: 'Step 2' });
+  const answerMs = await medianOfRepeats(MULTIPLE_CHOICE_LESSONS.length, async (i) => {
+    await timeInteraction(page, { hash: `#lesson=${MULTIPLE_CHOICE_LESSONS[i]}&at=2`, element: LESSON, text: 'Step 2' });
     await page.locator(`${LESSON} input[type=radio]`).first().press('Space');
-    return took(page, { click: `${LESSON} [data-ink]`, element: LESSON, text: 'is right\\.|It’s \\S+\\.' });
+    return timeInteraction(page, { click: `${LESSON} [data-ink]`, element: LESSON, text: 'is right\\.|It’s \\S+\\.' });
   });
   await page.close();
   return { selectMs, linkMs, lessonMs, answerMs };
 }
 
-async function repeated(times: number, measure: (i: number) => Promise<number>): Promise<number> {
+async function medianOfRepeats(times: number, measure: (i: number) => Promise<number>): Promise<number> {
   const all: number[] = [];
   for (let i = 0; i < times; i += 1) all.push(await measure(i));
   return median(all);
 }
 
-/** Milliseconds until the first frame that has it; a round trip to the browser is in them. */
-async function took(page: Page, { click, hash, element, text }: MeasuredClick): Promise<number> {
+/**
+ * Performs the interaction, and returns the ms until the first frame that shows its result. This includes one round trip to the browser.
+ */
+async function timeInteraction(page: Page, { click, hash, element, text }: MeasuredInteraction): Promise<number> {
   const began = await page.evaluate(
     ([selector, address]) => {
       const now = performance.now();

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { byTurns, estimateRatio } from './pairedRatios.ts';
+import { measureAlternately, estimateRatio } from './pairedRatios.ts';
 
 // The ranks are those of the usual table of the sign test, at 95 %.
 it.each([
@@ -26,7 +26,7 @@ it('of nine pairs, one may disagree with a verdict, and two may not', () => {
 
 it('the sides take turns at going first, and each figure stays with its side', async () => {
   const order: string[] = [];
-  const pairs = await byTurns(['a', 'b'], 3, (side) => `${side}${order.push(side)}`);
+  const pairs = await measureAlternately(['a', 'b'], 3, (side) => `${side}${order.push(side)}`);
   expect(pairs).toEqual([
     ['a1', 'b2'],
     ['a4', 'b3'],

@@ -1,25 +1,26 @@
-/** Tells a difference from noise, given ratios from pairs of measurements that were made one right after the other. */
+/** Distinguishes a real performance difference from noise, using the ratios of measurements taken in back-to-back pairs. */
 import { median } from './benchTable.ts';
 
 /** With fewer pairs, even the smallest and the largest ratio don't bound the median with 95 % confidence. */
-export const FEWEST_PAIRS = 6;
+export const MIN_PAIRS = 6;
 
 export interface RatioEstimate {
   readonly median: number;
-  /** The true median is between these two with at least 95 % confidence. */
+  /** The lower end of an interval that contains the true median with at least 95 % confidence. */
   readonly low: number;
   readonly high: number;
-  /** `unclear`: the interval includes 1. */
+  /** Whether the whole interval is below or above 1. `unclear` means that it includes 1. */
   readonly verdict: 'lower' | 'higher' | 'unclear';
 }
 
 /**
- * Uses the sign test, which assumes nothing about how the times are distributed: each ratio is below the true median with
- * probability ½. So the interval leaves out as many ratios at each end as a fair coin allows with a probability of 2.5 %.
+ * Estimates the median ratio and its confidence interval. It uses the sign test, which assumes nothing about the distribution: each
+ * ratio is below the true median with probability ½. The interval omits the k smallest and k largest ratios, for the largest k such that
+ * a fair coin would show at most k heads with a probability of at most 2.5 %. For nine ratios, k is 1.
  */
 export function estimateRatio(ratios: readonly number[]): RatioEstimate {
   const pairs = ratios.length;
-  if (pairs < FEWEST_PAIRS) throw new RangeError(`${pairs} pairs are too few.`);
+  if (pairs < MIN_PAIRS) throw new RangeError(`${pairs} pairs are too few.`);
   let leftOut = -1;
   for (let exactly = 0.5 ** pairs, atMost = exactly; atMost <= 0.025; atMost += exactly) {
     leftOut += 1;
@@ -30,8 +31,8 @@ export function estimateRatio(ratios: readonly number[]): RatioEstimate {
   return { median: median(sorted), low, high, verdict: high < 1 ? 'lower' : low > 1 ? 'higher' : 'unclear' };
 }
 
-/** Measures both sides `rounds` times. The order changes each round, so that neither side always gets the warmer machine. */
-export async function byTurns<Side, Figures>(
+/** Measures both sides `rounds` times. The order alternates each round, so that neither side always runs on the warmer machine. */
+export async function measureAlternately<Side, Figures>(
   sides: readonly [Side, Side],
   rounds: number,
   measure: (side: Side) => Figures | Promise<Figures>,
@@ -45,7 +46,7 @@ export async function byTurns<Side, Figures>(
   return pairs;
 }
 
-/** 0.98× (0.95 to 1.02) */
-export function ratioText({ median: middle, low, high }: RatioEstimate): string {
+/** Formats an estimate, as in `0.98× (0.95 to 1.02)`. */
+export function formatRatioEstimate({ median: middle, low, high }: RatioEstimate): string {
   return `${middle.toFixed(2)}× (${low.toFixed(2)} to ${high.toFixed(2)})`;
 }

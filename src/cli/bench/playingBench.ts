@@ -1,21 +1,21 @@
-// What the page costs while it plays and while it is paused, in processor time, which other programs on the machine hardly change.
+// Measures the page's cost while it is playing or paused. It uses processor time, which other programs on the machine hardly affect.
 
 import type { Browser, Page } from 'playwright';
 import { type FramePhase, framePhases, type FrameTiming } from '../../session/page/frameLoop.ts';
 import { median } from './benchTable.ts';
 import { type TraceRecord, workPerFrame } from './frameWork.ts';
 
-export interface Spread {
+export interface MedianAndP95 {
   readonly median: number;
   readonly p95: number;
 }
 
-export function spread(values: readonly number[]): Spread {
+export function medianAndP95(values: readonly number[]): MedianAndP95 {
   const sorted = values.toSorted((a, b) => a - b);
   return { median: median(sorted), p95: sorted[Math.floor(sorted.length * 0.95)] ?? NaN };
 }
 
-/** What main.tsx offers. */
+/** The function that main.tsx exposes on `window` for this benchmark. */
 interface TimedPage {
   frameTimings(): readonly FrameTiming[];
 }
@@ -25,13 +25,13 @@ function framesSince(page: Page, since: number): Promise<FrameTiming[]> {
 }
 
 export interface BrowserLoad {
-  /** Processor time of all the browser's processes per second; 1 is a whole core. */
+  /** Processor time of all the browser's processes per second, where 1 is one whole core. */
   readonly coreShare: number;
   readonly framesPerSecond: number;
 }
 
-/** Watches without a trace, which would cost processor time itself. `page` has to be the browser's only page. */
-export async function browserLoad(browser: Browser, page: Page, watchMs: number): Promise<BrowserLoad> {
+/** Measures the browser's processor load without tracing, which would add to it. `page` must be the browser's only page. */
+export async function measureBrowserLoad(browser: Browser, page: Page, watchMs: number): Promise<BrowserLoad> {
   const session = await browser.newBrowserCDPSession();
   const processes = async () => (await session.send('SystemInfo.getProcessInfo')).processInfo;
   const since = await page.evaluate(() => performance.now());
@@ -45,16 +45,16 @@ export async function browserLoad(browser: Browser, page: Page, watchMs: number)
   return { coreShare: used / seconds, framesPerSecond: frames.length / seconds };
 }
 
-export interface FrameFigures {
-  /** Thread time of the page's main thread from one frame to the next. */
-  readonly frameMs: Spread;
+export interface FrameStats {
+  /** The main thread's processor time from one frame to the next. */
+  readonly frameMs: MedianAndP95;
   readonly framesPerSecond: number;
   /** Wall time in the callbacks of each phase of the page's frame loop. */
-  readonly phaseMs: Readonly<Record<FramePhase, Spread>>;
+  readonly phaseMs: Readonly<Record<FramePhase, MedianAndP95>>;
 }
 
-export async function frameFigures(browser: Browser, page: Page, watchMs: number): Promise<FrameFigures> {
-  // The fewest categories that have the tasks and the time stamp: each further record costs the thread that is measured.
+export async function measureFrames(browser: Browser, page: Page, watchMs: number): Promise<FrameStats> {
+  // Trace only the categories that contain the tasks and the time stamp, because every extra record slows the measured thread.
   await browser.startTracing(page, { categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'] });
   const since = await page.evaluate(() => {
     console.timeStamp('frames');
@@ -64,7 +64,11 @@ export async function frameFigures(browser: Browser, page: Page, watchMs: number
   const timings = await framesSince(page, since);
   const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: TraceRecord[] };
   const starts = timings.map(({ at }) => at);
-  const phaseMs = Object.fromEntries(framePhases.map((phase) => [phase, spread(timings.map((each) => each[phase]))]));
+  const phaseMs = Object.fromEntries(framePhases.map((phase) => [phase, medianAndP95(timings.map((each) => each[phase]))]));
   const framesPerSecond = (1000 * (starts.length - 1)) / ((starts.at(-1) ?? NaN) - (starts[0] ?? NaN));
-  return { frameMs: spread(workPerFrame(traceEvents, starts, since)), framesPerSecond, phaseMs: phaseMs as Record<FramePhase, Spread> };
+  return {
+    frameMs: medianAndP95(workPerFrame(traceEvents, starts, since)),
+    framesPerSecond,
+    phaseMs: phaseMs as Record<FramePhase, MedianAndP95>,
+  };
 }

@@ -1,4 +1,7 @@
-/** Failover times of real systems with a timeout of 1 s: the installed etcd, and a program of ours on Debian's hashicorp/raft. */
+/**
+ * Measures failover times of real systems with an election timeout of 1 s: the installed etcd, and a small Go program that uses Debian's
+ * hashicorp/raft.
+ */
 import { execFile } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -7,8 +10,8 @@ import { withGoProgram } from './goProgram.ts';
 
 const run = promisify(execFile);
 
-/** In ms. @throws where Go or the library is missing */
-export function hashicorpFailovers(nodes: number, trials: number): Promise<number[]> {
+/** Returns the failover time of each trial in ms. @throws if Go or the library is missing */
+export function measureHashicorpFailovers(nodes: number, trials: number): Promise<number[]> {
   return withGoProgram('src/cli/bench/hashicorpFailover.go', async (program) => {
     const { stdout } = await run(program, [`-nodes=${nodes}`, `-trials=${trials}`]);
     return stdout.trim().split('\n').map(Number);
@@ -16,24 +19,24 @@ export function hashicorpFailovers(nodes: number, trials: number): Promise<numbe
 }
 
 const ETCD_CLUSTERS = 4;
-/** A cluster is replaced after so many kills, which keeps its logs short. */
+/** A cluster is replaced after this many kills, which keeps its logs short. */
 const KILLS_PER_CLUSTER = 10;
-const CLUSTER_PATIENCE_MS = 300_000;
+const CLUSTER_TIMEOUT_MS = 300_000;
 const CLUSTER_FAILURES_MAX = 5;
 
-/** In ms, from SIGKILL of the leader of three members to the log line in which another says that it leads. */
-export async function etcdFailovers(preVote: boolean, trials: number): Promise<number[]> {
+/** Returns the failover times of three-member clusters in ms, from the leader's SIGKILL to the log line that announces a new leader. */
+export async function measureEtcdFailovers(preVote: boolean, trials: number): Promise<number[]> {
   const flags = ['--logger=zap', `--pre-vote=${preVote}`, '--heartbeat-interval=100', '--election-timeout=1000'];
   const times: number[] = [];
   const failures: unknown[] = [];
   const measure = async (): Promise<void> => {
     while (times.length < trials && failures.length <= CLUSTER_FAILURES_MAX) {
-      const cluster = new EtcdCluster(flags, AbortSignal.timeout(CLUSTER_PATIENCE_MS));
+      const cluster = new EtcdCluster(flags, AbortSignal.timeout(CLUSTER_TIMEOUT_MS));
       try {
         if (!(await cluster.start())) throw new Error('etcd didn’t start');
         for (let i = 0; i < KILLS_PER_CLUSTER && times.length < trials; i += 1) times.push(await killLeader(cluster));
       } catch (error) {
-        // Another program can take a port while its member is down.
+        // Tolerate a few failures, because another program can take a member's port while it is down.
         failures.push(error);
       } finally {
         await cluster.close();
@@ -45,16 +48,16 @@ export async function etcdFailovers(preVote: boolean, trials: number): Promise<n
   return times.slice(0, trials);
 }
 
-/** Leaves the cluster whole again. */
+/** Kills the leader, waits for a new one, and restarts the killed member. Returns the failover time in ms. */
 async function killLeader(cluster: EtcdCluster): Promise<number> {
   await cluster.leader();
   await wait(2000);
   const { member, term } = await cluster.leader();
-  // Any moment between two heartbeats.
+  // Kill the leader at a random point between two heartbeats.
   await wait(500 * Math.random());
   const killedAt = Date.now();
-  await cluster.end(member, 'SIGKILL');
-  const wonAt = await cluster.until(() => {
+  await cluster.kill(member, 'SIGKILL');
+  const wonAt = await cluster.pollUntil(() => {
     const lines = cluster.members.flatMap((each) => [...cluster.log(each).matchAll(/"ts":"([^"]+)".* became leader at term (\d+)"/g)]);
     const later = lines.filter((line) => Number(line[2]) > term).map((line) => Date.parse(line[1] ?? ''));
     return later.length > 0 && Math.min(...later);

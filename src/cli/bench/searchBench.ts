@@ -1,4 +1,4 @@
-// How fast mistakes are searched for: through all states, in random runs, and in a history.
+// Benchmarks the three searches for bugs: the model checker, the fuzzer and the linearizability checker.
 
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
@@ -10,31 +10,31 @@ import { SMALL_CLUSTER_SIZES, randomCommandMix, randomIntBetween, runSwarm } fro
 import { CheckedRun } from '../../fuzzer/checkedRun.ts';
 import { exploreCore, testedBounds } from '../../model/exploration.ts';
 
-// How fast the exhaustive search goes through states of the real core, every invariant checked and the model beside it.
+// The model checker's throughput on the real core, with every invariant checked and the abstract model run alongside.
 
-export interface ExploreFigures {
+export interface ExploreBenchResult {
   readonly states: number;
   readonly statesPerSecond: number;
 }
 
-/** Searches the first 40,000 states of what the tests search, without a crash. */
-export function benchExplore(): ExploreFigures {
+/** Explores the first 40,000 states within the bounds that the tests use, but without crashes. */
+export function benchExplore(): ExploreBenchResult {
   const began = performance.now();
   const { states, counterexample } = exploreCore({ ...testedBounds, crashes: 0 }, undefined, { maxStates: 40_000 });
   if (counterexample !== null) throw new Error(`while measuring: ${counterexample.violation}`);
   return { states, statesPerSecond: states / ((performance.now() - began) / 1000) };
 }
 
-// How fast random runs go with everything on: all features, all faults, every invariant after every event.
+// The fuzzer's throughput with all features and faults enabled, and every invariant checked after every event.
 
-export interface FuzzFigures {
+export interface FuzzBenchResult {
   readonly runs: number;
   readonly events: number;
   readonly eventsPerSecond: number;
 }
 
-/** The runs of these seeds, whole, the good end included. @throws if one of them finds something */
-export function benchFuzz(firstSeed: number, runs: number): FuzzFigures {
+/** Executes a complete broad run for each seed, including its final recovery phase. @throws if a run fails */
+export function benchFuzz(firstSeed: number, runs: number): FuzzBenchResult {
   const began = performance.now();
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
@@ -45,16 +45,16 @@ export function benchFuzz(firstSeed: number, runs: number): FuzzFigures {
   return { runs, events, eventsPerSecond: events / ((performance.now() - began) / 1000) };
 }
 
-// How fast short runs go, as a hunt makes them: few nodes, commands and faults, every invariant after every event.
+// The fuzzer's throughput on short runs, with few nodes, commands and faults, and every invariant checked after every event.
 
-export interface ShortRunFigures {
+export interface ShortRunBenchResult {
   readonly runs: number;
   readonly events: number;
   readonly eventsPerSecond: number;
 }
 
-/** The swarm arm's runs of these seeds, 150 to 300 events each, no end after them. @throws if one of them finds something */
-export function benchShortRuns(firstSeed: number, runs: number): ShortRunFigures {
+/** Executes a swarm run of 150 to 300 events for each seed, without a recovery phase. @throws if a run fails */
+export function benchShortRuns(firstSeed: number, runs: number): ShortRunBenchResult {
   const began = performance.now();
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
@@ -67,9 +67,9 @@ export function benchShortRuns(firstSeed: number, runs: number): ShortRunFigures
   return { runs, events, eventsPerSecond: events / ((performance.now() - began) / 1000) };
 }
 
-// How fast a history is judged while it happens: everybody at once on one key, where the search is hardest.
+// The throughput of the online linearizability check in its hardest case, with all clients using one key concurrently.
 
-export interface LinearizabilityFigures {
+export interface LinearizabilityBenchResult {
   readonly operations: number;
   readonly operationsPerSecond: number;
 }
@@ -80,9 +80,13 @@ const KEY = 'x';
 
 type HistoryEvent = { readonly id: number; readonly call: DictCall } | { readonly id: number; readonly answer: CallAnswer };
 
-/** 10,000 operations of 10 clients on one key, each answered; all in flight nearly all the time. @throws if the verdict is wrong */
-export function benchLinearizability(seed: number): LinearizabilityFigures {
-  const steps = history(createPrng(seed, 0x6c696e));
+/**
+ * Checks a history of 10,000 completed operations by 10 clients on one key. Nearly all the time, every client has an operation in
+ * flight.
+ * @throws if the history isn't found to be linearizable
+ */
+export function benchLinearizability(seed: number): LinearizabilityBenchResult {
+  const steps = generateHistory(createPrng(seed, 0x6c696e));
   const check = createLinearizabilityChecker(dictModel);
   const began = performance.now();
   for (const step of steps) {
@@ -97,12 +101,12 @@ export function benchLinearizability(seed: number): LinearizabilityFigures {
 interface BenchClient {
   readonly id: number;
   readonly call: DictCall;
-  /** null: it hasn't taken effect yet. */
+  /** The operation's result, or null if it hasn't taken effect yet. */
   answer: { readonly is: CallAnswer } | null;
 }
 
-/** Each operation takes effect on a real dict at some moment between its invocation and its return. */
-function history(prng: Prng): HistoryEvent[] {
+/** Generates a linearizable history, by applying each operation to a real dictionary at a random point between its call and its return. */
+function generateHistory(prng: Prng): HistoryEvent[] {
   const steps: HistoryEvent[] = [];
   const clients: (BenchClient | null)[] = new Array<null>(CLIENTS).fill(null);
   let state = dictModel.start;

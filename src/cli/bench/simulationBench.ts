@@ -1,4 +1,4 @@
-// How fast a run is made, and how fast any moment of it is shown again.
+// Benchmarks how fast a run is simulated, and how fast the engine seeks to any moment of it.
 
 import { readFileSync } from 'node:fs';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
@@ -11,12 +11,12 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { median } from './benchTable.ts';
 
-// How fast virtual time runs with recording and every invariant on.
+// The result of simulating one long run with every invariant checked.
 
-export interface SimulationFigures {
+export interface SimulationBenchResult {
   readonly virtualSeconds: number;
   readonly realSeconds: number;
-  /** Of processor time. */
+  /** The processor time used. */
   readonly busySeconds: number;
   readonly events: number;
   readonly committed: number;
@@ -27,12 +27,11 @@ const SECONDS = 600;
 const PROPOSALS = 5000;
 
 /**
- * Five nodes, latency 10–15 ms, heartbeat 50 ms, election timeout 100–200 ms,
- * 5,000 proposals over 600 virtual seconds, every invariant checked. A `run` is
- * recorded as the playground records it: commands and checkpoints, from which
- * every event is made again; of a `trace` every event is held in memory as well.
+ * Simulates five nodes with 5,000 proposals over 600 virtual seconds, and checks every invariant. Latency is 10–15 ms, the heartbeat
+ * interval 50 ms and the election timeout 100–200 ms.
+ * @param recorded `run` records commands and checkpoints, as the page does. `trace` also keeps every event in memory.
  */
-export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'trace' = 'run'): SimulationFigures {
+export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'trace' = 'run'): SimulationBenchResult {
   const cluster = freshCluster(5, { electionTimeoutMs: [100, 200], heartbeatMs: 50 });
   const { simulation, host } = startInlineRun({ seed, cluster, network: defaultNetwork, disk: defaultDisk });
   const history = new BranchHistory(0, 0, 0, null);
@@ -72,29 +71,27 @@ export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'tra
   };
 }
 
-/** How many times as much processor time the same runs take when they are recorded: the median of pairs, made by turns. */
+/** Returns the processor time of a recorded run divided by that of an unrecorded one, as the median of 15 pairs. */
 export function benchRecording(): number {
   const pair = (seed: number): number => benchSimulation(seed, 'run').busySeconds / benchSimulation(seed, 'nothing').busySeconds;
   for (let seed = 1; seed <= 5; seed += 1) pair(seed);
   return median(Array.from({ length: 15 }, (_, i) => pair(i + 1)));
 }
 
-// How much memory this process has needed.
-
-/** Megabytes of resident memory this process has had at most, from the kernel's count where there is one. */
+/** Returns this process's peak resident memory in MB, as reported by the Linux kernel. */
 export function peakMemoryMb(): number {
   try {
     const found = /VmHWM:\s+(\d+) kB/.exec(readFileSync('/proc/self/status', 'utf8'));
     if (found?.[1] !== undefined) return Number(found[1]) / 1000;
   } catch {
-    // Not Linux: what it has now will do.
+    // On other systems, fall back to the current memory use.
   }
   return process.memoryUsage().rss / 1e6;
 }
 
-// How long it takes to show a random moment of a very long run.
+// The time needed to seek to a random moment of a very long run.
 
-export interface SeekFigures {
+export interface SeekBenchResult {
   readonly events: number;
   readonly p95Ms: number;
   readonly medianMs: number;
@@ -104,8 +101,8 @@ export interface SeekFigures {
 const EVENTS = 1_000_000;
 const SEEKS = 400;
 
-/** Five nodes with a write a virtual second, played to a million events; then moments of it, in the page's own engine. */
-export async function benchSeek(): Promise<SeekFigures> {
+/** Plays five nodes with one write per virtual second up to a million events, then times random seeks in the page's engine. */
+export async function benchSeek(): Promise<SeekBenchResult> {
   const page = new TestPage();
   await page.open({ seed: 1, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk });
   while (page.state.frame.endEvents < EVENTS) {
@@ -117,13 +114,13 @@ export async function benchSeek(): Promise<SeekFigures> {
   }
   const events = page.state.frame.endEvents;
   const prng = createPrng(1, 0);
-  const took: number[] = [];
+  const durations: number[] = [];
   for (let i = 0; i < SEEKS; i += 1) {
     const began = performance.now();
     await page.engine.seekEvent(1 + nextIntBelow(prng, events));
-    took.push(performance.now() - began);
+    durations.push(performance.now() - began);
   }
-  took.sort((a, b) => a - b);
-  const at = (share: number): number => took[Math.floor(took.length * share)] ?? NaN;
+  durations.sort((a, b) => a - b);
+  const at = (share: number): number => durations[Math.floor(durations.length * share)] ?? NaN;
   return { events, medianMs: at(0.5), p95Ms: at(0.95), memoryMb: peakMemoryMb() };
 }

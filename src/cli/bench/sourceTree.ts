@@ -1,4 +1,4 @@
-/** The sources that a comparison measures: the working tree, or another commit in a temporary folder. */
+/** Prepares the sources that a comparison measures: the working tree, or another commit checked out into a temporary folder. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,8 +6,8 @@ import { ensureInstalled, root } from '../../../tools/bootstrap.mjs';
 import { bundle } from '../../../tools/programs.mjs';
 import { UsageError } from '../parser/usageError.ts';
 
-/** The short id of a commit, branch or tag. @throws UsageError if the repository has none of that name */
-export function commitId(name: string): string {
+/** Returns the short hash of a commit, branch or tag. @throws UsageError if the repository has none of that name */
+export function resolveCommit(name: string): string {
   try {
     const args = ['rev-parse', '--quiet', '--verify', '--short', '--end-of-options', `${name}^{commit}`];
     return execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();
@@ -16,7 +16,7 @@ export function commitId(name: string): string {
   }
 }
 
-/** Writes the commit's files and packages under `scratch`, and changes nothing in the repository. @returns their folder */
+/** Writes the commit's files and packages under `scratch`, without changing the repository. Returns the new folder. */
 export async function checkOut(commit: string, scratch: string): Promise<string> {
   const folder = join(scratch, commit);
   mkdirSync(folder);
@@ -30,8 +30,11 @@ export async function checkOut(commit: string, scratch: string): Promise<string>
   return folder;
 }
 
-/** Bundles the benchmark file of `folder` that exports that function. @returns the bundle; null if no file exports it */
-export async function bundleOfExport(folder: string, exportName: string, outDir: string): Promise<string | null> {
+/**
+ * Bundles the benchmark file in the checkout `folder` that exports the given function. Returns the bundle's path, or null if there is
+ * none.
+ */
+export async function bundleBenchmark(folder: string, exportName: string, outDir: string): Promise<string | null> {
   const benchmarks = join(folder, 'src/cli/bench');
   const file = readdirSync(benchmarks, { withFileTypes: true })
     .filter((entry) => entry.isFile())

@@ -1,24 +1,24 @@
-/** Events per second with nodes in workers, next to the bare round trip over a MessageChannel. */
+/** Measures events per second with each node in a worker, and bare MessageChannel round trips as a baseline. It runs in the browser. */
 import { bootNodes, driveUntil } from '../../hosts/drive.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 
-export interface WorkerFigures {
-  /** To one worker, again and again. */
+export interface WorkerBenchResult {
+  /** Round trips to a single worker. */
   readonly roundTripsPerSecond: number;
-  /** To five workers in turn, as a cluster's messages go. */
+  /** Round trips to five workers in turn, which resembles a cluster's traffic. */
   readonly roundTripsInTurnPerSecond: number;
   readonly eventsPerSecond: number;
   readonly events: number;
 }
 
 const ROUND_TRIPS = 4000;
-/** Fresh workers run cold code; figures are taken when it is compiled. */
+/** Virtual time to run before measuring, so that the new workers' code has been JIT-compiled. */
 const WARM_UP_MS = 20_000;
 
-/** Round trips and a run of five nodes in turn, three times; the median of each. */
-export async function benchWorkers(virtualMs: number): Promise<WorkerFigures> {
+/** Measures the round trips and a run of five nodes three times each, and returns the medians. */
+export async function benchWorkers(virtualMs: number): Promise<WorkerBenchResult> {
   const trips: number[] = [];
   const inTurn: number[] = [];
   const rates: number[] = [];

@@ -1,6 +1,6 @@
 /**
- * The work that `--against` times in both commits. Each commit does it with its own benchmark function, whose name is the same in
- * every version. The timing is done here, so that it is the same on both sides.
+ * Defines the workloads that `--against` times in both commits. Each commit runs its own benchmark function, so that function's name,
+ * arguments and result fields must stay the same in every version. The timing is done here, so that it is identical on both sides.
  */
 import { execFileSync } from 'node:child_process';
 import { pathToFileURL } from 'node:url';
@@ -8,13 +8,13 @@ import { assertDefined } from '../../base/assert.ts';
 
 export interface Workload {
   readonly section: string;
-  readonly what: string;
-  /** A function that a file of src/cli/bench/ exports. */
+  readonly label: string;
+  /** The name of the benchmark function, which a file in src/cli/bench/ exports. */
   readonly exportName: string;
-  /** Arguments of the call that warms the compiler up; null: the first call is timed. */
+  /** The arguments of a call that warms up the JIT compiler, or null to time the first call. */
   readonly warmUp: readonly number[] | null;
   readonly args: readonly number[];
-  /** The field of its result that says how much work was done, which may differ between commits. */
+  /** The result field that counts the units of work done. The count may differ between commits. */
   readonly unit: string;
 }
 
@@ -23,7 +23,7 @@ export const CORE_ENTRIES = 200_000;
 
 export const coreWorkload = (window: number): Workload => ({
   section: 'core',
-  what: `core, window ${window}: per entry`,
+  label: `core, window ${window}: per entry`,
   exportName: 'benchCore',
   warmUp: [window, CORE_ENTRIES / 4],
   args: [window, CORE_ENTRIES],
@@ -34,24 +34,31 @@ export const workloads: readonly Workload[] = [
   ...CORE_WINDOWS.map(coreWorkload),
   {
     section: 'simulation',
-    what: 'simulation, recorded and checked: per event',
+    label: 'simulation, recorded and checked: per event',
     exportName: 'benchSimulation',
     warmUp: [1],
     args: [2],
     unit: 'events',
   },
-  { section: 'fuzz', what: 'fuzzing, broad runs: per event', exportName: 'benchFuzz', warmUp: [1, 20], args: [101, 60], unit: 'events' },
-  { section: 'fuzz', what: 'short runs: per event', exportName: 'benchShortRuns', warmUp: [1, 200], args: [201, 400], unit: 'events' },
-  { section: 'explore', what: 'exhaustive search: per state', exportName: 'benchExplore', warmUp: null, args: [], unit: 'states' },
+  { section: 'fuzz', label: 'fuzzing, broad runs: per event', exportName: 'benchFuzz', warmUp: [1, 20], args: [101, 60], unit: 'events' },
+  { section: 'fuzz', label: 'short runs: per event', exportName: 'benchShortRuns', warmUp: [1, 200], args: [201, 400], unit: 'events' },
+  { section: 'explore', label: 'model checking: per state', exportName: 'benchExplore', warmUp: null, args: [], unit: 'states' },
   {
     section: 'linearizability',
-    what: 'linearizability: per operation',
+    label: 'linearizability: per operation',
     exportName: 'benchLinearizability',
     warmUp: [1],
     args: [2],
     unit: 'operations',
   },
-  { section: 'import', what: 'etcd’s log, generated and read: per line', exportName: 'benchImport', warmUp: null, args: [], unit: 'lines' },
+  {
+    section: 'import',
+    label: 'etcd’s log, generated and read: per line',
+    exportName: 'benchImport',
+    warmUp: null,
+    args: [],
+    unit: 'lines',
+  },
 ];
 
 /** The first argument that makes the bench program time one workload. */
@@ -64,13 +71,13 @@ export const WORKLOAD_COMMAND = 'workload';
  * @returns microseconds of processor time per unit of work, all threads included
  */
 export function timeInFreshProcess(workload: Workload, module: string, folder: string): number {
-  // With pretenuring, V8 makes about one process in three 1.5 times slower for its whole life, by chance.
+  // With pretenuring on, V8 randomly makes about one process in three 1.5 times slower for its whole lifetime.
   const node = ['--no-allocation-site-pretenuring', assertDefined(process.argv[1], 'the bench program')];
   const args = [...node, WORKLOAD_COMMAND, JSON.stringify(workload), module];
   return Number(execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }));
 }
 
-/** What that process does. */
+/** The child's side of `timeInFreshProcess`: runs the workload, and returns microseconds of processor time per unit of work. */
 export async function timeWorkload({ exportName, warmUp, args, unit }: Workload, module: string): Promise<number> {
   const exported = (await import(pathToFileURL(module).href)) as Record<string, (...args: readonly number[]) => Record<string, number>>;
   const work = assertDefined(exported[exportName], exportName);

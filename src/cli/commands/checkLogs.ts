@@ -24,9 +24,9 @@ import {
   findFullRange,
 } from '../../session/importedLogs/fileRanges.ts';
 import { inspectLogFile, type InspectedLogFile, loadLogSources } from '../../session/importedLogs/sources.ts';
-import { filesBelow, fileSlices } from '../io/fileSlices.ts';
+import { listFilesRecursively, openSliceableFile } from '../io/fileSlices.ts';
 import { displayName, emptyFileError, fileError } from '../io/files.ts';
-import { shellQuoted, userPath } from '../io/invocation.ts';
+import { shellQuoted, resolveUserPath } from '../io/invocation.ts';
 import { runWithProgress, type Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
@@ -108,14 +108,14 @@ async function openSources(
 
 async function filesNamed(name: string): Promise<NamedFile[]> {
   if (name === '-') return [{ name: 'stdin', blob: new Blob([new Uint8Array(await buffer(process.stdin))]) }];
-  const path = userPath(name);
-  if (!statSync(path).isDirectory()) return [{ name, blob: fileSlices(path) }];
-  const files = filesBelow(path).map((below) => ({ name: join(name, below), blob: fileSlices(join(path, below)) }));
+  const path = resolveUserPath(name);
+  if (!statSync(path).isDirectory()) return [{ name, blob: openSliceableFile(path) }];
+  const files = listFilesRecursively(path).map((below) => ({ name: join(name, below), blob: openSliceableFile(join(path, below)) }));
   if (files.length === 0) throw emptyFileError(name);
   return files;
 }
 
-/** The part of the logs that `--from` and `--to` select, or null for all of them. */
+/** Returns the range of the logs that `--from` and `--to` select, or null if neither is given. */
 async function chosenRange(files: readonly InspectedLogFile[], from?: string, to?: string): Promise<LogRange | null> {
   if (from === undefined && to === undefined) return null;
   const whole = await findFullRange(files);

@@ -32,7 +32,7 @@ async function call(...args: string[]) {
 
 const says = (event: TraceEvent, what: string): boolean => event.notes.some((note) => note.what === what);
 
-/** Each measure again, from the events of the replayed run alone. */
+/** Recomputes each measure from the events of the replayed run alone. */
 const MEASURED: Record<MeasureName, (events: readonly TraceEvent[], simulation: Simulation, played: ReplayableTrial) => number> = {
   failover: (events) =>
     assertDefined(events.at(-1), 'an event').time - (events.find(({ command }) => command?.type === 'crash')?.time ?? 0),
@@ -52,7 +52,7 @@ const MEASURED: Record<MeasureName, (events: readonly TraceEvent[], simulation: 
   rollingRestart: gapsOf,
 };
 
-/** From when a leader is stopped, hands over or steps down, until a node wins or the leader goes on. */
+/** Returns the time from a leader's stop, transfer or step-down until a node wins an election or the leader resumes. */
 function gapsOf(events: readonly TraceEvent[]): number {
   let leader: string | null = null;
   let since: number | null = 0;
@@ -68,7 +68,7 @@ function gapsOf(events: readonly TraceEvent[]): number {
   return sum;
 }
 
-describe('a dot', () => {
+describe('a trial', () => {
   it.each(Object.keys(experimentDocuments))('of %s plays as a scenario with the same measure, and breaks no invariant', async (id) => {
     const plan = planExperiment(assertDefined(builtInExperiment(id), id));
     for (const column of sampleOf([1, plan.columns.length - 1], 1))
@@ -78,7 +78,7 @@ describe('a dot', () => {
         const events: TraceEvent[] = [];
         const world = createInlineWorld(scenario.setup, { listener: (event) => events.push(event) });
         const { state, reports } = runScenario(scenario, world, englishReasonFormatter);
-        // A local read may well be stale: that is what its question is about.
+        // A local read may be stale, which is what that experiment measures.
         const broken = state.violations.filter(({ property }) => id !== 'stale-reads' || !/linear/i.test(property));
         expect([reports, broken, state.time, events.length]).toEqual([[], [], played.endTime, played.endEvents]);
         if (played.dot.ms === null) expect(world.simulation.requests.findLast(({ op }) => op === 'read')?.status).toBe('refused');
@@ -93,7 +93,7 @@ describe('a dot', () => {
     const plan = planExperiment(assertDefined(builtInExperiment('election-timeout'), 'the question'));
     const dot = assertDefined(
       Array.from({ length: 20 }, (_, i) => runTrial(plan, 6, i + 1).dot).find(({ elections }) => elections === 3),
-      'a dot',
+      'a trial',
     );
     expect(plainText(experimentWords.why(runTrial(plan, 6, dot.number)))).toMatch(
       /^S2 and S3 asked for votes at the same time in terms 2 and 3\. S\d won term 4\./,
@@ -102,13 +102,13 @@ describe('a dot', () => {
 });
 
 describe('experiment', () => {
-  it.each(Object.keys(experimentDocuments))('answers %s in whole sentences', async (id) => {
+  it.each(Object.keys(experimentDocuments))('reports %s in complete sentences', async (id) => {
     const { code, out } = await call(id, '--times', sweep('1', '2'));
     expect([code, out]).toEqual([0, expect.stringContaining('What this leaves out')]);
     expect(out).not.toMatch(/undefined|NaN|null|nobody|Infinity|Counting/);
   });
 
-  it('takes fields, and prints every dot or the flags', async () => {
+  it('takes fields, and prints every trial or the flags', async () => {
     const fields = ['election-timeout', 'roundTripMs=2', 'writeMs=1-10', 'stallMs=1.5s', '--times', '5'];
     const lines = (await call(...fields, '--csv')).out.trimEnd().split('\n');
     expect([lines.length, lines[0]]).toEqual([1 + 14 * 5, 'timeoutMs,number,ms,elections,why']);
@@ -122,7 +122,7 @@ describe('experiment', () => {
     expect(await call(...fields, 'failing=2', '--for', 'etcd')).toMatchObject({ code: 1, out: '' });
   });
 
-  it('plays a dot with the system’s timers', async () => {
+  it('plays a trial with the system’s timers', async () => {
     const scenario = decodeScenario((await call('election-timeout', '--for', 'consul', '--play', '1:3')).out);
     const played = runTrial(planExperiment(assertDefined(builtInExperiment('election-timeout'), 'the question'), {}, 'Consul'), 0, 3);
     const events: TraceEvent[] = [];
@@ -134,7 +134,7 @@ describe('experiment', () => {
     expect([state.violations, state.time, events.some((event) => says(event, 'contactChecked'))]).toEqual([[], played.endTime, true]);
   });
 
-  it('prints no control character of a question', async () => {
+  it('prints no control character from an experiment’s file', async () => {
     const odd = 'a \u001b[2J \u009b b';
     const base = { version: 1, name: odd, measure: 'failover', times: 1, leavesOut: [odd], fields: { nodes: { label: odd, value: 3 } } };
     const [labelled, advising] = [{ columns: [{ label: odd }] }, { vary: { timeoutMs: [1000] }, advice: 'timeout' }].map((rest, i) => {

@@ -81,16 +81,16 @@ export const experimentCommand = defineCommand(
     if (options.play !== undefined) return done(trialAsScenario(plan, options.play));
     const trials = await runTrialsOnThreads(plan, terminal, options.threads);
     if (options.csv) return done(formatCsv(words.dotTable(plan, trials)));
-    const answer = summarizeTrials(plan, trials);
-    if (options.json) return done(experimentJson(plan, answer));
-    return system === null ? done(experimentText(plan, answer, terminal.style)) : printAdvisedSettings(plan, answer, terminal);
+    const result = summarizeTrials(plan, trials);
+    if (options.json) return done(experimentJson(plan, result));
+    return system === null ? done(experimentText(plan, result, terminal.style)) : printAdvisedSettings(plan, result, terminal);
   },
 );
 
-/** Standard output gets only the settings, so that a script can use them. */
-function printAdvisedSettings(plan: ExperimentPlan, answer: ExperimentResult, { print, printError }: Terminal): number {
-  const { headline, detail } = words.advice(plan, answer);
-  const flags = advisedSystemConfig(plan, answer);
+/** Prints the advised settings to standard output, so that a script can use them, and their explanation to standard error. */
+function printAdvisedSettings(plan: ExperimentPlan, result: ExperimentResult, { print, printError }: Terminal): number {
+  const { headline, detail } = words.advice(plan, result);
+  const flags = advisedSystemConfig(plan, result);
   const lines = [headline, detail];
   if (flags !== null) {
     const { warnings, notes } = words.flagNotes(plan, flags);

@@ -1,7 +1,7 @@
 /** `raft-playground explore`: model checking, within bounds that may be larger than those of the tests. */
 import type { CoreBounds } from '../../model/coreMachine.ts';
 import { exploreCore, exploreModel, testedBounds } from '../../model/exploration.ts';
-import { asText } from '../io/terminal.ts';
+import { joinLines } from '../io/terminal.ts';
 import { defineCommand, EXIT } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { integer } from '../parser/values.ts';
@@ -65,7 +65,7 @@ export const exploreCommand = defineCommand(
     print(`${nodeStates} states of a node, ${steps} different steps of a node, ${seconds()} s\n`);
     if (counterexample !== null) {
       const schedule = counterexample.schedule.map((action, i) => `${String(i + 1).padStart(4)}  ${action}`);
-      print(asText(['', style.red(counterexample.violation), ...schedule]));
+      print(joinLines(['', style.red(counterexample.violation), ...schedule]));
       return EXIT.failed;
     }
     print(

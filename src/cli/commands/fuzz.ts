@@ -9,21 +9,21 @@ import { plainText } from '../../i18n/text.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
-import { bugName } from '../fuzz/bugName.ts';
-import { type ReducedFuzzRun, reduceFailure, scenarioText } from '../fuzz/counterexample.ts';
-import { huntZoo } from '../fuzz/firstFailure.ts';
+import { parseBugName } from '../fuzz/bugName.ts';
+import { type ReducedFuzzRun, reduceFailure, formatCounterexampleScenario } from '../fuzz/counterexample.ts';
+import { measureZooDetection } from '../fuzz/firstFailure.ts';
 import { fuzzSchedules, type ScheduleFuzzResult } from '../fuzz/schedules.ts';
 import { seedsIn } from '../fuzz/seeds.ts';
 import { DEFAULT_EVENTS, FUZZ_OPTIONS, fuzzSettings, type FuzzSettings } from '../fuzz/settings.ts';
 import { FuzzTally } from '../fuzz/tally.ts';
 import { withFile } from '../io/files.ts';
-import { commandPrefix, userPath } from '../io/invocation.ts';
+import { commandPrefix, resolveUserPath } from '../io/invocation.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT } from '../parser/command.ts';
 import { fuzzActions } from '../sessionFuzz/runActions.ts';
 
 const MAX_FAILURES = 5;
-/** Without `--arm` and `--bug`, one seed in so many runs with HashiCorp's timers. */
+/** Without `--arm` and `--bug`, every 16th seed runs with HashiCorp's timers. */
 const HASHICORP_EVERY = 16;
 const LOG_PROGRESS_MS = 10_000;
 
@@ -47,8 +47,8 @@ export const fuzzCommand = defineCommand(
     const { first, last, arm, events, zoo, out } = settings;
     if (settings.actions) return fuzzActions(settings, terminal);
     // A wrong name is reported before the first run.
-    settings.bugs.forEach(bugName);
-    if (zoo !== null) return huntZoo(first, last - first + 1, zoo, { arm, events }, terminal) ? EXIT.ok : EXIT.failed;
+    settings.bugs.forEach(parseBugName);
+    if (zoo !== null) return measureZooDetection(first, last - first + 1, zoo, { arm, events }, terminal) ? EXIT.ok : EXIT.failed;
     if (out !== null) makeOutputFolder(out);
     return fuzzSeeds(settings, terminal);
   },
@@ -58,7 +58,7 @@ function fuzzSeeds(settings: FuzzSettings, terminal: Terminal): number {
   const { bugs, events, cones } = settings;
   const startedAt = terminal.now();
   const tally = new FuzzTally();
-  const totals = (): string => tally.line((terminal.now() - startedAt) / 1000);
+  const totals = (): string => tally.summary((terminal.now() - startedAt) / 1000);
   for (const seed of seedsIn(settings)) {
     if (tally.failures >= MAX_FAILURES) break;
     const arm = settings.arm ?? (bugs.length === 0 && seed % HASHICORP_EVERY === 0 ? 'hashicorp' : null);
@@ -83,11 +83,11 @@ function reportFailure(result: FuzzRunResult | ScheduleFuzzResult, settings: Fuz
   const isOnlySeed = settings.first === settings.last;
   const save = (counterexample: ReducedFuzzRun): void => {
     if (settings.out === null) return;
-    const text = scenarioText(
+    const text = formatCounterexampleScenario(
       { ...counterexample, detail: `${counterexample.detail} Found by: ${command}` },
       `Seed ${seed}: ${finding.property}`,
     );
-    writeFileSync(join(userPath(settings.out), `seed-${seed}.json`), text);
+    writeFileSync(join(resolveUserPath(settings.out), `seed-${seed}.json`), text);
   };
   // The whole run is saved first, so that it's there even if reducing it fails or is interrupted.
   save({ run, event: finding.event, detail });
@@ -114,7 +114,7 @@ function makeOutputFolder(folder: string): void {
   });
 }
 
-/** Events 1 to `last` of `run`; of a long run only commands and the end. */
+/** Replays `run` up to event `last`, and returns all its commands and its last 60 events. */
 function eventsOfRun(run: Run, last: EventId): TraceEvent[] {
   const { simulation, host } = startInlineRun(run, run.commands);
   const events: TraceEvent[] = [];

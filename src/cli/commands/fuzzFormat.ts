@@ -32,7 +32,7 @@ export const fuzzFormatCommand = defineCommand(
     for (let number = first; number <= last && findings < MAX_FINDINGS; number += 1) {
       const runs = runEvery > 0 && number % runEvery === 0;
       const trial = tryDocument(mutatedDocument(number), { events: runs ? events : 0, clock: now });
-      count[trial.came] += 1;
+      count[trial.ending] += 1;
       totalEvents += trial.events;
       if (trial.longestSliceMs > longestSlice.ms) Object.assign(longestSlice, { ms: trial.longestSliceMs, document: number });
       findings += trial.findings.length;

@@ -1,4 +1,4 @@
-/** `homework`; `--run-code` with real child processes. src/testing/userRafts/grading.test.ts has what needs none. */
+/** Tests `homework`, with real child processes for `--run-code`. src/testing/userRafts/grading.test.ts has the tests that need none. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ import { fullOnly } from '../../testing/sweep.ts';
 import { homeworkCommand } from './homework.ts';
 import { runWith } from '../parser/command.testkit.ts';
 import { packageVersion } from '../io/packageFolder.ts';
-import { bundledStart } from '../userCode/bundledProcess.testkit.ts';
+import { loadBundledStartCodeProcess } from '../userCode/bundledProcess.testkit.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
@@ -34,7 +34,7 @@ async function homework(args: string[], more: Partial<GradingOptions> = {}): Pro
     print: (text) => void (said.printed += text),
     printError: (text) => void (said.complaint += text),
     patienceMs: 120_000,
-    start: await bundledStart(),
+    start: await loadBundledStartCodeProcess(),
     ...more,
   });
   return { code, ...said };
@@ -69,7 +69,7 @@ it('numbers the rows of runs as the file does, and suspects nobody for one actio
   expect(lines.slice(1).map((line) => line.split(',').at(-1))).toEqual(['2', '3', '4', '5']);
 });
 
-it('runs no student’s code unless it is told to', async () => {
+it('runs no student’s code without --run-code', async () => {
   const file = answers('vote', { Ann: WHOLE_RAFT });
   expect(await homework([file])).toEqual({ code: 2, printed: '', complaint: expect.stringContaining('--run-code') });
   expect(await homework([file, '--run-code', '--seed', 'x'])).toMatchObject({ code: 2, printed: '' });
@@ -132,7 +132,7 @@ fullOnly(it)('leaves a node nothing of another node or of its life before a cras
   expect(await verdicts('disk', codes)).toEqual({ looks: 'passed', undoes: 'evades' });
 });
 
-it('prints the seed that it drew and the version, and takes a seed back', async () => {
+it('prints the random seed and the version, and accepts that seed as an option', async () => {
   const file = answers('stand', { Ann: WHOLE_RAFT });
   const report = async (...args: string[]): Promise<Report> =>
     JSON.parse((await homework([file, '--run-code', '--json', ...args], { start: dying })).printed) as Report;
@@ -141,7 +141,7 @@ it('prints the seed that it drew and the version, and takes a seed back', async 
   expect(await report('--seed', '42')).toMatchObject({ seed: 42, version: packageVersion() });
 });
 
-it('prints each row before the next answer runs, and neither passes nor fails what it couldn’t judge', async () => {
+it('prints each row before the next answer runs, and neither passes nor fails what it couldn’t grade', async () => {
   const file = answers('stand', { Ann: WHOLE_RAFT, Ben: `${WHOLE_RAFT};` });
   const log: string[] = [];
   const start: GradingOptions['start'] = (role, listener) => (role === 'answer' && log.push('runs'), dying(role, listener));

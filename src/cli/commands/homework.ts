@@ -16,7 +16,7 @@ import { runWithProgress } from '../io/terminal.ts';
 import { type CommandContext, defineCommand, EXIT } from '../parser/command.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { homeworkJson, homeworkTable } from '../reports/homeworkReport.ts';
-import { gradingSeed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
+import { parseGradingSeed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
 import { startCodeProcess } from '../userCode/codeProcesses.ts';
 import { gradeClass } from '../userCode/gradeClass.ts';
 
@@ -37,7 +37,7 @@ export const homeworkCommand = defineCommand(
       'run-code': RUN_CODE_OPTION,
       seed: {
         value: 'N',
-        parse: gradingSeed,
+        parse: parseGradingSeed,
         help: 'Grade code with this seed, to reproduce a grade. Default: a new one, which is printed',
       },
     },

@@ -23,24 +23,24 @@ import { counterexampleToLink } from '../../session/links/counterexampleLink.ts'
 import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import { huntTableHead, huntTableRow, timeHunts } from '../bench/huntBench.ts';
-import { bugName } from '../fuzz/bugName.ts';
+import { formatZooTableHeader, formatZooTableRow, timeFuzzer } from '../bench/huntBench.ts';
+import { parseBugName } from '../fuzz/bugName.ts';
 import { SEED_OPTIONS, seedRange, type SeedRange, seedsIn } from '../fuzz/seeds.ts';
-import { listNames, mayBeName } from '../io/bundled.ts';
+import { formatBundledList, mayBeBundledId } from '../io/bundled.ts';
 import { displayName, readTextFile } from '../io/files.ts';
-import { COMMAND } from '../io/invocation.ts';
+import { LAUNCH_COMMAND } from '../io/invocation.ts';
 import { statusLine } from '../io/style.ts';
-import { asText, runWithProgress, type Terminal } from '../io/terminal.ts';
+import { joinLines, runWithProgress, type Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT } from '../parser/command.ts';
 import type { ParsedArguments } from '../parser/options.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { commaSeparated, integer, invalidValue, oneOf } from '../parser/values.ts';
-import { codeNotAllowed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
+import { codeNotAllowedError, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const FORMATS = {
-  scenario: (find: FuzzCounterexample, name: string) =>
-    formatScenario({ ...find.scenario, name, description: plainText(fuzzWords.harm(find)) }),
-  link: (find: FuzzCounterexample, title: string) => `${counterexampleToLink(find, title)}\n`,
+  scenario: (counterexample: FuzzCounterexample, name: string) =>
+    formatScenario({ ...counterexample.scenario, name, description: plainText(fuzzWords.harm(counterexample)) }),
+  link: (counterexample: FuzzCounterexample, title: string) => `${counterexampleToLink(counterexample, title)}\n`,
   test: counterexampleToPlaywrightTest,
 };
 
@@ -96,7 +96,9 @@ export const huntCommand = defineCommand(
   (parsed, terminal) => {
     const { list, json, as = 'scenario' } = parsed.options;
     if (list) {
-      terminal.print(listNames(bugZoo.map(({ number, name, does }) => ({ id: name, name: `${String(number).padStart(2)}  ${does}` }))));
+      terminal.print(
+        formatBundledList(bugZoo.map(({ number, name, does }) => ({ id: name, name: `${String(number).padStart(2)}  ${does}` }))),
+      );
       return EXIT.ok;
     }
     if (json && as !== 'scenario') throw new ArgumentError(`Choose one of --json and --as ${as}.`);
@@ -123,8 +125,8 @@ function huntSeeds(
     if (counterexample !== null) {
       const report = counterexampleLines(counterexample, seed);
       if (terminal.isInteractive && as === undefined && !json) {
-        const hint = `To watch it, add "> found.json" to this command, and then run: ${COMMAND} found.json`;
-        print(asText([statusLine('failed', report[0] ?? '', style), ...report.slice(1), '', style.dim(hint)]));
+        const hint = `To watch it, add "> found.json" to this command, and then run: ${LAUNCH_COMMAND} found.json`;
+        print(joinLines([statusLine('failed', report[0] ?? '', style), ...report.slice(1), '', style.dim(hint)]));
       } else {
         for (const line of report) printError(line);
         print(FORMATS[as ?? 'scenario'](counterexample, fuzzWords.runTitle(counterexample)));
@@ -148,33 +150,33 @@ function progressLine(seed: number, { phase, runs, events }: FuzzProgress): stri
   return `Seed ${seed}, ${activity}: run ${formatWithCommas(runs)}, ${formatWithCommas(events)} events`;
 }
 
-function counterexampleLines(find: FuzzCounterexample, seed: number): string[] {
-  const blame = fuzzWords.blame(find);
-  const source = find.blame && find.run.cluster.code?.text.split('\n')[find.blame.line - 1];
-  const moments = find.moments.map((moment, i) => {
-    const { title, detail } = fuzzWords.moment(find, moment);
+function counterexampleLines(counterexample: FuzzCounterexample, seed: number): string[] {
+  const blame = fuzzWords.blame(counterexample);
+  const source = counterexample.blame && counterexample.run.cluster.code?.text.split('\n')[counterexample.blame.line - 1];
+  const moments = counterexample.moments.map((moment, i) => {
+    const { title, detail } = fuzzWords.moment(counterexample, moment);
     return `  ${i + 1}. ${plainText(title)} ${plainText(detail)}`.trimEnd() + (moment.line === null ? '' : ` (line ${moment.line})`);
   });
   const lines = [
-    `${fuzzWords.label(find)}: ${plainText(fuzzWords.title(find))}`,
-    plainText(fuzzWords.harm(find)),
-    ...(blame === null ? [] : [blame, `  ${find.blame?.line} | ${source?.trim()}`]),
+    `${fuzzWords.label(counterexample)}: ${plainText(fuzzWords.title(counterexample))}`,
+    plainText(fuzzWords.harm(counterexample)),
+    ...(blame === null ? [] : [blame, `  ${counterexample.blame?.line} | ${source?.trim()}`]),
     ...moments,
-    `Seed ${seed}. ${fuzzWords.origin(find)}`,
+    `Seed ${seed}. ${fuzzWords.origin(counterexample)}`,
   ];
   return lines.map((line) => escapeAndTruncate(line, 600));
 }
 
 function printZooTable(seeds: readonly number[], { print, progress }: Terminal): number {
-  print(`${huntTableHead(seeds.length)}\n`);
+  print(`${formatZooTableHeader(seeds.length)}\n`);
   let missed = false;
   for (const bug of bugZoo) {
-    const hunts = seeds.flatMap((seed) => {
+    const timings = seeds.flatMap((seed) => {
       progress(`${bug.name}, seed ${seed}`);
-      return timeHunts(bug.name, [seed]);
+      return timeFuzzer(bug.name, [seed]);
     });
-    missed ||= hunts.some(({ steps }) => steps === null);
-    print(`${huntTableRow(bug, hunts)}\n`);
+    missed ||= timings.some(({ steps }) => steps === null);
+    print(`${formatZooTableRow(bug, timings)}\n`);
   }
   return missed ? EXIT.failed : EXIT.ok;
 }
@@ -182,8 +184,8 @@ function printZooTable(seeds: readonly number[], { print, progress }: Terminal):
 /** Returns null if the command line names no target. */
 function targetOf({ options, operands: [named], given }: HuntArguments): FuzzTargetSpec | null {
   const { nodes, rule, faults, core } = options;
-  const file = named !== undefined && !mayBeName(named) ? named : null;
-  const bugs = [...(file === null && named !== undefined ? [named] : []), ...options.bug].map(bugName);
+  const file = named !== undefined && !mayBeBundledId(named) ? named : null;
+  const bugs = [...(file === null && named !== undefined ? [named] : []), ...options.bug].map(parseBugName);
   const isCode = file !== null && !/\.json$/i.test(file);
   if (!isCode && (nodes ?? rule) !== undefined) throw new ArgumentError('--nodes and --rule need a file with your code.');
   if (core && (file !== null || bugs.length > 0)) throw new ArgumentError('--core is the built-in Raft. It takes no file and no bug.');
@@ -198,7 +200,7 @@ function targetOf({ options, operands: [named], given }: HuntArguments): FuzzTar
     return { ...target, code: loadCode(file, { text: text.replace(/\r\n?/g, '\n'), ...(nodes && { nodes }), ...(rule && { rule }) }) };
   const { seed: _seed, ...setup } = decodeScenario(text).setup;
   const { code } = setup.cluster;
-  if (code !== undefined && !options['run-code']) throw codeNotAllowed(file);
+  if (code !== undefined && !options['run-code']) throw codeNotAllowedError(file);
   return { ...target, setup, ...(code && { code: loadCode(file, code) }) };
 }
 

@@ -1,8 +1,8 @@
 /** `raft-playground lesson`: plays a lesson without the page. */
 import { parseJson } from '../../scenarios/decode/json.ts';
 import { readLesson } from '../../scenarios/lesson/readLesson.ts';
-import { bundledLessons, listNames, readFileOrName } from '../io/bundled.ts';
-import { asText } from '../io/terminal.ts';
+import { bundledLessons, formatBundledList, readFileOrName } from '../io/bundled.ts';
+import { joinLines } from '../io/terminal.ts';
 import { defineCommand, EXIT } from '../parser/command.ts';
 import { ArgumentError } from '../parser/usageError.ts';
 import { lessonLines } from '../reports/lessonReport.ts';
@@ -20,12 +20,12 @@ export const lessonCommand = defineCommand(
   },
   async ({ options, operands: [file] }, { print }) => {
     if (options.list) {
-      print(listNames(await bundledLessons()));
+      print(formatBundledList(await bundledLessons()));
       return EXIT.ok;
     }
     if (file === undefined) throw new ArgumentError('Name a lesson: a file, or one of --list.');
     const source = await readFileOrName(file, 'lesson', bundledLessons);
-    print(asText(lessonLines(typeof source === 'string' ? readLesson(parseJson(source)) : source)));
+    print(joinLines(lessonLines(typeof source === 'string' ? readLesson(parseJson(source)) : source)));
     return EXIT.ok;
   },
 );

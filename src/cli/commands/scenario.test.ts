@@ -22,7 +22,7 @@ function fileOf(document: unknown): string {
   return file;
 }
 
-/** The program in a process of its own, as `npm run --silent scenario -- …` runs it, without the bundling. */
+/** Runs the command in a child process, as `npm run --silent scenario -- …` does, but without bundling. */
 function spawned(args: readonly string[], input = '') {
   const program = `import { main } from './src/cli/main.ts'; await main(process.argv.slice(1), {});`;
   const { status, stdout, stderr } = spawnSync(
@@ -37,7 +37,7 @@ function spawned(args: readonly string[], input = '') {
   return { status, stdout, stderr };
 }
 
-/** The program in this process. */
+/** Runs the command in this process. */
 async function scenario(args: readonly string[], terminal: Partial<Terminal> = {}) {
   let stdout = '';
   let stderr = '';
@@ -88,7 +88,7 @@ describe('scenario FILE', () => {
     }
   });
 
-  it('prints the final state and nothing else, and ends with 0', async () => {
+  it('prints the final state and nothing else, and exits with 0', async () => {
     const { status, stdout, stderr } = await run([...election, { expect: { nodes: { S1: { role: 'leader', log: [1] } } } }]);
     expect([status, stderr]).toEqual([0, '']);
     const state = JSON.parse(stdout) as Record<string, unknown>;
@@ -107,14 +107,14 @@ describe('scenario FILE', () => {
     expect(state['traceHash']).toMatch(/^[0-9a-f]{16}$/);
   });
 
-  it('ends with 1 when an expectation fails, and says which, what was expected and what it got', async () => {
+  it('exits with 1 when an expectation fails, and says which, what was expected and what it got', async () => {
     const { status, stdout, stderr } = await run([...election, { expect: { nodes: { S2: { commitIndex: 7 } } } }]);
     expect(status).toBe(1);
     expect(stderr).toBe('step 3 of 3 (steps[2]): nodes.S2.commitIndex: expected 7, got 1\n');
     expect(JSON.parse(stdout)).toMatchObject({ nodes: { S2: { commitIndex: 1 } } });
   });
 
-  it('ends with 1 when a property is violated, and names it', async () => {
+  it('exits with 1 when a property is violated, and names it', async () => {
     const log = (value: string) => [{ term: 1, set: ['x', value] }];
     const nodes = [
       { id: 'S1', log: log('1'), commitIndex: 1 },
@@ -156,12 +156,12 @@ describe('scenario FILE', () => {
     expect([status, stderr.split('\n')[0]]).toEqual([2, sentence]);
   });
 
-  it('ends with 0 and a note when a step had nothing to do', async () => {
+  it('exits with 0 and a note when a step had nothing to do', async () => {
     const { status, stderr } = await run([{ heal: true }, { drop: {} }]);
     expect([status, stderr]).toEqual([0, 'note: step 2 of 2 (steps[1]) had nothing to do: No message in flight matches.\n']);
   });
 
-  it('ends with 2 for a broken document, naming the path, and prints no state', async () => {
+  it('exits with 2 for a broken document, naming the path, and prints no state', async () => {
     expect(await run([{ campaign: 'S9' }])).toEqual({
       status: 2,
       stdout: '',
@@ -181,14 +181,14 @@ describe('scenario FILE', () => {
     ['a trace without a name', ['a.json', '--trace']],
     ['a file that is not there', ['nowhere.json']],
     ['a folder', ['.']],
-  ])('ends with 2 for %s', async (_what, args) => {
+  ])('exits with 2 for %s', async (_what, args) => {
     const { status, stdout, stderr } = await scenario(args);
     expect([status, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(/^\S.*\n/);
     expect(stderr).not.toContain('    at ');
   });
 
-  it('ends with 2 when the trace cannot be written', async () => {
+  it('exits with 2 when the trace cannot be written', async () => {
     const { status, stdout, stderr } = await run(election, '--trace', join(folder, 'no', 'such', 'folder.ndjson'));
     expect([status, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(/^Can’t write /);
@@ -209,10 +209,10 @@ describe('scenario FILE', () => {
   });
 });
 
-describe('what takes long', () => {
+describe('a long run', () => {
   const long = { ...head, network: { mode: 'timed' }, steps: [{ run: 60_000 }] };
 
-  it('says how far it is', async () => {
+  it('reports progress', async () => {
     const told: string[] = [];
     let now = 0;
     const { status } = await scenario([fileOf(long)], { now: () => (now += 10), progress: (line) => told.push(line) });

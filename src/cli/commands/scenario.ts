@@ -12,16 +12,16 @@ import { buildCausalSchedule, type WorldFactory, type SchedulableRun, buildSched
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import { bundledScenarios, listNames, readFileOrName } from '../io/bundled.ts';
+import { bundledScenarios, formatBundledList, readFileOrName } from '../io/bundled.ts';
 import { withFile } from '../io/files.ts';
 import { type Terminal, yieldToEventLoop } from '../io/terminal.ts';
-import { openTrace, printJson } from '../io/traceFile.ts';
+import { openTrace, formatJsonInNodeOrder } from '../io/traceFile.ts';
 import { defineCommand, EXIT } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { integer } from '../parser/values.ts';
 import { scenarioProblems, scenarioSummary } from '../reports/scenarioReport.ts';
-import { codeNotAllowed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
+import { codeNotAllowedError, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const OPTIONS = {
   json: { help: 'Print the final state as JSON, as in a pipe' },
@@ -50,7 +50,7 @@ export const scenarioCommand = defineCommand(
   },
   async ({ options, operands: [file] }, terminal) => {
     if (options.list) {
-      terminal.print(listNames(await bundledScenarios()));
+      terminal.print(formatBundledList(await bundledScenarios()));
       return EXIT.ok;
     }
     if (file === undefined) throw new ArgumentError('Name a scenario: a file, or one of --list.');
@@ -58,7 +58,7 @@ export const scenarioCommand = defineCommand(
     const source = await readFileOrName(file, 'scenario', bundledScenarios);
     const scenario = decodeScenario(typeof source === 'string' ? source : source.text);
     if (holdsCode(scenario)) {
-      if (!options['run-code']) throw codeNotAllowed(file);
+      if (!options['run-code']) throw codeNotAllowedError(file);
       allowUserCode((await import('../../userCode/userCodeProgram.ts')).createUserCodeProgram);
     }
     return runAndReport(scenario, options, terminal);
@@ -83,7 +83,11 @@ async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPT
   }
   const nodeIds = observed.map(({ id }) => id);
   const isJson = options.json || !terminal.isInteractive;
-  print(isJson ? `${printJson(outcome.state, nodeIds, 2)}\n` : scenarioSummary(scenario, outcome, { nodeIds, eventCount }, terminal.style));
+  print(
+    isJson
+      ? `${formatJsonInNodeOrder(outcome.state, nodeIds, 2)}\n`
+      : scenarioSummary(scenario, outcome, { nodeIds, eventCount }, terminal.style),
+  );
   if (full && trace === undefined) printError('note: --full says what the lines of --trace carry; without --trace it changes nothing');
   if (isJson) for (const line of scenarioProblems(scenario, outcome)) printError(line);
   if (!outcome.ok) return EXIT.failed;

@@ -3,10 +3,10 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { didYouMean } from '../../base/spelling.ts';
 import { quote } from '../../base/quote.ts';
-import { bundledLessons, bundledScenarios, mayBeName } from '../io/bundled.ts';
-import { filesBelow } from '../io/fileSlices.ts';
+import { bundledLessons, bundledScenarios, mayBeBundledId } from '../io/bundled.ts';
+import { listFilesRecursively } from '../io/fileSlices.ts';
 import { withFile } from '../io/files.ts';
-import { userPath } from '../io/invocation.ts';
+import { resolveUserPath } from '../io/invocation.ts';
 import { packageVersion } from '../io/packageFolder.ts';
 import { defineCommand, EXIT } from '../parser/command.ts';
 import { UsageError } from '../parser/usageError.ts';
@@ -40,7 +40,7 @@ export const serveCommand = defineCommand(
       return EXIT.ok;
     }
     const [only] = operands.length === 1 ? operands : [];
-    const link = only === undefined ? null : (addressIn(only) ?? (await addressOfName(only)));
+    const link = only === undefined ? null : (parseLinkArgument(only) ?? (await addressOfName(only)));
     const files = link === null ? operands.flatMap(filesToOpen) : [];
     const host = options.host ?? (process.env.HOST || '127.0.0.1');
     await servePage({ host, options, files, suffix: link ?? (files.length === 0 ? '' : '?handed') }, context, (text) =>
@@ -50,13 +50,13 @@ export const serveCommand = defineCommand(
   },
 );
 
-/** The part of a page address from its `#` on: a run's link, or a name such as `#write`. Null: the argument is a file's name. */
-export function addressIn(argument: string): string | null {
+/** Returns the URL fragment in an argument, such as a run's link or `#write`. Null if the argument should be treated as a file name. */
+export function parseLinkArgument(argument: string): string | null {
   return /^(?:https?:\S*)?(#(?:v\d\S+|(?:scenario|bug|comparison|lesson|talk)=\S+|(?:write|ask)(?:=\S+)?))$/.exec(argument)?.[1] ?? null;
 }
 
 async function addressOfName(name: string): Promise<string | null> {
-  if (!mayBeName(name) || existsSync(userPath(name))) return null;
+  if (!mayBeBundledId(name) || existsSync(resolveUserPath(name))) return null;
   const lessons = (await bundledLessons()).map(({ id }) => ({ id, kind: 'lesson' }));
   const items = [...(await bundledScenarios()), ...lessons];
   const found = items.find(({ id }) => id === name);
@@ -74,7 +74,7 @@ function filesToOpen(name: string): ServedFile[] {
   return withFile(name, 'read', (path) => {
     const stat = statSync(path);
     if (stat.isDirectory())
-      return filesBelow(path).map((below) => ({
+      return listFilesRecursively(path).map((below) => ({
         name: join(basename(path), below).replaceAll(sep, '/'),
         source: { path: join(path, below) },
       }));

@@ -7,7 +7,7 @@ import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { readRunLink } from '../../session/links/link.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
-import { bundledStart } from '../userCode/bundledProcess.testkit.ts';
+import { loadBundledStartCodeProcess } from '../userCode/bundledProcess.testkit.ts';
 import { type FileTestRequest, testFile } from '../userCode/testFile.ts';
 import { testCommand, type TestContext } from './test.ts';
 import { runWith } from '../parser/command.testkit.ts';
@@ -51,7 +51,7 @@ test('--new writes a Raft that passes, and never over another file', async () =>
   expect(readFileSync(twoVotes, 'utf8')).toBe(TWO_VOTES);
 });
 
-test('a failed test is told with its line, and the exit code is 1', async () => {
+test('a failed test is reported with its line, and the exit code is 1', async () => {
   const { code, out } = await run([twoVotes, '--stage', 'vote']);
   expect(code).toBe(1);
   expect(out).toContain('✗ The second to ask in that term doesn’t.');
@@ -93,19 +93,19 @@ test.each([
   [[twoVotes, '--seed', '1.5'], 'whole number'],
   [[twoVotes, '--jsn'], '--json'],
   [[twoVotes, '--kept', twoVotes], 'isn’t a scenario'],
-])('%j is a wrong command', async (args, says) => {
+])('%j is a usage error', async (args, says) => {
   expect(await run(args)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(says) as string });
 });
 
-test('a syntax error is told with its line', async () => {
+test('a syntax error is reported with its line', async () => {
   const { code, out } = await run([file('open.js', WHOLE_RAFT.replace('node.votes.add(from)', 'node.votes.add(from')), '--json']);
   expect(code).toBe(1);
   expect(JSON.parse(out)).toMatchObject({ passed: false, slips: [{ line: 82 }] });
 });
 
-test('code that never comes back is ended', { timeout: 120_000 }, async () => {
+test('code that hangs is killed', { timeout: 120_000 }, async () => {
   const text = WHOLE_RAFT.replace('node.currentTerm += 1;', "/(a+)+b/.test('a'.repeat(60));");
-  const { code, out } = await run([file('stuck.js', text)], { patienceMs: 300, start: await bundledStart() });
+  const { code, out } = await run([file('stuck.js', text)], { patienceMs: 300, start: await loadBundledStartCodeProcess() });
   expect([code, out]).toEqual([1, expect.stringContaining('didn’t come back')]);
 });
 
@@ -115,13 +115,15 @@ fullOnly(
     ['where the instrumentation can’t see it', UNTRACKED_ALLOCATION_SOURCE, 'object'],
   ]),
 )('code that fills the memory %s is ended with a sentence', { timeout: 120_000 }, async (_, code, lineType) => {
-  const ended = await run([file('full.js', WHOLE_RAFT.replace('node.currentTerm += 1;', code)), '--json'], { start: await bundledStart() });
+  const ended = await run([file('full.js', WHOLE_RAFT.replace('node.currentTerm += 1;', code)), '--json'], {
+    start: await loadBundledStartCodeProcess(),
+  });
   const { passed, slips } = JSON.parse(ended.out) as { passed: boolean; slips: { line: number | null; says: string }[] };
   expect([ended.code, passed, typeof slips[0]?.line]).toEqual([1, false, lineType]);
   expect(slips[0]?.says).toContain('too much memory');
 });
 
-test('--watch hands the page each text that is saved', async () => {
+test('--watch sends each saved version of the source to the page', async () => {
   const name = file('watched.js', WHOLE_RAFT);
   const shown: string[] = [];
   const { code } = await run([name, '--watch', '--stage', 'stand'], { serve: () => Promise.resolve((text) => void shown.push(text)) });

@@ -12,7 +12,7 @@ import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { displayName, emptyFileError, readTextFile, withFile } from '../io/files.ts';
-import { commandPrefix, userPath } from '../io/invocation.ts';
+import { commandPrefix, resolveUserPath } from '../io/invocation.ts';
 import { type CommandContext, defineCommand, EXIT } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { ArgumentError, errorMessage, UsageError } from '../parser/usageError.ts';
@@ -20,7 +20,7 @@ import { commaSeparated, oneOf } from '../parser/values.ts';
 import type { SourceFile } from '../reports/testReport.ts';
 import { PAGE_OPTIONS, servePage } from '../site/servePage.ts';
 import { WatchedFile } from '../site/siteServer.ts';
-import { gradingSeed } from '../userCode/codeOptions.ts';
+import { parseGradingSeed } from '../userCode/codeOptions.ts';
 import { testInChildProcess } from '../userCode/testInChildProcess.ts';
 import { testProgram } from '../userCode/testProgram.ts';
 import type { TestRunContext, TestSettings } from '../userCode/testRun.ts';
@@ -43,7 +43,7 @@ const OPTIONS = {
   quick: { help: 'Run only the spec tests, without the MIT lab and random faults' },
   'among-ours': { help: `Run your code on ${TESTED_NODE} only, and the built-in Raft on the other nodes` },
   regression: { value: 'FILE', alias: 'kept', multiple: true, help: 'Also run this scenario with your code' },
-  seed: { value: 'N', parse: gradingSeed, help: 'Use this seed, such as the one that a grade was made with' },
+  seed: { value: 'N', parse: parseGradingSeed, help: 'Use this seed, such as the one that a grade was made with' },
   verbose: { help: 'Also list the tests that pass' },
   json: { help: 'Print one JSON document' },
   link: { help: 'Print a link to each failed test’s run' },
@@ -111,7 +111,7 @@ function testSettings({ stage, quick, regression, seed, verbose, link, json, run
   return { selection, nodes: amongOurs ? [TESTED_NODE] : undefined, verbose, links: link, json, runsFolder: runs };
 }
 
-/** Far more than a node accepts, which `checkCode` then reports. A larger file isn't read. */
+/** Larger files aren't read. The limit is far above what a node accepts, so that `checkUserCode` reports ordinary oversized sources. */
 const MAX_FILE_BYTES = 16_000_000;
 
 function readSource(name: string): string {
@@ -125,7 +125,7 @@ function readCode(name: string): SourceFile {
   try {
     return { name, text: readSource(name) };
   } catch (error) {
-    if (name === '-' || existsSync(userPath(name))) throw error;
+    if (name === '-' || existsSync(resolveUserPath(name))) throw error;
     throw new UsageError(`${errorMessage(error)}\nTo get one: ${CALL} --new ${displayName(name)}`);
   }
 }
@@ -145,7 +145,7 @@ async function serveWatched(name: string, options: TestOptions, context: Command
   const file = new WatchedFile(name);
   // HOST is ignored, since the file is for this machine alone.
   await servePage({ host: '127.0.0.1', options, files: file, suffix: '?handed=watched' }, context, context.printError);
-  return (source) => file.tell(source);
+  return (source) => file.publish(source);
 }
 
 /** The file is polled, which also works with editors that save by replacing it. */
@@ -167,7 +167,7 @@ async function watch(name: string, settings: TestSettings, serve: NonNullable<Te
     void testInChildProcess(tested, settings, context, running.signal).catch(report);
   };
   test(file);
-  watchFile(userPath(name), { interval: POLL_MS }, () => {
+  watchFile(resolveUserPath(name), { interval: POLL_MS }, () => {
     try {
       const saved = { name, text: readSource(name) };
       if (saved.text === file.text) return;

@@ -1,37 +1,37 @@
-// Hostile scenario documents: those of the library, mutated. The same number always gives the same document.
+// Generates invalid and extreme scenario documents by mutating the bundled ones. The same number always yields the same document.
 
 import { createPrng, nextIntBelow, nextFloat, type Prng } from '../../base/prng.ts';
 import { comparisonPresets } from '../../scenarios/comparisons.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 
-/** A number of its own, so that other programs' seeds draw other numbers. */
+/** This generator's PRNG stream, so that its numbers are independent of other uses of the same seed. */
 const STREAM = 0x646f63;
 
 const originals: readonly string[] = [...libraryScenarios, ...zooScenarios, ...comparisonPresets].map(({ text }) => text);
 
-/** A place of a document that can be written to. */
+/** A getter and setter for one value inside a document. */
 interface MutablePlace {
   readonly get: () => MutableJson;
   readonly set: (value: MutableJson) => void;
 }
 
-/** The text of document `number`. */
+/** Returns the text of the mutated document with this number. */
 export function mutatedDocument(number: number): string {
   const prng = createPrng(number, STREAM);
   const document = JSON.parse(pick(prng, originals)) as MutableJson;
-  // Most documents keep to the format, so that runs are tried and not only the reader.
-  const lawful = nextFloat(prng) < 0.4;
+  // Some documents get only mutations that follow the format, so that the runner is exercised as well as the parser.
+  const followsFormat = nextFloat(prng) < 0.4;
   for (let changes = 1 + nextIntBelow(prng, 4); changes > 0; changes -= 1) {
-    if (lawful || nextFloat(prng) < 0.3) changeSteps(prng, document);
-    else changeValue(prng, document);
+    if (followsFormat || nextFloat(prng) < 0.3) mutateSteps(prng, document);
+    else mutateValue(prng, document);
   }
   const text = JSON.stringify(document);
-  return !lawful && nextFloat(prng) < 0.4 ? changeText(prng, text) : text;
+  return !followsFormat && nextFloat(prng) < 0.4 ? mutateText(prng, text) : text;
 }
 
-/** More steps, repeated steps, steps elsewhere, numbers of steps made large. */
-function changeSteps(prng: Prng, document: MutableJson): void {
+/** Inserts, repeats, removes or moves a step, or sets one of its numbers to an extreme value. */
+function mutateSteps(prng: Prng, document: MutableJson): void {
   if (!isObject(document)) return;
   const before = document['steps'];
   const steps: MutableJson[] = Array.isArray(before) ? before : [];
@@ -49,7 +49,7 @@ function changeSteps(prng: Prng, document: MutableJson): void {
       steps.splice(nextIntBelow(prng, steps.length + 1), 0, ...steps.splice(at, 1));
       break;
     case 3: {
-      const large = spotsOf(step).filter(({ get }) => typeof get() === 'number');
+      const large = placesIn(step).filter(({ get }) => typeof get() === 'number');
       if (large.length > 0) pick(prng, large).set(pick(prng, [0, 0.001, 1e3, 1e6, 1e9]));
       break;
     }
@@ -61,37 +61,37 @@ function changeSteps(prng: Prng, document: MutableJson): void {
   }
 }
 
-/** One value, key or field somewhere becomes another. */
-function changeValue(prng: Prng, document: MutableJson): void {
-  const spots = spotsOf(document);
-  if (spots.length === 0) return;
-  const spot = pick(prng, spots);
-  const value = spot.get();
+/** Replaces, swaps or misspells one value or key anywhere in the document. */
+function mutateValue(prng: Prng, document: MutableJson): void {
+  const places = placesIn(document);
+  if (places.length === 0) return;
+  const place = pick(prng, places);
+  const value = place.get();
   switch (nextIntBelow(prng, 6)) {
     case 0:
-      spot.set(typeof value === 'number' ? hostileNumber(prng) : typeof value === 'string' ? hostileText(prng) : hostileValue(prng));
+      place.set(typeof value === 'number' ? hostileNumber(prng) : typeof value === 'string' ? hostileText(prng) : hostileValue(prng));
       break;
     case 1:
-      spot.set(hostileValue(prng));
+      place.set(hostileValue(prng));
       break;
     case 2: {
-      const other = pick(prng, spots);
+      const other = pick(prng, places);
       const there = structuredClone(other.get());
       other.set(structuredClone(value));
-      spot.set(there);
+      place.set(there);
       break;
     }
     case 3:
-      if (typeof value === 'string') spot.set(misspelt(prng, value));
-      else if (Array.isArray(value)) spot.set(Array.from({ length: pick(prng, [2, 70, 3000]) }, () => structuredClone(value[0] ?? 0)));
+      if (typeof value === 'string') place.set(misspelt(prng, value));
+      else if (Array.isArray(value)) place.set(Array.from({ length: pick(prng, [2, 70, 3000]) }, () => structuredClone(value[0] ?? 0)));
       break;
     default:
-      if (isObject(value)) changeKey(prng, value);
-      else spot.set(hostileValue(prng));
+      if (isObject(value)) mutateKey(prng, value);
+      else place.set(hostileValue(prng));
   }
 }
 
-function changeKey(prng: Prng, object: { [key: string]: MutableJson }): void {
+function mutateKey(prng: Prng, object: { [key: string]: MutableJson }): void {
   const keys = Object.keys(object);
   if (keys.length === 0) return;
   const key = pick(prng, keys);
@@ -106,8 +106,8 @@ function misspelt(prng: Prng, word: string): string {
   return pick(prng, [word.slice(0, at) + word.slice(at + 1), word.slice(0, at) + letter + word.slice(at), word.toUpperCase()]);
 }
 
-/** What JSON.stringify would never write. */
-function changeText(prng: Prng, text: string): string {
+/** Corrupts the JSON text itself, in ways that `JSON.stringify` would never produce. */
+function mutateText(prng: Prng, text: string): string {
   const at = nextIntBelow(prng, text.length + 1);
   const [before, after] = [text.slice(0, at), text.slice(at)];
   switch (nextIntBelow(prng, 8)) {
@@ -134,27 +134,27 @@ function changeText(prng: Prng, text: string): string {
   }
 }
 
-function spotsOf(value: MutableJson): MutablePlace[] {
-  const spots: MutablePlace[] = [];
+function placesIn(value: MutableJson): MutablePlace[] {
+  const places: MutablePlace[] = [];
   const visit = (holder: MutableJson): void => {
     if (typeof holder !== 'object' || holder === null) return;
     const parent = holder as Record<string, MutableJson>;
     for (const key of Object.keys(parent)) {
-      spots.push({ get: () => parent[key] ?? null, set: (one) => (parent[key] = one) });
+      places.push({ get: () => parent[key] ?? null, set: (one) => (parent[key] = one) });
       visit(parent[key] ?? null);
     }
   };
   visit(value);
-  return spots;
+  return places;
 }
 
 function isObject(value: MutableJson): value is { [key: string]: MutableJson } {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-// What a hostile or careless hand puts into a scenario document.
+// Extreme values that a malicious or careless author might put into a scenario document.
 
-/** JSON that can be written to. */
+/** A JSON value that can be modified in place. */
 export type MutableJson = null | boolean | number | string | MutableJson[] | { [key: string]: MutableJson };
 
 function pick<T>(prng: Prng, among: readonly T[]): T {
@@ -226,7 +226,7 @@ const texts: readonly string[] = [
 const hostileNumber = (prng: Prng): number => pick(prng, numbers);
 const hostileText = (prng: Prng): string => (nextIntBelow(prng, 40) === 0 ? 'x'.repeat(200_000) : pick(prng, texts));
 
-/** A value of another kind than whoever reads it expects. */
+/** Returns a value of a random type, which is unlikely to be the type that the parser expects. */
 function hostileValue(prng: Prng): MutableJson {
   switch (nextIntBelow(prng, 9)) {
     case 0:
@@ -254,7 +254,7 @@ function nested(depth: number): MutableJson {
   return value;
 }
 
-/** A step that is lawful and asks for much. */
+/** Returns a well-formed step with extreme parameters. */
 function hostileStep(prng: Prng): MutableJson {
   const node = pick(prng, ['S1', 'S2', 'S3']);
   const ms = pick(prng, [0, 0.001, 1, 50, 1000, 1e6, 1e9]);

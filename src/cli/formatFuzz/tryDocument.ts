@@ -1,4 +1,7 @@
-/** Reads one hostile document and, if it is a scenario, runs it for a while. Whatever goes wrong with that is a finding. */
+/**
+ * Parses one mutated document and, if it is a valid scenario, runs it for a while. Exceptions, long stalls, and messages that are too
+ * long or contain invisible characters are reported as findings.
+ */
 import { formatErrorWithStack } from '../../base/assert.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
@@ -8,57 +11,63 @@ import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { scenarioProblems } from '../reports/scenarioReport.ts';
 
-/** A run that goes on for longer is called off. */
+/** A run is cancelled after this much real time. */
 const RUN_MAX_MS = 10_000;
-/** Longer than anybody waits without a word. */
-const SILENCE_MAX_MS = 2000;
-const REFUSAL_MAX = 320;
-const UNSEEN = /[\p{C}\p{Zl}\p{Zp}]/u;
+/** The longest that the work may go without yielding. A user can't cancel it during that time. */
+const MAX_SLICE_MS = 2000;
+const MAX_ERROR_LENGTH = 320;
+const INVISIBLE_CHARACTER = /[\p{C}\p{Zl}\p{Zp}]/u;
 
 export interface DocumentTrial {
-  /** `refused`: a sentence said why; `read`: it wasn't to be run; `ran`: to its end; `calledOff`: it goes on for longer. */
-  readonly came: 'refused' | 'read' | 'ran' | 'calledOff';
+  /**
+   * How the trial ended.
+   * - `refused`: the parser rejected the document.
+   * - `read`: it was parsed, and no run was requested.
+   * - `ran`: it ran to its end, or threw.
+   * - `calledOff`: the run reached a limit and was cancelled.
+   */
+  readonly ending: 'refused' | 'read' | 'ran' | 'calledOff';
   readonly findings: readonly string[];
-  /** The longest that nothing could be called off, in real milliseconds. */
+  /** The longest time without a chance to cancel, in real ms. */
   readonly longestSliceMs: number;
   readonly events: number;
 }
 
-export interface TrialBounds {
-  /** Whether it is run at all, and after how many events it is called off. */
+export interface DocumentTrialLimits {
+  /** The run is cancelled after this many events. With 0, the document is only parsed. */
   readonly events: number;
-  /** Real milliseconds; a test has none. */
+  /** Returns the real time in ms. Tests pass a constant clock. */
   readonly clock: () => number;
 }
 
-/** Tries the document that `text` is. */
-export function tryDocument(text: string, { events, clock }: TrialBounds): DocumentTrial {
+/** Parses and runs the document in `text`, and reports anything that was mishandled. */
+export function tryDocument(text: string, { events, clock }: DocumentTrialLimits): DocumentTrial {
   const findings: string[] = [];
   const started = clock();
   let longestSliceMs = 0;
-  const heard = (since: number): number => {
+  const endSlice = (since: number): number => {
     const now = clock();
     longestSliceMs = Math.max(longestSliceMs, now - since);
     return now;
   };
-  const done = (came: DocumentTrial['came'], happened = 0): DocumentTrial => {
-    heard(since);
-    if (longestSliceMs > SILENCE_MAX_MS) findings.push(`nothing could be called off for ${Math.round(longestSliceMs)} ms`);
-    return { came, findings, longestSliceMs, events: happened };
+  const done = (ending: DocumentTrial['ending'], eventCount = 0): DocumentTrial => {
+    endSlice(since);
+    if (longestSliceMs > MAX_SLICE_MS) findings.push(`nothing could be called off for ${Math.round(longestSliceMs)} ms`);
+    return { ending, findings, longestSliceMs, events: eventCount };
   };
   let since = started;
-  const scenario = readIt(text, findings);
-  since = heard(since);
+  const scenario = parseChecked(text, findings);
+  since = endSlice(since);
   if (scenario === null) return done('refused');
   if (events === 0) return done('read');
   try {
     const world = createInlineWorld(scenario.setup);
-    const pieces = runScenarioResumable(scenario, world, englishReasonFormatter);
+    const work = runScenarioResumable(scenario, world, englishReasonFormatter);
     for (;;) {
-      const next = pieces.next();
-      since = heard(since);
+      const next = work.next();
+      since = endSlice(since);
       if (next.done === true) {
-        findings.push(...saidWrong(scenario, next.value));
+        findings.push(...findUnprintableReports(scenario, next.value));
         return done('ran', world.simulation.eventCount);
       }
       if (world.simulation.eventCount > events || since - started > RUN_MAX_MS) return done('calledOff', world.simulation.eventCount);
@@ -69,22 +78,22 @@ export function tryDocument(text: string, { events, clock }: TrialBounds): Docum
   }
 }
 
-function readIt(text: string, findings: string[]): Scenario | null {
+function parseChecked(text: string, findings: string[]): Scenario | null {
   try {
     return decodeScenario(text);
   } catch (error) {
     if (!(error instanceof ScenarioError)) findings.push(`reading it threw ${formatErrorWithStack(error)}`);
     else {
       const { message } = error;
-      if (message.length > REFUSAL_MAX) findings.push(`a refusal of ${message.length} characters: ${message}`);
-      if (UNSEEN.test(message)) findings.push(`a refusal with something unseen in it: ${JSON.stringify(message)}`);
+      if (message.length > MAX_ERROR_LENGTH) findings.push(`a refusal of ${message.length} characters: ${message}`);
+      if (INVISIBLE_CHARACTER.test(message)) findings.push(`a refusal with something unseen in it: ${JSON.stringify(message)}`);
     }
     return null;
   }
 }
 
-function saidWrong(scenario: Scenario, outcome: ScenarioOutcome): string[] {
+function findUnprintableReports(scenario: Scenario, outcome: ScenarioOutcome): string[] {
   return scenarioProblems(scenario, outcome)
-    .filter((line) => UNSEEN.test(line))
+    .filter((line) => INVISIBLE_CHARACTER.test(line))
     .map((line) => `a report with something unseen in it: ${JSON.stringify(line)}`);
 }

@@ -1,4 +1,4 @@
-/** Parses a bug of the zoo on the command line. */
+/** Resolves a command-line argument that names a bug of the zoo. */
 import { bugNames } from '../../bugs/registry.ts';
 import { findBug } from '../../bugs/zoo.ts';
 import { didYouMean } from '../../base/spelling.ts';
@@ -6,8 +6,8 @@ import { quote } from '../../base/quote.ts';
 import { PROGRAM } from '../io/invocation.ts';
 import { UsageError } from '../parser/usageError.ts';
 
-/** The name of the bug with this name or number. @throws UsageError */
-export function bugName(argument: string): string {
+/** Returns the name of the bug with this name or number. @throws UsageError if there is none */
+export function parseBugName(argument: string): string {
   const bug = findBug(argument);
   if (bug !== null) return bug.name;
   throw new UsageError(`There is no bug ${quote(argument)}${didYouMean(argument, bugNames)}.\nTo list the names: ${PROGRAM} hunt --list`);

@@ -5,7 +5,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import { reduceFailure, scenarioText } from './counterexample.ts';
+import { reduceFailure, formatCounterexampleScenario } from './counterexample.ts';
 
 const bugs = ['votes-blindly'];
 
@@ -29,6 +29,6 @@ it('the scenario of a failed run breaks the same invariant, whole and reduced', 
   const { event, property } = assertDefined(result.finding, 'the finding');
   const small = assertDefined(reduceFailure(result, bugs), 'a smaller run');
   expect(small.event).toBeLessThan(event);
-  expect(violatedBy(scenarioText({ run: result.run, event, detail: 'whole' }, 'whole'))).toContain(property);
-  expect(violatedBy(scenarioText(small, 'reduced'))).toContain(property);
+  expect(violatedBy(formatCounterexampleScenario({ run: result.run, event, detail: 'whole' }, 'whole'))).toContain(property);
+  expect(violatedBy(formatCounterexampleScenario(small, 'reduced'))).toContain(property);
 });

@@ -1,4 +1,4 @@
-/** Reduces a run that the fuzzer found, and writes it as a scenario. */
+/** Shrinks a failing run that the fuzzer found, and formats it as a scenario. */
 import { runToCompletion } from '../../base/resumable.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
@@ -14,28 +14,28 @@ import { plainText } from '../../i18n/text.ts';
 
 export interface ReducedFuzzRun {
   readonly run: Run;
-  /** The event at which it fails. */
+  /** The event at which the run fails. */
   readonly event: EventId;
-  /** What is wrong, as a sentence. */
+  /** A sentence that describes the failure. */
   readonly detail: string;
 }
 
-/** A smaller run that fails in the same way; null if there is none. */
+/** Returns a smaller run that fails in the same way, or null if none was found. */
 export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): ReducedFuzzRun | null {
   const { finding } = result;
   if (finding === null || finding.harm.kind === 'overlong') return null;
-  const quarry = createFuzzTarget({ bugs });
-  const trial = runToCompletion(shrinkFailedRun(quarry, { ...result, finding }));
-  if (trial === null) return null;
-  const small = createReproductionRun(quarry, trial.setup, finding.harm);
-  playCandidate(small, trial);
+  const target = createFuzzTarget({ bugs });
+  const candidate = runToCompletion(shrinkFailedRun(target, { ...result, finding }));
+  if (candidate === null) return null;
+  const small = createReproductionRun(target, candidate.setup, finding.harm);
+  playCandidate(small, candidate);
   return (
     small.finding && { run: small.simulation.toRun(), event: small.finding.event, detail: plainText(describeFailure(small.finding.harm)) }
   );
 }
 
-/** The text of a scenario file that plays the run up to the event at which it fails. */
-export function scenarioText({ run, event, detail }: ReducedFuzzRun, name: string): string {
+/** Returns the text of a scenario file that replays the run up to the failing event. */
+export function formatCounterexampleScenario({ run, event, detail }: ReducedFuzzRun, name: string): string {
   const { simulation, host } = startInlineRun(run, run.commands);
   runToEventCount(simulation, host, event);
   return formatScenario({ ...exportScenario(captureRunForExport(simulation, name)), description: detail });

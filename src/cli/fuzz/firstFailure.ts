@@ -12,57 +12,65 @@ export interface FailureSearch {
   readonly seeds: number;
   readonly events: number;
   readonly ms: number;
-  /** null: nothing was seen in all these seeds. */
+  /** The first failing run, or null if none of the seeds failed. */
   readonly found: FuzzFailure | null;
 }
 
-/** Runs the seeds `first`, `first` + 1 and so on until one fails, but at most `most` of them. */
-export function firstFailure(first: number, most: number, options: FuzzRunOptions): FailureSearch {
+/** Runs the seeds `first`, `first` + 1 and so on until one fails, but at most `maxSeeds` of them. */
+export function findFirstFailure(first: number, maxSeeds: number, options: FuzzRunOptions): FailureSearch {
   const began = performance.now();
   let events = 0;
-  for (let seeds = 1; seeds <= most; seeds += 1) {
+  for (let seeds = 1; seeds <= maxSeeds; seeds += 1) {
     const result = fuzzSeed(first + seeds - 1, options);
     events += result.events;
     const { finding } = result;
     if (finding !== null) return { seeds, events, ms: performance.now() - began, found: { ...result, finding } };
   }
-  return { seeds: most, events, ms: performance.now() - began, found: null };
+  return { seeds: maxSeeds, events, ms: performance.now() - began, found: null };
 }
 
 /** The distance between starting seeds. */
 const START_DISTANCE = 1000;
 
-/** Hunts every bug of the zoo from `starts` starting seeds, and prints a row for each. Returns whether every hunt found its bug. */
-export function huntZoo(first: number, most: number, starts: number, options: FuzzRunOptions, { print, progress }: Terminal): boolean {
+/**
+ * Searches for every bug of the zoo from `starts` starting seeds, and prints a row for each. Returns whether every search found its bug.
+ */
+export function measureZooDetection(
+  first: number,
+  maxSeeds: number,
+  starts: number,
+  options: FuzzRunOptions,
+  { print, progress }: Terminal,
+): boolean {
   const printLine = (line: string): void => print(`${line}\n`);
-  printLine(`of ${starts} starting seeds, each up to ${most} seeds: median / worst`);
+  printLine(`of ${starts} starting seeds, each up to ${maxSeeds} seeds: median / worst`);
   printLine(row('', 'seeds', 'events', 'seconds', 'as'));
-  let all = true;
+  let allFound = true;
   for (const { number, name } of bugZoo) {
-    const hunts = Array.from({ length: starts }, (_, i) => {
+    const searches = Array.from({ length: starts }, (_, i) => {
       progress(`${name}: starting seed ${i + 1} of ${starts}`);
-      return firstFailure(first + i * START_DISTANCE, most, { ...options, bugs: [name] });
+      return findFirstFailure(first + i * START_DISTANCE, maxSeeds, { ...options, bugs: [name] });
     });
-    const found = hunts.flatMap((one) => (one.found === null ? [] : [one.found]));
-    all &&= found.length === starts;
+    const found = searches.flatMap((one) => (one.found === null ? [] : [one.found]));
+    allFound &&= found.length === starts;
     const missed = found.length < starts ? `  not found from ${starts - found.length}` : '';
-    const as = [...new Set(found.map(({ arm, finding }) => `${finding.property} (${arm})`))].join(', ');
-    const ofAll = (measure: (one: FailureSearch) => number, digits: number): string => medianAndWorst(hunts.map(measure), digits);
+    const properties = [...new Set(found.map(({ arm, finding }) => `${finding.property} (${arm})`))].join(', ');
+    const ofAll = (measure: (one: FailureSearch) => number, digits: number): string => medianAndWorst(searches.map(measure), digits);
     printLine(
       row(
         `${number} ${name}`,
         ofAll(({ seeds }) => seeds, 0),
         ofAll(({ events }) => events, 0),
         ofAll(({ ms }) => ms / 1000, 2),
-        as + missed,
+        properties + missed,
       ),
     );
   }
-  return all;
+  return allFound;
 }
 
-function row(name: string, seeds: string, events: string, seconds: string, as: string): string {
-  return `${name.padEnd(34)}${seeds.padStart(12)}${events.padStart(18)}${seconds.padStart(14)}   ${as}`;
+function row(name: string, seeds: string, events: string, seconds: string, properties: string): string {
+  return `${name.padEnd(34)}${seeds.padStart(12)}${events.padStart(18)}${seconds.padStart(14)}   ${properties}`;
 }
 
 function medianAndWorst(values: readonly number[], digits: number): string {

@@ -1,4 +1,7 @@
-/** Is a run's schedule the same as the run, and does a cone come to its event? docs/reference/scenario-format.md, "Schedules" */
+/**
+ * Checks that a run's manual schedule reproduces the run, and that an event's causal cone (the schedule of only the events that led to
+ * it) reproduces that event. docs/reference/scenario-format.md describes schedules.
+ */
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';
@@ -19,21 +22,24 @@ import { runManualFaults, runSlowNodeFaults, type FuzzRunOptions, type FuzzRunRe
 
 const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
 
-/** A fuzz result whose finding is already worded. */
+/** A fuzz result whose finding is described by a sentence. */
 export interface ScheduleFuzzResult extends Omit<FuzzRunResult, 'finding' | 'waiting'> {
   readonly finding: (Omit<DetectedFailure, 'harm'> & { readonly detail: string }) | null;
 }
 
-/** A schedule that was made and carried out. */
+/** The result of building a schedule, playing it, and comparing it with the original run. */
 export interface ScheduleComparison {
   readonly schedule: Schedule;
-  /** Of the schedule's own run. */
+  /** The simulation that played the schedule. */
   readonly simulation: Simulation;
-  /** What isn't as it was in the run; empty: nothing. */
+  /** The differences from the original run. Empty if they agree. */
   readonly differences: readonly string[];
 }
 
-/** The trouble of `seed`, broad, slow or by hand, held against its schedule and against the cones of so many events: that of what was found, else any. */
+/**
+ * Generates a run with random faults from `seed`, and compares it with its schedule and with the causal cones of `cones` events. The
+ * events are chosen at random, except that the failing event is included if the run fails.
+ */
 export function fuzzSchedules(seed: number, options: FuzzRunOptions, cones: number): ScheduleFuzzResult {
   const arm = options.arm ?? (seed % 5 === 0 ? 'slow' : seed % 2 === 0 ? 'hands' : 'broad');
   const { simulation, finding, isUndecided } = (arm === 'hands' ? runManualFaults : arm === 'slow' ? runSlowNodeFaults : runBroadFaults)(
@@ -43,35 +49,44 @@ export function fuzzSchedules(seed: number, options: FuzzRunOptions, cones: numb
   const { eventCount } = simulation;
   const run = simulation.toRun();
   const prng = createPrng(seed, 0x636f_6e65);
-  const told = (which: string, { differences }: ScheduleComparison): string[] => differences.map((difference) => `${which}: ${difference}`);
-  const wrong = told('the schedule', compareSchedule(run, eventCount));
+  const labelled = (which: string, { differences }: ScheduleComparison): string[] =>
+    differences.map((difference) => `${which}: ${difference}`);
+  const problems = labelled('the schedule', compareSchedule(run, eventCount));
   for (let left = cones; left > 0; left -= 1) {
     const id = left === 1 && finding !== null ? finding.event : 1 + nextIntBelow(prng, eventCount);
-    wrong.push(...told(`the cone of event ${id}`, compareCone(run, id)));
+    problems.push(...labelled(`the cone of event ${id}`, compareCone(run, id)));
   }
-  const [detail] = wrong;
+  const [detail] = problems;
   const found = detail === undefined ? null : { property: 'A schedule is the same run', detail, event: eventCount, time: simulation.now };
-  // With a bug on, the run is meant to go wrong. Without one, that is a failure, however well its schedule agrees.
-  const isOwnFault = finding !== null && (options.bugs ?? []).length === 0;
-  const own = isOwnFault
+  // With a bug enabled, the run is expected to fail. Without one, a failure is reported even if the schedule agrees with the run.
+  const isCoreFailure = finding !== null && (options.bugs ?? []).length === 0;
+  const coreFailure = isCoreFailure
     ? { property: finding.property, detail: plainText(describeFailure(finding.harm)), event: finding.event, time: finding.time }
     : null;
-  return { seed, arm, events: eventCount, finding: own ?? found, undecided: isUndecided, run };
+  return { seed, arm, events: eventCount, finding: coreFailure ?? found, undecided: isUndecided, run };
 }
 
-/** Events 1 to `endEvents` of `run` against their schedule: every state, request and message at the end, and every violation on the way. */
+/**
+ * Compares events 1 to `endEvents` of `run` with their schedule: the final states, requests and messages, and all violations on the way.
+ */
 export function compareSchedule(run: Run, endEvents: EventId): ScheduleComparison {
   const schedule = buildSchedule({ run, title: null, endEvents }, makeWorld);
-  const [original, wrong] = watched(run);
+  const [original, violationLines] = createMonitoredWorld(run);
   while (original.simulation.eventCount < endEvents && original.runOne(Infinity));
-  const { world, idle, wrong: wrongAgain } = carriedOut(schedule);
+  const { world, idle, violationLines: replayedViolations } = playSchedule(schedule);
   const before = comparableStateOf(original.simulation, schedule.timed);
   const states = differingStateKeys(before, comparableStateOf(world.simulation, schedule.timed)).map((name) => `${name} differs`);
-  const violations = wrong.join('; ') === wrongAgain.join('; ') ? [] : [`violations: ${wrong.join('; ')} and ${wrongAgain.join('; ')}`];
+  const violations =
+    violationLines.join('; ') === replayedViolations.join('; ')
+      ? []
+      : [`violations: ${violationLines.join('; ')} and ${replayedViolations.join('; ')}`];
   return { schedule, simulation: world.simulation, differences: [...idle, ...states, ...violations] };
 }
 
-/** The cone of event `id`: each node as it was after one of its events, that of `id` after `id`, and what is violated at `id` is violated. */
+/**
+ * Plays the causal cone of event `id`, and compares it with the run. Each node must end in a state that it had in the run, an event with
+ * the same node and notes must occur, and every property that event `id` violated must be violated.
+ */
 export function compareCone(run: Run, id: EventId): ScheduleComparison {
   const schedule = buildCausalSchedule({ run, title: null, endEvents: id }, id, makeWorld);
   const seen = new Set<string>();
@@ -88,60 +103,60 @@ export function compareCone(run: Run, id: EventId): ScheduleComparison {
   for (const each of original.simulation.observed) seen.add(nodeIn(original.simulation, each));
   while (original.simulation.eventCount < id && original.runOne(Infinity));
   const violated = original.violations().filter(({ event }) => event === id);
-  // What the disk does at once may have come along.
-  const notes = notesOf(last);
+  // The cone may include disk writes that complete at the same instant, so those states count too.
+  const notes = eventSignature(last);
   while (original.simulation.nextEventAt() === original.simulation.now && original.runOne(original.simulation.now));
-  const { world, idle, events, wrong } = carriedOut(schedule);
+  const { world, idle, events, violationLines } = playSchedule(schedule);
   const states = world.simulation.observed
     .filter((each) => !seen.has(nodeIn(world.simulation, each, schedule.requests)))
     .map((each) => `${each.id} differs`);
   const lacking = violated
-    .filter(({ property }) => !wrong.some((told) => told.startsWith(property)))
+    .filter(({ property }) => !violationLines.some((line) => line.startsWith(property)))
     .map(({ property }) => `${property} isn't violated`);
-  const comes = notes === '' || events.some((event) => notesOf(event) === notes);
+  const eventOccurs = notes === '' || events.some((event) => eventSignature(event) === notes);
   return {
     schedule,
     simulation: world.simulation,
-    differences: [...idle, ...states, ...lacking, ...(comes ? [] : [`no event of ${notes}`])],
+    differences: [...idle, ...states, ...lacking, ...(eventOccurs ? [] : [`no event of ${notes}`])],
   };
 }
 
-/** Node and kinds of notes: what an event is, whatever its number and time. */
-function notesOf(event: TraceEvent | null): string {
+/** Identifies an event by its node and the kinds of its notes, independently of its number and time. */
+function eventSignature(event: TraceEvent | null): string {
   if (event?.node === null || event === null || event.notes.length === 0) return '';
   return `${event.node}: ${event.notes.map(({ what }) => what).join(', ')}`;
 }
 
-function watched(run: Run): [ScenarioWorld, string[]] {
-  const wrong: string[] = [];
-  const world = createInlineWorld(run, { commands: run.commands, listener: (event) => noteViolations(world, event, wrong) });
-  return [world, wrong];
+function createMonitoredWorld(run: Run): [ScenarioWorld, string[]] {
+  const violationLines: string[] = [];
+  const world = createInlineWorld(run, { commands: run.commands, listener: (event) => recordViolations(world, event, violationLines) });
+  return [world, violationLines];
 }
 
-/** Keeps what is violated by `event`: property, node and what happened. */
-function noteViolations(world: ScenarioWorld, event: TraceEvent, wrong: string[]): void {
+/** Appends a line to `violationLines` for each property that `event` violates. */
+function recordViolations(world: ScenarioWorld, event: TraceEvent, violationLines: string[]): void {
   for (const { property } of world.violations().filter((violation) => violation.event === event.id))
-    wrong.push(`${property} by ${notesOf(event)}`);
+    violationLines.push(`${property} by ${eventSignature(event)}`);
 }
 
-function carriedOut({ document }: Schedule): {
+function playSchedule({ document }: Schedule): {
   readonly world: ScenarioWorld;
   readonly idle: readonly string[];
   readonly events: readonly TraceEvent[];
-  readonly wrong: readonly string[];
+  readonly violationLines: readonly string[];
 } {
   const scenario = decodeScenario(formatScenario(document));
   const events: TraceEvent[] = [];
-  const wrong: string[] = [];
+  const violationLines: string[] = [];
   const world = createInlineWorld(scenario.setup, {
     listener: (event) => {
       events.push(event);
-      noteViolations(world, event, wrong);
+      recordViolations(world, event, violationLines);
     },
   });
   const { reports } = runScenario(scenario, world, englishReasonFormatter);
   const idle = reports.flatMap((report) =>
     report.kind === 'idle' || report.kind === 'failed' ? [`step ${report.step}: ${report.reason.kind}`] : [],
   );
-  return { world, idle, events, wrong };
+  return { world, idle, events, violationLines };
 }

@@ -1,4 +1,4 @@
-/** The options with which `fuzz` and `hunt` choose their seeds. */
+/** Declares and parses the options that select seeds for the commands `fuzz` and `hunt`. */
 import type { ParsedArguments } from '../parser/options.ts';
 import { UsageError } from '../parser/usageError.ts';
 import { integer, type IntegerRange, integerRange, invalidValue } from '../parser/values.ts';
@@ -21,13 +21,16 @@ function parseShard(text: string, option: string): Pick<SeedRange, 'shard' | 'sh
   return shard >= 1 && shard <= shards ? { shard: shard - 1, shards } : invalidValue(option, 'a part from 1/n to n/n', text);
 }
 
-/** Of `--seed` and `--seeds`, the last one wins. @throws UsageError if no seed is left, since such a CI job would always pass */
+/**
+ * Returns the selected seeds. If both `--seed` and `--seeds` are given, the last one wins.
+ * @throws UsageError if the shard has no seed, since such a CI job would always pass
+ */
 export function seedRange(
   { options: { seed, seeds, shard }, given }: ParsedArguments<typeof SEED_OPTIONS>,
-  otherwise: IntegerRange,
+  defaults: IntegerRange,
 ): SeedRange {
   const isSingle = seed !== undefined && given.lastIndexOf('seed') > given.lastIndexOf('seeds');
-  const range = { ...(isSingle ? { first: seed, last: seed } : (seeds ?? otherwise)), ...(shard ?? { shard: 0, shards: 1 }) };
+  const range = { ...(isSingle ? { first: seed, last: seed } : (seeds ?? defaults)), ...(shard ?? { shard: 0, shards: 1 }) };
   if (seedsIn(range).next().done === true) throw new UsageError('This shard has no seed. Give more of them with --seeds A..B.');
   return range;
 }

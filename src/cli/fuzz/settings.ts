@@ -1,4 +1,4 @@
-/** The options of `fuzz`, and the settings that they come to. */
+/** Declares the options of the command `fuzz`, and converts them to its settings. */
 import { type FuzzArm, FUZZ_ARMS } from '../../fuzzer/fuzzRun.ts';
 import type { ParsedArguments } from '../parser/options.ts';
 import { ArgumentError } from '../parser/usageError.ts';
@@ -36,7 +36,7 @@ export const FUZZ_OPTIONS = {
 
 export interface FuzzSettings extends SeedRange {
   readonly events: number;
-  /** null: each seed chooses its own. */
+  /** The strategy for all seeds, or null to let each seed choose one. */
   readonly arm: FuzzArm | null;
   /** The value of `--zoo`, if given. */
   readonly zoo: number | null;
@@ -49,10 +49,10 @@ export interface FuzzSettings extends SeedRange {
   readonly out: string | null;
 }
 
-/** @throws UsageError */
+/** Converts parsed options to settings. @throws UsageError if options conflict or select no seed */
 export function fuzzSettings(parsed: ParsedArguments<typeof FUZZ_OPTIONS>): FuzzSettings {
   const { events = DEFAULT_EVENTS, arm = null, zoo = null, bug, schedules = null, actions, out = null } = parsed.options;
-  // These options ask for a check that the mode wouldn't make, so exit code 0 would claim too much.
+  // Reject options that the chosen mode would ignore, because exit code 0 would suggest that they had been checked.
   const ignored = actions !== undefined ? ['bug', 'arm', 'schedules', 'zoo', 'out'] : zoo !== null ? ['bug', 'schedules', 'out'] : [];
   const conflict = ignored.find((option) => parsed.given.includes(option));
   if (conflict !== undefined)

@@ -1,4 +1,4 @@
-/** Counts the fuzzer's runs, and says what they come to. */
+/** Counts the fuzzer's runs and failures, and derives the summary line and the exit code. */
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { isConclusive } from '../../fuzzer/fuzzTypes.ts';
 
@@ -15,13 +15,13 @@ export class FuzzTally {
     else if (undecided) this.#undecided += 1;
   }
 
-  line(seconds: number): string {
+  summary(seconds: number): string {
     const undecided = this.#undecided === 0 ? '' : `, ${this.#undecided} with linearizability undecided`;
     const rate = Math.round(this.#events / Math.max(seconds, 0.001));
     return `${this.#runs} runs, ${this.#events} events, ${rate} events/s, ${this.failures} failed${undecided}`;
   }
 
-  /** 1: a run failed. 3: none did, but too few were checked in full. */
+  /** The exit code: 1 if a run failed, 3 if none failed but too few were checked in full, and otherwise 0. */
   get exitCode(): number {
     if (this.failures > 0) return 1;
     return isConclusive({ runs: this.#runs, incomplete: this.#undecided, unreproduced: 0 }) ? 0 : 3;

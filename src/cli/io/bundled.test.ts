@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { lessonCommand } from '../commands/lesson.ts';
-import { addressIn } from '../commands/serve.ts';
+import { parseLinkArgument } from '../commands/serve.ts';
 import { scenarioCommand } from '../commands/scenario.ts';
 import { runWith } from '../parser/command.testkit.ts';
 
@@ -27,11 +27,11 @@ it.each([
   ['figure-8-overwritten', 0],
   ['commits-old-term', 1],
   ['pre-vote', 0],
-])('scenario %s runs what comes with the package, and exits with %i', async (name, status) => {
+])('scenario %s runs the bundled scenario, and exits with %i', async (name, status) => {
   expect(await call(scenarioCommand, name)).toMatchObject({ status, stdout: expect.stringContaining('"traceHash"') as string });
 });
 
-it.each(['first-election', 'elect-s4', 'find-1'])('lesson %s plays what comes with the package', async (name) => {
+it.each(['first-election', 'elect-s4', 'find-1'])('lesson %s plays the bundled lesson', async (name) => {
   expect(await call(lessonCommand, name)).toEqual({ status: 0, stdout: expect.stringMatching(/^\d+ .+\n\n1 /) as string, stderr: '' });
 });
 
@@ -54,10 +54,10 @@ it.each([
 it.each(['#lesson=a-write', '#write', '#write=stand', '#bug=half-is-enough&at=12', '#ask', '#talk=50', '#v1.r.abc'])(
   'the page opens at the address %s',
   (address) => {
-    expect([addressIn(address), addressIn(`https://example.org/raft/${address}`)]).toEqual([address, address]);
+    expect([parseLinkArgument(address), parseLinkArgument(`https://example.org/raft/${address}`)]).toEqual([address, address]);
   },
 );
 
 it.each(['write', 'a#write', '#notes.log', '#writer.log'])('%s is the name of a file', (name) => {
-  expect(addressIn(name)).toBeNull();
+  expect(parseLinkArgument(name)).toBeNull();
 });

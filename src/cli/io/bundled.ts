@@ -1,21 +1,24 @@
-/** The scenarios and lessons that come with the package, and arguments that name either one of them or a file. */
+/** Lists the scenarios and lessons that ship with the package, and resolves arguments that name either one of them or a file. */
 import { existsSync } from 'node:fs';
 import { didYouMean } from '../../base/spelling.ts';
 import { quote } from '../../base/quote.ts';
 import type { LessonWithId } from '../../scenarios/lesson/readLesson.ts';
 import { UsageError } from '../parser/usageError.ts';
 import { isFile, readTextFile } from './files.ts';
-import { PROGRAM, userPath } from './invocation.ts';
+import { PROGRAM, resolveUserPath } from './invocation.ts';
 import { alignColumns } from './style.ts';
-import { asText } from './terminal.ts';
+import { joinLines } from './terminal.ts';
 
-/** Something that can be named instead of a file. */
+/** A bundled scenario, lesson or other item whose id can be given instead of a file name. */
 export interface BundledItem {
   readonly id: string;
   readonly name: string;
 }
 
-/** `kind` is the key in the page's address, as in `#bug=ID`. Loaded on demand, since all of them together take time. */
+/**
+ * Returns all bundled scenarios, which are imported lazily because they are slow to load. `kind` is the key in the page's URL, as in
+ * `#bug=ID`.
+ */
 export async function bundledScenarios(): Promise<(BundledItem & { readonly text: string; readonly kind: string })[]> {
   const { libraryScenarios: library } = await import('../../scenarios/library.ts');
   const { zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
@@ -30,22 +33,26 @@ export async function bundledLessons(): Promise<LessonWithId[]> {
   return [...course, ...challenges, ...findTheBug];
 }
 
-/** Whether an argument may be a name. An existing file wins, so that a new bundled name never hides a user's file. */
-export function mayBeName(argument: string): boolean {
+/** Returns whether an argument could be a bundled item's id. An existing file wins, so that a new id never hides a user's file. */
+export function mayBeBundledId(argument: string): boolean {
   return /^\w[\w-]*$/.test(argument) && !isFile(argument);
 }
 
-/** The text of the file `argument`, or else the first bundled item with that id. `command` is the one that lists them. @throws UsageError */
+/**
+ * Returns the text of the file `argument`, or else the first bundled item with that id.
+ * @param command the command whose `--list` the error message suggests
+ * @throws UsageError if there is neither
+ */
 export async function readFileOrName<T extends { readonly id: string }>(
   argument: string,
   command: string,
   bundled: () => readonly T[] | Promise<readonly T[]>,
 ): Promise<string | T> {
-  if (!mayBeName(argument)) return readTextFile(argument);
+  if (!mayBeBundledId(argument)) return readTextFile(argument);
   const items = await bundled();
   const found = items.find(({ id }) => id === argument);
   if (found !== undefined) return found;
-  if (existsSync(userPath(argument))) return readTextFile(argument);
+  if (existsSync(resolveUserPath(argument))) return readTextFile(argument);
   const suggestion = didYouMean(
     argument,
     items.map(({ id }) => id),
@@ -55,8 +62,8 @@ export async function readFileOrName<T extends { readonly id: string }>(
   );
 }
 
-/** The output of `--list`. Of items with the same id, only the first can be named. */
-export function listNames(items: readonly BundledItem[]): string {
+/** Formats the output of `--list`. If items share an id, only the first is listed, since only it can be selected. */
+export function formatBundledList(items: readonly BundledItem[]): string {
   const reachable = items.filter((item) => items.find(({ id }) => id === item.id) === item);
-  return asText(alignColumns(reachable.map(({ id, name }) => [id, name])));
+  return joinLines(alignColumns(reachable.map(({ id, name }) => [id, name])));
 }

@@ -1,22 +1,25 @@
-/** Files of any size, of which only what is asked for is held. */
+/** Lists log files and reads them in slices, so that a file of any size can be used without holding it in memory. */
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { isJunkFile } from '../../session/importedLogs/archives.ts';
 import type { SliceableFile } from '../../session/importedLogs/fileRanges.ts';
 
-/** The paths of all files below a folder, from there. Links to files count, as Kubernetes keeps its logs so; links to folders don't. */
-export function filesBelow(folder: string): string[] {
+/**
+ * Lists all files below a folder, as sorted relative paths. Symbolic links to files are included, because Kubernetes stores its logs
+ * that way. Links to folders aren't followed.
+ */
+export function listFilesRecursively(folder: string): string[] {
   const paths = readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
     if (isJunkFile(entry.name)) return [];
-    if (entry.isDirectory()) return filesBelow(path).map((below) => join(entry.name, below));
+    if (entry.isDirectory()) return listFilesRecursively(path).map((below) => join(entry.name, below));
     return statSync(path, { throwIfNoEntry: false })?.isFile() === true ? [entry.name] : [];
   });
   return paths.toSorted();
 }
 
-/** What another program hands over as it comes (`<(…)`, `/dev/stdin`) is read at once. @throws Error, why it can't be read */
-export function fileSlices(path: string): SliceableFile {
+/** Opens a file for reading in slices. A pipe, such as `<(…)` or `/dev/stdin`, is read whole at once. @throws if it can't be read */
+export function openSliceableFile(path: string): SliceableFile {
   const stat = statSync(path);
   if (!stat.isFile()) return new Blob([readFileSync(path)]);
   const { size } = stat;
@@ -29,7 +32,7 @@ function readPart(path: string, from: number, to: number): ArrayBuffer {
   try {
     for (let read = 0; read < bytes.length;) {
       const more = readSync(file, bytes, read, Math.min(bytes.length - read, 1 << 30), from + read);
-      // It has become shorter meanwhile.
+      // The file was truncated after its size was read.
       if (more === 0) return bytes.buffer.slice(0, read);
       read += more;
     }

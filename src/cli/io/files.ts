@@ -1,17 +1,17 @@
-/** Reads and writes the files that the user names, so that every command words file errors the same way. */
+/** Reads and writes the files that the user names, so that every command reports file errors in the same way. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { decodeFileBytes } from '../../session/importedLogs/decodeBytes.ts';
 import { errorMessage, UsageError } from '../parser/usageError.ts';
-import { userPath } from './invocation.ts';
+import { resolveUserPath } from './invocation.ts';
 
-/** A file's name as messages show it. */
+/** Returns a file's name as messages show it: escaped and truncated, or "Standard input" for `-`. */
 export function displayName(name: string): string {
   return name === '-' ? 'Standard input' : escapeAndTruncate(name, 100);
 }
 
 export function isFile(name: string): boolean {
-  return name === '-' || (existsSync(userPath(name)) && !statSync(userPath(name)).isDirectory());
+  return name === '-' || (existsSync(resolveUserPath(name)) && !statSync(resolveUserPath(name)).isDirectory());
 }
 
 /** Converts an error of the file system into a message about the file `name`. */
@@ -22,7 +22,7 @@ export function fileError(name: string, action: 'read' | 'write', error: unknown
   const isMissing = code === 'ENOENT' || code === 'ENOTDIR';
   if (code === 'EISDIR') return new UsageError(`${shown} is a folder. Name a file.`);
   if (code === 'EEXIST') return new UsageError(`${shown} already exists. Choose another name.`);
-  if (isMissing && action === 'read' && (path === undefined || path === userPath(name)))
+  if (isMissing && action === 'read' && (path === undefined || path === resolveUserPath(name)))
     return new UsageError(`There is no file ${shown}.`);
   const reason =
     code === 'EACCES' || code === 'EPERM'
@@ -40,7 +40,7 @@ export function emptyFileError(name: string): UsageError {
 /** Calls `operation` with the path of the file `name`. @throws UsageError if it fails */
 export function withFile<T>(name: string, action: 'read' | 'write', operation: (path: string) => T): T {
   try {
-    return operation(userPath(name));
+    return operation(resolveUserPath(name));
   } catch (error) {
     throw fileError(name, action, error);
   }

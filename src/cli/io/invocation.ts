@@ -1,4 +1,4 @@
-/** How the user started the program: from which folder, and with which command. */
+/** Determines how the user started the program: from which folder, and with which command. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 
@@ -10,22 +10,22 @@ const { npm_lifecycle_event: script, npm_lifecycle_script: scriptText = '', INIT
 const SCRIPT_OF_CLONE = /^node tools\/(?:start|cli)\.mjs/;
 
 /** Resolves a path that the user typed. npm runs a clone's scripts in the project's folder, and passes the user's folder as INIT_CWD. */
-export function userPath(file: string): string {
+export function resolveUserPath(file: string): string {
   return resolve(SCRIPT_OF_CLONE.test(scriptText) && calledFrom !== undefined ? calledFrom : process.cwd(), file);
 }
 
-/** Quotes a link or a time for a command that is printed to be pasted. cmd knows only double quotes. */
+/** Quotes an argument, such as a link or a time, in a command that the user may paste. cmd on Windows accepts only double quotes. */
 export function shellQuoted(text: string): string {
   return process.platform === 'win32' ? `"${text}"` : `'${text}'`;
 }
 
 /**
- * The command that starts the program the way it was started now. A plain `raft-playground` works only if it's on the PATH, and
- * `npx raft-playground` only in a project that has installed it, or from the registry.
+ * Returns the command that starts the program in the same way as this process. A plain `raft-playground` works only if it's on the PATH,
+ * and `npx raft-playground` only in a project that has installed it, or from the registry.
  * @param started the file that Node was started with
  * @param npmScript the script that npm is running, if any
  */
-export function commandFor(started: string, npmScript: string): string {
+export function launchCommandFor(started: string, npmScript: string): string {
   if (SCRIPT_OF_CLONE.test(npmScript)) return 'npm start --silent --';
   if (npmScript === '' && !/node_modules[\\/]\.bin[\\/]/.test(started)) return PROGRAM;
   const source = npxSourceOf(started);
@@ -35,7 +35,10 @@ export function commandFor(started: string, npmScript: string): string {
   return `npx --allow-git=root ${/^[\w+:/@.~-]+$/.test(address) ? address : shellQuoted(address)}`;
 }
 
-/** npx installs a package into a project of its own in npm's cache, whose package.json says from where. Empty: it wasn't npx. */
+/**
+ * Returns the source from which npx installed the package, or an empty string if npx wasn't used. npx installs it into a separate
+ * project in npm's cache, whose package.json names the source.
+ */
 function npxSourceOf(started: string): string {
   const [project] = /^.*[\\/]_npx[\\/]\w+(?=[\\/]node_modules[\\/])/.exec(started) ?? [];
   if (project === undefined) return '';
@@ -47,10 +50,10 @@ function npxSourceOf(started: string): string {
   }
 }
 
-/** How commands that are printed to be pasted begin. */
-export const COMMAND = commandFor(process.argv[1] ?? '', scriptText);
+/** The command that starts this program, for use in printed commands that the user may paste. */
+export const LAUNCH_COMMAND = launchCommandFor(process.argv[1] ?? '', scriptText);
 
-/** How a pasteable call of the command `name` begins. */
+/** Returns the start of a pasteable command line for the subcommand `name`. */
 export function commandPrefix(name: string): string {
-  return script === name && SCRIPT_OF_CLONE.test(scriptText) ? `npm run --silent ${name} --` : `${COMMAND} ${name}`;
+  return script === name && SCRIPT_OF_CLONE.test(scriptText) ? `npm run --silent ${name} --` : `${LAUNCH_COMMAND} ${name}`;
 }

@@ -14,8 +14,8 @@ export function packageVersion(): string {
 }
 
 /**
- * The entry file of a child process or worker. In a bundle it lies beside this code or one folder up. In tests there is only the
- * source, at `source` below src/cli, which needs a loader.
+ * Returns the entry file of a child process or worker, and the Node options that it needs. In a bundle, the file is next to this code or
+ * one folder up. Tests have only the source file, at `source` below src/cli, which needs a TypeScript loader.
  */
 export function childEntry(source: string): { readonly path: string; readonly execArgv: string[] } {
   const here = dirname(fileURLToPath(import.meta.url));

@@ -1,21 +1,21 @@
-/** Colours and emphasis for text on a terminal. */
+/** Formats text for a terminal: colours, emphasis, status marks and columns. */
 
 export type Style = Readonly<Record<'bold' | 'dim' | 'red' | 'green' | 'yellow', (text: string) => string>> & {
   readonly hasColor: boolean;
 };
 
-/** Without colour, every function returns its text unchanged. */
+/** Creates the functions that add ANSI styles. Without colour, each returns its text unchanged. */
 export function createStyle(hasColor: boolean): Style {
   const ansi = (on: number, off: number) => (text: string) => (hasColor ? `\x1b[${on}m${text}\x1b[${off}m` : text);
   return { hasColor, bold: ansi(1, 22), dim: ansi(2, 22), red: ansi(31, 39), green: ansi(32, 39), yellow: ansi(33, 39) };
 }
 
-/** A non-empty NO_COLOR turns colour off, as is the convention. */
+/** Returns whether to use colour. By convention, a non-empty NO_COLOR turns it off. */
 export function supportsColor(isTerminal: boolean, env: NodeJS.ProcessEnv): boolean {
   return isTerminal && !env.NO_COLOR && env.TERM !== 'dumb';
 }
 
-/** A result with a mark in front, so that it can be told without colour too. */
+/** Colours a result and prefixes it with ✓, ✗ or ?, so that its status is clear without colour too. */
 export function statusLine(status: 'passed' | 'failed' | 'undecided', text: string, style: Style): string {
   return status === 'passed' ? style.green(`✓ ${text}`) : status === 'failed' ? style.red(`✗ ${text}`) : style.yellow(`? ${text}`);
 }

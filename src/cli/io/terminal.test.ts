@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import tty from 'node:tty';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { commandFor, shellQuoted } from './invocation.ts';
+import { launchCommandFor, shellQuoted } from './invocation.ts';
 import { supportsColor } from './style.ts';
 import { processTerminal, writeStdout } from './terminal.ts';
 
@@ -25,13 +25,13 @@ it.each([
   ['github:course/raft#v1', `npx --allow-git=root ${shellQuoted('github:course/raft#v1')}`],
   ['^1.0.0', 'npx raft-playground'],
 ])('whoever ran %s with npx is shown a command that works again', (source, command) => {
-  expect(commandFor(runByNpx(source), '')).toBe(command);
+  expect(launchCommandFor(runByNpx(source), '')).toBe(command);
 });
 
 it('a project that has installed the package, and a clone, are each shown their own command', () => {
-  expect(commandFor('/course/node_modules/.bin/raft-playground', 'raft-playground')).toBe('npx raft-playground');
-  expect(commandFor('/usr/local/bin/raft-playground', '')).toBe('raft-playground');
-  expect(commandFor('/clone/tools/start.mjs', 'node tools/start.mjs test')).toBe('npm start --silent --');
+  expect(launchCommandFor('/course/node_modules/.bin/raft-playground', 'raft-playground')).toBe('npx raft-playground');
+  expect(launchCommandFor('/usr/local/bin/raft-playground', '')).toBe('raft-playground');
+  expect(launchCommandFor('/clone/tools/start.mjs', 'node tools/start.mjs test')).toBe('npm start --silent --');
 });
 
 it('a terminal is given text, which Node converts for a Windows console, and not bytes', () => {

@@ -1,4 +1,4 @@
-/** A command's access to standard output, standard error and Ctrl+C. */
+/** Gives commands access to standard output, standard error and Ctrl+C, through an interface that tests can replace. */
 import { writeSync } from 'node:fs';
 import { isatty } from 'node:tty';
 import type { Resumable } from '../../base/resumable.ts';
@@ -9,13 +9,13 @@ export interface Terminal {
   readonly print: (text: string) => void;
   /** Writes one line to standard error. */
   readonly printError: (line: string) => void;
-  /** Standard output is a terminal, so a summary is printed in place of JSON. */
+  /** Whether standard output is a terminal, in which case commands print a summary instead of JSON. */
   readonly isInteractive: boolean;
-  /** For standard output. */
+  /** The styles to use for standard output. */
   readonly style: Style;
   /**
-   * Shows how far long work has got, on standard error. It may be called often. On a terminal each line replaces the previous one, and any
-   * other output erases it. Elsewhere a line is logged every `logEveryMs`, by default never.
+   * Reports progress on standard error, and is cheap to call often. On a terminal each line replaces the previous one, and any other
+   * output erases it. Otherwise a line is logged every `logEveryMs`, by default never.
    */
   readonly progress: (line: string, logEveryMs?: number) => void;
   readonly clearProgress: () => void;
@@ -25,7 +25,7 @@ export interface Terminal {
   readonly onInterrupt: (listener: () => void) => () => void;
 }
 
-/** Work that ends sooner shows no progress. */
+/** Progress is shown only for work that takes longer than this. */
 const PROGRESS_DELAY_MS = 400;
 const PROGRESS_INTERVAL_MS = 100;
 const ERASE_LINE = '\r\x1b[K';
@@ -56,7 +56,7 @@ export function processTerminal(): Terminal {
       updatedAt = performance.now();
       waitMs = PROGRESS_INTERVAL_MS;
       if (!canRedraw) return console.error(line);
-      // A line that wraps couldn't be erased.
+      // Truncate the line, because one that wraps can't be erased.
       process.stderr.write(ERASE_LINE + line.slice(0, (process.stderr.columns || 80) - 1));
       isProgressShown = true;
     },
@@ -70,7 +70,7 @@ export function processTerminal(): Terminal {
 }
 
 /** Joins lines for `Terminal.print`. */
-export function asText(lines: readonly string[]): string {
+export function joinLines(lines: readonly string[]): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
@@ -88,7 +88,7 @@ export function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 
-/** Writes all of `text`, also into a pipe whose reader is slow; a reader that has left (`| head`) is no error. */
+/** Writes all of `text` synchronously, even into a slow pipe. A pipe that its reader has closed (`| head`) isn't an error. */
 export function writeStdout(text: string): void {
   // A Windows console shows raw bytes in its own code page, which garbles UTF-8. Node's stream for terminals converts the text.
   if (isatty(1)) return void process.stdout.write(text);
@@ -98,7 +98,7 @@ export function writeStdout(text: string): void {
       rest = rest.subarray(writeSync(1, rest));
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      // Windows reports a closed pipe as either.
+      // Windows reports a closed pipe with either code.
       if (code === 'EPIPE' || code === 'EOF') return;
       if (code !== 'EAGAIN') throw error;
     }

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { printJson } from './traceFile.ts';
+import { formatJsonInNodeOrder } from './traceFile.ts';
 
 const ids = ['10', '2', 'b', '1'];
 
 it('writes tables by node in the order of the cluster', () => {
   const nodes = { 1: { nextIndex: { 2: 7, 10: 8 }, log: [] }, 10: null, b: { absent: undefined }, other: 1 };
-  expect(printJson({ nodes, others: { 10: 1, 2: 2 } }, ids)).toBe(
+  expect(formatJsonInNodeOrder({ nodes, others: { 10: 1, 2: 2 } }, ids)).toBe(
     '{"nodes":{"10":null,"b":{},"1":{"nextIndex":{"10":8,"2":7},"log":[]},"other":1},"others":{"2":2,"10":1}}',
   );
-  expect(printJson({ nodes: { 1: 'a', 10: 'b' } }, ids, 2)).toBe('{\n  "nodes": {\n    "10": "b",\n    "1": "a"\n  }\n}');
+  expect(formatJsonInNodeOrder({ nodes: { 1: 'a', 10: 'b' } }, ids, 2)).toBe('{\n  "nodes": {\n    "10": "b",\n    "1": "a"\n  }\n}');
 });
 
 it.each([0, 2])('is JSON.stringify for everything else, with %i spaces', (indent) => {
@@ -19,6 +19,6 @@ it.each([0, 2])('is JSON.stringify for everything else, with %i spaces', (indent
     '': { 7: true },
     list: [undefined, NaN],
   };
-  expect(printJson(value, ids, indent)).toBe(JSON.stringify(value, null, indent));
-  expect(printJson({ nodes: { 1: 1, 10: 2 } }, ['S1'], indent)).toBe(JSON.stringify({ nodes: { 1: 1, 10: 2 } }, null, indent));
+  expect(formatJsonInNodeOrder(value, ids, indent)).toBe(JSON.stringify(value, null, indent));
+  expect(formatJsonInNodeOrder({ nodes: { 1: 1, 10: 2 } }, ['S1'], indent)).toBe(JSON.stringify({ nodes: { 1: 1, 10: 2 } }, null, indent));
 });

@@ -1,4 +1,4 @@
-// A trace as a file: one event a line, and on request the whole state after each.
+// Writes a run's trace to a file: one JSON event per line, optionally with the full cluster state after each.
 
 import { closeSync, openSync, writeSync } from 'node:fs';
 import type { Message } from '../../raft/messages.ts';
@@ -12,19 +12,23 @@ import type { ScenarioNodeState } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
 
 export interface TraceFile {
-  /** Says what the run begins with. To be called once, before its first event. `violations`: all that its checkers have found so far. */
+  /** Starts the trace. Call it once, before the first event. `violations` must return all violations found so far. */
   begin(simulation: Simulation, violations: () => readonly Violation[]): void;
   add(event: TraceEvent): void;
-  /** Writes what is left. */
+  /** Flushes the buffer and closes the file. */
   close(): void;
 }
 
-const BUFFERED = 1 << 20;
+const FLUSH_THRESHOLD = 1 << 20;
 
-/** Starts `file` anew. Its first line says the format. With `withStates`, that is a line for the start, and all have `nodes` and `inFlight`. @throws when it can't be written */
+/**
+ * Creates or truncates a trace file. Its first line gives the format version. With `withStates`, that line describes the initial state,
+ * and every line has `nodes` and `inFlight`.
+ * @throws if the file can't be written
+ */
 export function openTrace(file: string, withStates: boolean): TraceFile {
   const handle = openSync(file, 'w');
-  let full: { readonly lines: TraceLines; readonly simulation: Simulation } | null = null;
+  let full: { readonly lines: TraceLineBuilder; readonly simulation: Simulation } | null = null;
   let buffer = '';
   const flush = (): void => {
     const bytes = Buffer.from(buffer);
@@ -34,24 +38,24 @@ export function openTrace(file: string, withStates: boolean): TraceFile {
   let violationsSoFar = (): readonly Violation[] => [];
   let written: number | null = null;
   const write = (event: object): void => {
-    // The first line has the list even if it's empty, so that a reader knows that no list means no violation.
+    // The first line has `violations` even if it's empty, so that a consumer knows that a line without the field has no violation.
     const all = violationsSoFar();
     const violations = all.slice(written ?? 0).map(({ property, nodes, index }) => ({ property, nodes, index }));
     const line = written === all.length ? event : { ...event, violations };
     written = all.length;
     const ids = full === null ? [] : full.simulation.observed.map(({ id }) => id);
-    buffer += `${printJson(line, ids)}\n`;
-    if (buffer.length > BUFFERED) flush();
+    buffer += `${formatJsonInNodeOrder(line, ids)}\n`;
+    if (buffer.length > FLUSH_THRESHOLD) flush();
   };
   return {
     begin(simulation, violations) {
       violationsSoFar = violations;
       if (!withStates) return;
-      full = { lines: new TraceLines(simulation), simulation };
+      full = { lines: new TraceLineBuilder(simulation), simulation };
       write(full.lines.start());
     },
     add(event) {
-      if (full !== null) write(full.lines.of(event));
+      if (full !== null) write(full.lines.lineFor(event));
       else write(event.id === 1 ? { ...event, format: TRACE_FORMAT } : event);
     },
     close() {
@@ -61,16 +65,19 @@ export function openTrace(file: string, withStates: boolean): TraceFile {
   };
 }
 
-// What one line of a full trace says: the event, and everything that somebody who has only the text needs to check it.
-// docs/reference/trace-format.md is its contract.
+// The lines of a full trace. Each has an event and all the state that an external checker needs. docs/reference/trace-format.md
+// specifies them.
 
-/** Raised when a field changes its meaning or goes; a new field doesn't raise it. */
+/** The format version. Increase it when a field is removed or changes its meaning, but not when one is added. */
 const TRACE_FORMAT = 2;
 
-/** What lies around one node after an event: its process, its disk, and what waits between them. */
+/** The state of a node's process, disk and queues after an event. */
 export interface TracedProcess {
   readonly status: ObservedNode['status'];
-  /** What a crash now would leave. Entries are known by index and term; whole ones are in the writes that brought them. */
+  /**
+   * The durable state, which would survive a crash. Entries are given by their terms only; the writes that stored them have their
+   * contents.
+   */
   readonly disk: {
     readonly term: Term;
     readonly votedFor: NodeId | null;
@@ -80,37 +87,37 @@ export interface TracedProcess {
   };
   /** Ids of the writes handed to the disk that are not durable yet, oldest first. */
   readonly pendingWrites: readonly number[];
-  /** Messages that have left the network and wait for this process, which is or was paused. */
+  /** Messages that have arrived and are queued for this process, because it is or was paused. */
   readonly inbox: readonly MessageId[];
 }
 
-/** A message with its envelope, in one object. */
+/** A message merged with the fields of its envelope. */
 export type FlatMessage = Message & Omit<Envelope, 'message'>;
 
-/** One line. `id` 0 is the start, before any event. */
+/** One line of a full trace. The line with `id` 0 is the start, before any event. */
 export interface TraceLine extends Omit<TraceEvent, 'kind'> {
   readonly kind: EventKind | 'start';
-  /** The message that `node` handled in this event; null: none. */
+  /** The message that `node` handled in this event, or null. */
   readonly consumed: MessageId | null;
-  /** Messages that are gone with this event and that nobody will ever handle. */
+  /** Messages that were lost in this event and will never be handled. */
   readonly lost: readonly MessageId[];
-  /** Client requests that this event opened or answered, as they stand after it. */
+  /** Client requests that this event opened or answered, in their state after it. */
   readonly requests: readonly RequestRecord[];
-  /** As in the final state that the command prints. */
+  /** Each node's state, in the same form as the final state that the command `scenario` prints. */
   readonly nodes: Readonly<Record<NodeId, ScenarioNodeState>>;
   readonly processes: Readonly<Record<NodeId, TracedProcess>>;
   readonly inFlight: readonly FlatMessage[];
 }
 
-/** The first line: what the run begins with. */
+/** The first line of a full trace, with the run's setup and initial state. */
 export interface StartLine extends TraceLine {
   readonly kind: 'start';
   readonly format: typeof TRACE_FORMAT;
   readonly run: RunSetup & { readonly version: typeof RUN_VERSION };
 }
 
-/** Makes the lines of one run; they have to be asked for in order, each right after its event. */
-export class TraceLines {
+/** Builds the lines of one run's full trace. Lines must be requested in order, each immediately after its event. */
+export class TraceLineBuilder {
   readonly #simulation: Simulation;
   #processes: Readonly<Record<NodeId, TracedProcess>> = {};
   #requests = 0;
@@ -144,13 +151,13 @@ export class TraceLines {
     };
   }
 
-  of(event: TraceEvent): TraceLine {
+  lineFor(event: TraceEvent): TraceLine {
     const before = this.#processes;
     const after = this.#after();
     return {
       ...event,
       consumed: event.kind === 'deliver' && event.message !== null ? event.message.id : null,
-      lost: lostIn(event, before, after.processes),
+      lost: messagesLostIn(event, before, after.processes),
       requests: this.#requestsOf(event),
       ...after,
     };
@@ -163,7 +170,7 @@ export class TraceLines {
     return {
       nodes: nodeStatesOf(simulation.setup.cluster, observed),
       processes: this.#processes,
-      inFlight: simulation.inFlight().map(flat),
+      inFlight: simulation.inFlight().map(flattenEnvelope),
     };
   }
 
@@ -193,14 +200,17 @@ function processOf({ id, status, disk }: ObservedNode, simulation: Simulation): 
   };
 }
 
-function flat({ id, message, ...envelope }: Envelope): FlatMessage {
+function flattenEnvelope({ id, message, ...envelope }: Envelope): FlatMessage {
   return { id, ...message, ...envelope };
 }
 
 type Processes = TraceLine['processes'];
 
-/** Follows from the event, not from what is missing after it: so a message that vanishes by mistake is seen. */
-function lostIn(event: TraceEvent, before: Processes, after: Processes): MessageId[] {
+/**
+ * Returns the messages lost in an event. They are derived from the event rather than from what is missing afterwards, so that a checker
+ * can detect a message that vanishes through a bug.
+ */
+function messagesLostIn(event: TraceEvent, before: Processes, after: Processes): MessageId[] {
   const { kind, node, message, sent, removed } = event;
   const lost = sent.filter((envelope) => envelope.lost !== null).map(({ id }) => id);
   if (kind === 'lost' && message !== null) lost.push(message.id);
@@ -210,18 +220,16 @@ function lostIn(event: TraceEvent, before: Processes, after: Processes): Message
   return lost;
 }
 
-// JSON whose tables by node are in cluster order.
+// JSON formatting that keeps objects keyed by node id in cluster order.
 
-/** What is kept by node id, wherever it stands. */
-const TABLES: readonly string[] = ['nodes', 'processes', 'nextIndex', 'matchIndex'];
+/** The fields, at any depth, whose values are keyed by node id. */
+const FIELDS_KEYED_BY_NODE: readonly string[] = ['nodes', 'processes', 'nextIndex', 'matchIndex'];
 
 /**
- * `value` as JSON, with `indent` spaces a level (0: on one line). JavaScript's
- * objects put keys such as "2" and "10" before all others and in numeric order,
- * so where a node is called so, its tables are written here and not by
- * JSON.stringify.
+ * Formats `value` as JSON with `indent` spaces per level, or on one line for 0. JavaScript lists integer keys such as "2" and "10" first
+ * and in numeric order, so `JSON.stringify` is bypassed if a node has such an id.
  */
-export function printJson(value: unknown, ids: readonly NodeId[], indent = 0): string {
+export function formatJsonInNodeOrder(value: unknown, ids: readonly NodeId[], indent = 0): string {
   if (!ids.some((id) => /^\d+$/.test(id))) return JSON.stringify(value, null, indent);
   return write(value, { ids, indent }, '', '\n');
 }
@@ -231,7 +239,7 @@ interface JsonStyle {
   readonly indent: number;
 }
 
-/** `name`: the key that `value` stands under; `line`: a line break with the spaces of this level. */
+/** Formats one value. `name` is its key in the parent object, and `line` is a line break with the current indentation. */
 function write(value: unknown, style: JsonStyle, name: string, line: string): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';
   const inner = line + ' '.repeat(style.indent);
@@ -244,7 +252,7 @@ function write(value: unknown, style: JsonStyle, name: string, line: string): st
     );
   const object = value as Readonly<Record<string, unknown>>;
   const keys = Object.keys(object).filter((key) => object[key] !== undefined);
-  const ordered = TABLES.includes(name) ? inOrder(keys, style.ids) : keys;
+  const ordered = FIELDS_KEYED_BY_NODE.includes(name) ? inOrder(keys, style.ids) : keys;
   const colon = style.indent === 0 ? ':' : ': ';
   const members = ordered.map((key) => JSON.stringify(key) + colon + write(object[key], style, key, inner));
   return enclosed('{}', members, style, line);

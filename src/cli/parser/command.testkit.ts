@@ -16,7 +16,7 @@ export const silentContext: CommandContext = {
   opensBrowser: false,
 };
 
-/** Returns the exit code. */
+/** Runs a command with `silentContext` and the given overrides, and returns the exit code. */
 export function runWith<Context extends CommandContext>(
   command: CliCommand<Context>,
   args: readonly string[],

@@ -1,4 +1,4 @@
-/** The declaration of a command, and the function that runs one: it parses the arguments, prints help and reports usage errors. */
+/** Defines commands and runs them: parses their arguments, prints help, and reports usage errors. */
 import { quote } from '../../base/quote.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { PROGRAM } from '../io/invocation.ts';
@@ -16,11 +16,11 @@ export const EXIT = {
   usage: 2,
   /** Nothing failed, but a check gave up before it had an answer. */
   undecided: 3,
-  /** Ctrl+C, as shells number it. */
+  /** The command was stopped with Ctrl+C. Shells use the same code. */
   interrupted: 130,
 } as const;
 
-/** What differs between a clone and the installed package. */
+/** The behaviour that differs between a clone and the installed package. */
 export interface Installation {
   /** The folder of the built site. A clone builds it on the first call. */
   site(): Promise<string>;
@@ -28,14 +28,17 @@ export interface Installation {
   readonly opensBrowser: boolean;
 }
 
-/** Everything a command uses of its process. Tests pass their own. */
+/** A command's access to its environment. Tests pass their own. */
 export type CommandContext = Terminal & Installation;
 
 export interface CliCommand<Context = CommandContext> extends CommandSpec {
   readonly run: (args: readonly string[], context: Context) => number | Promise<number>;
 }
 
-/** `run` returns the exit code. A command that leaves a server running returns 0, and the server keeps the process alive. */
+/**
+ * Creates a command from its declaration and a function that returns the exit code. A command that leaves a server running returns 0,
+ * and the server keeps the process alive.
+ */
 export function defineCommand<const Specs extends OptionSpecs, Context = CommandContext>(
   spec: CommandSpec<Specs>,
   run: (parsed: ParsedArguments<Specs>, context: Context) => number | Promise<number>,
@@ -52,7 +55,7 @@ export function defineCommand<const Specs extends OptionSpecs, Context = Command
   };
 }
 
-/** Returns the exit code. */
+/** Runs a command or prints its help, reports usage errors, and returns the exit code. */
 export async function runCommand<Context extends Terminal>(
   command: CliCommand<Context>,
   args: readonly string[],

@@ -1,4 +1,4 @@
-/** Describes a command. Both its help and the parsing of its arguments follow from this. */
+/** Defines the declaration of a command, from which both its help and its argument parsing are derived. */
 import type { OptionSpecs } from './options.ts';
 
 export interface CommandSpec<Specs extends OptionSpecs = OptionSpecs> {
@@ -6,7 +6,7 @@ export interface CommandSpec<Specs extends OptionSpecs = OptionSpecs> {
   /** One line, for the list of commands. */
   readonly summary: string;
   readonly description?: string;
-  /** What follows the command's name, one entry for each way to call it. */
+  /** The argument patterns after the command's name, one for each way to call it. */
   readonly usage: readonly string[];
   /** Help for the placeholders in `usage`. */
   readonly operands?: Readonly<Record<string, string>>;

@@ -50,7 +50,10 @@ export function asksForHelp(specs: OptionSpecs, args: readonly string[]): boolea
   );
 }
 
-/** Options may stand anywhere, as `--x 3` or `--x=3`. Everything after `--` is an operand. @throws ArgumentError */
+/**
+ * Parses a command line. Options may appear anywhere, as `--x 3` or `--x=3`, and everything after `--` is an operand.
+ * @throws ArgumentError for an unknown option or an invalid value
+ */
 export function parseArguments<Specs extends OptionSpecs>(specs: Specs, args: readonly string[]): ParsedArguments<Specs> {
   const entries = Object.entries<OptionSpec>(specs);
   const spellings = [...spellingsOf({ ...specs, ...HELP_OPTION })].map(([name]) => `--${name}`);

@@ -1,11 +1,11 @@
 /**
- * Does for a command's arguments what a Unix shell does before it starts the command, and what the shells of Windows leave undone:
- * neither cmd nor PowerShell expands `logs/*.log`, and cmd doesn't treat single quotes as quotes.
+ * Expands file patterns and removes single quotes, as a Unix shell would. Windows needs this: neither cmd nor PowerShell expands
+ * `logs/*.log`, and cmd doesn't treat single quotes as quotes.
  */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { posix, resolve, win32 } from 'node:path';
 
-/** Options whose value is text of its own. It is no file pattern, and after a Unix shell any quotes in it are meant. */
+/** Options that take free text. Their values are never file patterns, and quotes that a Unix shell has left in them are intentional. */
 const TEXT_OPTIONS = ['--exec', '--expression'];
 
 /**
@@ -29,7 +29,7 @@ export function expandArguments(args: readonly string[], folder: string, platfor
   return expanded;
 }
 
-/** The quoted text that begins in `args[first]`, as in `'#v1…'` or `--from='10:00'`. cmd has split it at every space. */
+/** Rejoins the quoted text that starts in `args[first]`, as in `'#v1…'` or `--from='10:00'`, which cmd has split at every space. */
 function quotedAt(args: readonly string[], first: number): { readonly text: string; readonly last: number } | null {
   const [, option = '', start] = /^(--[\w-]+=)?'(.*)$/s.exec(args[first] ?? '') ?? [];
   if (start === undefined) return null;
@@ -72,7 +72,7 @@ function nameShape(part: string, ignoresCase: boolean): RegExp {
   return new RegExp(`^${part.startsWith('.') ? '' : String.raw`(?!\.)`}${source}$`, ignoresCase ? 'isu' : 'su');
 }
 
-/** A path that is missing, or that may not be read, matches nothing. */
+/** Returns a fallback if the file operation throws, so that a missing or unreadable path matches nothing. */
 function orElse<T>(look: () => T, otherwise: T): T {
   try {
     return look();

@@ -17,7 +17,7 @@ export function integer(min = 0, max = Number.MAX_SAFE_INTEGER): ValueParser<num
   };
 }
 
-/** One of `choices`. Two texts are the same choice if `normalize` makes them equal. */
+/** Returns a parser that accepts one of `choices`, compared after `normalize`. */
 export function oneOf<T extends string>(choices: readonly T[], normalize = (text: string) => text.toLowerCase()): ValueParser<T> {
   const expected = `${choices.slice(0, -1).join(', ')} or ${choices.at(-1)}`;
   return (text, option) => choices.find((choice) => normalize(choice) === normalize(text)) ?? invalidValue(option, expected, text, choices);
@@ -27,13 +27,13 @@ export function commaSeparated<T>(parse: ValueParser<T>): ValueParser<T[]> {
   return (text, option) => text.split(',').map((item) => parse(item, option));
 }
 
-/** Both ends are included. */
+/** A range of integers that includes both ends. */
 export interface IntegerRange {
   readonly first: number;
   readonly last: number;
 }
 
-/** `A..B`, or a single number. */
+/** Parses a range `A..B`, or a single number. */
 export function integerRange(text: string, option: string): IntegerRange {
   const [, from = '', to = from] = /^(\d+)(?:\.\.(\d+))?$/.exec(text) ?? invalidValue(option, 'two numbers such as 1..500', text);
   const [first, last] = [integer()(from, option), integer()(to, option)];

@@ -1,6 +1,6 @@
 /**
- * `import { test, expect } from 'raft-playground/playwright'`: scenario tests of Raft, docs/implement/playwright.md. The fixture
- * serves the page by itself; a test that fails leaves a picture and the command that opens its run at that moment.
+ * The Playwright fixture for scenario tests of Raft, imported from 'raft-playground/playwright' (see docs/implement/playwright.md). It
+ * serves the page itself. A failed test reports a screenshot, and a command that opens its run at the moment of failure.
  */
 import { expect as plainExpect, test as plainTest, type TestInfo } from '@playwright/test';
 import { join } from 'node:path';
@@ -14,14 +14,14 @@ export type { Answer, ClusterNow, NewCluster, PropertyCheck, RunSource } from '.
 export type { RaftCluster };
 
 export interface PlaygroundFixtures {
-  /** On the page of the test. */
+  /** A cluster on the test's own page. */
   readonly cluster: RaftCluster;
-  /** On a page that is loaded once for many tests. */
+  /** A cluster on a page that is loaded once and shared by many tests. */
   readonly sharedCluster: RaftCluster;
 }
 
 export interface PlaygroundOptions {
-  /** Where the playground is served; null: the fixture serves it itself. */
+  /** The URL of a running playground, or null to let the fixture serve one. */
   readonly playgroundAddress: string | null;
   readonly playgroundServed: string;
   readonly playgroundShared: RaftCluster;
@@ -40,7 +40,7 @@ export const test = plainTest.extend<PlaygroundFixtures, PlaygroundOptions>({
   ],
   playgroundShared: [
     async ({ browser, playgroundServed }, use) => {
-      // Nobody watches it: what moves on the way would only cost time.
+      // Nobody watches this page, so animations would only cost time.
       const page = await browser.newPage({ reducedMotion: 'reduce' });
       await showEverything(page);
       await use(new RaftCluster(page, playgroundServed));
@@ -61,19 +61,19 @@ export const test = plainTest.extend<PlaygroundFixtures, PlaygroundOptions>({
   },
 });
 
-/** Of a test that failed: how to open its run at that moment, and a picture. */
+/** If the test failed, adds a screenshot and the command that opens its run to the report. */
 async function reportRun(cluster: RaftCluster, testInfo: TestInfo): Promise<void> {
   if (testInfo.status === testInfo.expectedStatus || !cluster.isOpen) return;
-  // As an error of its own it is in every report, whole. A report from CI is read on any system, and only double quotes work in
-  // sh, PowerShell and cmd alike. A link has no character that these expand inside them.
+  // A separate error is shown in full by every reporter. The link is in double quotes, because a CI report may be read on any system and
+  // only these work in sh, PowerShell and cmd alike. A link contains no character that those shells would expand.
   testInfo.errors.push({ message: `This run at this moment:\n\n  npx raft-playground "${await cluster.link()}"\n` });
   await testInfo.attach('the page at this moment', { body: await cluster.page.screenshot(), contentType: 'image/png' });
 }
 
 export const expect = plainExpect.extend({
   /**
-   * The run is played, and no property of Raft is violated, linearizability included. With `.not`: one is violated. Where neither is
-   * known, as in a scenario with unplayed steps, both fail.
+   * Passes if the run has been played and violates no Raft property, including linearizability. With `.not`, passes if one is violated.
+   * If neither is known, as in a scenario with unplayed steps, both forms fail.
    */
   async toHoldEveryProperty(cluster: RaftCluster) {
     const { verdict, reasons } = await cluster.checkProperties();

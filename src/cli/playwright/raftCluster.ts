@@ -1,4 +1,4 @@
-/** A cluster on the page, in the words of somebody who tests one. Time is virtual: nothing here waits for a clock. */
+/** Defines the API through which a Playwright test drives a cluster on the page. Time is virtual, so no method waits for a real clock. */
 import type { Page } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
 import type {
@@ -16,7 +16,7 @@ import type { StepDocument } from '../../trace/scenario.ts';
 declare global {
   interface Window {
     readonly playground: Promise<PlaygroundDriver>;
-    /** Of the test, which runs elsewhere. Null: it threw. */
+    /** Evaluates the condition of `until` in the test's process. Resolves to null if the condition threw. */
     conditionHolds(nowAsJson: string): Promise<boolean | null>;
   }
 }
@@ -26,26 +26,26 @@ export type Condition = (now: ClusterNow) => boolean | Promise<boolean>;
 type DriverMethod = Exclude<keyof PlaygroundDriver, 'version'>;
 
 export class RaftCluster {
-  /** Playwright’s, which shows it. */
+  /** The Playwright page that shows the cluster. */
   readonly page: Page;
   readonly #address: string;
   #condition: ((now: ClusterNow) => Promise<boolean | null>) | null = null;
   #isConditionExposed = false;
-  /** The run on show is another test's. */
-  #isLeft = false;
+  /** Whether the run on the page was left there by a previous test. */
+  #hasStaleRun = false;
 
   constructor(page: Page, address: string) {
     this.page = page;
     this.#address = address;
   }
 
-  /** Shows a new cluster or a scenario before its first event, or the run of a link at the link's moment. */
+  /** Opens a new cluster or a scenario before its first event, or a link's run at the moment stored in the link. */
   open(source: RunSource = {}): Promise<ClusterNow> {
-    this.#isLeft = false;
+    this.#hasStaleRun = false;
     return this.#call('open', source);
   }
 
-  /** How everything stands. */
+  /** Returns the cluster's current state. */
   now(): Promise<ClusterNow> {
     return this.#call('now');
   }
@@ -55,18 +55,18 @@ export class RaftCluster {
     return this.#call('playToEnd');
   }
 
-  /** What `toHoldEveryProperty` goes by. */
+  /** Checks Raft's properties. `toHoldEveryProperty` is based on this result. */
   checkProperties(): Promise<PropertyCheck> {
     return this.#call('checkProperties');
   }
 
-  /** Plays event by event until `condition` holds, for at most `within` ms of virtual time (10,000). */
+  /** Plays event by event until `condition` holds, for at most `within` ms of virtual time (10,000 by default). */
   async until(condition: Condition, { within }: WaitOptions = {}): Promise<ClusterNow> {
-    // An error of the condition is the test's own, so it is thrown as it is, and doesn't travel through the page.
+    // An error in the condition belongs to the test, so it is rethrown unchanged instead of passing through the page.
     const thrown: unknown[] = [];
     this.#condition = async (now) => {
       try {
-        // A condition in JavaScript may give any value, and null has a meaning here.
+        // Convert to a boolean, because untyped code may return anything, and null signals an error here.
         return Boolean((await condition(now)) as unknown);
       } catch (error) {
         thrown.push(error);
@@ -80,29 +80,29 @@ export class RaftCluster {
     }
   }
 
-  /** Plays until a node leads that can commit, and gives its name. */
+  /** Plays until there is a leader that can commit, and returns its name. */
   leader(options: WaitOptions = {}): Promise<string> {
     return this.#call('leader', options);
   }
 
-  /** Plays until these nodes, or all members that run, have the same log, all of it committed, applied and on disk. */
+  /** Plays until the given nodes, or by default all running members, have the same log, fully committed, applied and on disk. */
   agreement(...nodes: readonly string[] | readonly [...string[], WaitOptions]): Promise<ClusterNow> {
     const last = nodes.at(-1);
     const hasOptions = typeof last === 'object' && !Array.isArray(last);
     return this.#call('agreement', (hasOptions ? nodes.slice(0, -1) : nodes) as string[], hasOptions ? last : {});
   }
 
-  /** Plays until no client waits for an answer any more, and gives the newest. */
+  /** Plays until no client request is pending, and returns the latest answer. */
   answer(options: WaitOptions = {}): Promise<Answer> {
     return this.#call('answer', options);
   }
 
-  /** Lets this much virtual time pass. */
+  /** Advances virtual time by `ms`. */
   run(ms: number): Promise<ClusterNow> {
     return this.step({ run: ms });
   }
 
-  /** Makes the run again with this text as the nodes' code: the same seed and steps, up to the same moment. */
+  /** Replays the run with this source code on the nodes, using the same seed and steps, up to the same moment. */
   changeCode(text: string | null): Promise<ClusterNow> {
     return this.#call('changeCode', text);
   }
@@ -128,69 +128,69 @@ export class RaftCluster {
     return this.step({ campaign: node });
   }
 
-  /** Cuts these nodes off from all others; among themselves they still talk. */
+  /** Partitions these nodes from all others. They can still reach each other. */
   async cutOff(...nodes: readonly string[]): Promise<ClusterNow> {
     const others = Object.keys((await this.now()).nodes).filter((node) => !nodes.includes(node));
     return this.partition(nodes, others);
   }
 
-  /** Only nodes of one group reach each other. */
+  /** Partitions the network, so that nodes can reach only others in the same group. */
   partition(...groups: readonly (readonly string[])[]): Promise<ClusterNow> {
     return this.step({ partition: groups.filter((group) => group.length > 0) });
   }
 
-  /** Mends every cut. */
+  /** Restores all cut links. */
   heal(): Promise<ClusterNow> {
     return this.step({ heal: true });
   }
 
-  /** A client sets a key and waits for the answer. It asks the leader, or the node `to`. With `within`, the answer may be `pending`. */
+  /** Sets a key through the leader, or the node `to`, and waits for the answer. With `within`, the answer may be `pending`. */
   write(key: string, value: string, options: WriteOptions = {}): Promise<Answer> {
     return this.#call('write', key, value, options);
   }
 
-  /** A client reads a key and waits for the answer. It asks the leader, or the node `from`. With `within`, the answer may be `pending`. */
+  /** Reads a key from the leader, or the node `from`, and waits for the answer. With `within`, the answer may be `pending`. */
   read(key: string, options: ReadOptions = {}): Promise<Answer> {
     return this.#call('read', key, options);
   }
 
-  /** Any step of the scenario format. */
+  /** Performs any step of the scenario format. */
   step(step: StepDocument): Promise<ClusterNow> {
     return this.#call('step', step);
   }
 
-  /** The run up to this moment, from the `#` of an address on. */
+  /** Returns a link to the run up to this moment, as a URL fragment that starts with `#`. */
   link(): Promise<string> {
     return this.#call('link');
   }
 
-  /** The run up to this moment as a scenario file. */
+  /** Returns the run up to this moment as the text of a scenario file. */
   scenario(): Promise<string> {
     return this.#call('scenario');
   }
 
-  /** Nothing of the run on show is seen from now on: what isn't opened by `open` begins as a new cluster. */
+  /** Discards the current run. Unless `open` is called first, the next call starts a new cluster. */
   beginAnew(): void {
-    this.#isLeft = this.isOpen;
+    this.#hasStaleRun = this.isOpen;
   }
 
-  /** Whether there is a run to speak of. */
+  /** Whether a run is open. */
   get isOpen(): boolean {
-    return this.page.url() !== 'about:blank' && !this.#isLeft;
+    return this.page.url() !== 'about:blank' && !this.#hasStaleRun;
   }
 
   /**
-   * Calls the page's driver. Its errors come back as text and are thrown here with the caller's stack. Playwright would put
-   * `page.evaluate:` and the error's class before them, and the frames of the page's minified scripts after them.
+   * Calls a method of the page's driver. Errors are returned as text and rethrown here with the caller's stack. Otherwise Playwright
+   * would prefix them with `page.evaluate:` and the error's class, and append stack frames from the page's minified scripts.
    */
   async #call<Method extends DriverMethod>(
     method: Method,
     ...args: Parameters<PlaygroundDriver[Method]>
   ): Promise<Awaited<ReturnType<PlaygroundDriver[Method]>>> {
     const { stack = '' } = new Error();
-    // A page that was opened otherwise is driven as it is.
+    // If the test has already navigated the page, use it as it is.
     if (this.page.url() === 'about:blank') await this.page.goto(this.#address);
-    if (this.#isLeft) await this.open();
+    if (this.#hasStaleRun) await this.open();
     if (method === 'until') await this.#exposeCondition();
     const sent: unknown[] = args.map((arg) => (typeof arg === 'function' ? null : arg));
     const outcome = await this.page.evaluate(callDriver, { method, args: sent });
@@ -203,12 +203,15 @@ export class RaftCluster {
   async #exposeCondition(): Promise<void> {
     if (this.#isConditionExposed) return;
     this.#isConditionExposed = true;
-    // As text it costs half of what Playwright's own way of sending it does.
+    // Passing the state as JSON text costs half as much as Playwright's own serialisation.
     await this.page.exposeFunction('conditionHolds', (now: string) => this.#condition?.(JSON.parse(now) as ClusterNow));
   }
 }
 
-/** Runs in the page, so it can use nothing else of this file. A function can't be sent there: `until` gets one that calls the test's. */
+/**
+ * Calls the driver. This runs in the page, so it can't use anything else in this file. Functions can't be sent to the page, so `until`
+ * gets a stub that calls back into the test's condition.
+ */
 async function callDriver({ method, args }: { method: DriverMethod; args: unknown[] }): Promise<{ value: unknown } | { error: string }> {
   if (method === 'until') {
     args[0] = async (now: ClusterNow) =>
@@ -222,7 +225,7 @@ async function callDriver({ method, args }: { method: DriverMethod; args: unknow
   }
 }
 
-/** The frames of a stack without those of this file, which is minified in the package. So the first one is the line of the test. */
+/** Returns a stack's frames without those of this file, which is minified in the package, so that the test's own line comes first. */
 function callerFrames(stack: string): string[] {
   const ownFile = [import.meta.url, fileURLToPath(import.meta.url)];
   return stack.split('\n').filter((line) => /^\s+at /.test(line) && !ownFile.some((name) => line.includes(name)));

@@ -1,9 +1,14 @@
+// Switches a Playwright browser to the page's layout with all panels.
+
 import type { BrowserContext, Page } from '@playwright/test';
 
-/** A new browser gets the calm page. This one has chosen *Show everything* on every site that it opens, until it chooses otherwise. */
+/**
+ * Preselects *Show everything* on every site that the browser opens, instead of the default calm layout. A stored choice is left as it
+ * is.
+ */
 export async function showEverything(browser: BrowserContext | Page): Promise<void> {
   await browser.addInitScript(() => {
-    // A page inside another one remembers nothing.
+    // An embedded page doesn't store settings.
     if (window !== window.top) return;
     try {
       const key = 'raft-playground.room';

@@ -9,7 +9,7 @@ import { advisedSystemConfig } from '../../experiments/systemConfig.ts';
 import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
 import type { Style } from '../io/style.ts';
 
-/** The bundled experiments, with the defaults of their fields. */
+/** Lists the bundled experiments, with the defaults of their fields. */
 export function experimentList(): string {
   return Object.keys(experimentDocuments)
     .map((id) => {
@@ -20,18 +20,18 @@ export function experimentList(): string {
     .join('\n');
 }
 
-export function experimentText(plan: ExperimentPlan, answer: ExperimentResult, style: Style): string {
+export function experimentText(plan: ExperimentPlan, result: ExperimentResult, style: Style): string {
   const { name, fields, measure, times } = plan.question;
   const leavesOut = words.leftOut(plan);
-  const { headline, detail } = words.advice(plan, answer);
-  const rows = words.summaryTable(plan, answer);
+  const { headline, detail } = words.advice(plan, result);
+  const rows = words.summaryTable(plan, result);
   const width = (at: number): number => Math.max(...rows.map((row) => row[at]?.length ?? 0));
-  const advised = answer.advice.kind === 'compare' || !('column' in answer.advice) ? null : answer.advice.column;
+  const advised = result.advice.kind === 'compare' || !('column' in result.advice) ? null : result.advice.column;
   const table = rows.map((row, line) => {
     const cells = row.map((cell, at) => (at === 0 ? cell.padEnd(width(at)) : cell.padStart(width(at))));
     return `${line - 1 === advised ? '>' : ' '} ${cells.join('   ')}`.trimEnd();
   });
-  const hopeless = answer.columns.flatMap((column, place) =>
+  const hopeless = result.columns.flatMap((column, place) =>
     column.never === column.dots && !detail.includes(words.whyNever(plan, place, column))
       ? [`${words.column(plan, place)}: ${words.whyNever(plan, place, column)}`]
       : [],
@@ -44,7 +44,7 @@ export function experimentText(plan: ExperimentPlan, answer: ExperimentResult, s
     ],
     [headline, detail],
     [`${axis}, in ${formatWithCommas(times)} ${dots} each:`, ...table],
-    answer.advice.kind === 'noMajority' ? [] : hopeless,
+    result.advice.kind === 'noMajority' ? [] : hopeless,
     leavesOut.length === 0 ? [] : [`${words.leavesOut}:`, ...leavesOut.map((sentence) => `  ${sentence}`)],
   ];
   const safe = (lines: readonly string[]): string => lines.map((line) => escapeAndTruncate(line, 1000)).join('\n');
@@ -55,9 +55,9 @@ export function experimentText(plan: ExperimentPlan, answer: ExperimentResult, s
     .join('\n\n')}\n`;
 }
 
-export function experimentJson(plan: ExperimentPlan, answer: ExperimentResult): string {
+export function experimentJson(plan: ExperimentPlan, result: ExperimentResult): string {
   const { name, measure, times } = plan.question;
-  const flags = advisedSystemConfig(plan, answer);
+  const flags = advisedSystemConfig(plan, result);
   const exported = plan.system !== null && {
     system: plan.system,
     flags: flags && { text: flags.text, timeoutMs: flags.timeoutMs, ...words.flagNotes(plan, flags) },
@@ -65,9 +65,9 @@ export function experimentJson(plan: ExperimentPlan, answer: ExperimentResult): 
   const columns = plan.columns.map(({ values, printed }, place) => ({
     label: words.column(plan, place),
     values,
-    ...answer.columns[place],
+    ...result.columns[place],
     ...(Object.keys(printed).length > 0 && { printed }),
   }));
-  const advice = { ...answer.advice, ...words.advice(plan, answer) };
+  const advice = { ...result.advice, ...words.advice(plan, result) };
   return `${JSON.stringify({ question: name, measure, fields: plan.values, times, advice, ...exported, columns, leavesOut: words.leftOut(plan) }, null, 2)}\n`;
 }

@@ -31,8 +31,8 @@ export function homeworkTable(batch: GradedBatch, style: Style): string {
 }
 
 export function homeworkJson({ task, rows }: GradedBatch): string {
-  const answers = rows.map((judged) => {
-    const { row, name, verdict, linkNames, same } = judged;
+  const answers = rows.map((graded) => {
+    const { row, name, verdict, linkNames, same } = graded;
     return {
       row,
       name,
@@ -42,15 +42,15 @@ export function homeworkJson({ task, rows }: GradedBatch): string {
       kind: undefined,
       linkNames,
       same,
-      mayBeCopied: judged.mayBeCopied,
-      duplicateOf: judged.duplicateOf?.row ?? null,
-      note: words.note(judged),
+      mayBeCopied: graded.mayBeCopied,
+      duplicateOf: graded.duplicateOf?.row ?? null,
+      note: words.note(graded),
     };
   });
   return `${JSON.stringify({ task: task?.title ?? null, answers }, null, 2)}\n`;
 }
 
-/** A row that passed is green. One that doesn't count, such as a duplicate, is dimmed. */
+/** Colours a row green if it passed, and dims it if it doesn't count, such as a duplicate. */
 export function colorByVerdict(
   line: string,
   row: (Parameters<typeof isCountedRow>[0] & { readonly verdict: { readonly kind: string } }) | undefined,

@@ -38,7 +38,7 @@ function linesOf(step: LessonStep): string[] {
 function prediction(step: PredictStep): string[] {
   const seen = simulateLessonSegment(step.run, step.at, step.until);
   const answer = correctAnswerOf(step);
-  const options = step.asks.by === 'choice' ? marked(step.asks.options, seen) : [`  answer: ${JSON.stringify(answer)}`];
+  const options = step.asks.by === 'choice' ? formatOptions(step.asks.options, seen) : [`  answer: ${JSON.stringify(answer)}`];
   return [...eventsOf(seen), ...nodesOf(seen), `  ${step.question}`, ...options, `  hears: ${feedbackForAnswer(step, answer, answer)}`];
 }
 
@@ -46,11 +46,11 @@ function reveal(step: RevealStep): string[] {
   const rules = evaluateRevealedRules(step).map(
     ({ event, left, sign, right, names, so }) => `  event ${event}: ${left} ${sign} ${right} (${names}) ${so}`,
   );
-  return [...rules, ...marked(step.saw, simulateLessonSegment(step.run, step.at, step.until))];
+  return [...rules, ...formatOptions(step.saw, simulateLessonSegment(step.run, step.at, step.until))];
 }
 
 function practice(step: TaskStep): string[] {
-  const tried = (what: string, steps: TaskStep['solve']): string[] => {
+  const formatAttempt = (what: string, steps: TaskStep['solve']): string[] => {
     const seen = simulateLessonActions(step.run, step.at, steps);
     const goals = step.goals.map((goal) => goalStatus(goal, seen));
     return [
@@ -64,14 +64,14 @@ function practice(step: TaskStep): string[] {
   };
   return [
     `  fewest known: ${fewestActionsToSolve(step)}`,
-    ...tried('before', []),
-    ...tried('solve', step.solve),
-    ...step.ways.flatMap((steps, i) => tried(`way ${i + 1}`, steps)),
-    ...step.misses.flatMap((steps, i) => tried(`miss ${i + 1}`, steps)),
+    ...formatAttempt('before', []),
+    ...formatAttempt('solve', step.solve),
+    ...step.ways.flatMap((steps, i) => formatAttempt(`way ${i + 1}`, steps)),
+    ...step.misses.flatMap((steps, i) => formatAttempt(`miss ${i + 1}`, steps)),
   ];
 }
 
-function marked(options: readonly AnswerOption[], seen: ConditionContext): string[] {
+function formatOptions(options: readonly AnswerOption[], seen: ConditionContext): string[] {
   const right = correctOptionIndexes(options, seen);
   return options.map(({ text }, i) => `  ${right.includes(i) ? 'x' : ' '} ${text}`);
 }

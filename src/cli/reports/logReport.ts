@@ -17,9 +17,9 @@ import {
 } from '../../importers/why/leaderReport.ts';
 import { formatLogTime } from '../../session/importedLogs/fileRanges.ts';
 import { statusLine, type Style } from '../io/style.ts';
-import { asText } from '../io/terminal.ts';
+import { joinLines } from '../io/terminal.ts';
 
-/** The sentences that accompany the JSON, on standard error. The last line stays in sight, so it has what matters most. */
+/** Returns the sentences that accompany the JSON, on standard error. The most important one comes last, where it stays visible. */
 export function logFindings(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): string[] {
   const outcome = overallLogOutcome(trace, verdicts);
   const [summary, changes] = [importerWords.summary(trace, verdicts), leaderChangeLines(trace)];
@@ -28,7 +28,7 @@ export function logFindings(trace: ImportedTrace, verdicts: readonly CheckVerdic
 
 const STATUS = { holds: 'passed', partial: 'undecided', unchecked: 'undecided', undecided: 'undecided', violated: 'failed' } as const;
 
-/** What a terminal gets in place of the JSON: what was read, why leaders changed, and the verdict last. */
+/** Formats the summary that replaces the JSON on a terminal: the input's size, why leaders changed, and finally the verdict. */
 export function logSummary(trace: ImportedTrace, verdicts: readonly CheckVerdict[], style: Style): string {
   const lineCount = trace.files.reduce((sum, { lineStarts }) => sum + lineStarts.length - 1, 0);
   const sizes = [
@@ -40,7 +40,7 @@ export function logSummary(trace: ImportedTrace, verdicts: readonly CheckVerdict
   const verdict = summary.pop() ?? '';
   const changes = leaderChangeLines(trace);
   const answer = changes.pop();
-  return asText([
+  return joinLines([
     style.dim(`Read ${sizes.join(', ')}.`),
     '',
     ...(answer === undefined ? [] : [...changes, style.bold(answer), '']),
@@ -62,10 +62,10 @@ export function logDocument(trace: ImportedTrace, verdicts: readonly CheckVerdic
     why: whyJson(trace),
     terms: termsOf(trace),
     outcome: overallLogOutcome(trace, verdicts),
-    unread: unreadInputWarnings(trace).map((trouble) => ({
-      says: importerWords.trouble(trace, trouble),
-      line: importerWords.place(trace, trouble),
-      count: trouble.count,
+    unread: unreadInputWarnings(trace).map((warning) => ({
+      says: importerWords.trouble(trace, warning),
+      line: importerWords.place(trace, warning),
+      count: warning.count,
     })),
     verdicts: verdicts.map((verdict) => ({
       check: verdict.check,
@@ -100,7 +100,7 @@ function termsOf(trace: ImportedTrace): object[] {
   }));
 }
 
-// Why leaders changed: `"why"` in the JSON, and the same as sentences.
+// Leader changes, formatted as the `"why"` field of the JSON and as sentences.
 
 /** More changes than this are grouped by cause. */
 const LISTED_MAX = 8;
@@ -144,7 +144,7 @@ function timeOf({ isTimed }: LeaderReport, { at }: LeaderChange): string | numbe
   return clockKindOf(at) === 'date' ? new Date(at).toJSON() : clockKindOf(at) === 'day' ? new Date(at).toJSON().slice(11, -1) : at;
 }
 
-/** The JSON has a number for stamps without a year or a clock. People get the stamp as the log has it, or the number with its unit. */
+/** Formats a change's time for people. Where the JSON has a bare number, this uses the log's own timestamp format or adds the unit. */
 function timeText(report: LeaderReport, change: LeaderChange): string {
   const time = timeOf(report, change) ?? '';
   if (typeof time === 'string') return time;
@@ -155,7 +155,7 @@ function placesOf(trace: ImportedTrace, statements: readonly LogStatement[]): st
   return [...new Set(statements.flatMap(({ lines }) => lines.map((line) => importerWords.place(trace, line))))];
 }
 
-/** The proof comes first and the answer last, where a terminal leaves it in sight. */
+/** Explains the leader changes. The evidence comes first and the conclusion last, where it stays visible in a terminal. */
 function leaderChangeLines(trace: ImportedTrace): string[] {
   const report = mostSevereReport(trace.why);
   if (report === undefined) return [];

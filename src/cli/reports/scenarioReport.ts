@@ -1,4 +1,4 @@
-/** Formats the outcome of `scenario` for people. */
+/** Formats the outcome of the command `scenario` as text. */
 import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
@@ -12,13 +12,13 @@ import {
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import type { ScenarioOutcome } from '../../scenarios/runner.ts';
 import { alignColumns, statusLine, type Style } from '../io/style.ts';
-import { asText } from '../io/terminal.ts';
+import { joinLines } from '../io/terminal.ts';
 
-/** A summary lists this many notes and failed steps, and the terms of this many entries of each log. */
+/** The limits of a summary: how many notes and failed steps it lists, and how many entries of each log. */
 const MAX_STEP_LINES = 8;
 const MAX_LOG_ENTRIES = 16;
 
-/** Every note, failed step and violation. These lines accompany the JSON, on standard error. */
+/** Returns a line for every note, failed step and violation. These accompany the JSON, on standard error. */
 export function scenarioProblems(scenario: Scenario, outcome: ScenarioOutcome): string[] {
   const violations = outcome.state.violations.map((violation) => `violated: ${formatViolationLine(violation)}`);
   return [...stepProblems(scenario, outcome), ...(outcome.undecided ? [LINEARIZABILITY_UNDECIDED] : []), ...violations].map(printableLine);
@@ -35,7 +35,7 @@ function printableLine(line: string): string {
   return escapeAndTruncate(line, MAX_REPORT_LINE_LENGTH);
 }
 
-/** What a terminal gets in place of the JSON: a table of the nodes, and the verdict last. */
+/** Formats the summary that replaces the JSON on a terminal: a table of the nodes, followed by the verdict. */
 export function scenarioSummary(
   scenario: Scenario,
   outcome: ScenarioOutcome,
@@ -52,7 +52,7 @@ export function scenarioSummary(
   const [header = '', ...table] = alignColumns([['node', 'role', 'term', 'commit', 'log (terms)'], ...rows]);
   const statuses = [...new Set(requests.map(({ status }) => status))];
   const counts = statuses.map((status) => `${formatWithCommas(requests.filter((request) => request.status === status).length)} ${status}`);
-  return asText([
+  return joinLines([
     ...(scenario.name ? [style.bold(escapeAndTruncate(scenario.name, 200))] : []),
     `${countWithNoun(scenario.steps.length, 'step')}, ${countWithNoun(eventCount, 'event')}, ${formatWithCommas(Math.round(time))} ms of virtual time`,
     ...(counts.length === 0 ? [] : [`Requests: ${counts.join(', ')}`]),

@@ -1,4 +1,4 @@
-/** The verdicts on somebody's Raft as lines for a terminal or as JSON, and a failed test's run as a link or a scenario. */
+/** Formats the verdicts on a user's Raft as text or JSON, and a failed test's run as a link or a scenario. */
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
@@ -9,7 +9,7 @@ import { writeRunLink } from '../../session/links/link.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { graderWords } from '../../i18n/en/graderWords.ts';
 import { plainText } from '../../i18n/text.ts';
-import { COMMAND, shellQuoted } from '../io/invocation.ts';
+import { LAUNCH_COMMAND, shellQuoted } from '../io/invocation.ts';
 import { createStyle } from '../io/style.ts';
 
 /** The user’s code, with its file name as the user typed it. */
@@ -19,9 +19,9 @@ export interface SourceFile {
 }
 
 export interface ReportOptions {
-  /** Tests that pass are listed too. */
+  /** Whether to list passing tests too. */
   readonly verbose: boolean;
-  /** null: there can be none. */
+  /** Whether to print links to failed runs. Null if links aren't possible, as with `--exec`. */
   readonly links: boolean | null;
   readonly hasColor?: boolean;
 }
@@ -36,31 +36,31 @@ export function scenarioOfFinding(verdict: TestVerdict, finding: TestFinding): s
   return formatScenario(exportScenario(runUpTo(finding, graderWords.titleOf(verdict))));
 }
 
-/** Windows takes no longer command line. */
+/** Longer links would exceed the command-line limit on Windows. */
 const LINK_MAX = 8000;
 
-/** From the # on. null: the run is too long for a link. */
+/** Returns a link to the finding's run as a URL fragment, or null if it would be too long. */
 function linkOf(verdict: TestVerdict, finding: TestFinding): string | null {
   const { run, title, endTime, endEvents } = runUpTo(finding, graderWords.titleOf(verdict));
   const { commands, version: _version, ...setup } = run;
   const branches = [{ id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime, endEvents, commands }];
-  const kept = { setup, title, story: null, branches, branch: 0, time: endTime, events: endEvents };
-  const link = writeRunLink({ run: kept, made: { core: RUN_VERSION, seen: null }, view: null, told: null });
+  const savedRun = { setup, title, story: null, branches, branch: 0, time: endTime, events: endEvents };
+  const link = writeRunLink({ run: savedRun, made: { core: RUN_VERSION, seen: null }, view: null, told: null });
   return link.length > LINK_MAX ? null : link;
 }
 
-/** Skipped tests count neither way, so with nothing else there is no pass. */
+/** Returns whether at least one test passed, and none failed or is waiting. Skipped tests don't count. */
 export function isPassed({ verdicts }: CodeGradeResult): boolean {
   const { passed, failed, waiting } = tallyVerdicts(verdicts);
   return passed > 0 && failed + waiting === 0;
 }
 
-const LINE_SHOWN = 120;
-const SENTENCES_SHOWN = 1000;
+const MAX_LINE_LENGTH = 120;
+const MAX_DETAIL_LENGTH = 1000;
 
-/** `my-raft.js:35`, as editors and terminals know it, and what stands there. */
-export function placeIn({ name, text }: SourceFile, line: number): string {
-  return `${escapeAndTruncate(name, LINE_SHOWN)}:${line}  ${escapeAndTruncate(text.split('\n')[line - 1]?.trim() ?? '', LINE_SHOWN)}`;
+/** Formats a location such as `my-raft.js:35`, which editors and terminals recognise, followed by that line's source. */
+export function formatSourceLocation({ name, text }: SourceFile, line: number): string {
+  return `${escapeAndTruncate(name, MAX_LINE_LENGTH)}:${line}  ${escapeAndTruncate(text.split('\n')[line - 1]?.trim() ?? '', MAX_LINE_LENGTH)}`;
 }
 
 const marks = { passed: '✓', failed: '✗', waiting: '…', skipped: '–' };
@@ -71,7 +71,7 @@ function verdictLines(verdict: TestVerdict, file: SourceFile, { links, hasColor 
   const mark = status === 'passed' && finding !== null ? REMARK : marks[status];
   const { green, red, yellow } = createStyle(hasColor);
   const color = mark === marks.passed ? green : mark === marks.failed ? red : yellow;
-  const head = `  ${color(`${mark} ${escapeAndTruncate(graderWords.titleOf(verdict), LINE_SHOWN)}`)}`;
+  const head = `  ${color(`${mark} ${escapeAndTruncate(graderWords.titleOf(verdict), MAX_LINE_LENGTH)}`)}`;
   const explanation = graderWords.finding(verdict);
   if (finding === null || explanation === null) return [head];
   if (isShort) return [`${head} (${explanation.harm})`];
@@ -80,11 +80,11 @@ function verdictLines(verdict: TestVerdict, file: SourceFile, { links, hasColor 
     plainText(explanation.did),
     explanation.why === null ? `${explanation.harm}.` : `${explanation.harm}. ${explanation.why}`,
   ];
-  const lines = details.filter((each) => each !== '').map((each) => escapeAndTruncate(each, SENTENCES_SHOWN));
-  if (finding.line !== null) lines.push(placeIn(file, finding.line));
+  const lines = details.filter((each) => each !== '').map((each) => escapeAndTruncate(each, MAX_DETAIL_LENGTH));
+  if (finding.line !== null) lines.push(formatSourceLocation(file, finding.line));
   if (links && status === 'failed') {
     const link = linkOf(verdict, finding);
-    lines.push(link === null ? 'The run is too long for a link. Use --runs.' : `${COMMAND} ${shellQuoted(link)}`);
+    lines.push(link === null ? 'The run is too long for a link. Use --runs.' : `${LAUNCH_COMMAND} ${shellQuoted(link)}`);
   }
   return [head, ...lines.map((each) => `      ${each}`)];
 }
@@ -98,7 +98,7 @@ function groupOf({ test }: TestVerdict): string {
 /** One mistake fails many of the lab's tests in the same way, so only this many are shown in full. */
 const MAX_FULL_FAILURES = 2;
 
-/** Prints each group of tests when its last verdict has come. */
+/** Prints test results in groups, each as soon as its last verdict has arrived. */
 export class TestReport {
   readonly #file: SourceFile;
   readonly #options: ReportOptions;
@@ -119,15 +119,16 @@ export class TestReport {
 
   #flush(): void {
     const group = this.#group.splice(0);
-    const asked = group.filter(({ status, finding }) => status !== 'skipped' || finding !== null);
+    const executed = group.filter(({ status, finding }) => status !== 'skipped' || finding !== null);
     if (group[0] === undefined) return;
-    if (asked.length === 0) return this.#print(`${groupOf(group[0])}: ${graderWords.noSnapshots}\n`);
+    if (executed.length === 0) return this.#print(`${groupOf(group[0])}: ${graderWords.noSnapshots}\n`);
     const { verbose, links } = this.#options;
     const counts = graderWords.counts(group);
-    const failed = asked.filter(({ status }) => status === 'failed');
-    // What a test waits for is reported by the one that fails, unless that is in a stage that wasn't asked for.
-    const waiting = this.#hasFailed || failed.length > 0 ? undefined : asked.find(({ status }) => status === 'waiting');
-    const lines = asked
+    const failed = executed.filter(({ status }) => status === 'failed');
+    // A waiting test is explained by the failed test that blocks it. If no failure is shown, because that test's part wasn't selected,
+    // explain the first waiting test in full.
+    const waiting = this.#hasFailed || failed.length > 0 ? undefined : executed.find(({ status }) => status === 'waiting');
+    const lines = executed
       .filter((each) => verbose || each === waiting || (each.finding !== null && each.status !== 'waiting'))
       .flatMap((each) => {
         const isRepeat = !isSpecTest(each.test) && failed.indexOf(each) >= MAX_FULL_FAILURES && !verbose && !links;
@@ -137,26 +138,26 @@ export class TestReport {
     this.#print(`${[`${groupOf(group[0])}: ${counts}`, ...lines].join('\n')}\n`);
   }
 
-  end(judgement: CodeGradeResult): void {
+  end(result: CodeGradeResult): void {
     this.#flush();
-    const { worst, verdicts, cleanRuns } = judgement;
+    const { worst, verdicts, cleanRuns } = result;
     const first = verdicts.find(({ status }) => status === 'failed');
     const { green, red } = createStyle(this.#options.hasColor ?? false);
-    const lines = [(isPassed(judgement) ? green : red)(graderWords.summary(judgement))];
+    const lines = [(isPassed(result) ? green : red)(graderWords.summary(result))];
     if (first === undefined && cleanRuns > 0) lines.push(`Nothing broke in ${cleanRuns} runs with random faults.`);
     if (worst !== null && worst !== first) lines.push(`The shortest run that shows it: ${graderWords.titleOf(worst)}`);
     if (first !== undefined) {
       const line = first.finding?.line ?? null;
-      lines.push(`Begin with: ${graderWords.titleOf(first)}`, ...(line === null ? [] : [`  ${placeIn(this.#file, line)}`]));
+      lines.push(`Begin with: ${graderWords.titleOf(first)}`, ...(line === null ? [] : [`  ${formatSourceLocation(this.#file, line)}`]));
       if (this.#options.links === false) lines.push('To watch a failed test’s run, add --link.');
     }
     this.#print(`\n${lines.join('\n')}\n`);
   }
 }
 
-/** The document of `--json`. */
-export function judgementDocument(judgement: CodeGradeResult, { links }: ReportOptions): object {
-  const tests = judgement.verdicts.map((verdict) => {
+/** Returns the document that `--json` prints. */
+export function gradeResultDocument(result: CodeGradeResult, { links }: ReportOptions): object {
+  const tests = result.verdicts.map((verdict) => {
     const { test, status, finding } = verdict;
     const head = { test, stage: coursePartOfTest(test), title: graderWords.titleOf(verdict), status };
     const explanation = graderWords.finding(verdict);
@@ -175,11 +176,11 @@ export function judgementDocument(judgement: CodeGradeResult, { links }: ReportO
       ...link,
     };
   });
-  const { worst, randomRuns } = judgement;
+  const { worst, randomRuns } = result;
   return {
-    passed: isPassed(judgement),
-    summary: graderWords.summary(judgement),
-    counts: tallyVerdicts(judgement.verdicts),
+    passed: isPassed(result),
+    summary: graderWords.summary(result),
+    counts: tallyVerdicts(result.verdicts),
     worst: worst && { test: worst.test, harm: worst.finding?.harm },
     randomRuns,
     tests,

@@ -1,4 +1,5 @@
-// Random clusters and random acts for the page's engine.
+// Generates random clusters and commands for fuzzing the page's engine. The clusters favour many events at the same instant, through
+// fixed latencies, disks without delay and nearly equal timers.
 
 import { nextIntBelow, type Prng } from '../../base/prng.ts';
 import type { DictCommand, NodeId } from '../../raft/types.ts';
@@ -7,24 +8,22 @@ import { defaultClient } from '../../trace/client.ts';
 import type { LinkEnd, RunCommand } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
 
-// Clusters in which much happens at one instant: fixed latencies, disks without delay, timers of one length.
-
-/** One of `from`. */
+/** Returns a random element. */
 export function pick<T>(prng: Prng, from: readonly T[]): T {
   return from[nextIntBelow(prng, from.length)] as T;
 }
 
-/** Ids that JavaScript's objects list in another order than the cluster does are among them. */
-const NAMES: readonly (readonly NodeId[])[] = [
+/** Sets of node ids. Some include numeric ids, which JavaScript objects list in a different order than the cluster. */
+const NODE_ID_SETS: readonly (readonly NodeId[])[] = [
   ['S1', 'S2', 'S3', 'S4', 'S5'],
   ['S1', 'S2', 'S3', 'S4', 'S5'],
   ['10', '2', '1', '33', '0'],
   ['b', '2', 'a', '1', 'Ж'],
 ];
 
-/** The setup of the run with this seed. */
+/** Returns a random cluster, network and disk for the run with this seed. */
 export function randomSetup(prng: Prng, seed: number): RunSetup {
-  const names = pick(prng, NAMES).slice(0, pick(prng, [1, 2, 3, 3, 3, 4, 5]));
+  const names = pick(prng, NODE_ID_SETS).slice(0, pick(prng, [1, 2, 3, 3, 3, 4, 5]));
   const fresh = freshCluster(names.length, {
     electionTimeoutMs: pick(prng, [
       [150, 300],
@@ -65,21 +64,21 @@ export function randomSetup(prng: Prng, seed: number): RunSetup {
   };
 }
 
-// A command of any kind, such as a person at the page could give: most can be carried out, some can't.
+// Returns a command of any kind that a user could give on the page. Most are valid, and some will be refused.
 
 export function randomCommand(prng: Prng, frame: Frame): RunCommand {
   const draw = nextIntBelow(prng, 104);
-  if (draw >= 100) return oddCommand(prng, frame);
+  if (draw >= 100) return extremeCommand(prng, frame);
   if (draw < 30) return request(prng, frame);
   if (draw < 50) return processFault(prng, frame);
   if (draw < 75) return messageFault(prng, frame);
   if (draw < 85) return linkFault(prng, frame);
-  return conditions(prng, frame);
+  return settingsCommand(prng, frame);
 }
 
 function request(prng: Prng, frame: Frame): RunCommand {
   const leaders = frame.nodes.filter(({ role }) => role === 'leader');
-  const to = leaders.length > 0 && nextIntBelow(prng, 5) > 0 ? pick(prng, leaders).id : node(prng, frame);
+  const to = leaders.length > 0 && nextIntBelow(prng, 5) > 0 ? pick(prng, leaders).id : randomNodeId(prng, frame);
   const ids = frame.nodes.map(({ id }) => id);
   const some = ids.filter(() => nextIntBelow(prng, 4) > 0);
   return pick<RunCommand>(prng, [
@@ -88,7 +87,7 @@ function request(prng: Prng, frame: Frame): RunCommand {
     { type: 'propose', to, command: null },
     { type: 'read', to, key: pick(prng, ['x', 'list']), mode: pick(prng, ['readIndex', 'lease', 'log', 'local'] as const) },
     { type: 'change', via: to, voters: some, learners: ids.filter((id) => !some.includes(id)).slice(0, nextIntBelow(prng, 2)) },
-    { type: 'transfer', from: to, to: node(prng, frame) },
+    { type: 'transfer', from: to, to: randomNodeId(prng, frame) },
     { type: 'compact', node: to, upTo: pick(prng, [null, null, 1, 3]) },
     {
       type: 'startClient',
@@ -124,7 +123,7 @@ function dictCommand(prng: Prng, { requests }: Frame): DictCommand {
 }
 
 function processFault(prng: Prng, frame: Frame): RunCommand {
-  const id = node(prng, frame);
+  const id = randomNodeId(prng, frame);
   const { status } = frame.nodes.find((one) => one.id === id) ?? { status: 'up' };
   if (status === 'down') return { type: 'restart', node: id };
   if (status === 'paused') return { type: 'resume', node: id };
@@ -152,8 +151,8 @@ function messageFault(prng: Prng, { inFlight }: Frame): RunCommand {
 function linkFault(prng: Prng, frame: Frame): RunCommand {
   const ids = frame.nodes.map(({ id }) => id);
   const links: LinkEnd[] = [
-    { from: node(prng, frame), to: node(prng, frame) },
-    { from: node(prng, frame), to: node(prng, frame) },
+    { from: randomNodeId(prng, frame), to: randomNodeId(prng, frame) },
+    { from: randomNodeId(prng, frame), to: randomNodeId(prng, frame) },
   ];
   const left = ids.filter(() => nextIntBelow(prng, 2) === 0);
   return pick<RunCommand>(prng, [
@@ -164,9 +163,9 @@ function linkFault(prng: Prng, frame: Frame): RunCommand {
   ]);
 }
 
-function conditions(prng: Prng, frame: Frame): RunCommand {
-  const id = node(prng, frame);
-  const link = pick(prng, [null, { from: id, to: node(prng, frame) }]);
+function settingsCommand(prng: Prng, frame: Frame): RunCommand {
+  const id = randomNodeId(prng, frame);
+  const link = pick(prng, [null, { from: id, to: randomNodeId(prng, frame) }]);
   return pick<RunCommand>(prng, [
     {
       type: 'network',
@@ -200,9 +199,9 @@ function conditions(prng: Prng, frame: Frame): RunCommand {
   ]);
 }
 
-/** What no document can say, or only just: most of it has to be refused. */
-function oddCommand(prng: Prng, frame: Frame): RunCommand {
-  const id = node(prng, frame);
+/** Returns a command with values at or beyond the limits of the scenario format. The engine must refuse most of these. */
+function extremeCommand(prng: Prng, frame: Frame): RunCommand {
+  const id = randomNodeId(prng, frame);
   const message = frame.inFlight[0]?.id ?? 1;
   const text = pick(prng, ['', ' x', '__proto__', 'constructor', '\u0000', '\ud800', 'x'.repeat(33), 'x'.repeat(9000)]);
   const number = pick(prng, [0, -0, -1, 0.0001, 1e-320, 1e9, 1e12, 2 ** 53, Infinity, NaN]);
@@ -227,6 +226,6 @@ function oddCommand(prng: Prng, frame: Frame): RunCommand {
   ]);
 }
 
-function node(prng: Prng, { nodes }: Frame): NodeId {
+function randomNodeId(prng: Prng, { nodes }: Frame): NodeId {
   return pick(prng, nodes).id;
 }

@@ -1,4 +1,8 @@
-/** `fuzz --actions`: gives the page's engine random user actions. Each run is then exported, opened again and compared. */
+/**
+ * Implements `fuzz --actions`, which sends random user actions to the page's engine. The resulting run is then passed through a link
+ * with all its branches, and exported as a scenario. Each time, reopening it must give the same events. One seed determines the cluster
+ * and the actions.
+ */
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
@@ -41,24 +45,22 @@ export async function fuzzActions({ first, last, shard, shards }: SeedRange, ter
   return failures > 0 ? 1 : 0;
 }
 
-async function reportFailure(result: ActionsResult, shrinks: boolean, terminal: Terminal): Promise<void> {
+async function reportFailure(result: UserActionsResult, shrinks: boolean, terminal: Terminal): Promise<void> {
   terminal.print(`\nseed ${result.seed}: ${result.difference ?? ''}\n  ${commandPrefix('fuzz')} --acts ${result.seed}\n`);
   if (!shrinks) return;
-  const { acts, difference } = await shrinkActions(result);
-  terminal.print(`\n${acts.length} of ${result.acts.length} acts are enough: ${difference ?? ''}\n`);
-  for (const act of acts) terminal.print(`  ${JSON.stringify(act)}\n`);
+  const { actions, difference } = await shrinkActions(result);
+  terminal.print(`\n${actions.length} of ${result.actions.length} acts are enough: ${difference ?? ''}\n`);
+  for (const action of actions) terminal.print(`  ${JSON.stringify(action)}\n`);
 }
 
-// Fewer acts that still make a run that isn't the same when it is opened again.
-
-/** Leaves out ever smaller stretches of the acts, as long as something is wrong without them. */
-async function shrinkActions(result: ActionsResult): Promise<ActionsResult> {
+/** Shrinks a failing sequence by removing ever smaller ranges of actions, as long as it still fails without them. */
+async function shrinkActions(result: UserActionsResult): Promise<UserActionsResult> {
   let best = result;
-  for (let size = Math.ceil(best.acts.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let from = 0; from < best.acts.length;) {
+  for (let size = Math.ceil(best.actions.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+    for (let from = 0; from < best.actions.length;) {
       const fewer = await runGivenActions(
         best.seed,
-        best.acts.filter((_, i) => i < from || i >= from + size),
+        best.actions.filter((_, i) => i < from || i >= from + size),
       );
       if (fewer.difference === null) from += size;
       else best = fewer;
@@ -67,96 +69,95 @@ async function shrinkActions(result: ActionsResult): Promise<ActionsResult> {
   return best;
 }
 
-// One random sequence of acts, given to the page's own engine; then the run goes through a link with its branches, is exported and opened
-// again, and has to be the same run, event by event. All from one seed.
+// The result of one sequence of user actions.
 
-export interface ActionsResult {
+export interface UserActionsResult {
   readonly seed: number;
-  /** What was done, in order; those that were refused too. */
-  readonly acts: readonly UserAction[];
-  /** Of the run as it was exported. */
+  /** The actions in order, including those that were refused. */
+  readonly actions: readonly UserAction[];
+  /** The number of events in the exported run. */
   readonly events: EventId;
-  /** What was wrong, in a sentence; null: nothing. */
+  /** A sentence that describes the failure, or null if there was none. */
   readonly difference: string | null;
 }
 
-const ACTS = 40;
-/** A run that has become long is long enough. */
-const MOST_EVENTS = 1200;
+const MAX_ACTIONS = 40;
+/** No more actions are generated once a run has this many events. */
+const MAX_EVENTS = 1200;
 
-/** The sequence of `seed`. */
-export async function runActions(seed: number): Promise<ActionsResult> {
+/** Generates and checks the sequence of actions for `seed`. */
+export async function runActions(seed: number): Promise<UserActionsResult> {
   const prng = createPrng(seed, 0x61637473);
   const setup = randomSetup(prng, seed);
   return run(setup, (page, done) => {
     if (done === 0) return firstAction(prng);
-    // Half of the runs are exported at their end, the others where the last act has left the cursor.
-    if (done === ACTS && seed % 2 === 0) return toTheEnd;
-    return done < ACTS && page.state.frame.endEvents < MOST_EVENTS ? randomAction(prng, page.state) : null;
+    // Half of the runs are exported at their end, and the others wherever the last action left the cursor.
+    if (done === MAX_ACTIONS && seed % 2 === 0) return SEEK_TO_END;
+    return done < MAX_ACTIONS && page.state.frame.endEvents < MAX_EVENTS ? randomAction(prng, page.state) : null;
   });
 }
 
-/** These acts on the cluster of `seed`. */
-function runGivenActions(seed: number, acts: readonly UserAction[]): Promise<ActionsResult> {
-  return run(randomSetup(createPrng(seed, 0x61637473), seed), (_page, done) => acts[done] ?? null);
+/** Checks the given actions on the cluster that `seed` generates. */
+function runGivenActions(seed: number, actions: readonly UserAction[]): Promise<UserActionsResult> {
+  return run(randomSetup(createPrng(seed, 0x61637473), seed), (_page, done) => actions[done] ?? null);
 }
 
-async function run(setup: RunSetup, next: (page: TestPage, done: number) => UserAction | null): Promise<ActionsResult> {
+async function run(setup: RunSetup, next: (page: TestPage, done: number) => UserAction | null): Promise<UserActionsResult> {
   const page = new LinkTestPage();
   await page.open(setup);
-  const acts: UserAction[] = [];
+  const actions: UserAction[] = [];
   let difference: string | null = null;
-  for (let act = next(page, 0); act !== null && difference === null; act = next(page, acts.length)) {
-    acts.push(act);
-    difference = await perform(page, act);
+  for (let action = next(page, 0); action !== null && difference === null; action = next(page, actions.length)) {
+    actions.push(action);
+    difference = await perform(page, action);
   }
   const events = page.state.frame.eventCount;
   return {
     seed: setup.seed,
-    acts,
+    actions,
     events,
     difference: difference ?? (await findRoundTripDifference(page)) ?? (await findReimportDifference(page)),
   };
 }
 
-/** Does one act; says what was wrong at once, or null. */
-async function perform(page: TestPage, act: UserAction): Promise<string | null> {
+/** Performs one action. Returns a description of any immediate failure, or null. */
+async function perform(page: TestPage, action: UserAction): Promise<string | null> {
   const { engine } = page;
   const before = engine.playedRun();
   try {
-    switch (act.act) {
+    switch (action.act) {
       case 'advance':
-        page.applyUpdate(await engine.advance(act.until, act.budgetMs));
+        page.applyUpdate(await engine.advance(action.until, action.budgetMs));
         return null;
       case 'step':
-        page.applyUpdate(await engine.step(act.node));
+        page.applyUpdate(await engine.step(action.node));
         return null;
       case 'command':
-        if ((await page.command(act.command, act.time)).refusals === undefined) return null;
+        if ((await page.command(action.command, action.time)).refusals === undefined) return null;
         break;
       case 'reopen':
         return reopenHere(page);
       case 'seekEvent':
-        page.applyUpdate(await engine.seekEvent(act.event, act.time ?? undefined));
+        page.applyUpdate(await engine.seekEvent(action.event, action.time ?? undefined));
         break;
       case 'seekTime':
-        page.applyUpdate(await engine.seekTime(act.time));
+        page.applyUpdate(await engine.seekTime(action.time));
         break;
       case 'branch':
-        page.applyUpdate(await engine.switchBranch(act.branch));
+        page.applyUpdate(await engine.switchBranch(action.branch));
         return null;
     }
   } catch (error) {
     if (error instanceof RequestRefusedError) return null;
     throw error;
   }
-  // Looking at a moment plays nothing, nor does what is refused.
+  // Neither seeking nor a refused command may extend the run.
   const after = engine.playedRun();
   if (after.endEvents === before.endEvents && after.endTime === before.endTime) return null;
-  return `${JSON.stringify(act)} played on: ${before.endEvents} events until ${before.endTime} ms became ${after.endEvents} until ${after.endTime} ms`;
+  return `${JSON.stringify(action)} played on: ${before.endEvents} events until ${before.endTime} ms became ${after.endEvents} until ${after.endTime} ms`;
 }
 
-/** Goes on in the exported run, at its end. */
+/** Exports the run, opens the export, and seeks to its end, so that later actions continue there. */
 async function reopenHere(page: TestPage): Promise<string | null> {
   const { eventCount, time } = page.state.frame;
   page.applyUpdate(await openScenario(page.engine, exportScenarioText(page.engine), kindOnlyFormatter));
@@ -166,7 +167,7 @@ async function reopenHere(page: TestPage): Promise<string | null> {
   return `exported after ${eventCount} events at ${time} ms, it ends after ${frame.eventCount} at ${frame.time} ms`;
 }
 
-// What a person does next, at the worst times: just before, at and just after events, in the middle of an instant, in the past.
+// An action of a simulated user. Times are chosen to be awkward: just before, at or just after an event, or in the past.
 
 type UserAction =
   | { readonly act: 'advance'; readonly until: VirtualMs; readonly budgetMs: number }
@@ -175,15 +176,15 @@ type UserAction =
   | { readonly act: 'seekTime'; readonly time: VirtualMs }
   | { readonly act: 'branch'; readonly branch: number }
   | { readonly act: 'command'; readonly command: RunCommand; readonly time: VirtualMs }
-  /** Exported, and gone on with as a scenario that was opened. */
+  /** Exports the run, and continues in the reopened scenario. */
   | { readonly act: 'reopen' };
 
-/** A run isn't played further than this by one act. */
+/** The time budget of one `advance` action, in ms of the engine's clock. */
 const ENGINE_BUDGET_MS = 10;
 
-const toTheEnd: UserAction = { act: 'seekEvent', event: Infinity, time: Infinity };
+const SEEK_TO_END: UserAction = { act: 'seekEvent', event: Infinity, time: Infinity };
 
-/** Some runs are met with a leader, some before anything has happened. */
+/** Returns the first action, which lets some runs elect a leader and leaves others at their start. */
 function firstAction(prng: Prng): UserAction {
   return { act: 'advance', until: pick(prng, [0, 120, 400, 900]), budgetMs: 5 * ENGINE_BUDGET_MS };
 }
@@ -191,23 +192,23 @@ function firstAction(prng: Prng): UserAction {
 function randomAction(prng: Prng, state: ClusterState): UserAction {
   const { frame } = state;
   const draw = nextIntBelow(prng, 100);
-  if (draw < 38) return { act: 'command', command: randomCommand(prng, frame), time: hostileTime(prng, state) };
-  if (draw < 58) return { act: 'advance', until: hostileTime(prng, state), budgetMs: ENGINE_BUDGET_MS };
+  if (draw < 38) return { act: 'command', command: randomCommand(prng, frame), time: awkwardTime(prng, state) };
+  if (draw < 58) return { act: 'advance', until: awkwardTime(prng, state), budgetMs: ENGINE_BUDGET_MS };
   if (draw < 64) return { act: 'advance', until: frame.time + nextIntBelow(prng, 100_000) / 1003, budgetMs: ENGINE_BUDGET_MS };
   if (draw < 66) return { act: 'advance', until: Infinity, budgetMs: pick(prng, [0.15, 0.35, 2]) };
   if (draw < 80) return { act: 'step', node: null };
-  if (draw < 82) return { act: 'step', node: pick(prng, [null, ...awake(state)]) };
+  if (draw < 82) return { act: 'step', node: pick(prng, [null, ...nodesWithTimers(state)]) };
   if (draw < 87)
-    return { act: 'seekEvent', event: nextIntBelow(prng, frame.endEvents + 2), time: pick(prng, [null, hostileTime(prng, state)]) };
-  if (draw < 92) return { act: 'seekTime', time: hostileTime(prng, state) };
-  if (draw < 95) return toTheEnd;
+    return { act: 'seekEvent', event: nextIntBelow(prng, frame.endEvents + 2), time: pick(prng, [null, awkwardTime(prng, state)]) };
+  if (draw < 92) return { act: 'seekTime', time: awkwardTime(prng, state) };
+  if (draw < 95) return SEEK_TO_END;
   if (draw < 96) return { act: 'seekEvent', event: 0, time: null };
   if (draw < 99) return { act: 'branch', branch: pick(prng, frame.branches).id };
   return { act: 'reopen' };
 }
 
-/** Close to a moment at which something happens. */
-function hostileTime(prng: Prng, { frame, events }: ClusterState): VirtualMs {
+/** Returns a time at or very close to that of an event. */
+function awkwardTime(prng: Prng, { frame, events }: ClusterState): VirtualMs {
   const shown = pick(prng, [frame.time, frame.time, frame.nextEventAt ?? frame.time, frame.nextEventAt ?? frame.time]);
   const known = events.length === 0 ? 0 : pick(prng, events).time;
   const near = pick(prng, [shown, shown, shown, shown, shown, shown, frame.endTime, known]);
@@ -216,7 +217,7 @@ function hostileTime(prng: Prng, { frame, events }: ClusterState): VirtualMs {
   );
 }
 
-/** Nodes that something will happen to: the engine needn't look far for it. */
-function awake({ frame }: ClusterState): NodeId[] {
+/** Returns the nodes with a running timer, whose next event the engine can find quickly. */
+function nodesWithTimers({ frame }: ClusterState): NodeId[] {
   return frame.nodes.filter(({ electionAt, heartbeatAt }) => electionAt !== null || heartbeatAt !== null).map(({ id }) => id);
 }

@@ -1,16 +1,16 @@
-/** Keeps an error in one request from ending the server, and from leaving files open. */
+/** Prevents an error in one request from crashing the server or leaking open files. */
 import type { RequestListener, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Readable } from 'node:stream';
 
 /**
- * Catches what `listener` throws, and looks after every stream that it pipes into a response. `pipe` does neither of the two things
- * that a server needs: an error of the source, such as a file that has gone, would be an uncaught exception, and a source whose
- * connection is aborted would stay open until the process has no file descriptors left.
+ * Wraps a request listener to catch its exceptions and to manage every stream that it pipes into a response. With `pipe` alone, an error
+ * in the source (such as a deleted file) would be an uncaught exception, and the source of an aborted connection would stay open until
+ * the process ran out of file descriptors.
  */
-export function catchingErrors(listener: RequestListener): RequestListener {
+export function withErrorHandling(listener: RequestListener): RequestListener {
   return (request, response) => {
-    const fail = (error: unknown): void => answerError(response, error);
+    const fail = (error: unknown): void => sendError(response, error);
     response.on('error', fail);
     response.on('pipe', (source: Readable) => {
       source.on('error', fail);
@@ -24,7 +24,7 @@ export function catchingErrors(listener: RequestListener): RequestListener {
   };
 }
 
-/** By connection, because a response that waits behind another one isn't told when the connection ends. */
+/** Open streams are tracked per connection, because a response that is queued behind another isn't notified when the connection closes. */
 const openSources = new WeakMap<Socket, Set<Readable>>();
 
 function closeWith(socket: Socket, source: Readable): void {
@@ -37,12 +37,12 @@ function closeWith(socket: Socket, source: Readable): void {
   source.once('close', () => sources.delete(source));
 }
 
-/** Once the answer has begun, only a broken connection can tell the client that it is incomplete. */
-function answerError(response: ServerResponse, error: unknown): void {
+/** Responds with 404 or 500. If the headers are already sent, closing the connection is the only way to signal an incomplete response. */
+function sendError(response: ServerResponse, error: unknown): void {
   if (response.headersSent) return void response.destroy();
   const { code = 'an internal error' } = error as NodeJS.ErrnoException;
   const isMissing = code === 'ENOENT' || code === 'ENOTDIR';
-  // They describe the file that was to be sent, and may allow a cache to keep this answer for a year.
+  // Remove the file's headers, which might allow this error response to be cached for a year.
   for (const name of response.getHeaderNames()) response.removeHeader(name);
   response.writeHead(isMissing ? 404 : 500, { 'Content-Type': 'text/plain; charset=utf-8', 'Cache-Control': 'no-store' });
   response.end(isMissing ? 'There is nothing at this address.' : `This file can’t be read: ${code}.`);

@@ -4,7 +4,7 @@ import type { Installation } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { errorMessage, UsageError } from '../parser/usageError.ts';
 import { integer } from '../parser/values.ts';
-import { addressesOf, freePort, type ServedFile, openBrowser, portIsFree, serveSite, type WatchedFile } from './siteServer.ts';
+import { serverUrls, findFreePort, type ServedFile, openBrowser, isPortFree, serveSite, type WatchedFile } from './siteServer.ts';
 
 /** The options of every command that serves the page. */
 export const PAGE_OPTIONS = {
@@ -18,7 +18,7 @@ interface PageRequest {
   readonly options: OptionValues<typeof PAGE_OPTIONS>;
   /** The files that the page may fetch. */
   readonly files: readonly ServedFile[] | WatchedFile;
-  /** What follows the server's address: a query or a fragment. */
+  /** The query or fragment to append to the server's URL. */
   readonly suffix: string;
 }
 
@@ -33,7 +33,7 @@ export async function servePage(
   const server = await serveSite(site, { port, host }, files).catch((error: unknown) => {
     throw new UsageError(`Can’t listen at ${escapeAndTruncate(host, 60)}, port ${port}: ${errorMessage(error)}`);
   });
-  const { here, others } = addressesOf(host, server.port);
+  const { here, others } = serverUrls(host, server.port);
   const lines = [`Raft Playground: ${here}${suffix}`, ...others.map((address) => `For others:      ${address}${suffix}`)];
   printLine(`\n  ${lines.join('\n  ')}\n\n  Open it in a browser. Ctrl+C stops it.\n`);
   if (!options['no-open'] && (installation.opensBrowser || options.open)) openBrowser(`${here}${suffix}`);
@@ -41,10 +41,10 @@ export async function servePage(
 
 async function choosePort(wanted: number | undefined, host: string): Promise<number> {
   if (wanted === undefined) {
-    const port = await freePort(host);
+    const port = await findFreePort(host);
     if (port === null) throw new UsageError('No port from 4173 on is free. Choose one: --port 8080');
     return port;
   }
-  if (wanted === 0 || (await portIsFree(wanted, host))) return wanted;
+  if (wanted === 0 || (await isPortFree(wanted, host))) return wanted;
   throw new UsageError(`Port ${wanted} is in use. Choose another one, or leave the port out to get a free one.`);
 }

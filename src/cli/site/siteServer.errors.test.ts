@@ -1,4 +1,4 @@
-/** No request ends the server. An error that escaped it would be an uncaught exception, which fails this run of Vitest. */
+/** Tests that no request crashes the server. An escaped error would be an uncaught exception, which fails the Vitest run. */
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readlinkSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
@@ -27,7 +27,7 @@ afterEach(async () => {
   server.close();
 });
 
-/** Sends a request as it is, and gives the connection once the answer has begun. */
+/** Sends a raw request, and returns the connection once the response has begun. */
 async function sendRaw(text: string): Promise<{ socket: Socket; status: number }> {
   const socket = connect(server.port, '127.0.0.1');
   socket.on('error', () => undefined).write(text);
@@ -71,7 +71,7 @@ it.each([
   expect(answer.status).toBe(status);
 });
 
-it.skipIf(process.platform === 'win32')('goes on when a file of the site is listed but can’t be opened', async () => {
+it.skipIf(process.platform === 'win32')('keeps serving when a file of the site is listed but can’t be opened', async () => {
   // Nobody can open a socket as a file, not even root.
   const unopenable = createServer().listen(join(folder, 'socket.js'));
   await once(unopenable, 'listening');
@@ -82,7 +82,7 @@ it.skipIf(process.platform === 'win32')('goes on when a file of the site is list
   unopenable.close();
 });
 
-it.skipIf(process.platform === 'win32')('goes on when a named file has become something else', async () => {
+it.skipIf(process.platform === 'win32')('keeps serving when a named file has become something else', async () => {
   symlinkSync('loop', join(folder, 'loop'));
   mkdirSync(join(folder, 'folder'));
   await start(['gone', 'a.js/below', 'loop', 'folder'].map((name) => ({ name, source: { path: join(folder, name) } })));
@@ -110,11 +110,11 @@ it.runIf(existsSync('/proc/self/fd'))('closes the files of a connection that is 
   await expect.poll(opened).toBe(0);
 });
 
-it('goes on telling a watched file after one of its pages has broken off', async () => {
+it('keeps publishing a watched file after one page has disconnected', async () => {
   const watched = new WatchedFile('my-raft.js');
   await start(watched);
   (await sendRaw(requestFor('/handed/watched'))).socket.resetAndDestroy();
-  watched.tell('saved');
+  watched.publish('saved');
   const reader = (await get('/handed/watched', { range: 'bytes=9-2' })).body?.pipeThrough(new TextDecoderStream()).getReader();
   expect((await reader?.read())?.value).toContain('"saved"');
   await reader?.cancel();

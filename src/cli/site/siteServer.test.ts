@@ -34,7 +34,7 @@ async function started(files: readonly ServedFile[] | WatchedFile = []): Promise
 
 const log = (): ServedFile => ({ name: 'n1.log', source: { path: join(folder, 'n1.log') } });
 
-it('gives each file its type, and lets only those be kept whose name changes with them', async () => {
+it('sets each file’s content type, and allows caching only of files with hashed names', async () => {
   const site = await started();
   const about = async (path: string): Promise<(string | null)[]> => {
     const { headers, status } = await fetch(site + path);
@@ -50,7 +50,7 @@ it('gives each file its type, and lets only those be kept whose name changes wit
   expect((await fetch(site, { method: 'POST' })).status).toBe(405);
 });
 
-it('goes on when a file has gone since it began', async () => {
+it('keeps serving when a file is deleted after start-up', async () => {
   const passing = join(folder, 'assets', 'passing-3c4d.js');
   writeFileSync(passing, script);
   const site = await started();
@@ -65,13 +65,13 @@ it('sends a page’s policy as a header as well, before anything of it is read',
   expect(headers.get('content-security-policy')).toBe("default-src 'none'; connect-src 'none'");
 });
 
-it('compresses what is worth it', async () => {
+it('compresses files that benefit from it', async () => {
   const response = await fetch(`${await started()}/assets/a-1a2b.js`, { headers: { 'Accept-Encoding': 'br' } });
   expect(response.headers.get('content-encoding')).toBe('br');
   expect(await response.text()).toBe(script);
 });
 
-it('hands files over only if there are some, and then lets the page ask for them', async () => {
+it('serves named files only if there are any, and then allows the page to fetch them', async () => {
   expect((await fetch(`${await started()}/handed/`)).status).toBe(404);
   const site = await started([log(), { name: 'standard input', source: { bytes: new TextEncoder().encode('piped') } }]);
   expect((await fetch(site)).headers.get('content-security-policy')).toContain("connect-src 'self'");
@@ -81,7 +81,7 @@ it('hands files over only if there are some, and then lets the page ask for them
   expect((await fetch(`${site}/handed/2`)).status).toBe(404);
 });
 
-it('doesn’t hand them to a page that has another name lead to this machine', async () => {
+it('refuses named files to a request with another host name (DNS rebinding)', async () => {
   const site = new URL(await started([log()]));
   const statusFor = (host: string): Promise<number | undefined> =>
     new Promise((resolve) =>
@@ -93,14 +93,14 @@ it('doesn’t hand them to a page that has another name lead to this machine', a
 
 it('sends a watched file to its own page, which may reach that one address', async () => {
   const watched = new WatchedFile('my-raft.js');
-  watched.tell('one');
+  watched.publish('one');
   const site = await started(watched);
   const address = `${site}/handed/watched`;
   const allowed = `connect-src ${address.replace('127.0.0.1', 'localhost')} ${address}`;
   expect((await fetch(site)).headers.get('content-security-policy')).toBe(`default-src 'none'; ${allowed}`);
   const reader = (await fetch(address)).body?.pipeThrough(new TextDecoderStream()).getReader();
   expect((await reader?.read())?.value).toContain('data: {"name":"my-raft.js","text":"one"}');
-  watched.tell('two');
+  watched.publish('two');
   expect((await reader?.read())?.value).toContain('"two"');
   await reader?.cancel();
   const status = await new Promise((told) =>

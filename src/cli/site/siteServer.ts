@@ -1,4 +1,4 @@
-// A small web server for the built site, on Node's own `http`: no page of another kind comes from it.
+// A small HTTP server for the built site and for files named on the command line, with helpers to choose a port and open a browser.
 
 import { spawn } from 'node:child_process';
 import { createReadStream, readdirSync, readFileSync, statSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import compression from '@polka/compression';
 import sirv from 'sirv';
 import { isLoopbackHost } from '../../base/loopback.ts';
-import { catchingErrors } from './requestErrors.ts';
+import { withErrorHandling } from './requestErrors.ts';
 
 export interface SiteServer {
   readonly port: number;
@@ -17,12 +17,15 @@ export interface SiteServer {
 }
 
 export interface SiteAddress {
-  /** 0 takes any free one. */
+  /** The port to listen on. 0 picks a free one. */
   readonly port: number;
   readonly host: string;
 }
 
-/** Pages say what they may load in a meta element, which comes too late for some of it. */
+/**
+ * Matches a page's Content Security Policy. It is also sent as a header, because the meta element takes effect too late for some
+ * resources.
+ */
 const POLICY = /<meta http-equiv="Content-Security-Policy" content="([^"]*)"/;
 const NO_CONNECTION = /(?<=connect-src )(?:&#39;|')none(?:&#39;|')/;
 
@@ -31,64 +34,61 @@ interface HtmlPage {
   readonly policy: string | null;
 }
 
-/**
- * Serves the folder of a built site, and files that its page is to open.
- * @throws Error when nobody may listen there
- */
+/** Serves a built site's folder, and the files that its page should open. Rejects if it can't listen at the address. */
 export function serveSite(
   folder: string,
   { port, host }: SiteAddress,
-  handed: readonly ServedFile[] | WatchedFile = [],
+  served: readonly ServedFile[] | WatchedFile = [],
 ): Promise<SiteServer> {
   let pages = htmlPages(folder, null);
   const compressed = compression({ brotli: true, level: 5 });
   const files = sirv(folder, {
-    // Looks whether a file is still there: a build that is served may be cleared away, and the server would end with it.
+    // Check on each request that the file still exists. Otherwise, deleting the build would crash the server.
     dev: true,
     etag: true,
     setHeaders: (response, path) =>
       response.setHeader('Cache-Control', path.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache'),
-    onNoMatch: (_request, response) => answer(response, 404, 'There is nothing at this address.'),
+    onNoMatch: (_request, response) => sendText(response, 404, 'There is nothing at this address.'),
   });
   const route: RequestListener = (request, response) => {
     response.setHeader('X-Content-Type-Options', 'nosniff');
-    if (request.method !== 'GET' && request.method !== 'HEAD') return answer(response, 405, 'This server only gives out files.');
+    if (request.method !== 'GET' && request.method !== 'HEAD') return sendText(response, 405, 'This server only gives out files.');
     const path = pathOf(request);
-    if (path === null) return answer(response, 400, 'This address has a % that encodes no character.');
-    // HTTP lets a server answer any range with the whole file. The page asks for none, and sirv misreads several kinds.
+    if (path === null) return sendText(response, 400, 'This address has a % that encodes no character.');
+    // HTTP allows a range request to be answered with the whole file. The page makes none, and sirv misparses several kinds.
     delete request.headers.range;
-    if (handed instanceof WatchedFile) {
-      if (path === WATCHED_PATH) return handed.serve(request, response);
-    } else if (serveHanded(path, request, response, handed, host)) return;
-    // Notes of the bundler, if anything.
-    if (/[\\/]\./.test(path)) return answer(response, 404, 'There is nothing at this address.');
+    if (served instanceof WatchedFile) {
+      if (path === WATCHED_PATH) return served.serve(request, response);
+    } else if (serveNamedFiles(path, request, response, served, host)) return;
+    // Don't serve dotfiles, which can only be the bundler's metadata.
+    if (/[\\/]\./.test(path)) return sendText(response, 404, 'There is nothing at this address.');
     compressed(request, response, () => {
       const page = pages.get(path);
       if (page === undefined) files(request, response);
       else sendPage(response, page);
     });
   };
-  const server = createServer(catchingErrors(route));
+  const server = createServer(withErrorHandling(route));
   return new Promise((resolve, reject) => {
-    // After the server has begun to listen, an error is that of one connection, which couldn't be accepted.
+    // Once the server is listening, an error only means that one connection couldn't be accepted, and `reject` ignores it.
     server.on('error', reject);
     server.listen({ port, host }, () => {
       const address = server.address();
-      const taken = typeof address === 'object' && address !== null ? address.port : port;
-      // A page without files to fetch reaches no address at all, and one that follows a file reaches only that.
-      if (handed instanceof WatchedFile) {
-        pages = htmlPages(folder, ['localhost', '127.0.0.1'].map((name) => `http://${name}:${taken}${WATCHED_PATH}`).join(' '));
-      } else if (handed.length > 0) pages = htmlPages(folder, "'self'");
-      resolve({ port: taken, close: () => void server.close() });
+      const boundPort = typeof address === 'object' && address !== null ? address.port : port;
+      // By default the page may not connect anywhere. Allow only what it needs to fetch the watched file or the served files.
+      if (served instanceof WatchedFile) {
+        pages = htmlPages(folder, ['localhost', '127.0.0.1'].map((name) => `http://${name}:${boundPort}${WATCHED_PATH}`).join(' '));
+      } else if (served.length > 0) pages = htmlPages(folder, "'self'");
+      resolve({ port: boundPort, close: () => void server.close() });
     });
   });
 }
 
-function htmlPages(folder: string, reaches: string | null): ReadonlyMap<string, HtmlPage> {
+function htmlPages(folder: string, connectSources: string | null): ReadonlyMap<string, HtmlPage> {
   const pages = new Map<string, HtmlPage>();
   for (const name of readdirSync(folder).filter((each) => each.endsWith('.html'))) {
     const text = readFileSync(join(folder, name), 'utf8');
-    const body = reaches === null ? text : text.replace(NO_CONNECTION, reaches);
+    const body = connectSources === null ? text : text.replace(NO_CONNECTION, connectSources);
     const page = { body, policy: POLICY.exec(body)?.[1]?.replaceAll('&#39;', "'") ?? null };
     pages.set(`/${name}`, page);
     if (name === 'index.html') pages.set('/', page);
@@ -99,15 +99,15 @@ function htmlPages(folder: string, reaches: string | null): ReadonlyMap<string, 
 function sendPage(response: ServerResponse, { body, policy }: HtmlPage): void {
   response.setHeader('Cache-Control', 'no-cache');
   if (policy !== null) response.setHeader('Content-Security-Policy', policy);
-  answer(response, 200, body, 'text/html');
+  sendText(response, 200, body, 'text/html');
 }
 
-export function answer(response: ServerResponse, status: number, text: string, type = 'text/plain'): void {
+export function sendText(response: ServerResponse, status: number, text: string, type = 'text/plain'): void {
   response.writeHead(status, { 'Content-Type': `${type}; charset=utf-8` });
   response.end(response.req.method === 'HEAD' ? undefined : text);
 }
 
-/** Without the query, and decoded as sirv decodes it; null: the percent-encoding is malformed. */
+/** Returns the request's path without the query, decoded in the same way as sirv does. Null if the percent-encoding is malformed. */
 function pathOf({ url = '/' }: IncomingMessage): string | null {
   try {
     return decodeURI(url.replace(/[?#].*$/s, ''));
@@ -116,22 +116,22 @@ function pathOf({ url = '/' }: IncomingMessage): string | null {
   }
 }
 
-// Files that were named on the command line, as the page fetches them: it has no other way to a disk.
+// A file named on the command line. The page can't read the disk, so it fetches the file from this server.
 
 export interface ServedFile {
   readonly name: string;
-  /** Where it lies, or what another program has sent. It is read when the page asks, so a reload has the newest. */
+  /** The file's path, or the bytes read from a pipe. A path is read on each request, so reloading the page gets the latest contents. */
   readonly source: { readonly path: string } | { readonly bytes: Uint8Array };
 }
 
-/** A stranger's page may have its own name lead here, and would read the files as if they were its own. */
-function isForThisMachine({ headers }: IncomingMessage): boolean {
+/** Checks the Host header against DNS rebinding, by which another site could point its name at this machine and read the files. */
+function hasLoopbackHostHeader({ headers }: IncomingMessage): boolean {
   return isLoopbackHost((headers.host ?? '').replace(/:\d+$/, ''));
 }
 
 const WATCHED_PATH = '/handed/watched';
 
-/** A file that the page follows: every open page is sent its text, and sent it again when it changes. */
+/** A file whose contents are pushed to every open page as server-sent events, on connection and after each change. */
 export class WatchedFile {
   readonly #name: string;
   readonly #pages = new Set<ServerResponse>();
@@ -141,13 +141,13 @@ export class WatchedFile {
     this.#name = name;
   }
 
-  tell(text: string): void {
+  publish(text: string): void {
     this.#event = `data: ${JSON.stringify({ name: this.#name, text })}\n\n`;
     for (const page of this.#pages) page.write(this.#event);
   }
 
   serve(request: IncomingMessage, response: ServerResponse): void {
-    if (!isForThisMachine(request)) return answer(response, 403, 'This file is for this machine only.');
+    if (!hasLoopbackHostHeader(request)) return sendText(response, 403, 'This file is for this machine only.');
     response.writeHead(200, { 'Content-Type': 'text/event-stream', 'Cache-Control': 'no-store' });
     if (request.method === 'HEAD') return void response.end();
     response.write(`retry: 1000\n\n${this.#event}`);
@@ -156,8 +156,8 @@ export class WatchedFile {
   }
 }
 
-/** Answers if the path is one of these; false: it is something else. */
-function serveHanded(
+/** Serves the list of files at `/handed/`, and each file at `/handed/N`. Returns false if it didn't handle the request. */
+function serveNamedFiles(
   path: string,
   request: IncomingMessage,
   response: ServerResponse,
@@ -167,7 +167,7 @@ function serveHanded(
   const match = /^\/handed\/(\d*)$/.exec(path);
   if (match === null || files.length === 0) return false;
   response.setHeader('Cache-Control', 'no-store');
-  if (isLoopbackHost(host) && !isForThisMachine(request)) {
+  if (isLoopbackHost(host) && !hasLoopbackHostHeader(request)) {
     response.writeHead(403).end();
     return true;
   }
@@ -177,11 +177,11 @@ function serveHanded(
   }
   const file = files[Number(match[1])];
   if (file === undefined) response.writeHead(404).end();
-  else send(response, file);
+  else sendFile(response, file);
   return true;
 }
 
-function send(response: ServerResponse, { source }: ServedFile): void {
+function sendFile(response: ServerResponse, { source }: ServedFile): void {
   const head = { 'Content-Type': 'application/octet-stream' };
   if ('bytes' in source) {
     response.writeHead(200, head).end(source.bytes);
@@ -189,23 +189,23 @@ function send(response: ServerResponse, { source }: ServedFile): void {
   }
   const stat = statSync(source.path);
   const { size } = stat;
-  if (!stat.isFile()) return answer(response, 404, 'This is no longer a file.');
+  if (!stat.isFile()) return sendText(response, 404, 'This is no longer a file.');
   if (size === 0 || response.req.method === 'HEAD') return void response.writeHead(200, { ...head, 'Content-Length': size }).end();
-  // A log that grows while it is read ends where it ended when it was asked for.
+  // If the file grows while it is being sent, stop at the size that it had when it was requested.
   const stream = createReadStream(source.path, { end: size - 1 });
   stream.once('open', () => response.writeHead(200, { ...head, 'Content-Length': size }));
-  // One that is truncated meanwhile would leave the page waiting for the rest.
+  // If the file is truncated meanwhile, close the connection so that the page doesn't wait for the rest.
   stream.once('end', () => stream.bytesRead < size && response.destroy());
   stream.pipe(response);
 }
 
-// Where a server can be reached, as somebody would type it.
+// Addresses and ports.
 
 const FIRST_PORT = 4173;
 const PORTS_TRIED = 100;
 
-/** The addresses for this machine's own browser, and for those of others. */
-export function addressesOf(host: string, port: number): { readonly here: string; readonly others: readonly string[] } {
+/** Returns the server's URL for this machine's browser, and its URLs for other machines. */
+export function serverUrls(host: string, port: number): { readonly here: string; readonly others: readonly string[] } {
   const address = (name: string): string => `http://${name.includes(':') ? `[${name}]` : name}:${port}/`;
   if (host === '0.0.0.0' || host === '::') {
     const reached = Object.values(networkInterfaces()).flatMap((all) => all ?? []);
@@ -215,29 +215,29 @@ export function addressesOf(host: string, port: number): { readonly here: string
   return { here: address(host === '127.0.0.1' ? 'localhost' : host), others: [] };
 }
 
-/** The usual port, or the next one that is free; null: none of a hundred is. */
-export async function freePort(host: string): Promise<number | null> {
+/** Returns the first free port from 4173 on, or null if 100 ports in a row are taken. */
+export async function findFreePort(host: string): Promise<number | null> {
   for (let port = FIRST_PORT; port < FIRST_PORT + PORTS_TRIED; port += 1) {
-    if (await portIsFree(port, host)) return port;
+    if (await isPortFree(port, host)) return port;
   }
   return null;
 }
 
-/** `localhost` may mean either family of addresses, so a stranger must listen on neither. */
-export async function portIsFree(port: number, host: string): Promise<boolean> {
-  return (await nobodyListens(port, host)) && (await nobodyListens(port, '::1'));
+/** Returns whether the port is free on `host` and on `::1`, because `localhost` may resolve to either IPv4 or IPv6. */
+export async function isPortFree(port: number, host: string): Promise<boolean> {
+  return (await canListen(port, host)) && (await canListen(port, '::1'));
 }
 
-function nobodyListens(port: number, host: string): Promise<boolean> {
+function canListen(port: number, host: string): Promise<boolean> {
   return new Promise((resolve) => {
     const probe = createProbe();
-    // A machine without that kind of address can't have it taken.
+    // Any other error means that the machine has no such address, so the port can't be in use there.
     probe.once('error', (error) => resolve('code' in error && error.code !== 'EADDRINUSE' && error.code !== 'EACCES'));
     probe.listen({ port, host, exclusive: true }, () => probe.close(() => resolve(true)));
   });
 }
 
-// Opening the user's own browser.
+// Opening the user's browser.
 
 const openers: Partial<Record<NodeJS.Platform, readonly [string, ...string[]]>> = {
   darwin: ['open'],
@@ -245,12 +245,12 @@ const openers: Partial<Record<NodeJS.Platform, readonly [string, ...string[]]>> 
   win32: ['rundll32', 'url.dll,FileProtocolHandler'],
 };
 
-/** The program that opens an address, and its arguments. No shell reads them. */
+/** Returns the program and arguments that open a URL in the browser. They aren't interpreted by a shell. */
 export function browserCommand(address: string, platform: NodeJS.Platform): readonly [string, ...string[]] {
   return [...(openers[platform] ?? ['xdg-open']), address];
 }
 
-/** Does what it can: where there is no browser, the address stands on the terminal. */
+/** Tries to open the URL in the user's browser. Failures are ignored, since the URL is also printed. */
 export function openBrowser(address: string): void {
   const onLinux =
     process.env.DISPLAY !== undefined || process.env.WAYLAND_DISPLAY !== undefined || process.env.WSL_DISTRO_NAME !== undefined;

@@ -1,4 +1,7 @@
-/** What the commands that run a user's code have in common. The command line has no sandbox, so code inside a document runs only on request. */
+/**
+ * Defines the options shared by commands that run user code. The command line has no sandbox, so code inside a document runs only with
+ * `--run-code`.
+ */
 import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
 import { parseSeed } from '../../session/homework/codeGrade.ts';
 import { displayName } from '../io/files.ts';
@@ -6,12 +9,12 @@ import { ArgumentError, UsageError } from '../parser/usageError.ts';
 
 export const RUN_CODE_OPTION = { help: 'Run the code in the file. It runs on this machine with your rights, so read it first' } as const;
 
-export function codeNotAllowed(file: string): UsageError {
+export function codeNotAllowedError(file: string): UsageError {
   return new UsageError(`${displayName(file)} holds code, which would run on this machine. Read it first, then add --run-code.`);
 }
 
 /** Parses `--seed` of `test` and `homework`. */
-export function gradingSeed(text: string, option: string): number {
+export function parseGradingSeed(text: string, option: string): number {
   const seed = parseSeed(text);
   if (seed === null) throw new ArgumentError(`${option}: ${writeRaftWords.homework.badSeed}`);
   return seed;

@@ -1,31 +1,34 @@
-/** A child process for work on somebody's code: one side of a grading, or the tests of `raft-playground test`. codeProcesses.ts starts it. */
+/**
+ * The entry point of a child process that runs either one side of a grading or the tests of `raft-playground test`. codeProcesses.ts
+ * starts it.
+ */
 import { Worker } from 'node:worker_threads';
 import { createGradingHandler } from '../../grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from '../../userCode/frozenBuiltIns.ts';
 import { type FileTestRequest, testFile } from './testFile.ts';
 
 /**
- * Node's limit is for the heap only, and code that is stuck can't notice that its parent is gone. A second thread watches both.
- * It's a text, since it has no file in the bundle.
+ * A watchdog thread that kills the process if it uses too much memory or its parent exits. Node's own limit covers only the heap, and
+ * stuck code can't notice that its parent is gone. The source is a string because the bundle has no file for it.
  */
 const WATCHDOG = String.raw`
-const { mostBytes, parent } = require('node:worker_threads').workerData;
+const { maxBytes, parent } = require('node:worker_threads').workerData;
 setInterval(() => {
-  const isFull = process.memoryUsage.rss() > mostBytes;
+  const isFull = process.memoryUsage.rss() > maxBytes;
   if (isFull) require('node:fs').writeSync(2, 'out of memory\n');
   if (isFull || process.ppid !== parent) process.kill(process.pid, 'SIGKILL');
 }, 100);
 `;
 
-const [role, mostBytes] = process.argv.slice(2);
-new Worker(WATCHDOG, { eval: true, execArgv: [], workerData: { mostBytes: Number(mostBytes), parent: process.ppid } }).unref();
+const [role, maxBytes] = process.argv.slice(2);
+new Worker(WATCHDOG, { eval: true, execArgv: [], workerData: { maxBytes: Number(maxBytes), parent: process.ppid } }).unref();
 
-const say = (message: object): void => void process.send?.(message);
+const sendToParent = (message: object): void => void process.send?.(message);
 
 if (role === 'answer' || role === 'grader') {
   const serve = createGradingHandler(role);
-  process.on('message', ({ order }: { order: unknown }) => say(serve(order)));
+  process.on('message', ({ order }: { order: unknown }) => sendToParent(serve(order)));
 } else {
   freezeBuiltIns();
-  process.on('message', ({ order }: { order: FileTestRequest }) => void testFile(order, say));
+  process.on('message', ({ order }: { order: FileTestRequest }) => void testFile(order, sendToParent));
 }

@@ -1,19 +1,22 @@
-/** Starts the child processes in which somebody's code is tested or graded. Code that fills the memory or never returns ends only its own. */
+/**
+ * Starts the child processes in which user code is tested or graded, so that code that exhausts memory or hangs affects only its own
+ * process.
+ */
 import { fork } from 'node:child_process';
 import type { GradingThreadRole } from '../../session/homework/codeGrading.ts';
 import type { SandboxThread, SandboxListener } from '../../session/sandbox/sandboxThread.ts';
 import { childEntry } from '../io/packageFolder.ts';
 
 export const HEAP_LIMIT_MB = 512;
-/** With buffers, stacks and compiled code. */
+/** The limit for the whole process, including buffers, stacks and compiled code. */
 const PROCESS_LIMIT_BYTES = 2 * HEAP_LIMIT_MB * 2 ** 20;
 
-/** How Node, V8 and the process's own watchdog say that it's full. */
-const FULL = /out of memory|invalid size error|invalid (array|table) (length|size)/i;
+/** Matches the out-of-memory messages of Node, V8 and the process's watchdog. */
+const OUT_OF_MEMORY_PATTERN = /out of memory|invalid size error|invalid (array|table) (length|size)/i;
 
 export const OUT_OF_MEMORY = 'out of memory';
 
-/** If the process runs out of memory, `died` gets the error `OUT_OF_MEMORY`. */
+/** Starts a child process in the given role. If it runs out of memory, `onDeath` gets the error `OUT_OF_MEMORY`. */
 export function startCodeProcess(
   role: GradingThreadRole | 'test',
   listener: Pick<SandboxListener, 'onMessage' | 'onDeath'>,
@@ -37,7 +40,7 @@ export function startCodeProcess(
   };
   child.stderr?.setEncoding('utf8').on('data', (text: string) => {
     errors = (errors + text).slice(-4000);
-    if (FULL.test(errors)) die(OUT_OF_MEMORY);
+    if (OUT_OF_MEMORY_PATTERN.test(errors)) die(OUT_OF_MEMORY);
   });
   child.on('message', (message) => isOver || listener.onMessage(message));
   child.on('error', ({ message }) => die(message));
@@ -45,6 +48,6 @@ export function startCodeProcess(
     const cause = /^\w*Error\b.*/m.exec(errors)?.[0];
     die(`Its process ended with ${signal === null ? `exit code ${code}` : `signal ${signal}`}.${cause === undefined ? '' : ` ${cause}`}`);
   });
-  // If the process is gone, its end says why.
+  // Ignore send errors: if the process has exited, the `close` handler reports why.
   return { send: (order) => void child.send({ order }, () => undefined), terminate: end };
 }

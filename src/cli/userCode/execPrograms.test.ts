@@ -1,4 +1,4 @@
-/** `test --exec`: the examples pass, and a program that breaks the protocol gets a sentence. */
+/** Tests `test --exec`: the examples pass, and a program that breaks the protocol gets an error message. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -49,12 +49,12 @@ it.each([
     'ended (exit code 3) while it still had to answer. On standard error it said:\nout of luck',
   ],
   ['console.log(\'{"sends":[]}\')', 'sends is []'],
-])('tells of a program that does %s', { timeout: 60_000 }, async (then, sentence) => {
+])('reports a program that does %s', { timeout: 60_000 }, async (then, sentence) => {
   const { code, said } = await tested(program(then), ['--stage', 'stand']);
   expect([code, said]).toEqual([1, expect.stringContaining(sentence)]);
 });
 
-it('ends a program that gives no answer', { timeout: 60_000 }, async () => {
+it('kills a program that gives no answer', { timeout: 60_000 }, async () => {
   const { code, said } = await tested(program('for (;;);'), ['--stage', 'stand'], 200);
   expect([code, said]).toEqual([1, expect.stringContaining('didn’t answer electionTimeout within 0.2 seconds')]);
 });

@@ -1,6 +1,8 @@
 /**
- * The processes of `test --exec`, one for each node, asked line by line. A node's step can't wait for an event, so a second
- * thread holds the pipes, and this one sleeps until that has the answer.
+ * Manages the processes of `test --exec`, one per node, and exchanges lines with them.
+ *
+ * A node's step is synchronous, but Node's pipes are asynchronous. A worker thread therefore owns the processes and their pipes. The
+ * main thread posts a request to it and blocks in `Atomics.wait` until the worker has posted the answer and set a shared flag.
  */
 import { spawnSync } from 'node:child_process';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
@@ -8,11 +10,14 @@ import { escapeAndTruncate } from '../../base/quote.ts';
 import type { ExecTransport } from '../../userCode/execNode.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 
-/** `says`: the end of standard error. */
+/**
+ * The worker's answer: the line that the program wrote, or a failure. `status` says how it exited (null if it is still running), `says`
+ * is the end of its standard error, and `surplus` is output that it wrote without being asked.
+ */
 type PipeAnswer = string | { readonly status: string | null; readonly says: string; readonly pid?: number; readonly surplus?: string };
 
-/** As text, since the command line is shipped as one file. Each order gets one PipeAnswer. */
-const PIPES = String.raw`
+/** The worker's source, kept in a string so that it needs no file in the bundle. It sends one `PipeAnswer` for each request. */
+const PIPE_WORKER_SOURCE = String.raw`
 const { spawn } = require('node:child_process');
 const { port, flag, command, cwd } = require('node:worker_threads').workerData;
 const children = new Map();
@@ -64,12 +69,12 @@ port.on('message', (order) => {
 });
 `;
 
-/** The first answer may have to wait for a compiler. */
+/** The first answer has a longer timeout, because the command may have to compile the program. */
 const FIRST_ANSWER_MS = 60_000;
 const ANSWER_MS = 5000;
 
-/** A shell or `go run` stands between this process and the program, so all below `pids` have to end with them. */
-function endWithChildren(pids: readonly number[]): void {
+/** Kills these processes and all their descendants, since the program itself may be a child of a shell or of `go run`. */
+function killProcessTrees(pids: readonly number[]): void {
   if (process.platform === 'win32') {
     for (const pid of pids) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']);
     return;
@@ -82,50 +87,55 @@ function endWithChildren(pids: readonly number[]): void {
     try {
       process.kill(pid, 'SIGKILL');
     } catch {
-      // It has ended on its own.
+      // The process has already exited.
     }
   }
 }
 
-/** The first and the last lines: Go says what is wrong first, and Python last. */
-function shortened(says: string): string {
+/** Shortens error output to its first and last lines, because Go prints the cause first and Python prints it last. */
+function shortenStderr(says: string): string {
   const lines = says.trim().split(/\r?\n/);
   const kept = lines.length > 12 ? [...lines.slice(0, 6), '…', ...lines.slice(-5)] : lines;
   return kept.map((line) => escapeAndTruncate(line.replaceAll('\t', '  '), 200)).join('\n');
 }
 
-/** `command` is run by the shell in `cwd`, when a node is first asked. */
-export function startPrograms(command: string, cwd: string, laterMs = ANSWER_MS): { ask: ExecTransport; end(): void } {
+/** Returns a transport that runs `command` in a shell in `cwd`, once per node, when that node gets its first input. */
+export function startExecPrograms(command: string, cwd: string, timeoutMs = ANSWER_MS): { ask: ExecTransport; end(): void } {
   const { port1: port, port2 } = new MessageChannel();
   const flag = new Int32Array(new SharedArrayBuffer(4));
-  const worker = new Worker(PIPES, { eval: true, execArgv: [], workerData: { port: port2, flag, command, cwd }, transferList: [port2] });
+  const worker = new Worker(PIPE_WORKER_SOURCE, {
+    eval: true,
+    execArgv: [],
+    workerData: { port: port2, flag, command, cwd },
+    transferList: [port2],
+  });
   const running = new Set<string>();
-  const order = (what: unknown): PipeAnswer => {
+  const request = (what: unknown): PipeAnswer => {
     Atomics.store(flag, 0, 0);
     port.postMessage(what);
     for (;;) {
       Atomics.wait(flag, 0, 0);
-      // A wake-up may still be that of the answer before.
+      // Check the flag, because the wake-up may be a late one for the previous answer.
       if (Atomics.load(flag, 0) === 1) return receiveMessageOnPort(port)?.message as PipeAnswer;
     }
   };
   return {
     ask(node, line, input) {
-      const seconds = (running.has(node) ? laterMs : FIRST_ANSWER_MS) / 1000;
+      const seconds = (running.has(node) ? timeoutMs : FIRST_ANSWER_MS) / 1000;
       running.add(node);
-      const answer = order([node, line, seconds]);
+      const answer = request([node, line, seconds]);
       if (typeof answer === 'string') return answer;
       running.delete(node);
       const { status, pid, surplus } = answer;
-      const says = shortened(answer.says);
-      if (pid !== undefined) endWithChildren([pid]);
+      const says = shortenStderr(answer.says);
+      if (pid !== undefined) killProcessTrees([pid]);
       if (surplus !== undefined) throw new UserCodeError({ kind: 'garbage', text: escapeAndTruncate(surplus, 200), line: null });
       throw new UserCodeError(
         status === null ? { kind: 'silent', input, seconds, says, line: null } : { kind: 'exited', status, says, line: null },
       );
     },
     end() {
-      endWithChildren(JSON.parse(order(null) as string) as number[]);
+      killProcessTrees(JSON.parse(request(null) as string) as number[]);
       port.close();
       void worker.terminate();
     },

@@ -1,4 +1,4 @@
-/** Duplicates among answers that are code. No code runs here: an answer's text names its grade. */
+/** Tests the handling of duplicate code submissions. No code runs here: each submission's source is just the name of its grade. */
 import { afterEach, expect, it, vi } from 'vitest';
 import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
 import * as grading from '../../session/homework/codeGrading.ts';

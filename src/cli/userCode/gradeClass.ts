@@ -1,4 +1,4 @@
-/** `homework --run-code`: grades answers that are code, one after the other, and prints each row when it has it. */
+/** Implements `homework --run-code`. It grades code submissions one at a time, and prints each row as soon as it is final. */
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
@@ -13,7 +13,7 @@ import { colorByVerdict, MAX_CELL_LENGTH } from '../reports/homeworkReport.ts';
 
 export type HomeworkFormat = 'table' | 'csv' | 'json';
 
-/** What one output format prints before the rows, for each, and after them. */
+/** Formats the header, each row and the footer of one output format. */
 interface RowPrinter {
   readonly head: string;
   row(row: CodeAnswerRow): string;
@@ -22,11 +22,11 @@ interface RowPrinter {
 
 const isGraded = ({ verdict }: CodeAnswerRow): boolean => !INCONCLUSIVE_GRADES.includes(verdict.kind);
 
-/** The widths of the columns are known before any verdict is. */
-function tablePrinter({ task, rows: all }: CodeAnswerBatch, terms: GradingConditions, style: Style): RowPrinter {
+/** Prints a table. Column widths are computed in advance, so that rows can be printed before all verdicts are known. */
+function tablePrinter({ task, rows: all }: CodeAnswerBatch, conditions: GradingConditions, style: Style): RowPrinter {
   const { columns, name, verdict, verdicts, tests, note } = writeRaftWords.homework;
   const widest = (texts: readonly string[]): number =>
-    texts.reduce((most, text) => Math.max(most, escapeAndTruncate(text, MAX_CELL_LENGTH).length), 0);
+    texts.reduce((max, text) => Math.max(max, escapeAndTruncate(text, MAX_CELL_LENGTH).length), 0);
   const [nameWidth, verdictWidth] = [widest([columns.name, ...all.map(name)]), widest(verdicts)];
   const rowWidth = widest([columns.row, ...all.map(({ row }) => `${row}`)]);
   const line = (cells: typeof columns): string =>
@@ -40,7 +40,7 @@ function tablePrinter({ task, rows: all }: CodeAnswerBatch, terms: GradingCondit
       .join('  ')
       .trimEnd();
   return {
-    head: `${writeRaftWords.homework.terms(terms)}\n\n${style.dim(line(columns))}\n`,
+    head: `${writeRaftWords.homework.terms(conditions)}\n\n${style.dim(line(columns))}\n`,
     row: (row) =>
       `${colorByVerdict(line({ row: `${row.row}`, name: name(row), verdict: verdict(row), tests: tests(row), note: note(row) }), row, style)}\n`,
     foot(marked) {
@@ -51,13 +51,13 @@ function tablePrinter({ task, rows: all }: CodeAnswerBatch, terms: GradingCondit
   };
 }
 
-function csvPrinter(_batch: CodeAnswerBatch, terms: GradingConditions): RowPrinter {
+function csvPrinter(_batch: CodeAnswerBatch, conditions: GradingConditions): RowPrinter {
   const { table } = writeRaftWords.homework;
-  return { head: formatCsv(table([], terms)), row: (row) => formatCsv(table([row], terms).slice(1)), foot: () => '' };
+  return { head: formatCsv(table([], conditions)), row: (row) => formatCsv(table([row], conditions).slice(1)), foot: () => '' };
 }
 
-/** One document, so it's printed at the end. */
-function jsonPrinter({ task }: CodeAnswerBatch, terms: GradingConditions): RowPrinter {
+/** Prints a single JSON document at the end. */
+function jsonPrinter({ task }: CodeAnswerBatch, conditions: GradingConditions): RowPrinter {
   const answer = (each: CodeAnswerRow): object => {
     const { row, name, verdict, linkNames, same } = each;
     const tests =
@@ -87,7 +87,7 @@ function jsonPrinter({ task }: CodeAnswerBatch, terms: GradingConditions): RowPr
   return {
     head: '',
     row: () => '',
-    foot: (rows) => `${JSON.stringify({ task: task.title, stage: task.stage, ...terms, answers: rows.map(answer) }, null, 2)}\n`,
+    foot: (rows) => `${JSON.stringify({ task: task.title, stage: task.stage, ...conditions, answers: rows.map(answer) }, null, 2)}\n`,
   };
 }
 
@@ -95,7 +95,7 @@ const printers = { table: tablePrinter, csv: csvPrinter, json: jsonPrinter };
 
 const PROGRESS_MS = 200;
 
-/** Returns whether every student has passed. */
+/** Grades and prints all submissions. Returns whether every student passed. */
 export async function gradeClass(
   batch: CodeAnswerBatch,
   format: HomeworkFormat,

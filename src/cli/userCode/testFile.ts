@@ -1,4 +1,7 @@
-/** The tests of one file, in the child process of `raft-playground test` (codeProcess.ts). What they print goes to the parent. */
+/**
+ * Runs the tests of one source file inside the child process of `raft-playground test` (codeProcess.ts), and sends the output to the
+ * parent.
+ */
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
@@ -11,8 +14,8 @@ import { yieldToEventLoop } from '../io/terminal.ts';
 import {
   isPassed,
   type SourceFile,
-  judgementDocument,
-  placeIn,
+  gradeResultDocument,
+  formatSourceLocation,
   type ReportOptions,
   scenarioOfFinding,
   TestReport,
@@ -26,27 +29,27 @@ export interface FileTestRequest {
   readonly wantsRuns: boolean;
 }
 
-/** Why the tests can't go on, or a warning. */
+/** An error that stops the tests, or a warning. `says` is its message, and is also the field's name in the JSON output. */
 export interface CodeProblem {
   readonly line: number | null;
   readonly says: string;
 }
 
-/** Each is a sign of life. The last two end the tests. */
+/** A message from the child to the parent. Each one resets the parent's timeout, and `gaveUp` and `done` end the tests. */
 export type FileTestMessage =
   | { readonly is: 'alive'; readonly finished: number }
   | { readonly is: 'print'; readonly text: string }
   | { readonly is: 'gaveUp'; readonly problem: CodeProblem }
-  /** `runs`: those of the failed tests, as scenario files. */
+  /** `runs` has the runs of the failed tests, as scenario files. */
   | { readonly is: 'done'; readonly passed: boolean; readonly runs: readonly { readonly name: string; readonly text: string }[] };
 
-export function problemText(file: SourceFile, { line, says }: CodeProblem): string {
-  return `${line === null ? '' : `${placeIn(file, line)}\n`}${escapeAndTruncate(says, 1000)}\n`;
+export function formatCodeProblem(file: SourceFile, { line, says }: CodeProblem): string {
+  return `${line === null ? '' : `${formatSourceLocation(file, line)}\n`}${escapeAndTruncate(says, 1000)}\n`;
 }
 
-const problemOf = (slip: Diagnostic): CodeProblem => ({ line: slip.line, says: formatDiagnostic(slip) });
+const problemOf = (diagnostic: Diagnostic): CodeProblem => ({ line: diagnostic.line, says: formatDiagnostic(diagnostic) });
 
-/** After this long the event loop turns, so that messages leave. */
+/** The tests yield to the event loop this often, so that queued messages are sent. */
 const SLICE_MS = 50;
 
 export async function testFile(
@@ -61,25 +64,25 @@ export async function testFile(
   };
   await heartbeat();
   const check = checkUserCode(file.text);
-  const slips = check.slips.map(problemOf);
-  if (!check.runs && slips[0] !== undefined) return send({ is: 'gaveUp', problem: slips[0] });
-  if (!isJson) for (const slip of slips) print(`${problemText(file, slip)}\n`);
+  const problems = check.slips.map(problemOf);
+  if (!check.runs && problems[0] !== undefined) return send({ is: 'gaveUp', problem: problems[0] });
+  if (!isJson) for (const diagnostic of problems) print(`${formatCodeProblem(file, diagnostic)}\n`);
   const memory = watchMemory();
   const report = new TestReport(file, reportOptions, print);
-  const pieces = gradeUserCode(request);
+  const grading = gradeUserCode(request);
   for (let pausedAt = -Infinity; ;) {
     if (performance.now() - pausedAt > SLICE_MS) {
       await heartbeat();
       pausedAt = performance.now();
     }
-    const { done, value } = pieces.next();
-    if (memory.slip !== null) return send({ is: 'gaveUp', problem: problemOf(memory.slip) });
+    const { done, value } = grading.next();
+    if (memory.error !== null) return send({ is: 'gaveUp', problem: problemOf(memory.error) });
     if (done !== true) {
       if (value !== null) finished += 1;
       if (value !== null && !isJson) report.add(value);
       continue;
     }
-    if (isJson) print(`${JSON.stringify({ file: file.name, slips, ...judgementDocument(value, reportOptions) }, null, 2)}\n`);
+    if (isJson) print(`${JSON.stringify({ file: file.name, slips: problems, ...gradeResultDocument(value, reportOptions) }, null, 2)}\n`);
     else report.end(value);
     const runs = (wantsRuns ? value.verdicts : []).flatMap((verdict, i) => {
       const { test, status, finding } = verdict;
@@ -91,9 +94,12 @@ export async function testFile(
   }
 }
 
-/** Lets this thread run code, and notes when that first uses too much memory: to fill it again in each further test would take minutes. */
-function watchMemory(): { readonly slip: Diagnostic | null } {
-  const seen = { slip: null as Diagnostic | null };
+/**
+ * Enables user code on this thread, and records its first out-of-memory error. The caller then stops, because exhausting the memory
+ * again in every remaining test would take minutes.
+ */
+function watchMemory(): { readonly error: Diagnostic | null } {
+  const seen = { error: null as Diagnostic | null };
   allowUserCode((code, rules) => {
     const program = createUserCodeProgram(code, rules);
     return {
@@ -102,7 +108,7 @@ function watchMemory(): { readonly slip: Diagnostic | null } {
         try {
           return program.step(node, input);
         } catch (error) {
-          if (error instanceof UserCodeError && error.slip.kind === 'outOfMemory') seen.slip ??= error.slip;
+          if (error instanceof UserCodeError && error.slip.kind === 'outOfMemory') seen.error ??= error.slip;
           throw error;
         }
       },

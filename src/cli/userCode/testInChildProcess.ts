@@ -1,13 +1,13 @@
-/** The parent's side of `test FILE`: starts the child process, prints what it sends, and ends it if it's stuck. */
+/** The parent's side of `test FILE`. It starts the child process, prints its output, and kills it if it hangs. */
 import { GRADING_TIMEOUT_MS } from '../../session/homework/codeGrading.ts';
-import { COMMAND } from '../io/invocation.ts';
+import { LAUNCH_COMMAND } from '../io/invocation.ts';
 import { EXIT } from '../parser/command.ts';
 import type { SourceFile } from '../reports/testReport.ts';
 import { HEAP_LIMIT_MB, OUT_OF_MEMORY, startCodeProcess } from './codeProcesses.ts';
-import { type FileTestMessage, type FileTestRequest, problemText } from './testFile.ts';
+import { type FileTestMessage, type FileTestRequest, formatCodeProblem } from './testFile.ts';
 import { saveRuns, testProgressLine, type TestRunContext, type TestSettings } from './testRun.ts';
 
-/** Returns the exit code. `signal` cancels the tests. */
+/** Tests the file and returns the exit code. `signal` cancels the tests. */
 export async function testInChildProcess(
   file: SourceFile,
   { selection, nodes, verbose, links, json: isJson, runsFolder }: TestSettings,
@@ -18,9 +18,9 @@ export async function testInChildProcess(
   const reportOptions = { verbose, links, hasColor: style.hasColor };
   const order: FileTestRequest = { file, request: { ...selection, code }, reportOptions, isJson, wantsRuns: runsFolder !== undefined };
   const last = await new Promise<FileTestMessage | null>((resolve) => {
-    let silence: ReturnType<typeof setTimeout> | undefined;
+    let timeout: ReturnType<typeof setTimeout> | undefined;
     const end = (message: FileTestMessage | null): void => {
-      clearTimeout(silence);
+      clearTimeout(timeout);
       clearProgress();
       child.terminate();
       resolve(message);
@@ -30,8 +30,8 @@ export async function testInChildProcess(
       onMessage(received) {
         const message = received as FileTestMessage;
         if (message.is === 'done' || message.is === 'gaveUp') return end(message);
-        clearTimeout(silence);
-        silence = setTimeout(() => giveUp(stuckMessage(patienceMs)), patienceMs);
+        clearTimeout(timeout);
+        timeout = setTimeout(() => giveUp(stuckMessage(patienceMs)), patienceMs);
         return message.is === 'print' ? print(message.text) : progress(testProgressLine(message.finished));
       },
       onDeath(death) {
@@ -45,11 +45,11 @@ export async function testInChildProcess(
   if (last?.is === 'gaveUp') {
     const { problem } = last;
     const document = { file: file.name, passed: false, summary: problem.says, slips: [problem], tests: [] };
-    print(isJson ? `${JSON.stringify(document, null, 2)}\n` : problemText(file, problem));
+    print(isJson ? `${JSON.stringify(document, null, 2)}\n` : formatCodeProblem(file, problem));
     return EXIT.failed;
   }
   if (last?.is !== 'done') return EXIT.interrupted;
-  if (runsFolder !== undefined) printError(saveRuns(last.runs, runsFolder, (path) => `To watch one: ${COMMAND} ${path}`));
+  if (runsFolder !== undefined) printError(saveRuns(last.runs, runsFolder, (path) => `To watch one: ${LAUNCH_COMMAND} ${path}`));
   return last.passed ? EXIT.ok : EXIT.failed;
 }
 

@@ -1,34 +1,37 @@
-/** `test --exec`: tests a program in any language. It has no source lines to point at, so what it read and wrote is shown instead. */
+/**
+ * Implements `test --exec`, which tests a program in any language. There are no source lines to blame, so a failure shows the lines that
+ * the program read and wrote.
+ */
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { formatDiagnostic } from '../../i18n/en/diagnostics.ts';
 import { ExecRunner } from '../../userCode/execNode.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
-import { userPath } from '../io/invocation.ts';
+import { resolveUserPath } from '../io/invocation.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
 import { EXIT } from '../parser/command.ts';
-import { isPassed, judgementDocument, TestReport } from '../reports/testReport.ts';
-import { startPrograms } from './execPrograms.ts';
+import { isPassed, gradeResultDocument, TestReport } from '../reports/testReport.ts';
+import { startExecPrograms } from './execPrograms.ts';
 import { saveRuns, testProgressLine, type TestRunContext, type TestSettings } from './testRun.ts';
 
 const LINES_SHOWN = 6;
 
-/** Returns the exit code. */
+/** Tests the program that `command` starts, and returns the exit code. */
 export async function testProgram(command: string, settings: TestSettings, context: TestRunContext): Promise<number> {
   const { selection, nodes, verbose, json, runsFolder } = settings;
   const { print, printError, patienceMs } = context;
   const reportOptions = { verbose, links: null, hasColor: context.style.hasColor };
   const printDocument = (document: object): void => print(`${JSON.stringify({ command, ...document }, null, 2)}\n`);
-  const programs = startPrograms(command, userPath('.'), patienceMs);
+  const programs = startExecPrograms(command, resolveUserPath('.'), patienceMs);
   try {
     const runner = new ExecRunner(programs.ask);
     allowUserCode(runner.createProgram);
     const report = new TestReport({ name: command, text: '' }, reportOptions, print);
     const code = { text: command, ...(nodes && { nodes }) };
-    const pieces = gradeUserCode({ ...selection, code }, { takesSnapshots: () => runner.takesSnapshots, lens: null });
-    let next = pieces.next();
-    for (let finished = 0; ; next = pieces.next()) {
+    const grading = gradeUserCode({ ...selection, code }, { takesSnapshots: () => runner.takesSnapshots, lens: null });
+    let next = grading.next();
+    for (let finished = 0; ; next = grading.next()) {
       if (runner.fatalError !== null) throw new UserCodeError(runner.fatalError);
       if (next.done === true) break;
       context.progress(testProgressLine(finished));
@@ -37,14 +40,14 @@ export async function testProgram(command: string, settings: TestSettings, conte
       if (!json) report.add(next.value);
       await yieldToEventLoop();
     }
-    const judgement = next.value;
-    const failed = judgement.verdicts.flatMap(({ test, status, finding }) =>
+    const result = next.value;
+    const failed = result.verdicts.flatMap(({ test, status, finding }) =>
       status === 'failed' && finding?.node ? [{ test, ...finding, node: finding.node }] : [],
     );
     const linesOf = ({ run, event, node }: (typeof failed)[number]) => runner.transcriptOf(run, event, node);
-    if (json) printDocument({ slips: [], ...judgementDocument(judgement, reportOptions) });
+    if (json) printDocument({ slips: [], ...gradeResultDocument(result, reportOptions) });
     else {
-      report.end(judgement);
+      report.end(result);
       for (const first of failed.slice(0, 1)) {
         const lines = linesOf(first).map(({ is, text }) => `  ${is === 'read' ? '→' : '←'} ${escapeAndTruncate(text, 400)}\n`);
         if (lines.length > 0) print(`The last lines that ${first.node} read (→) and wrote (←):\n${lines.slice(-LINES_SHOWN).join('')}`);
@@ -58,7 +61,7 @@ export async function testProgram(command: string, settings: TestSettings, conte
       const files = failed.map((one) => ({ name: `${one.test}.jsonl`, text: read(one) }));
       printError(saveRuns(files, runsFolder, (path) => `To give one to your program: ${escapeAndTruncate(command, 100)} < ${path}`));
     }
-    return isPassed(judgement) ? EXIT.ok : EXIT.failed;
+    return isPassed(result) ? EXIT.ok : EXIT.failed;
   } catch (error) {
     if (!(error instanceof UserCodeError)) throw error;
     const says = formatDiagnostic(error.slip);

@@ -1,4 +1,7 @@
-/** What the two ways of running `test` share: on a file (testInChildProcess.ts), and on a program (testProgram.ts). */
+/**
+ * Holds the settings and helpers shared by both forms of `test`: for a source file (testInChildProcess.ts) and for a program
+ * (testProgram.ts).
+ */
 import type { startCodeProcess } from './codeProcesses.ts';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,9 +22,9 @@ export interface TestSettings {
 }
 
 export interface TestRunContext extends Terminal {
-  /** Code that is silent for this long is ended. */
+  /** User code that doesn't respond for this long is killed. */
   readonly patienceMs?: number;
-  /** Tests replace the child process. */
+  /** Starts the child process. Tests replace it. */
   readonly start?: typeof startCodeProcess;
 }
 

@@ -3,7 +3,7 @@
  * benchmarks exercise hosts with real workers.
  */
 import { runHostChecks } from '../hostChecks.ts';
-import { benchWorkers, type WorkerFigures } from '../../cli/bench/workerBench.ts';
+import { benchWorkers, type WorkerBenchResult } from '../../cli/bench/workerBench.ts';
 import { compareHosts, type CommandScript, type HostComparison } from './traces.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 
@@ -12,7 +12,7 @@ export interface WorkerTestHarness {
   contract(): Promise<readonly string[]>;
   /** Runs a script both in workers and on this thread, and returns the two trace hashes. */
   traces(script: CommandScript): Promise<HostComparison>;
-  benchWorkers(virtualMs: number): Promise<WorkerFigures>;
+  benchWorkers(virtualMs: number): Promise<WorkerBenchResult>;
 }
 
 declare global {

@@ -106,7 +106,7 @@ it('fuzz has no verdict when linearizability is undecided', () => {
   expect(tallyOfOne().exitCode).toBe(0);
   giveUpLinearizability();
   const tally = tallyOfOne();
-  expect([tally.exitCode, tally.line(1)]).toEqual([3, expect.stringContaining('1 with linearizability undecided')]);
+  expect([tally.exitCode, tally.summary(1)]).toEqual([3, expect.stringContaining('1 with linearizability undecided')]);
 });
 
 it('fuzz --schedules fails when the run breaks a property with no bug asked for', () => {

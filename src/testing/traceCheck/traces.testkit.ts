@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createPrng } from '../../base/prng.ts';
 import { randomFault, randomRequest } from '../../fuzzer/randomCommand.ts';
 import { chance, pick, randomSetup } from '../../fuzzer/randomSetup.ts';
-import { openTrace, TraceLines } from '../../cli/io/traceFile.ts';
+import { openTrace, TraceLineBuilder } from '../../cli/io/traceFile.ts';
 import { startInlineRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -48,9 +48,9 @@ export function randomTrace({ seed, events, rules = {}, nodes }: RandomTraceOpti
   const { cluster } = setup;
   const start = nodes === undefined ? cluster : { ...cluster, nodes, voters: nodes.map(({ id }) => id), learners: [] };
   const { simulation, host } = startInlineRun({ ...setup, cluster: start }, [], { ...paperRules, ...rules });
-  const lines = new TraceLines(simulation);
+  const lines = new TraceLineBuilder(simulation);
   const text = [JSON.stringify(lines.start())];
-  simulation.onEvent((event) => text.push(JSON.stringify(lines.of(event))));
+  simulation.onEvent((event) => text.push(JSON.stringify(lines.lineFor(event))));
   const attempt = (command: RunCommand): void => {
     if (simulation.checkCommand(command) === null) applyCommandNow(simulation, host, command);
   };

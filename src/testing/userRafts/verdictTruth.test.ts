@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { isPassed, judgementDocument, TestReport } from '../../cli/reports/testReport.ts';
+import { isPassed, gradeResultDocument, TestReport } from '../../cli/reports/testReport.ts';
 import { allowUserCode, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
@@ -106,7 +106,7 @@ describe('a test that didn’t ask its question is no pass', () => {
     expect(printed(judgement)).toContain(`Vote: ${passed} pass, ${skipped} skipped\n`);
     expect(printed(judgement)).toContain(`\n${passed} tests pass, ${skipped} skipped.`);
     expect(printed(judgement).match(/✓/g)).toHaveLength(passed);
-    expect(judgementDocument(judgement, { verbose: false, links: null })).toMatchObject({ passed: true, counts: { passed, skipped } });
+    expect(gradeResultDocument(judgement, { verbose: false, links: null })).toMatchObject({ passed: true, counts: { passed, skipped } });
   });
 
   test('one that begins with entries which lack the code’s own fields is skipped, and claims no lost data', () => {
