@@ -35,10 +35,12 @@ it('shortens an interval’s label to what it is about, and to its number', () =
     'read',
   ]);
   const remove = { op: 'propose', command: { delete: 'read me' } } as const;
-  expect(autoClientWords.labels(of({ asks: remove, outcome: 'ok', result: true })).slice(0, 2)).toEqual([
-    'delete read me → was there',
-    'read me → was there',
-  ]);
+  expect(autoClientWords.labels(of({ asks: remove, outcome: 'ok', result: true })).slice(0, 2)).toMatchInlineSnapshot(`
+    [
+      "delete read me → was there",
+      "read me → was there",
+    ]
+  `);
   // A key with the sign in it that stands before the value.
   const odd = { op: 'propose', command: { set: ['a=b', 'c1.1'] } } as const;
   expect(autoClientWords.labels(of({ asks: odd }))[1]).toBe('c1.1');
@@ -50,12 +52,14 @@ it('says what became of every try', () => {
     endedAt: number | null,
     reason: RequestFailureReason | null = null,
   ) => autoClientWords.try({ outcome, endedAt, reason });
-  expect([said('waits', null), said('lost', null), said('lost', 50), said('timesOut', 70), said('ok', 90)]).toEqual([
-    'waiting',
-    'the request is lost',
-    'the request is lost: timed out',
-    'no answer: timed out',
-    'done',
-  ]);
-  expect(said('redirect', 30, { kind: 'notLeader', node: 'S1', leader: 'S2' })).toBe('S1 is not the leader; ask S2');
+  expect([said('waits', null), said('lost', null), said('lost', 50), said('timesOut', 70), said('ok', 90)]).toMatchInlineSnapshot(`
+    [
+      "waiting",
+      "the request is lost",
+      "the request is lost: timed out",
+      "no answer: timed out",
+      "done",
+    ]
+  `);
+  expect(said('redirect', 30, { kind: 'notLeader', node: 'S1', leader: 'S2' })).toMatchInlineSnapshot(`"S1 is not the leader; ask S2"`);
 });

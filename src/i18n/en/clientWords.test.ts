@@ -21,16 +21,16 @@ function request(is: Partial<RequestState> = {}, asks: ClientRequest = { op: 'pr
 describe('what became of a request', () => {
   it('waits, and says where', () => {
     expect(clientWords.asked(request())).toBe('set x=7');
-    expect(clientWords.outcome(request(), 19)).toBe('waiting for a majority at index 19');
-    expect(clientWords.outcome(request(), null)).toBe('waiting for S2');
-    expect(clientWords.outcome(request({}, { op: 'change', voters: ['S1'], learners: [] }), null)).toBe(
-      'waiting until the new members are committed',
+    expect(clientWords.outcome(request(), 19)).toMatchInlineSnapshot(`"waiting for a majority at index 19"`);
+    expect(clientWords.outcome(request(), null)).toMatchInlineSnapshot(`"waiting for S2"`);
+    expect(clientWords.outcome(request({}, { op: 'change', voters: ['S1'], learners: [] }), null)).toMatchInlineSnapshot(
+      `"waiting until the new members are committed"`,
     );
-    expect(clientWords.outcome(request({}, { op: 'transfer', target: 'S3' }), null)).toBe('waiting until S3 leads');
+    expect(clientWords.outcome(request({}, { op: 'transfer', target: 'S3' }), null)).toMatchInlineSnapshot(`"waiting until S3 leads"`);
   });
 
   it('is done, with the index and the time it took', () => {
-    expect(clientWords.outcome(request({ status: 'ok' }), 19)).toBe('done at index 19');
+    expect(clientWords.outcome(request({ status: 'ok' }), 19)).toMatchInlineSnapshot(`"done at index 19"`);
     expect([clientWords.took(null), clientWords.took(0), clientWords.took(34)]).toEqual(['', 'at once', '34 ms']);
   });
 
@@ -58,8 +58,10 @@ describe('what became of a request', () => {
 
   it('was refused, or is unknown when the leader was gone first', () => {
     const reason = { kind: 'notLeader', node: 'S2', leader: 'S5' } as const;
-    expect(clientWords.outcome(request({ status: 'refused', reason, leader: 'S5' }), null)).toBe('S2 is not the leader; ask S5');
+    expect(clientWords.outcome(request({ status: 'refused', reason, leader: 'S5' }), null)).toMatchInlineSnapshot(
+      `"S2 is not the leader; ask S5"`,
+    );
     expect(clientWords.outcome(request({ status: 'refused' }), null)).toBe('S2 refused');
-    expect(clientWords.outcome(request({ status: 'unknown' }), 19)).toBe('S2 stopped leading before it could tell');
+    expect(clientWords.outcome(request({ status: 'unknown' }), 19)).toMatchInlineSnapshot(`"S2 stopped leading before it could tell"`);
   });
 });

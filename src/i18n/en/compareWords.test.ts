@@ -9,9 +9,9 @@ const { figures } = compareWords;
 
 it('tells the figures that differ in one sentence', () => {
   const busy = { ...emptyFrame, metrics: { ...emptyRunMetrics, elections: 2, messages: 1234, leaderlessMs: 187.4 } };
-  expect(figures.spoken(compareMetrics(emptyFrame, emptyFrame))).toBe('No figure differs so far.');
-  expect(figures.spoken(compareMetrics(emptyFrame, busy))).toBe(
-    'Elections held: 0 and 2; Without a majority: 0 ms and 187 ms; Messages sent: 0 and 1,234.',
+  expect(figures.spoken(compareMetrics(emptyFrame, emptyFrame))).toMatchInlineSnapshot(`"No figure differs so far."`);
+  expect(figures.spoken(compareMetrics(emptyFrame, busy))).toMatchInlineSnapshot(
+    `"Elections held: 0 and 2; Without a majority: 0 ms and 187 ms; Messages sent: 0 and 1,234."`,
   );
 });
 
@@ -35,9 +35,9 @@ it('calls the sides by what they differ in', () => {
 });
 
 it('says how many options differ', () => {
-  expect(compareWords.dialog.differs([])).toBe('The same so far.');
-  expect(compareWords.dialog.differs(['PreVote'])).toBe('Differs in PreVote.');
-  expect(compareWords.dialog.differs(['PreVote', 'CheckQuorum'])).toBe(
-    'Differs in 2 options. With only one, it’s easier to see what it does.',
+  expect(compareWords.dialog.differs([])).toMatchInlineSnapshot(`"The same so far."`);
+  expect(compareWords.dialog.differs(['PreVote'])).toMatchInlineSnapshot(`"Differs in PreVote."`);
+  expect(compareWords.dialog.differs(['PreVote', 'CheckQuorum'])).toMatchInlineSnapshot(
+    `"Differs in 2 options. With only one, it’s easier to see what it does."`,
   );
 });

@@ -35,12 +35,14 @@ const textsOf = (events: readonly TraceEvent[], eventCount = events.length) =>
 
 describe('a console', () => {
   it('tells who leads, as the lab’s tail did', () => {
-    expect(textsOf([heard(1, 'S3'), heard(2, 'S3'), campaign(3), heard(4, 'S1')])).toEqual([
-      'Leader is now: S3',
-      'Election timeout: candidate for term 3',
-      'Leader is now: None',
-      'Leader is now: S1',
-    ]);
+    expect(textsOf([heard(1, 'S3'), heard(2, 'S3'), campaign(3), heard(4, 'S1')])).toMatchInlineSnapshot(`
+      [
+        "Leader is now: S3",
+        "Election timeout: candidate for term 3",
+        "Leader is now: None",
+        "Leader is now: S1",
+      ]
+    `);
   });
 
   it('tells only the leader that is left when one event changes it twice', () => {
@@ -51,17 +53,29 @@ describe('a console', () => {
         note('leaderKnown', 'recognisesLeader', { leader: 'S1', term: 2 }),
       ],
     });
-    expect(textsOf([heard(1, 'S3'), both])).toEqual(['Leader is now: S3', 'Term is now 2', 'Leader is now: S1']);
+    expect(textsOf([heard(1, 'S3'), both])).toMatchInlineSnapshot(`
+      [
+        "Leader is now: S3",
+        "Term is now 2",
+        "Leader is now: S1",
+      ]
+    `);
   });
 
   it('makes no news of nobody leading at the start or after a restart', () => {
-    expect(textsOf([campaign(1)])).toEqual(['Election timeout: candidate for term 1']);
-    expect(textsOf([heard(1, 'S3'), command(2, 'crash'), command(3, 'restart'), heard(4, 'S3')])).toEqual([
-      'Leader is now: S3',
-      'Crashed',
-      'Started from disk, as follower',
-      'Leader is now: S3',
-    ]);
+    expect(textsOf([campaign(1)])).toMatchInlineSnapshot(`
+      [
+        "Election timeout: candidate for term 1",
+      ]
+    `);
+    expect(textsOf([heard(1, 'S3'), command(2, 'crash'), command(3, 'restart'), heard(4, 'S3')])).toMatchInlineSnapshot(`
+      [
+        "Leader is now: S3",
+        "Crashed",
+        "Started from disk, as follower",
+        "Leader is now: S3",
+      ]
+    `);
   });
 
   it('shows commands with what is appended and applied', () => {
@@ -71,12 +85,21 @@ describe('a console', () => {
       persist: [{ id: 1, hardState: null, truncateFrom: null, snapshot: null, append: log.slice(0, 2) }],
     });
     const applied = traceEvent({ id: 2, notes: [note('applied', 'appliesInOrder', { from: 1, to: 3 })] });
-    expect(textsOf([taken, applied])).toEqual(['Appended 1–2: set x=3, no-op', 'Applied 1–3: set x=3, no-op, delete x']);
+    expect(textsOf([taken, applied])).toMatchInlineSnapshot(`
+      [
+        "Appended 1–2: set x=3, no-op",
+        "Applied 1–3: set x=3, no-op, delete x",
+      ]
+    `);
   });
 
   it('counts the steps of rebuilding a follower’s log', () => {
     const back = note('rolledBack', 'backtrack', { peer: 'S3', from: 19, to: 16, conflictTerm: 2, conflictIndex: 14, rollbacks: 2 });
-    expect(textsOf([traceEvent({ notes: [back] })])).toEqual(['Rebuilding S3’s log: nextIndex 19 → 16, step 2']);
+    expect(textsOf([traceEvent({ notes: [back] })])).toMatchInlineSnapshot(`
+      [
+        "Rebuilding S3’s log: nextIndex 19 → 16, step 2",
+      ]
+    `);
   });
 });
 
@@ -85,19 +108,38 @@ describe('a console of the whole of Raft', () => {
   const started = note('electionStarted', 'startElection', { term: 5, timeoutMs: 200 });
 
   it('tells a pre-vote from the election that it leads to', () => {
-    expect(line([note('preVoteStarted', 'preVote', { term: 4, proposedTerm: 5, timeoutMs: 200 })])).toEqual([
-      'Election timeout: pre-vote for term 5, still in term 4',
-    ]);
-    expect(line([started], { message: testEnvelope(preVoteReply({ to: 'S2' })) })).toEqual(['Pre-vote won: candidate for term 5']);
-    expect(line([started], { message: testEnvelope(timeoutNow()) })).toEqual(['Told to take over: candidate for term 5']);
+    expect(line([note('preVoteStarted', 'preVote', { term: 4, proposedTerm: 5, timeoutMs: 200 })])).toMatchInlineSnapshot(`
+      [
+        "Election timeout: pre-vote for term 5, still in term 4",
+      ]
+    `);
+    expect(line([started], { message: testEnvelope(preVoteReply({ to: 'S2' })) })).toMatchInlineSnapshot(`
+      [
+        "Pre-vote won: candidate for term 5",
+      ]
+    `);
+    expect(line([started], { message: testEnvelope(timeoutNow()) })).toMatchInlineSnapshot(`
+      [
+        "Told to take over: candidate for term 5",
+      ]
+    `);
   });
 
   it('says that nobody leads any more when a leader heard no majority, or was removed', () => {
     const lost = note('quorumLost', 'checkQuorum', { term: 2, heard: 1, needed: 2, timeoutMs: 150 });
     const alone = traceEvent({ id: 2, kind: 'timer', notes: [lost] });
-    expect(textsOf([heard(1, 'S2'), alone]).slice(-2)).toEqual(['Follower in term 2: heard no majority for 150 ms', 'Leader is now: None']);
+    expect(textsOf([heard(1, 'S2'), alone]).slice(-2)).toMatchInlineSnapshot(`
+      [
+        "Follower in term 2: heard no majority for 150 ms",
+        "Leader is now: None",
+      ]
+    `);
     const gone = note('steppedDown', 'removedLeader', { from: 'leader', currentTerm: 4, messageTerm: 4 });
-    expect(line([gone])).toEqual(['Follower in term 4: removed from the members']);
+    expect(line([gone])).toMatchInlineSnapshot(`
+      [
+        "Follower in term 4: removed from the members",
+      ]
+    `);
   });
 
   it('tells snapshots, members and reads', () => {
@@ -117,7 +159,13 @@ describe('a console of the whole of Raft', () => {
           leaseMs: null,
         }),
       ]),
-    ).toEqual(['Installed the snapshot up to 12, kept 2 after it', 'Members now: S1 S2 +S3', 'Read x (local, perhaps stale)']);
+    ).toMatchInlineSnapshot(`
+      [
+        "Installed the snapshot up to 12, kept 2 after it",
+        "Members now: S1 S2 +S3",
+        "Read x (local, perhaps stale)",
+      ]
+    `);
   });
 });
 
@@ -137,8 +185,12 @@ describe('reading on', () => {
       (reader.read(events, makeFrame([node], { eventCount })).get('S2') ?? []).map(read);
     const events = [heard(1, 'S3'), campaign(2)];
     expect(readTo(events, 2)).toHaveLength(3);
-    expect(readTo(events, 1)).toEqual(['Leader is now: S3']);
-    expect(readTo([heard(1, 'S1'), campaign(2)], 2)[0]).toBe('Leader is now: S1');
+    expect(readTo(events, 1)).toMatchInlineSnapshot(`
+      [
+        "Leader is now: S3",
+      ]
+    `);
+    expect(readTo([heard(1, 'S1'), campaign(2)], 2)[0]).toMatchInlineSnapshot(`"Leader is now: S1"`);
   });
 
   it('says where its window begins in the middle of a run, and who led then', () => {
@@ -147,13 +199,29 @@ describe('reading on', () => {
     const texts = (events: readonly TraceEvent[], id: string, eventCount = 99) =>
       (quiet.read(events, makeFrame(nodes, { eventCount })).get(id) ?? []).map(read);
     const beat = traceEvent({ id: 50, node: 'S3', kind: 'timer' });
-    expect(texts([beat], 'S2')).toEqual(['… earlier lines aren’t shown', 'Leader is now: S3']);
-    expect(texts([beat, campaign(51)], 'S2').slice(2)).toEqual(['Election timeout: candidate for term 51', 'Leader is now: None']);
+    expect(texts([beat], 'S2')).toMatchInlineSnapshot(`
+      [
+        "… earlier lines aren’t shown",
+        "Leader is now: S3",
+      ]
+    `);
+    expect(texts([beat, campaign(51)], 'S2').slice(2)).toMatchInlineSnapshot(`
+      [
+        "Election timeout: candidate for term 51",
+        "Leader is now: None",
+      ]
+    `);
     const again =
       createConsoleReader()
         .read([campaign(51)], makeFrame(nodes, { eventCount: 51 }))
         .get('S2') ?? [];
-    expect(again.map(read)).toEqual(['… earlier lines aren’t shown', 'Election timeout: candidate for term 51', 'Leader is now: None']);
+    expect(again.map(read)).toMatchInlineSnapshot(`
+      [
+        "… earlier lines aren’t shown",
+        "Election timeout: candidate for term 51",
+        "Leader is now: None",
+      ]
+    `);
   });
 
   it('keeps a quiet console’s array, and only the newest lines', () => {
@@ -185,7 +253,7 @@ describe('a node’s files', () => {
     const file = buildNodeFile(makeNodeFrame('S2', { snapshotIndex: 12, entries: makeEntries([1, 2], 12), durableIndex: 13 }), '.log');
     expect([file.durable.length, file.volatile.length]).toEqual([1, 1]);
     expect(file.remark).toEqual({ kind: 'snapshot', upTo: 12 });
-    expect(consoleWords.remark({ kind: 'snapshot', upTo: 12 })).toBe('Entries up to 12 are in the snapshot.');
+    expect(consoleWords.remark({ kind: 'snapshot', upTo: 12 })).toMatchInlineSnapshot(`"Entries up to 12 are in the snapshot."`);
   });
 
   it('show a new term in memory beside the old one on disk', () => {

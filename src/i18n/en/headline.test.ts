@@ -95,13 +95,13 @@ describe('with a leader', () => {
     const [title] = headline(frame).title;
     expect(title).toMatchObject({ term: 4, tone: 'strong' });
     expect(title?.text).toEqual([{ text: 'S5', names: { node: 'S5' } }, ' leads ', { text: 'term 4', names: { term: 4 } }, '.']);
-    expect(text(frame)).toBe('S5 leads term 4. | All running nodes have the committed log, up to entry 2.');
+    expect(text(frame)).toMatchInlineSnapshot(`"S5 leads term 4. | All running nodes have the committed log, up to entry 2."`);
   });
 
   it('says what an entry still lacks', () => {
     const progress = { S1: makeProgress(4, 3) };
     const frame = five({ S5: { ...leader, entries: makeEntries([1, 4, 4]), progress } });
-    expect(text(frame)).toBe('S5 leads term 4. | Entry 3 needs 2 more copies to commit.');
+    expect(text(frame)).toMatchInlineSnapshot(`"S5 leads term 4. | Entry 3 needs 2 more copies to commit."`);
     const copies = { entries: makeEntries([1, 4, 4]), durableIndex: 3 };
     expect(text(five({ S1: copies, S2: copies, S5: { ...leader, entries: makeEntries([1, 4, 4]), progress } }))).toContain(
       'the leader hasn’t heard yet',
@@ -116,8 +116,8 @@ describe('with a leader', () => {
 
   it('names old leaders and why they can do no harm', () => {
     const olds = { S5: leader, S3: { ...leader, currentTerm: 2 }, S4: { currentTerm: 2 } };
-    expect(text(five(olds, { cuts: cutOff(['S3', 'S4']) }))).toBe(
-      'S5 leads term 4. S3 still thinks it leads term 2. | Two nodes think they lead, but only one has a majority. S3 reaches only S4, so it can’t commit anything.',
+    expect(text(five(olds, { cuts: cutOff(['S3', 'S4']) }))).toMatchInlineSnapshot(
+      `"S5 leads term 4. S3 still thinks it leads term 2. | Two nodes think they lead, but only one has a majority. S3 reaches only S4, so it can’t commit anything."`,
     );
     expect(text(five({ ...olds, S3: { ...olds.S3, status: 'paused' } }))).toContain('S3 is paused and can’t know yet.');
     const refusal: Message = {
@@ -139,8 +139,8 @@ describe('with a leader', () => {
   });
 
   it('tells a leader without a majority from one that has it', () => {
-    expect(text(five({ S5: leader }, { cuts: cutOff(['S5', 'S1']) }))).toBe(
-      'S5 leads term 4, but can’t reach a majority. | S5 reaches only S1, so it can’t commit anything new. S2 will try to lead next.',
+    expect(text(five({ S5: leader }, { cuts: cutOff(['S5', 'S1']) }))).toMatchInlineSnapshot(
+      `"S5 leads term 4, but can’t reach a majority. | S5 reaches only S1, so it can’t commit anything new. S2 will try to lead next."`,
     );
     expect(text(five({ S5: leader, S1: { status: 'down' }, S2: { status: 'down' }, S3: { status: 'down' } }))).toContain(
       'but can’t reach a majority',
@@ -153,19 +153,19 @@ describe('with a leader', () => {
   });
 
   it('says that it is paused', () => {
-    expect(text(five({ S5: { ...leader, status: 'paused' } }))).toBe(
-      'S5 leads term 4, but is paused. | The others hear no heartbeat from S5. S1 will time out first.',
+    expect(text(five({ S5: { ...leader, status: 'paused' } }))).toMatchInlineSnapshot(
+      `"S5 leads term 4, but is paused. | The others hear no heartbeat from S5. S1 will time out first."`,
     );
   });
 
   it('goes on naming it while others ask for votes that they can’t get', () => {
     const apart = { cuts: cutOff(['S2', 'S3']) };
     const S3 = { role: 'candidate', currentTerm: 7, votes: { S3: true, S2: true } } as const;
-    expect(text(five({ S5: leader, S2: { currentTerm: 7 }, S3 }, apart))).toBe(
-      'S5 leads term 4, with three of five. S3 asks for votes and can’t win. | S3 reaches only S2. When the cut heals, S3’s higher term will make S5 step down.',
+    expect(text(five({ S5: leader, S2: { currentTerm: 7 }, S3 }, apart))).toMatchInlineSnapshot(
+      `"S5 leads term 4, with three of five. S3 asks for votes and can’t win. | S3 reaches only S2. When the cut heals, S3’s higher term will make S5 step down."`,
     );
-    expect(text(five({ S5: leader, S2: { currentTerm: 7 }, S3 }))).toBe(
-      'S5 leads term 4, with three of five. S3 has two votes and needs three. | S3’s higher term will make S5 step down.',
+    expect(text(five({ S5: leader, S2: { currentTerm: 7 }, S3 }))).toMatchInlineSnapshot(
+      `"S5 leads term 4, with three of five. S3 has two votes and needs three. | S3’s higher term will make S5 step down."`,
     );
     // Votes that are on their way count: the cut came after them.
     const vote = (from: string, id: number): Envelope => ({
@@ -175,19 +175,19 @@ describe('with a leader', () => {
     expect(text(five({ S5: leader, S2: { currentTerm: 7 }, S3 }, { ...apart, inFlight: [vote('S1', 1)] }))).toContain(
       'S3 has two votes and needs three.',
     );
-    expect(text(five({ S5: leader, S2: { currentTerm: 5 }, S1: { status: 'down', currentTerm: 9 } }))).toBe(
-      'S5 leads term 4, with three of five. S2 is in term 5 already. | S2’s higher term will make S5 step down.',
+    expect(text(five({ S5: leader, S2: { currentTerm: 5 }, S1: { status: 'down', currentTerm: 9 } }))).toMatchInlineSnapshot(
+      `"S5 leads term 4, with three of five. S2 is in term 5 already. | S2’s higher term will make S5 step down."`,
     );
   });
 
   it('says who tries to replace one that has no majority', () => {
     const S1 = { role: 'candidate', currentTerm: 5, votes: { S1: true } } as const;
-    expect(text(five({ S5: leader, S1 }, { cuts: cutOff(['S4', 'S5']) }))).toBe(
-      'S5 leads term 4, but can’t reach a majority. S1 has one vote and needs three. | S5 reaches only S4, so it can’t commit anything new.',
+    expect(text(five({ S5: leader, S1 }, { cuts: cutOff(['S4', 'S5']) }))).toMatchInlineSnapshot(
+      `"S5 leads term 4, but can’t reach a majority. S1 has one vote and needs three. | S5 reaches only S4, so it can’t commit anything new."`,
     );
     const voted = { currentTerm: 5 };
-    expect(text(five({ S5: leader, S1, S2: voted, S3: voted }))).toBe(
-      'S5 leads term 4, but can’t commit. S1 has one vote and needs three. | S1’s higher term will make S5 step down.',
+    expect(text(five({ S5: leader, S1, S2: voted, S3: voted }))).toMatchInlineSnapshot(
+      `"S5 leads term 4, but can’t commit. S1 has one vote and needs three. | S1’s higher term will make S5 step down."`,
     );
   });
 
@@ -196,7 +196,7 @@ describe('with a leader', () => {
     const S4 = { role: 'candidate', currentTerm: 7, votes: { S4: true } } as const;
     const frame = makeFrame(five({ S5: leader, S4 }).nodes.map((node) => (node.id === 'S4' ? node : { ...node, config })));
     const { detail } = sentences(headlineFacts(frame, { ...defaultRaftOptions, checkQuorum: true }));
-    expect(plainText(detail)).toBe('All running members have the committed log, up to entry 2.');
+    expect(plainText(detail)).toMatchInlineSnapshot(`"All running members have the committed log, up to entry 2."`);
     expect(text(frame)).toContain('S4’s higher term will make S5 step down.');
   });
 
@@ -212,11 +212,11 @@ describe('without a leader', () => {
       { S5: { role: 'candidate', votes: { S5: true } }, S1: { status: 'down', currentTerm: 3 }, S3: { ...leader, currentTerm: 2 } },
       { cuts: cutOff(['S3', 'S4']), ledTerm: 3 },
     );
-    expect(text(frame)).toBe(
-      'No node leads term 4 yet. S5 has one vote and needs three. | S5 can’t reach a majority, so it can’t win. S3 still thinks it leads term 2.',
+    expect(text(frame)).toMatchInlineSnapshot(
+      `"No node leads term 4 yet. S5 has one vote and needs three. | S5 can’t reach a majority, so it can’t win. S3 still thinks it leads term 2."`,
     );
     const whole = five({ S5: { role: 'candidate', votes: { S5: true, S2: true } }, S1: { status: 'down' } });
-    expect(text(whole)).toBe('No node leads term 4 yet. S5 has two votes and needs three. | S1 is down.');
+    expect(text(whole)).toMatchInlineSnapshot(`"No node leads term 4 yet. S5 has two votes and needs three. | S1 is down."`);
   });
 
   it('counts several candidates and sees a split vote', () => {
@@ -243,8 +243,8 @@ describe('without a leader', () => {
   });
 
   it('says who tries first, and before the first election that nobody leads yet', () => {
-    expect(text(five({}))).toBe(
-      'No node leads term 4. | The followers hear no leader. S1 will time out first and ask for votes in term 5.',
+    expect(text(five({}))).toMatchInlineSnapshot(
+      `"No node leads term 4. | The followers hear no leader. S1 will time out first and ask for votes in term 5."`,
     );
     const fresh = makeFrame(config.voters.map((id) => makeNodeFrame(id, { config, currentTerm: 0, electionAt: 170 })));
     expect(text(fresh)).toContain('No node leads yet. | The followers hear no leader. S1 will time out first and ask for votes in term 1.');
@@ -252,10 +252,12 @@ describe('without a leader', () => {
 
   it('before anything has happened, says when the first timer runs out, unless something comes before it', () => {
     const nodes = config.voters.map((id, i) => makeNodeFrame(id, { config, currentTerm: 0, electionAt: 170 + i }));
-    expect(text(makeFrame(nodes, { eventCount: 0, nextEventAt: 170 }))).toBe(
-      'No node leads yet. S1’s timer runs out first, at 0.170 s. | Then S1 asks for votes in term 1.',
+    expect(text(makeFrame(nodes, { eventCount: 0, nextEventAt: 170 }))).toMatchInlineSnapshot(
+      `"No node leads yet. S1’s timer runs out first, at 0.170 s. | Then S1 asks for votes in term 1."`,
     );
-    expect(text(makeFrame(nodes, { eventCount: 0, nextEventAt: 100 }))).toBe('No node leads yet. | The followers hear no leader.');
+    expect(text(makeFrame(nodes, { eventCount: 0, nextEventAt: 100 }))).toMatchInlineSnapshot(
+      `"No node leads yet. | The followers hear no leader."`,
+    );
   });
 
   it('says when too few are up', () => {
@@ -285,18 +287,18 @@ it('tells what happens where a property is found broken, and from then on since 
     index: null,
   };
   const frame = five({ S5: leader }, { eventCount: 3, invariants: [{ ...invariant, violation }] });
-  expect(text(frame)).toBe('S5 leads term 4. | All running nodes think the log is committed up to entry 2.');
+  expect(text(frame)).toMatchInlineSnapshot(`"S5 leads term 4. | All running nodes think the log is committed up to entry 2."`);
   const later = five({ S5: leader }, { eventCount: 4, invariants: [{ ...invariant, violation }] });
-  expect(text(later)).toBe(
-    'S5 leads term 4. Election Safety was violated at event 3. | All running nodes think the log is committed up to entry 2.',
+  expect(text(later)).toMatchInlineSnapshot(
+    `"S5 leads term 4. Election Safety was violated at event 3. | All running nodes think the log is committed up to entry 2."`,
   );
 });
 
 describe('with the whole of Raft', () => {
   it('says to whom the leader hands over', () => {
     const transfer = { request: 1, target: 'S2', told: false, until: null };
-    expect(text(five({ S5: { ...leader, transfer } }))).toBe(
-      'S5 leads term 4. It hands over to S2. | S2 first gets the entries it’s missing. S5 takes no commands meanwhile.',
+    expect(text(five({ S5: { ...leader, transfer } }))).toMatchInlineSnapshot(
+      `"S5 leads term 4. It hands over to S2. | S2 first gets the entries it’s missing. S5 takes no commands meanwhile."`,
     );
     expect(text(five({ S5: { ...leader, transfer: { ...transfer, told: true } } }))).toContain('was told to start an election');
   });
@@ -304,8 +306,8 @@ describe('with the whole of Raft', () => {
   it('says that two majorities have to agree, and which', () => {
     const joint = members(['S4', 'S5'], ['S1', 'S2', 'S3']);
     const frame = five({ S5: { ...leader, config: joint, configIndex: 3, entries: makeEntries([1, 4, 4]) } });
-    expect(text(frame)).toBe(
-      'S5 leads term 4. Two majorities have to agree. | Until entry 3 is committed, a majority of S1, S2 and S3 and a majority of S4 and S5 have to agree.',
+    expect(text(frame)).toMatchInlineSnapshot(
+      `"S5 leads term 4. Two majorities have to agree. | Until entry 3 is committed, a majority of S1, S2 and S3 and a majority of S4 and S5 have to agree."`,
     );
     const apart = five({ S5: { ...leader, config: joint, configIndex: 2 } }, { cuts: cutOff(['S4', 'S5']) });
     expect(text(apart)).toMatch(
@@ -320,14 +322,14 @@ describe('with the whole of Raft', () => {
   it('says who catches up, and who gets a snapshot', () => {
     const change = { request: 1, voters: config.voters, learners: [], catchUp: { round: 1, target: 2, beganAt: 0, until: null } };
     const catching = { ...leader, config: members(['S2', 'S3', 'S4', 'S5']), change, progress: { S1: makeProgress(2, 1) } };
-    expect(text(five({ S5: catching }))).toBe(
-      'S5 leads term 4. S1 catches up to become a voter. | New voters get the log before they count: S1 has 1 of 2.',
+    expect(text(five({ S5: catching }))).toMatchInlineSnapshot(
+      `"S5 leads term 4. S1 catches up to become a voter. | New voters get the log before they count: S1 has 1 of 2."`,
     );
     const sending = { ...makeProgress(1, 0), state: 'snapshot', snapshotIndex: 2 } as const;
     const incoming = { leader: 'S5', lastIncludedIndex: 2, lastIncludedTerm: 4, bytes: 40, total: 84 };
     const S1 = { entries: [], commitIndex: 0, incoming };
-    expect(text(five({ S5: { ...leader, progress: { S1: sending } }, S1 }))).toBe(
-      'S5 leads term 4. | S1 gets the snapshot through 2: 40 of 84 characters.',
+    expect(text(five({ S5: { ...leader, progress: { S1: sending } }, S1 }))).toMatchInlineSnapshot(
+      `"S5 leads term 4. | S1 gets the snapshot through 2: 40 of 84 characters."`,
     );
   });
 
@@ -337,8 +339,8 @@ describe('with the whole of Raft', () => {
       'No node leads term 4. S2 asks whether it could win. So far it would get 1 of the 3 votes it needs. | ' +
         'Asking doesn’t raise the term. A node that a majority would vote for starts an election for term 5.',
     );
-    expect(text(five({ S5: leader, S2 }))).toBe(
-      'S5 leads term 4. S2 asks whether it could win. | Asking doesn’t raise the term, and nodes that hear S5 say no to S2.',
+    expect(text(five({ S5: leader, S2 }))).toMatchInlineSnapshot(
+      `"S5 leads term 4. S2 asks whether it could win. | Asking doesn’t raise the term, and nodes that hear S5 say no to S2."`,
     );
   });
 
@@ -350,6 +352,6 @@ describe('with the whole of Raft', () => {
   it('counts who is outside of the configuration neither behind nor missing', () => {
     const without = { config: members(['S1', 'S2', 'S3', 'S5']) };
     const frame = five({ S5: { ...leader, ...without }, S4: { ...without, entries: [], commitIndex: 0 } });
-    expect(plainText(headline(frame).detail)).toBe('All running members have the committed log, up to entry 2.');
+    expect(plainText(headline(frame).detail)).toMatchInlineSnapshot(`"All running members have the committed log, up to entry 2."`);
   });
 });

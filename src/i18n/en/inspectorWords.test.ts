@@ -16,10 +16,12 @@ describe('the inspector’s words', () => {
   it('name a node by its role in the cluster, not by its own belief alone', () => {
     const old = makeNodeFrame('S3', { role: 'leader', currentTerm: 2 });
     const frame = makeFrame([old, makeNodeFrame('S5', { role: 'leader', currentTerm: 4 })]);
-    expect(nodeTitle(old, frame)).toBe('S3, old leader of term 2');
-    expect(nodeTitle({ ...old, status: 'paused' }, frame)).toBe('S3, paused old leader of term 2');
-    expect(nodeTitle({ ...old, status: 'down', role: 'follower' }, frame)).toBe('S3, crashed in term 2');
-    expect(nodeTitle(makeNodeFrame('S1', { role: 'candidate', currentTerm: 5 }), frame)).toBe('S1, candidate for term 5');
+    expect(nodeTitle(old, frame)).toMatchInlineSnapshot(`"S3, old leader of term 2"`);
+    expect(nodeTitle({ ...old, status: 'paused' }, frame)).toMatchInlineSnapshot(`"S3, paused old leader of term 2"`);
+    expect(nodeTitle({ ...old, status: 'down', role: 'follower' }, frame)).toMatchInlineSnapshot(`"S3, crashed in term 2"`);
+    expect(nodeTitle(makeNodeFrame('S1', { role: 'candidate', currentTerm: 5 }), frame)).toMatchInlineSnapshot(
+      `"S1, candidate for term 5"`,
+    );
   });
 
   it('count down to a moment', () => {
@@ -39,7 +41,7 @@ it('counts who has confirmed a read, in each half', () => {
     config,
     progress: { S2: known, S3: { ...known, ackedRound: 6 }, S4: { ...known, ackedRound: 6 } },
   });
-  expect(formatRoundAcks(leader, 7)).toBe('2 of 2 and 1 of 2');
-  expect(formatRoundAcks(leader, 8)).toBe('1 of 2 and 1 of 2');
+  expect(formatRoundAcks(leader, 7)).toMatchInlineSnapshot(`"2 of 2 and 1 of 2"`);
+  expect(formatRoundAcks(leader, 8)).toMatchInlineSnapshot(`"1 of 2 and 1 of 2"`);
   expect(formatThousands(1234567)).toBe('1,234,567');
 });

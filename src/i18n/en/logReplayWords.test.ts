@@ -15,18 +15,20 @@ function chapters(trace: ImportedTrace): string[] {
 }
 
 it('says what the logs tell, and what was guessed or made up', () => {
-  expect(chapters(importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log')).slice(0, 5)).toEqual([
-    'Term 2: n1 wins. n1 campaigns in term 2 and wins. 5 entries follow, 3 of them here; what they hold is made up.',
-    'Term 3: n3 wins. n1 is down. n3 campaigns in term 3 and wins. 2 entries follow; what they hold is made up. n1 starts again.',
-    'Term 4: n1 wins. n1 is handed the leadership, and wins term 4.',
-    'Term 5: no node wins. The lines from n2 and n3 stop, so this run assumes a crash. n1 no longer leads by then. This run uses a restart for that. n1 campaigns in term 5, and no node wins.',
-    'Term 6: no node wins. n1 campaigns in term 6, and no node wins.',
-  ]);
+  expect(chapters(importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log')).slice(0, 5)).toMatchInlineSnapshot(`
+    [
+      "Term 2: n1 wins. n1 campaigns in term 2 and wins. 5 entries follow, 3 of them here; what they hold is made up.",
+      "Term 3: n3 wins. n1 is down. n3 campaigns in term 3 and wins. 2 entries follow; what they hold is made up. n1 starts again.",
+      "Term 4: n1 wins. n1 is handed the leadership, and wins term 4.",
+      "Term 5: no node wins. The lines from n2 and n3 stop, so this run assumes a crash. n1 no longer leads by then. This run uses a restart for that. n1 campaigns in term 5, and no node wins.",
+      "Term 6: no node wins. n1 campaigns in term 6, and no node wins.",
+    ]
+  `);
   const lines = ['100 A leader 1', '110 B follower 1', '110 C follower 1', '2000 B leader 4', '2010 C follower 4', '9000 A follower 4'];
   const late = lines
     .map((line) => line.replace(/(\d+) (\w) (\w+) (\d)/, '@raft {"t": $1, "n": "$2", "role": "$3", "term": $4}\n'))
     .join('');
-  expect(chapters(importTexts(late))[1]).toBe(
-    'Term 4: B wins. A hears of this term late, so this run assumes a cut. No line names a candidate in the 2 terms before. B campaigns in term 4 and wins. A is in reach again.',
+  expect(chapters(importTexts(late))[1]).toMatchInlineSnapshot(
+    `"Term 4: B wins. A hears of this term late, so this run assumes a cut. No line names a candidate in the 2 terms before. B campaigns in term 4 and wins. A is in reach again."`,
   );
 });

@@ -49,11 +49,11 @@ describe('a cell', () => {
 describe('around the log matrix', () => {
   it('says what the next entry needs', () => {
     expect(logMatrixWords.need({ kind: 'none' })).toBe('');
-    expect(logMatrixWords.need({ kind: 'leader' })).toBe('needs a leader');
-    expect(logMatrixWords.need({ kind: 'ownTerm', term: 4 })).toBe('needs an entry from term 4');
+    expect(logMatrixWords.need({ kind: 'leader' })).toMatchInlineSnapshot(`"needs a leader"`);
+    expect(logMatrixWords.need({ kind: 'ownTerm', term: 4 })).toMatchInlineSnapshot(`"needs an entry from term 4"`);
     expect(logMatrixWords.need({ kind: 'copies', missing: 1 })).toBe('needs 1 more');
-    expect(logMatrixWords.need({ kind: 'copies', missing: 2, of: 3 })).toBe('entry 3 needs 2 more');
-    expect(logMatrixWords.need({ kind: 'copies', missing: 0 })).toBe('has enough copies');
+    expect(logMatrixWords.need({ kind: 'copies', missing: 2, of: 3 })).toMatchInlineSnapshot(`"entry 3 needs 2 more"`);
+    expect(logMatrixWords.need({ kind: 'copies', missing: 0 })).toMatchInlineSnapshot(`"has enough copies"`);
   });
 
   it('names a node by what is most to be known of it', () => {
@@ -69,8 +69,8 @@ describe('around the log matrix', () => {
   it('counts both halves of a joint configuration', () => {
     const half = (name: 'old half' | 'new half' | 'voters', voters: string[]) => ({ name, voters, majority: 2 });
     expect(logMatrixWords.majority([half('voters', ['S1', 'S2', 'S3'])])).toBe('majority = 2 of 3');
-    expect(logMatrixWords.majority([half('old half', ['S1', 'S2', 'S3']), half('new half', ['S1', 'S4'])])).toBe(
-      'joint: 2 of 3 and 2 of 2',
+    expect(logMatrixWords.majority([half('old half', ['S1', 'S2', 'S3']), half('new half', ['S1', 'S4'])])).toMatchInlineSnapshot(
+      `"joint: 2 of 3 and 2 of 2"`,
     );
   });
 });

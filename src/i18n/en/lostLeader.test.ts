@@ -243,7 +243,13 @@ describe('the answer', () => {
 
   it('shows no time without a leader in the table or on the timeline that one member can’t vouch for', () => {
     const change = assertDefined(reportOf('cut-off-leader-alone').changes[0], 'a change');
-    expect([words.gap(change), words.band(change), words.fromTo(change)]).toEqual(['unknown', 'no leader shown', 'n1 → ?']);
+    expect([words.gap(change), words.band(change), words.fromTo(change)]).toMatchInlineSnapshot(`
+      [
+        "unknown",
+        "no leader shown",
+        "n1 → ?",
+      ]
+    `);
   });
 
   it('says that no line reports a slow write only of logs that would have one', () => {

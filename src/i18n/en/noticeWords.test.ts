@@ -5,47 +5,57 @@ const { text, actionLabel } = noticeWords;
 
 describe('a notice', () => {
   it('of a scenario says what it is, and at which step what differs', () => {
-    expect(text({ kind: 'opened', name: null, events: 12 })).toBe(
-      'Opened the scenario: 12 events. Play it, or go through it with the arrow keys.',
+    expect(text({ kind: 'opened', name: null, events: 12 })).toMatchInlineSnapshot(
+      `"Opened the scenario: 12 events. Play it, or go through it with the arrow keys."`,
     );
     expect(text({ kind: 'opened', name: 'Split vote', events: 12 })).toMatch(/^Opened “Split vote”: 12 events\./);
-    expect(text({ kind: 'mismatch', step: 3, path: 'leader', expected: 'S1', got: 'S2' })).toBe(
-      'Step 3 expected leader to be S1, but it is S2.',
+    expect(text({ kind: 'mismatch', step: 3, path: 'leader', expected: 'S1', got: 'S2' })).toMatchInlineSnapshot(
+      `"Step 3 expected leader to be S1, but it is S2."`,
     );
     expect(
       text({ kind: 'documentRefused', document: 'mine.json', reason: { kind: 'document', defect: 'version: expected the version 1.' } }),
-    ).toBe('mine.json: version: expected the version 1.');
+    ).toMatchInlineSnapshot(`"mine.json: version: expected the version 1."`);
   });
 
   it('of two clusters says in which', () => {
-    expect(text({ kind: 'noLeaderToCrash', inB: false })).toBe('No node leads right now, so there is no leader to crash.');
-    expect(text({ kind: 'noLeaderToCrash', inB: true })).toBe('No node leads in B right now, so there is no leader to crash.');
-    expect(text({ kind: 'crashesFollowerInB', crashed: 'S1', leader: 'S3' })).toBe(
-      'S1 crashes in both clusters. In B S3 leads, so B doesn’t lose its leader.',
+    expect(text({ kind: 'noLeaderToCrash', inB: false })).toMatchInlineSnapshot(
+      `"No node leads right now, so there is no leader to crash."`,
+    );
+    expect(text({ kind: 'noLeaderToCrash', inB: true })).toMatchInlineSnapshot(
+      `"No node leads in B right now, so there is no leader to crash."`,
+    );
+    expect(text({ kind: 'crashesFollowerInB', crashed: 'S1', leader: 'S3' })).toMatchInlineSnapshot(
+      `"S1 crashes in both clusters. In B S3 leads, so B doesn’t lose its leader."`,
     );
     expect(
       text({ kind: 'onlyInA', command: { type: 'crash', node: 'S1' }, reason: { kind: 'isAlready', node: 'S1', status: 'down' } }),
-    ).toBe('Only A did it: crash S1. In B: S1 is down already.');
+    ).toMatchInlineSnapshot(`"Only A did it: crash S1. In B: S1 is down already."`);
   });
 
   it('of what was lost says why, and what goes on', () => {
-    expect(text({ kind: 'processLost', node: 'S2', reason: 'no answer' })).toBe('S2 stopped: no answer. The run goes on without it.');
-    expect(text({ kind: 'twinLost', reason: 'boom' })).toBe('The second cluster stopped, and the comparison with it: boom');
-    expect(text({ kind: 'outcomeUnknown', node: 'S1', reason: null })).toBe(
-      'S1 can’t say what happened to the request: it stopped leading.',
+    expect(text({ kind: 'processLost', node: 'S2', reason: 'no answer' })).toMatchInlineSnapshot(
+      `"S2 stopped: no answer. The run goes on without it."`,
+    );
+    expect(text({ kind: 'twinLost', reason: 'boom' })).toMatchInlineSnapshot(
+      `"The second cluster stopped, and the comparison with it: boom"`,
+    );
+    expect(text({ kind: 'outcomeUnknown', node: 'S1', reason: null })).toMatchInlineSnapshot(
+      `"S1 can’t say what happened to the request: it stopped leading."`,
     );
   });
 
   it('of nodes without a place names all of them', () => {
-    expect(text({ kind: 'outside', nodes: ['S4'] })).toBe('S4 is outside the configuration: make it a learner or a voter.');
-    expect(text({ kind: 'outside', nodes: ['S4', 'S5', 'S6'] })).toBe(
-      'S4, S5 and S6 are outside the configuration: make them learners or voters.',
+    expect(text({ kind: 'outside', nodes: ['S4'] })).toMatchInlineSnapshot(
+      `"S4 is outside the configuration: make it a learner or a voter."`,
+    );
+    expect(text({ kind: 'outside', nodes: ['S4', 'S5', 'S6'] })).toMatchInlineSnapshot(
+      `"S4, S5 and S6 are outside the configuration: make them learners or voters."`,
     );
   });
 
   it('has a button that says what it does', () => {
     expect(actionLabel({ kind: 'undo' })).toBe('Undo');
     expect(actionLabel({ kind: 'restart', node: 'S2' })).toBe('Restart S2');
-    expect(actionLabel({ kind: 'makeLearner', node: 'S4' })).toBe('Make S4 a learner');
+    expect(actionLabel({ kind: 'makeLearner', node: 'S4' })).toMatchInlineSnapshot(`"Make S4 a learner"`);
   });
 });

@@ -22,18 +22,20 @@ describe('a change of members, in words', () => {
   });
 
   it('says why no leader would take it', () => {
-    expect(said({ kind: 'refused', because: { is: 'severalVoters', moved: ['S2', 'S4'] }, steps: [] })).toBe(
-      'A leader refuses this. Without joint consensus only one voter can change at a time, and this changes 2: S2 and S4 (T4.1).',
+    expect(said({ kind: 'refused', because: { is: 'severalVoters', moved: ['S2', 'S4'] }, steps: [] })).toMatchInlineSnapshot(
+      `"A leader refuses this. Without joint consensus only one voter can change at a time, and this changes 2: S2 and S4 (T4.1)."`,
     );
     expect(said({ kind: 'refused', because: { is: 'noVoter' }, steps: [] })).toContain('at least one voter (P6)');
   });
 
   it('says which configuration is in force', () => {
     const config = { voters: ['S1', 'S2', 'S3'], votersOutgoing: [], learners: ['S4'] };
-    expect(plainText(memberWords.now({ config, index: 7, committed: false }))).toBe(
-      'Now S1, S2 and S3 vote; S4 listens. That comes from entry 7, which isn’t committed yet.',
+    expect(plainText(memberWords.now({ config, index: 7, committed: false }))).toMatchInlineSnapshot(
+      `"Now S1, S2 and S3 vote; S4 listens. That comes from entry 7, which isn’t committed yet."`,
     );
-    expect(plainText(memberWords.now({ config: { ...config, voters: [] }, index: 0, committed: true }))).toBe('No configuration yet.');
+    expect(plainText(memberWords.now({ config: { ...config, voters: [] }, index: 0, committed: true }))).toMatchInlineSnapshot(
+      `"No configuration yet."`,
+    );
   });
 });
 

@@ -13,12 +13,12 @@ import { dictWords, suggestionWords } from './sidePanelWords.ts';
 
 it('says over the dicts who is behind, or that something is wrong', () => {
   const said = (fact: Parameters<typeof dictWords.summary>[0]) => plainText(dictWords.summary(fact));
-  expect(said({ kind: 'behind', nodes: ['S3', 'S4'] })).toBe('S3 and S4 are behind');
-  expect(said({ kind: 'wrong', nodes: ['S2', 'S3'] })).toBe(
-    'S2 and S3 applied as many entries, but their data differs: State Machine Safety is broken',
+  expect(said({ kind: 'behind', nodes: ['S3', 'S4'] })).toMatchInlineSnapshot(`"S3 and S4 are behind"`);
+  expect(said({ kind: 'wrong', nodes: ['S2', 'S3'] })).toMatchInlineSnapshot(
+    `"S2 and S3 applied as many entries, but their data differs: State Machine Safety is broken"`,
   );
-  expect(said({ kind: 'agree', all: true })).toBe('all nodes agree');
-  expect(said({ kind: 'agree', all: false })).toBe('all running nodes agree');
+  expect(said({ kind: 'agree', all: true })).toMatchInlineSnapshot(`"all nodes agree"`);
+  expect(said({ kind: 'agree', all: false })).toMatchInlineSnapshot(`"all running nodes agree"`);
   expect(said({ kind: 'nothing' })).toBe('');
 });
 

@@ -26,7 +26,12 @@ describe('a node', () => {
 
   it('is called by its role, and says what it is about', () => {
     const leader = makeNodeFrame('S5', { role: 'leader', currentTerm: 4, config });
-    expect(told({ role: 'leader', currentTerm: 4, heartbeatAt: 42 })).toEqual(['leader', 'heartbeat in 42 ms']);
+    expect(told({ role: 'leader', currentTerm: 4, heartbeatAt: 42 })).toMatchInlineSnapshot(`
+      [
+        "leader",
+        "heartbeat in 42 ms",
+      ]
+    `);
     expect(told({ role: 'leader', currentTerm: 2 }, [leader])).toEqual(['old leader', 'S5 leads now']);
     const gone = (...ids: string[]) => ids.map((id) => makeNodeFrame(id, { currentTerm: 4, config }));
     expect(told({ role: 'leader', currentTerm: 2, heartbeatAt: 42 }, gone('S2', 'S3', 'S4'))).toEqual(['old leader', 'can’t commit']);
@@ -36,19 +41,44 @@ describe('a node', () => {
         makeNodeFrame('S2', { config, currentTerm: 2 }),
         makeNodeFrame('S3', { config, currentTerm: 2 }),
       ]),
-    ).toEqual(['leader', 'heartbeat in 42 ms']);
+    ).toMatchInlineSnapshot(`
+      [
+        "leader",
+        "heartbeat in 42 ms",
+      ]
+    `);
     expect(told({ role: 'candidate', votes: { S1: true, S2: false } })).toEqual(['candidate', '1 vote, needs 3']);
-    expect(told({ role: 'preCandidate', votes: { S1: true, S2: true } })).toEqual(['pre-candidate', '2 would vote, needs 3']);
+    expect(told({ role: 'preCandidate', votes: { S1: true, S2: true } })).toMatchInlineSnapshot(`
+      [
+        "pre-candidate",
+        "2 would vote, needs 3",
+      ]
+    `);
     expect(told({ status: 'down' })).toEqual(['crashed', 'disk intact']);
-    expect(told({ status: 'down', error: 'boom' })).toEqual(['stopped', 'it stopped on its own']);
-    expect(told({ status: 'paused' })).toEqual(['paused follower', 'frozen until resumed']);
-    expect(told({ clockRate: 0.5, electionAt: null })).toEqual(['follower, clock ½×', 'no timer running']);
+    expect(told({ status: 'down', error: 'boom' })).toMatchInlineSnapshot(`
+      [
+        "stopped",
+        "it stopped on its own",
+      ]
+    `);
+    expect(told({ status: 'paused' })).toMatchInlineSnapshot(`
+      [
+        "paused follower",
+        "frozen until resumed",
+      ]
+    `);
+    expect(told({ clockRate: 0.5, electionAt: null })).toMatchInlineSnapshot(`
+      [
+        "follower, clock ½×",
+        "no timer running",
+      ]
+    `);
   });
 
   it('counts down in whole ms', () => {
-    expect(told({ electionAt: 100 }, [], 58.2)[1]).toBe('timeout in 42 ms');
+    expect(told({ electionAt: 100 }, [], 58.2)[1]).toMatchInlineSnapshot(`"timeout in 42 ms"`);
     expect(told({ electionAt: 100 }, [], 100)[1]).toBe('timeout now');
-    expect(told({ electionAt: 20_000 })[1]).toBe('timeout in 20.0 s');
+    expect(told({ electionAt: 20_000 })[1]).toMatchInlineSnapshot(`"timeout in 20.0 s"`);
   });
 
   it('says which half it votes in, that it only listens, or that it is outside', () => {
@@ -62,27 +92,40 @@ describe('a node', () => {
     };
     expect(nodes.map((_, at) => stageWords.node.role(view(at)))).toEqual(['leader', 'leaving', 'learner', 'joining', 'outside']);
     expect(stageWords.node.role(view(1, { role: 'candidate' }))).toBe('candidate, leaving');
-    expect(
-      [view(4), view(2, { role: 'learner' }), view(3, { role: 'learner' })].map(({ doing }) => stageWords.node.doing(doing, 0)),
-    ).toEqual(['not a member', 'listens, has no vote', 'a voter, not told yet']);
-    expect(stageWords.node.doing(view(1, { role: 'candidate', votes: { S2: true, S3: true } }).doing, 0)).toBe('still needs 1 old, 2 new');
+    expect([view(4), view(2, { role: 'learner' }), view(3, { role: 'learner' })].map(({ doing }) => stageWords.node.doing(doing, 0)))
+      .toMatchInlineSnapshot(`
+      [
+        "not a member",
+        "listens, has no vote",
+        "a voter, not told yet",
+      ]
+    `);
+    expect(stageWords.node.doing(view(1, { role: 'candidate', votes: { S2: true, S3: true } }).doing, 0)).toMatchInlineSnapshot(
+      `"still needs 1 old, 2 new"`,
+    );
   });
 
   it('says what it is busy with', () => {
     const incoming = { leader: 'S1', lastIncludedIndex: 12, lastIncludedTerm: 3, bytes: 512, total: 2048 };
     expect(told({ incoming })[1]).toBe('gets snapshot, 25 %');
     expect(told({ incoming: { ...incoming, total: null } })[1]).toBe('gets snapshot ≤12');
-    expect(told({ role: 'leader', transfer: { request: 1, target: 'S4', told: false, until: 90 } })[1]).toBe('hands over to S4');
+    expect(told({ role: 'leader', transfer: { request: 1, target: 'S4', told: false, until: 90 } })[1]).toMatchInlineSnapshot(
+      `"hands over to S4"`,
+    );
   });
 
   it('is said aloud', () => {
     const node = makeNodeFrame('S2', { currentTerm: 2, config, entries: makeEntries([1, 1, 2]) });
-    expect(stageWords.node.spoken(buildNodeView(makeFrame([node]), node, null))).toBe('S2, follower, term 2, log up to 3');
-    expect([true, false, null].map((granted) => stageWords.node.answer('S3', granted, true))).toEqual([
-      'S3: would vote for it',
-      'S3: wouldn’t vote for it',
-      'S3: no answer yet',
-    ]);
+    expect(stageWords.node.spoken(buildNodeView(makeFrame([node]), node, null))).toMatchInlineSnapshot(
+      `"S2, follower, term 2, log up to 3"`,
+    );
+    expect([true, false, null].map((granted) => stageWords.node.answer('S3', granted, true))).toMatchInlineSnapshot(`
+      [
+        "S3: would vote for it",
+        "S3: wouldn’t vote for it",
+        "S3: no answer yet",
+      ]
+    `);
   });
 });
 
@@ -114,31 +157,43 @@ describe('a message', () => {
 
   it('has words beside it', () => {
     expect(label(refusal)).toEqual(['refused', 'carries term 4']);
-    expect(label({ ...refusal, term: 2 })).toEqual(['refused', 'no match at 15']);
+    expect(label({ ...refusal, term: 2 })).toMatchInlineSnapshot(`
+      [
+        "refused",
+        "no match at 15",
+      ]
+    `);
     expect(label(appendEntries({ entries, term: 4 }))).toEqual(['entries 16–17', null]);
-    expect(label(preVote())).toEqual(['asks if it could win', 'about term 5']);
+    expect(label(preVote())).toMatchInlineSnapshot(`
+      [
+        "asks if it could win",
+        "about term 5",
+      ]
+    `);
     expect(label(installSnapshot({ offset: 40, data: 'x'.repeat(20) }))).toEqual(['snapshot chunk', 'characters 41–60, the last']);
     expect(label(installSnapshotReply({ installed: false, nextOffset: 40 }))?.[0]).toBe('has 40 characters');
     expect(label(installSnapshotReply({ installed: false, nextOffset: 1 }))?.[0]).toBe('has 1 character');
-    expect(label(timeoutNow({ to: 'S3' }))?.[0]).toBe('start an election');
-    expect(label(preVoteReply())?.[0]).toBe('would vote for it');
+    expect(label(timeoutNow({ to: 'S3' }))?.[0]).toMatchInlineSnapshot(`"start an election"`);
+    expect(label(preVoteReply())?.[0]).toMatchInlineSnapshot(`"would vote for it"`);
   });
 
   it('is said aloud', () => {
     const one = appendEntries({ entries: entries.slice(1), from: 'S5', to: 'S1' });
-    expect(stageWords.message.spoken(testEnvelope(one, { deliverAt: 24 }), 10)).toBe('AppendEntries S5 to S1, 1 entry, arrives in 14 ms');
-    expect(stageWords.message.spoken(testEnvelope(refusal, { deliverAt: null }), 10)).toBe(
-      'AppendEntries reply S2 to S3, refused, waits to be delivered',
+    expect(stageWords.message.spoken(testEnvelope(one, { deliverAt: 24 }), 10)).toMatchInlineSnapshot(
+      `"AppendEntries S5 to S1, 1 entry, arrives in 14 ms"`,
+    );
+    expect(stageWords.message.spoken(testEnvelope(refusal, { deliverAt: null }), 10)).toMatchInlineSnapshot(
+      `"AppendEntries reply S2 to S3, refused, waits to be delivered"`,
     );
     const spoken = (message: Message) => stageWords.message.spoken(testEnvelope(message), null);
-    expect(spoken(one)).toBe('AppendEntries S5 to S1, 1 entry');
-    expect(spoken(preVoteReply({ voteGranted: false }))).toBe('PreVote reply S2 to S5, would not vote');
-    expect(spoken(installSnapshot())).toBe('InstallSnapshot S3 to S2, through 12, characters 1–8, the last');
+    expect(spoken(one)).toMatchInlineSnapshot(`"AppendEntries S5 to S1, 1 entry"`);
+    expect(spoken(preVoteReply({ voteGranted: false }))).toMatchInlineSnapshot(`"PreVote reply S2 to S5, would not vote"`);
+    expect(spoken(installSnapshot())).toMatchInlineSnapshot(`"InstallSnapshot S3 to S2, through 12, characters 1–8, the last"`);
   });
 
   it('in hand says what letting go does', () => {
-    expect(stageWords.message.drag({ kind: 'delay', byMs: 12 })).toBe('delay by 12 ms');
-    expect(stageWords.message.drag({ kind: 'none' })).toBe('drag back to delay, or off the link to drop');
+    expect(stageWords.message.drag({ kind: 'delay', byMs: 12 })).toMatchInlineSnapshot(`"delay by 12 ms"`);
+    expect(stageWords.message.drag({ kind: 'none' })).toMatchInlineSnapshot(`"drag back to delay, or off the link to drop"`);
   });
 });
 
@@ -162,7 +217,7 @@ describe('a request by hand', () => {
   it('says what came of it', () => {
     expect(outcome({ status: 'pending' })).toBe('waiting');
     expect(outcome({})).toBe('committed');
-    expect(outcome({ status: 'refused', leader: 'S2' })).toBe('refused: ask S2');
+    expect(outcome({ status: 'refused', leader: 'S2' })).toMatchInlineSnapshot(`"refused: ask S2"`);
     expect([null, 'S5'].map((leader) => outcome({ status: 'refused', leader }))).toEqual(['refused', 'refused']);
     expect(outcome({ status: 'unknown' })).toBe('outcome unknown');
     expect(outcome({ op: 'transfer', target: 'S3' })).toBe('S3 leads');
@@ -170,7 +225,7 @@ describe('a request by hand', () => {
 
   it('of a read tells the value, and that it may be stale', () => {
     expect(outcome({ op: 'read', key: 'x', mode: 'lease', result: 'a long one' })).toBe('= a lo');
-    expect(outcome({ op: 'read', key: 'x', mode: 'local' })).toBe('not there, may be stale');
+    expect(outcome({ op: 'read', key: 'x', mode: 'local' })).toMatchInlineSnapshot(`"not there, may be stale"`);
   });
 });
 
@@ -200,11 +255,16 @@ describe('a client that acts by itself', () => {
   it('says what it does', () => {
     expect(told({ kind: 'asks', node: 'S2', attempt: 1, redirected: false })).toBe('asks S2');
     expect(told({ kind: 'asks', node: 'S2', attempt: 3, redirected: false })).toBe('asks S2, try 3');
-    expect(told({ kind: 'asks', node: 'S2', attempt: 2, redirected: true })).toBe('redirected to S2, try 2');
-    expect(told({ kind: 'waits', node: 'S2', attempt: 1 })).toBe('waits for S2');
+    expect(told({ kind: 'asks', node: 'S2', attempt: 2, redirected: true })).toMatchInlineSnapshot(`"redirected to S2, try 2"`);
+    expect(told({ kind: 'waits', node: 'S2', attempt: 1 })).toMatchInlineSnapshot(`"waits for S2"`);
     expect([true, false].map((good) => told({ kind: 'hears', node: 'S2', good }))).toEqual(['S2 answers', 'S2 says no']);
-    expect(told({ kind: 'answerLost', attempt: 2 })).toBe('answer lost, try 2');
-    expect([true, false].map((late) => told({ kind: 'next', node: 'S3', late }))).toEqual(['timed out; S3 next', 'S3 next']);
+    expect(told({ kind: 'answerLost', attempt: 2 })).toMatchInlineSnapshot(`"answer lost, try 2"`);
+    expect([true, false].map((late) => told({ kind: 'next', node: 'S3', late }))).toMatchInlineSnapshot(`
+      [
+        "timed out; S3 next",
+        "S3 next",
+      ]
+    `);
     expect(told({ kind: 'done' }, { operation: { ...operation, outcome: 'ok', result: 4 } })).toBe('done → 4');
     expect(told({ kind: 'done' }, { operation: { ...operation, outcome: 'gaveUp' } })).toBe('gave up');
     expect(told({ kind: 'sessionExpired' })).toBe('session expired');
@@ -226,5 +286,11 @@ it('says of a cut when it was made and how many links are cut', () => {
 });
 
 it('names clocks in menus', () => {
-  expect([0.5, 1, 2].map(stageWords.menu.clock)).toEqual(['Clock at ½×', 'Clock at normal speed', 'Clock at 2×']);
+  expect([0.5, 1, 2].map(stageWords.menu.clock)).toMatchInlineSnapshot(`
+    [
+      "Clock at ½×",
+      "Clock at normal speed",
+      "Clock at 2×",
+    ]
+  `);
 });

@@ -72,10 +72,10 @@ describe('the tooltip', () => {
   };
 
   it('says what a node was, and of a leader only what was so by then', () => {
-    expect(lane(50)).toBe('S1 is waiting for the first election (0.000 s – 0.100 s).');
-    expect(lane(110)).toBe('S1 is a candidate in term 1 (0.100 s – 0.120 s).');
+    expect(lane(50)).toMatchInlineSnapshot(`"S1 is waiting for the first election (0.000 s – 0.100 s)."`);
+    expect(lane(110)).toMatchInlineSnapshot(`"S1 is a candidate in term 1 (0.100 s – 0.120 s)."`);
     expect(lane(200)).toBe('S1 leads term 1 (0.120 s – 0.300 s).');
-    expect(lane(350)).toBe('S1 leads term 1, but can’t commit (0.300 s – 0.400 s).');
+    expect(lane(350)).toMatchInlineSnapshot(`"S1 leads term 1, but can’t commit (0.300 s – 0.400 s)."`);
     expect(lane(450)).toBe('S1 is down.');
   });
 
@@ -88,20 +88,26 @@ describe('the tooltip', () => {
       index: null,
       detail: { kind: 'secondLeader', node: 'S3', term: 2, first: 'S1' },
     } as const;
-    expect(tipOf(timeline, events, { kind: 'violation', violation }, 300)).toEqual({
-      when: '0.300 s',
-      what: 'Election Safety is violated. S3 became leader of term 2, which S1 was already elected to lead.',
-    });
+    expect(tipOf(timeline, events, { kind: 'violation', violation }, 300)).toMatchInlineSnapshot(`
+      {
+        "what": "Election Safety is violated. S3 became leader of term 2, which S1 was already elected to lead.",
+        "when": "0.300 s",
+      }
+    `);
   });
 
   it('says why a message was lost', () => {
     const [first, second] = timeline.messages;
     if (first === undefined || second === undefined) throw new Error('two messages');
-    expect(tipOf(timeline, events, { kind: 'message', message: first }, 0)).toEqual({
-      when: '0.120 s',
-      what: 'S5’s vote request to S2 is lost: the link from S5 to S2 is cut.',
-    });
-    expect(tipOf(timeline, events, { kind: 'message', message: second }, 0)?.what).toBe('S5’s vote request to S2 is lost: S2 is down.');
+    expect(tipOf(timeline, events, { kind: 'message', message: first }, 0)).toMatchInlineSnapshot(`
+      {
+        "what": "S5’s vote request to S2 is lost: the link from S5 to S2 is cut.",
+        "when": "0.120 s",
+      }
+    `);
+    expect(tipOf(timeline, events, { kind: 'message', message: second }, 0)?.what).toMatchInlineSnapshot(
+      `"S5’s vote request to S2 is lost: S2 is down."`,
+    );
   });
 });
 
@@ -139,8 +145,8 @@ describe('a node that is added', () => {
   };
 
   it('isn’t down before, and waits for no first election where one was held', () => {
-    expect(told(150)).toBe('S6 isn’t in the cluster yet.');
-    expect(told(220)).toBe('S6 hasn’t heard of any term yet (0.200 s – 0.250 s).');
+    expect(told(150)).toMatchInlineSnapshot(`"S6 isn’t in the cluster yet."`);
+    expect(told(220)).toMatchInlineSnapshot(`"S6 hasn’t heard of any term yet (0.200 s – 0.250 s)."`);
   });
 
   it('is not told of before, and then without the stretch', () => {
@@ -164,7 +170,9 @@ describe('a flag', () => {
 });
 
 it('names a node and what it is at the end of its lane', () => {
-  expect(words.lane(makeNodeFrame('S1', { role: 'preCandidate', currentTerm: 2 }), false)).toBe('S1, pre-candidate in term 2');
-  expect(words.lane(makeNodeFrame('S1', { role: 'leader', currentTerm: 2 }), true)).toBe('S1, old leader in term 2');
-  expect(words.lane(makeNodeFrame('S1', { status: 'down', currentTerm: 2 }), false)).toBe('S1, down in term 2');
+  expect(words.lane(makeNodeFrame('S1', { role: 'preCandidate', currentTerm: 2 }), false)).toMatchInlineSnapshot(
+    `"S1, pre-candidate in term 2"`,
+  );
+  expect(words.lane(makeNodeFrame('S1', { role: 'leader', currentTerm: 2 }), true)).toMatchInlineSnapshot(`"S1, old leader in term 2"`);
+  expect(words.lane(makeNodeFrame('S1', { status: 'down', currentTerm: 2 }), false)).toMatchInlineSnapshot(`"S1, down in term 2"`);
 });

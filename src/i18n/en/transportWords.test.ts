@@ -8,17 +8,17 @@ test('figures', () => {
 });
 
 test('words', () => {
-  expect(speedSentence(1 / 20, 30)).toBe('1/20×: one virtual second takes 20 seconds; a 30 ms message flies for 0.6 s.');
-  expect(speedSentence(10, 30)).toBe('10×: each second shows 10 virtual seconds; a 30 ms message flies for 3 ms.');
-  expect(speedSentence(1, 30)).toBe('1×: virtual time runs like real time; a 30 ms message flies for 30 ms.');
-  expect(speedSentence(Infinity, 30)).toBe('As fast as it can: no waiting between events.');
+  expect(speedSentence(1 / 20, 30)).toMatchInlineSnapshot(`"1/20×: one virtual second takes 20 seconds; a 30 ms message flies for 0.6 s."`);
+  expect(speedSentence(10, 30)).toMatchInlineSnapshot(`"10×: each second shows 10 virtual seconds; a 30 ms message flies for 3 ms."`);
+  expect(speedSentence(1, 30)).toMatchInlineSnapshot(`"1×: virtual time runs like real time; a 30 ms message flies for 30 ms."`);
+  expect(speedSentence(Infinity, 30)).toMatchInlineSnapshot(`"As fast as it can: no waiting between events."`);
   expect([3, 600, 20_000, 1_000_000].map(formatRealDuration)).toEqual(['3 ms', '0.6 s', '20 seconds', '17 minutes']);
 });
 
 test('branches say what began them, where they parted and how far they go', () => {
-  expect(branchLine({ begunBy: null, id: 0, partedAt: 0, endTime: 12_480 }, 1)).toBe('main, until 12.480 s');
+  expect(branchLine({ begunBy: null, id: 0, partedAt: 0, endTime: 12_480 }, 1)).toMatchInlineSnapshot(`"main, until 12.480 s"`);
   const crash = { begunBy: { type: 'crash', node: 'S1' }, id: 1, partedAt: 11_200, endTime: 13_000 } as const;
-  expect(branchLine(crash, 1)).toBe('crash S1 at 11.200 s, until 13.000 s');
-  expect(branchLine(crash, 2)).toBe('crash S1 at 11.200 s, until 13.000 s (2)');
+  expect(branchLine(crash, 1)).toMatchInlineSnapshot(`"crash S1 at 11.200 s, until 13.000 s"`);
+  expect(branchLine(crash, 2)).toMatchInlineSnapshot(`"crash S1 at 11.200 s, until 13.000 s (2)"`);
   expect(playbackWords.branch({ begunBy: { type: 'crash', node: 'S1', reason: 'gone' }, id: 1 })).toBe('S1 stops');
 });

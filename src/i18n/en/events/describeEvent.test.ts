@@ -41,10 +41,10 @@ describe('the sentence about an event', () => {
         ],
       }),
     );
-    expect(sentence.text).toBe('S5 becomes leader of term 4 with 3 of the 3 votes it needs.');
+    expect(sentence.text).toMatchInlineSnapshot(`"S5 becomes leader of term 4 with 3 of the 3 votes it needs."`);
     expect(sentence.rule).toBe('quorumSize');
     expect(sentence.more.map((each) => each.rule)).toEqual(['countsVote', 'noOpOnElection', 'sendsHeartbeats']);
-    expect(sentence.more.at(-1)?.text).toBe('S5 sends AppendEntries to 4 other nodes.');
+    expect(sentence.more.at(-1)?.text).toMatchInlineSnapshot(`"S5 sends AppendEntries to 4 other nodes."`);
   });
 
   it('finds a lost leadership more telling than the refusal that follows', () => {
@@ -63,7 +63,7 @@ describe('the sentence about an event', () => {
       note('voteRefused', 'logIsUpToDate', refusal),
     ];
     const asLeader = all(traceEvent({ message: testEnvelope(requestVote()), notes }));
-    expect(asLeader.text).toBe('S2 steps down: S5’s vote request carries term 4, and S2 led term 2.');
+    expect(asLeader.text).toMatchInlineSnapshot(`"S2 steps down: S5’s vote request carries term 4, and S2 led term 2."`);
     const follower = note('steppedDown', 'stepsDown', { from: 'follower', currentTerm: 2, messageTerm: 4 });
     const asFollower = all(traceEvent({ message: testEnvelope(requestVote()), notes: [follower, ...notes.slice(1)] }));
     expect(asFollower.text).toMatch(/^S2 refuses to vote for S5/);
@@ -85,9 +85,9 @@ describe('the sentence about an event', () => {
   it('says why a message is lost', () => {
     const lost = (is: Parameters<typeof testEnvelope>[1]) =>
       told(traceEvent({ kind: 'lost', message: testEnvelope(appendEntries({ to: 'S1' }), is) }));
-    expect(lost({})).toBe('S3’s heartbeat to S1 is lost: S1 is down.');
-    expect(lost({ lost: 'cut' })).toBe('S3’s heartbeat to S1 is lost: the link from S3 to S1 is cut.');
-    expect(lost({ lost: 'loss' })).toBe('S3’s heartbeat to S1 is lost: the network dropped it by chance.');
+    expect(lost({})).toMatchInlineSnapshot(`"S3’s heartbeat to S1 is lost: S1 is down."`);
+    expect(lost({ lost: 'cut' })).toMatchInlineSnapshot(`"S3’s heartbeat to S1 is lost: the link from S3 to S1 is cut."`);
+    expect(lost({ lost: 'loss' })).toMatchInlineSnapshot(`"S3’s heartbeat to S1 is lost: the network dropped it by chance."`);
   });
 
   it('tells with the sending what was lost at once', () => {
@@ -96,21 +96,23 @@ describe('the sentence about an event', () => {
       testEnvelope(appendEntries({ from: 'S2', to: 'S3' }), { lost: 'cut' }),
     ];
     const notes = [note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 2 })];
-    expect(all(traceEvent({ kind: 'timer', sent, notes })).more.map((each) => each.text)).toEqual([
-      'S2’s heartbeat to S3 is lost: the link from S2 to S3 is cut.',
-    ]);
+    expect(all(traceEvent({ kind: 'timer', sent, notes })).more.map((each) => each.text)).toMatchInlineSnapshot(`
+      [
+        "S2’s heartbeat to S3 is lost: the link from S2 to S3 is cut.",
+      ]
+    `);
   });
 
   it('says that a message waits for a paused node', () => {
     const event = traceEvent({ kind: 'inbox', message: testEnvelope(appendEntriesReply({ success: true })) });
-    expect(told(event)).toBe('S2’s acknowledgement waits in S3’s inbox: S3 is paused.');
+    expect(told(event)).toMatchInlineSnapshot(`"S2’s acknowledgement waits in S3’s inbox: S3 is paused."`);
   });
 
   it('names the receivers of a heartbeat, each once', () => {
     const sent = ['S1', 'S3', 'S3', 'S4'].map((to) => testEnvelope(appendEntries({ from: 'S2', to })));
     const notes = [note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 3 })];
     const sentence = all(traceEvent({ kind: 'timer', sent, notes }));
-    expect(sentence.text).toBe('S2’s heartbeat timer fires: it sends AppendEntries to S1, S3 and S4.');
+    expect(sentence.text).toMatchInlineSnapshot(`"S2’s heartbeat timer fires: it sends AppendEntries to S1, S3 and S4."`);
     expect(sentence.rule).toBe('sendsHeartbeats');
     expect(sentence.more).toEqual([]);
   });
@@ -122,15 +124,15 @@ describe('the sentence about an event', () => {
       notes: [durable],
       sent: [testEnvelope(appendEntriesReply({ success: true, to: 'S5' }))],
     });
-    expect(told(acknowledged)).toBe(
-      'S2’s write is on disk: it has saved its log up to entry 19. Now it can send its acknowledgement to S5.',
+    expect(told(acknowledged)).toMatchInlineSnapshot(
+      `"S2’s write is on disk: it has saved its log up to entry 19. Now it can send its acknowledgement to S5."`,
     );
     const asked = traceEvent({
       kind: 'disk',
       notes: [note('durable', 'persistsFirst', { lastIndex: 0 })],
       sent: [testEnvelope(requestVote({ to: 'S1' })), testEnvelope(requestVote({ to: 'S3' }))],
     });
-    expect(told(asked)).toBe('S2’s write is on disk. Now it can send its vote requests to S1 and S3.');
+    expect(told(asked)).toMatchInlineSnapshot(`"S2’s write is on disk. Now it can send its vote requests to S1 and S3."`);
     const commits = note('commitAdvanced', 'mayCommit', { from: 18, to: 19, copies: 3, needed: 3, leaderCommit: null, proven: null });
     expect(all(traceEvent({ kind: 'disk', notes: [durable, commits] })).rule).toBe('mayCommit');
   });
@@ -144,8 +146,8 @@ describe('the sentence about an event', () => {
       more: [],
     });
     const refused = note('proposalRefused', 'onlyLeaderAccepts', { request: 3, leader: 'S5', role: 'follower' });
-    expect(told(traceEvent({ kind: 'command', command, notes: [refused] }))).toBe(
-      'A client asks S2: set x=7. S2 refuses the client: it is a follower and names S5.',
+    expect(told(traceEvent({ kind: 'command', command, notes: [refused] }))).toMatchInlineSnapshot(
+      `"A client asks S2: set x=7. S2 refuses the client: it is a follower and names S5."`,
     );
   });
 
@@ -169,9 +171,9 @@ describe('the sentence about an event', () => {
       after: 7,
     } as const;
     const hears = (more: object) => told(traceEvent({ kind: 'client', node: null, client: { ...step, ...more } }));
-    expect(hears({})).toBe('c1 hears from S2: S2 is not the leader; ask S5. It asks S5 next.');
-    expect(hears({ known: true })).toBe(
-      'c1 hears from S2: S2 is not the leader; ask S5. It was sent to S5 before, and will ask another node.',
+    expect(hears({})).toMatchInlineSnapshot(`"c1 hears from S2: S2 is not the leader; ask S5. It asks S5 next."`);
+    expect(hears({ known: true })).toMatchInlineSnapshot(
+      `"c1 hears from S2: S2 is not the leader; ask S5. It was sent to S5 before, and will ask another node."`,
     );
     expect(hears({ reply: { ...reply, leader: null, reason: { kind: 'notLeader', node: 'S2', leader: null } } })).toMatch(
       /It will ask another node\.$/,
@@ -216,19 +218,19 @@ describe('the sentence about an event', () => {
   it('says that a timer was made to fire', () => {
     const notes = [note('electionStarted', 'startElection', { term: 4, timeoutMs: 200 })];
     const command: RunCommand = { type: 'campaign', node: 'S2' };
-    expect(told(traceEvent({ kind: 'command', command, notes }))).toBe(
-      'S2’s election timer is made to fire: it becomes a candidate for term 4 and votes for itself.',
+    expect(told(traceEvent({ kind: 'command', command, notes }))).toMatchInlineSnapshot(
+      `"S2’s election timer is made to fire: it becomes a candidate for term 4 and votes for itself."`,
     );
   });
 
   it('says when a node threw, and why a command did nothing', () => {
-    expect(told(traceEvent({ error: 'missing: entry 3' }))).toBe('S2 stops with an error: missing: entry 3');
+    expect(told(traceEvent({ error: 'missing: entry 3' }))).toMatchInlineSnapshot(`"S2 stops with an error: missing: entry 3"`);
     const refused = traceEvent({
       kind: 'command',
       command: { type: 'crash', node: 'S2' },
       refused: { kind: 'isAlready', node: 'S2', status: 'down' },
     });
-    expect(told(refused)).toBe('“crash S2” does nothing: S2 is down already.');
+    expect(told(refused)).toMatchInlineSnapshot(`"“crash S2” does nothing: S2 is down already."`);
   });
 
   it('has words for every kind with nothing else to tell', () => {
@@ -281,15 +283,15 @@ describe('an event in a few words', () => {
       lastLogIndex: 0,
     });
     expect(inBrief(traceEvent({ message: full, notes: [refused] }))).toBe('S2 refuses S3’s AppendEntries');
-    expect(inBrief(traceEvent({ kind: 'timer', notes: [beat] }))).toBe('S2’s heartbeat timer fires');
-    expect(inBrief(traceEvent({ kind: 'disk' }))).toBe('S2’s write is on disk');
+    expect(inBrief(traceEvent({ kind: 'timer', notes: [beat] }))).toMatchInlineSnapshot(`"S2’s heartbeat timer fires"`);
+    expect(inBrief(traceEvent({ kind: 'disk' }))).toMatchInlineSnapshot(`"S2’s write is on disk"`);
   });
 
   it('says who acted', () => {
     const propose = { type: 'propose', to: 'S5', command: { set: ['x: y', '7'] } } as const;
-    expect(inBrief(traceEvent({ kind: 'command', command: propose }))).toBe('A client sends set x: y=7 to S5');
+    expect(inBrief(traceEvent({ kind: 'command', command: propose }))).toMatchInlineSnapshot(`"A client sends set x: y=7 to S5"`);
     const read = { type: 'read', to: 'S5', key: 'x', mode: 'readIndex' } as const;
-    expect(inBrief(traceEvent({ kind: 'command', command: read }))).toBe('A client asks: read x (ReadIndex) at S5');
+    expect(inBrief(traceEvent({ kind: 'command', command: read }))).toMatchInlineSnapshot(`"A client asks: read x (ReadIndex) at S5"`);
     expect(inBrief(traceEvent({ kind: 'command', command: { type: 'crash', node: 'S1' } }))).toBe('S1 crashes');
     expect(inBrief(traceEvent({ kind: 'command', command: { type: 'crash', node: 'S1', reason: 'its thread ended' } }))).toBe('S1 stops');
   });

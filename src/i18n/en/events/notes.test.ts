@@ -376,17 +376,17 @@ describe('a note in words', () => {
   it('says what else than a timer an election begins with', () => {
     const started = note('electionStarted', 'startElection', { term: 5, timeoutMs: 214 });
     const won = traceEvent({ node: 'S5', message: testEnvelope(preVoteReply()) });
-    expect(said(won, started)).toBe('S5 has won its pre-vote: it becomes a candidate for term 5 and votes for itself.');
+    expect(said(won, started)).toMatchInlineSnapshot(`"S5 has won its pre-vote: it becomes a candidate for term 5 and votes for itself."`);
     const told = traceEvent({ message: testEnvelope(timeoutNow()) });
-    expect(said(told, started)).toBe(
-      'S2 starts an election because S3 hands over: it becomes a candidate for term 5 and votes for itself.',
+    expect(said(told, started)).toMatchInlineSnapshot(
+      `"S2 starts an election because S3 hands over: it becomes a candidate for term 5 and votes for itself."`,
     );
   });
 
   it('counts the vote that completes a majority as just that', () => {
     const counted = note('voteCounted', 'countsVote', { voter: 'S1', granted: true, votes: 3, needed: 3 });
     const won = traceEvent({ notes: [counted, note('becameLeader', 'quorumSize', { term: 4, votes: 3, needed: 3 })] });
-    expect(said(won, counted)).toBe('S2 counts S1’s vote: it has 3 of the 3 it needs.');
+    expect(said(won, counted)).toMatchInlineSnapshot(`"S2 counts S1’s vote: it has 3 of the 3 it needs."`);
   });
 
   it('says what was appended, as the disk gets it', () => {
@@ -396,12 +396,12 @@ describe('a note in words', () => {
     const proposed = note('proposed', 'configTakesEffect', { index: 19, term: 4, request: null });
     const text = 'S2 appends members S1 S2 +S3 at index 19 in term 4.';
     expect(said(traceEvent({ persist: [write] }), proposed)).toBe(text);
-    expect(said(traceEvent(), proposed)).toBe('S2 appends a configuration at index 19 in term 4.');
+    expect(said(traceEvent(), proposed)).toMatchInlineSnapshot(`"S2 appends a configuration at index 19 in term 4."`);
   });
 
   it('names the message by what it is', () => {
     const event = traceEvent({ node: 'S3', message: testEnvelope(appendEntriesReply()) });
     const down = note('steppedDown', 'stepsDown', { from: 'leader', currentTerm: 2, messageTerm: 4 });
-    expect(said(event, down)).toBe('S3 steps down: S2’s refusal carries term 4, and S3 led term 2.');
+    expect(said(event, down)).toMatchInlineSnapshot(`"S3 steps down: S2’s refusal carries term 4, and S3 led term 2."`);
   });
 });

@@ -36,15 +36,17 @@ describe('an AppendEntries that arrives now', () => {
 
   it('is refused for its term, and what that saves is said', () => {
     const { answer, ladder, remark, facts } = told(fromOld);
-    expect(answer).toBe('S2 refuses S3’s AppendEntries: the message is from term 2, and S2 is already in term 4.');
+    expect(answer).toMatchInlineSnapshot(`"S2 refuses S3’s AppendEntries: the message is from term 2, and S2 is already in term 4."`);
     expect(ladder).toEqual(['decides P5.1 2 < 4', 'moot P5.3 15: t2 = t2', 'moot P5.3 would delete 16–19']);
-    expect(remark).toBe('The term alone keeps 3 committed entries safe here.');
+    expect(remark).toMatchInlineSnapshot(`"The term alone keeps 3 committed entries safe here."`);
     expect(facts).toEqual([]);
   });
 
   it('is refused where the logs do not meet; the term is taken over first', () => {
     const other = told(appendEntries({ from: 'S5', to: 'S3', term: 4, prevLogIndex: 18, prevLogTerm: 4 }));
-    expect(other.answer).toBe('S3 refuses S5’s AppendEntries: it builds on entry 18 from term 4, and S3 has term 2 there.');
+    expect(other.answer).toMatchInlineSnapshot(
+      `"S3 refuses S5’s AppendEntries: it builds on entry 18 from term 4, and S3 has term 2 there."`,
+    );
     expect(other.ladder).toEqual(['passes P5.1 4 > 2', 'passes P5.1 4 = 4', 'passes P5.2 it restarts', 'decides P5.3 18: t4 ≠ t2']);
     expect(other.facts).toEqual([['currentTerm', '2 → 4']]);
     expect(told(appendEntries({ from: 'S5', to: 'S4', term: 4, prevLogIndex: 18, prevLogTerm: 4 })).ladder.at(-1)).toBe(
@@ -64,27 +66,46 @@ describe('an AppendEntries that arrives now', () => {
         entries: [...noOpEntries(16, 17, 3), ...noOpEntries(18, 19, 4)],
       }),
     );
-    expect(repair.answer).toBe('S4 deletes entries 16–17: its entry 16 is from term 2, and the leader’s is from term 3.');
-    expect(repair.ladder.slice(-3)).toEqual(['passes P5.3 15: t2 = t2', 'decides P5.3 deletes 16–17', 'passes P Fig. 2 0 → 18']);
-    expect(repair.facts).toEqual([
-      ['currentTerm', '2 → 4'],
-      ['its log ends at', '17 → 19'],
-      ['commitIndex', '0 → 18'],
-    ]);
+    expect(repair.answer).toMatchInlineSnapshot(
+      `"S4 deletes entries 16–17: its entry 16 is from term 2, and the leader’s is from term 3."`,
+    );
+    expect(repair.ladder.slice(-3)).toMatchInlineSnapshot(`
+      [
+        "passes P5.3 15: t2 = t2",
+        "decides P5.3 deletes 16–17",
+        "passes P Fig. 2 0 → 18",
+      ]
+    `);
+    expect(repair.facts).toMatchInlineSnapshot(`
+      [
+        [
+          "currentTerm",
+          "2 → 4",
+        ],
+        [
+          "its log ends at",
+          "17 → 19",
+        ],
+        [
+          "commitIndex",
+          "0 → 18",
+        ],
+      ]
+    `);
   });
 
   it('never shortens a log that only is longer', () => {
     const late = told(
       appendEntries({ from: 'S5', to: 'S2', term: 4, prevLogIndex: 17, prevLogTerm: 3, entries: noOpEntries(18, 18, 4), leaderCommit: 18 }),
     );
-    expect(late.answer).toBe('S2 already has that entry: nothing to append.');
+    expect(late.answer).toMatchInlineSnapshot(`"S2 already has that entry: nothing to append."`);
     expect(late.ladder).toContain('passes P5.3 deletes nothing');
     expect(late.facts).toEqual([]);
   });
 
   it('is a heartbeat when it carries nothing', () => {
     const beat = told(appendEntries({ from: 'S5', to: 'S2', term: 4, prevLogIndex: 18, prevLogTerm: 4, leaderCommit: 18 }));
-    expect(beat.answer).toBe('S2 accepts S5’s heartbeat from term 4.');
+    expect(beat.answer).toMatchInlineSnapshot(`"S2 accepts S5’s heartbeat from term 4."`);
     expect(beat.checks.find(({ state }) => state === 'decides')).toMatchObject({
       text: expect.stringMatching(/^A node restarts its election timer/) as string,
       value: 'it restarts',
@@ -100,7 +121,7 @@ describe('an AppendEntries that arrives now', () => {
       remark: 'S1 is paused: the message waits in its inbox until it resumes.',
     });
     await quiet.command({ type: 'cut', links: [{ from: 'S5', to: 'S1' }] });
-    expect(heard(quiet, beat).answer).toBe('S5’s heartbeat to S1 is lost: the link from S5 to S1 is cut.');
+    expect(heard(quiet, beat).answer).toMatchInlineSnapshot(`"S5’s heartbeat to S1 is lost: the link from S5 to S1 is cut."`);
     await quiet.command({ type: 'crash', node: 'S1' });
     await quiet.command({ type: 'heal', links: null });
     expect(heard(quiet, beat)).toMatchObject({ answer: 'S5’s heartbeat to S1 is lost: S1 is down.', checks: [], remark: null });
@@ -112,7 +133,7 @@ describe('an answer to an AppendEntries', () => {
 
   it('of a higher term ends a leadership', () => {
     const higher = told(appendEntriesReply({ from: 'S2', to: 'S5', term: 5 }));
-    expect(higher.answer).toBe('S5 steps down: S2’s refusal carries term 5, and S5 led term 4.');
+    expect(higher.answer).toMatchInlineSnapshot(`"S5 steps down: S2’s refusal carries term 5, and S5 led term 4."`);
     expect(higher.ladder).toEqual(['decides P5.1 5 > 4']);
     expect(higher.facts).toEqual([
       ['role', 'leader → follower'],
@@ -122,17 +143,27 @@ describe('an answer to an AppendEntries', () => {
   });
 
   it('commits when it completes a majority, and not before', async () => {
-    expect(told(ack).answer).toBe('S5 learns that S1 has its log up to entry 19: matchIndex was 18.');
+    expect(told(ack).answer).toMatchInlineSnapshot(`"S5 learns that S1 has its log up to entry 19: matchIndex was 18."`);
     const almost = await playExampleCluster();
     await almost.deliver('AppendEntriesReply');
-    expect(heard(almost, ack).answer).toBe('S5 commits entry 19: 3 nodes have it, and 3 are needed.');
+    expect(heard(almost, ack).answer).toMatchInlineSnapshot(`"S5 commits entry 19: 3 nodes have it, and 3 are needed."`);
     expect(heard(almost, ack).facts).toEqual([['commitIndex', '18 → 19']]);
   });
 
   it('that comes late teaches nothing', () => {
-    expect(told({ ...ack, matchIndex: 17 }).ladder).toEqual(['decides P Fig. 2 17 ≤ 18']);
-    expect(told({ ...ack, matchIndex: 18 }).ladder).toEqual(['decides P Fig. 2 18 = 18']);
-    expect(told({ ...ack, forTerm: 3 }).answer).toBe('S5 ignores S1’s reply: it answers what S5 sent in term 3, and S5 is in term 4.');
+    expect(told({ ...ack, matchIndex: 17 }).ladder).toMatchInlineSnapshot(`
+      [
+        "decides P Fig. 2 17 ≤ 18",
+      ]
+    `);
+    expect(told({ ...ack, matchIndex: 18 }).ladder).toMatchInlineSnapshot(`
+      [
+        "decides P Fig. 2 18 = 18",
+      ]
+    `);
+    expect(told({ ...ack, forTerm: 3 }).answer).toMatchInlineSnapshot(
+      `"S5 ignores S1’s reply: it answers what S5 sent in term 3, and S5 is in term 4."`,
+    );
   });
 
   it('that refuses moves nextIndex back, by a term or by one; one that is settled is ignored', async () => {
@@ -151,16 +182,18 @@ describe('a vote request', () => {
   const ask = requestVote({ from: 'S4', to: 'S1', term: 5, lastLogIndex: 17, lastLogTerm: 2 });
 
   it('is refused to the log that is less up to date, although its term is taken over', () => {
-    expect(told(ask).answer).toBe(
-      'S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4.',
+    expect(told(ask).answer).toMatchInlineSnapshot(
+      `"S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4."`,
     );
-    expect(told(ask).ladder).toEqual([
-      'passes P5.1 5 > 4',
-      'passes P5.1 5 = 5',
-      'passes P5.2 votedFor none',
-      'decides P5.4.1 t2@17 < t4@18',
-      'passes P5.2 it keeps running',
-    ]);
+    expect(told(ask).ladder).toMatchInlineSnapshot(`
+      [
+        "passes P5.1 5 > 4",
+        "passes P5.1 5 = 5",
+        "passes P5.2 votedFor none",
+        "decides P5.4.1 t2@17 < t4@18",
+        "passes P5.2 it keeps running",
+      ]
+    `);
     expect(told(ask).facts).toEqual([
       ['currentTerm', '4 → 5'],
       ['votedFor', 'S5 → none'],
@@ -172,23 +205,25 @@ describe('a vote request', () => {
       ['currentTerm', '4 → 5'],
       ['votedFor', 'S5 → S4'],
     ]);
-    expect(told({ ...ask, term: 4, lastLogTerm: 4, lastLogIndex: 18 }).ladder).toEqual([
-      'passes P5.1 4 = 4',
-      'decides P5.2 votedFor S5',
-      'passes P5.2 it keeps running',
-      'moot P5.4.1 t4@18 ≥ t4@18',
-    ]);
+    expect(told({ ...ask, term: 4, lastLogTerm: 4, lastLogIndex: 18 }).ladder).toMatchInlineSnapshot(`
+      [
+        "passes P5.1 4 = 4",
+        "decides P5.2 votedFor S5",
+        "passes P5.2 it keeps running",
+        "moot P5.4.1 t4@18 ≥ t4@18",
+      ]
+    `);
     expect(told({ ...ask, term: 3 }).ladder).toEqual(['decides P5.1 3 < 4', 'moot P5.2 votedFor S5', 'moot P5.4.1 t2@17 < t4@18']);
   });
 
   it('under a bug is answered as the bug does, and what the paper says stands beside it', async () => {
     const blind = heard(await playExampleCluster({}, ['votes-blindly']), ask);
-    expect(blind.answer).toBe(
-      'S1 votes for S4 in term 5: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4.',
+    expect(blind.answer).toMatchInlineSnapshot(
+      `"S1 votes for S4 in term 5: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4."`,
     );
     expect(blind.checks.find(({ state }) => state === 'decides')).toMatchObject({ value: 't2@17 < t4@18', paper: 'The paper says no.' });
-    expect(blind.remark).toBe(
-      'By the paper’s rules: S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4.',
+    expect(blind.remark).toMatchInlineSnapshot(
+      `"By the paper’s rules: S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4."`,
     );
   });
 
@@ -196,10 +231,14 @@ describe('a vote request', () => {
     const fresh = await ManualTestCluster.of([{}, {}, {}]);
     await fresh.command({ type: 'campaign', node: 'S1' });
     const yes = requestVoteReply({ from: 'S2', to: 'S1', term: 1 });
-    expect(heard(fresh, yes).answer).toBe('S1 becomes leader of term 1 with 2 of the 2 votes it needs.');
+    expect(heard(fresh, yes).answer).toMatchInlineSnapshot(`"S1 becomes leader of term 1 with 2 of the 2 votes it needs."`);
     expect(heard(fresh, yes).ladder).toEqual(['passes P5.2 1 = 1', 'decides P5.2 2 ≥ 2']);
     expect(heard(fresh, { ...yes, voteGranted: false }).ladder).toEqual(['passes P5.2 1 = 1', 'decides P5.2 1 < 2']);
-    expect(heard(fresh, { ...yes, from: 'S1' }).ladder).toEqual(['decides P5.2 has answered already']);
+    expect(heard(fresh, { ...yes, from: 'S1' }).ladder).toMatchInlineSnapshot(`
+      [
+        "decides P5.2 has answered already",
+      ]
+    `);
   });
 });
 
@@ -214,7 +253,9 @@ describe('a node that hears a leader', () => {
       'moot P5.2 votedFor none',
       'moot P5.4.1 t4@30 ≥ t4@19',
     ]);
-    expect(heard(sticky, ask).answer).toBe('S2 ignores S4’s vote request for term 5: it heard its leader S5 0 ms ago, less than 150 ms.');
+    expect(heard(sticky, ask).answer).toMatchInlineSnapshot(
+      `"S2 ignores S4’s vote request for term 5: it heard its leader S5 0 ms ago, less than 150 ms."`,
+    );
     expect(heard(sticky, { ...ask, transfer: true })).toMatchObject({
       answer: 'S2 votes for S4 in term 5: S4’s log ends with entry 30 from term 4, and its own ends with entry 19 from term 4.',
       remark: 'The leader itself asked for this election, so no node ignores the request.',
@@ -223,8 +264,8 @@ describe('a node that hears a leader', () => {
 
   it('says no to a pre-vote; nothing changes either way', () => {
     const ask = preVote({ from: 'S4', to: 'S2', term: 5, lastLogIndex: 30, lastLogTerm: 4 });
-    expect(told(ask).answer).toBe('S2 would not vote for S4 in term 5: it heard a leader 0 ms ago, less than 150 ms.');
-    expect(told(ask).remark).toBe('A pre-vote is only a question, so terms and votes stay as they are.');
+    expect(told(ask).answer).toMatchInlineSnapshot(`"S2 would not vote for S4 in term 5: it heard a leader 0 ms ago, less than 150 ms."`);
+    expect(told(ask).remark).toMatchInlineSnapshot(`"A pre-vote is only a question, so terms and votes stay as they are."`);
     expect(told(ask).facts).toEqual([]);
     expect(told({ ...ask, term: 3 }).ladder[0]).toBe('decides P5.1 3 < 4');
   });
@@ -248,16 +289,20 @@ describe('TimeoutNow', () => {
   const now = timeoutNow({ from: 'S5', to: 'S2', term: 4 });
 
   it('makes a voter campaign at once', () => {
-    expect(told(now).answer).toBe('S2 starts an election because S5 hands over: it becomes a candidate for term 5 and votes for itself.');
+    expect(told(now).answer).toMatchInlineSnapshot(
+      `"S2 starts an election because S5 hands over: it becomes a candidate for term 5 and votes for itself."`,
+    );
     expect(told(now).ladder).toEqual(['passes P5.1 4 = 4', 'passes P5.2 a voter', 'decides T3.10 –']);
-    expect(told(now).remark).toBe('It skips the pre-vote, and its requests say that the leader wants this election.');
+    expect(told(now).remark).toMatchInlineSnapshot(`"It skips the pre-vote, and its requests say that the leader wants this election."`);
   });
 
   it('does nothing to who is ahead, leads or has no vote', async () => {
     expect(told({ ...now, term: 3 }).ladder).toEqual(['decides P5.1 3 < 4']);
-    expect(told({ ...now, to: 'S5' }).answer).toBe('S5 ignores S5’s TimeoutNow: it already leads.');
+    expect(told({ ...now, to: 'S5' }).answer).toMatchInlineSnapshot(`"S5 ignores S5’s TimeoutNow: it already leads."`);
     const listening = await ManualTestCluster.of([{}, {}, {}], {}, [], ['S2']);
-    expect(heard(listening, { ...now, term: 0 }).answer).toBe('S2 ignores S5’s TimeoutNow: it is a learner, and can’t lead.');
+    expect(heard(listening, { ...now, term: 0 }).answer).toMatchInlineSnapshot(
+      `"S2 ignores S5’s TimeoutNow: it is a learner, and can’t lead."`,
+    );
   });
 });
 
@@ -273,14 +318,14 @@ describe('a chunk of a snapshot', () => {
   });
 
   it('is kept when it is the one that is waited for', () => {
-    expect(told(chunk).answer).toBe('S4 keeps characters 1–40 of S5’s snapshot up to 18, and asks for the next.');
+    expect(told(chunk).answer).toMatchInlineSnapshot(`"S4 keeps characters 1–40 of S5’s snapshot up to 18, and asks for the next."`);
     expect(told({ ...chunk, offset: 40 }).ladder.at(-1)).toBe('decides P7 40 ≠ 0');
     expect(told({ ...chunk, term: 1 }).ladder).toEqual(['decides P5.1 1 < 2', 'moot P7 18 > 0']);
   });
 
   it('is needless when nothing in it is new', () => {
     const known = told({ ...chunk, to: 'S2', lastIncludedIndex: 15 });
-    expect(known.answer).toBe('S2 doesn’t need the snapshot up to 15: it has committed up to 18 already.');
+    expect(known.answer).toMatchInlineSnapshot(`"S2 doesn’t need the snapshot up to 15: it has committed up to 18 already."`);
     expect(known.ladder.at(-1)).toBe('decides P7 15 ≤ 18');
   });
 
@@ -293,11 +338,11 @@ describe('a chunk of a snapshot', () => {
     const [sent] = compacted.inFlight('InstallSnapshot', { to: 'S4' });
     if (sent === undefined) throw new Error('no snapshot is sent');
     const last = heard(compacted, sent.message);
-    expect(last.answer).toBe(
-      'S4 installs the snapshot up to 18: its log ended before that, and its dictionary now comes from the snapshot.',
+    expect(last.answer).toMatchInlineSnapshot(
+      `"S4 installs the snapshot up to 18: its log ended before that, and its dictionary now comes from the snapshot."`,
     );
     expect(last.ladder).toContain('decides P7, Fig. 13 18: none ≠ t4');
-    expect(last.remark).toBe('It takes its dictionary, its client sessions and its configuration from the snapshot.');
+    expect(last.remark).toMatchInlineSnapshot(`"It takes its dictionary, its client sessions and its configuration from the snapshot."`);
     const answer = heard(compacted, installSnapshotReply({ from: 'S4', to: 'S5', term: 4, lastIncludedIndex: 18 }));
     expect(answer).toMatchObject({
       answer: 'S5 learns that S4 has its log up to entry 18: matchIndex was 0.',

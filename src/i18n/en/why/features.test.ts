@@ -37,9 +37,9 @@ describe('a node that asks whether it could win', () => {
       { inFlight: [answer] },
     );
     const why = ask(frame, 'S2');
-    expect(why.question).toBe('Why isn’t S2 a candidate yet?');
-    expect(why.answer).toBe(
-      'It first asks whether it could win term 5. So far it’s promised 1 of the 3 votes it needs. S1 has just answered, S3 said no and S4 is down.',
+    expect(why.question).toMatchInlineSnapshot(`"Why isn’t S2 a candidate yet?"`);
+    expect(why.answer).toMatchInlineSnapshot(
+      `"It first asks whether it could win term 5. So far it’s promised 1 of the 3 votes it needs. S1 has just answered, S3 said no and S4 is down."`,
     );
     expect(decided(why)).toEqual([['T9.6', '1 < 3']]);
     expect(why.remark).toMatch(/^It stays in term 4/);
@@ -51,7 +51,7 @@ describe('a leader with another duty', () => {
   it('hands over before anything else', () => {
     const transfer = { request: 1, target: 'S1', told: false, until: 12_530 };
     const why = ask(exampleFrame({ S5: { transfer } }), 'S5');
-    expect(why.question).toBe('Why does S5 take no commands?');
+    expect(why.question).toMatchInlineSnapshot(`"Why does S5 take no commands?"`);
     expect(why.answer).toMatch(/as far as S5 knows, it has 18 of 19 entries/);
     expect(decided(why)).toEqual([['T3.10', '18 < 19']]);
     expect(why.checks.map(({ value }) => value)).toContain('12.530 s');
@@ -67,8 +67,10 @@ describe('a leader with another duty', () => {
     const change = { request: 1, voters: ['S1', 'S2', 'S3', 'S4', 'S5'], learners: [], catchUp };
     const frame = exampleFrame({ S5: { config, change }, S1: { config } });
     const why = ask(frame, 'S5');
-    expect(why.question).toBe('Why doesn’t S1 vote yet?');
-    expect(why.answer).toBe('It has to catch up first. Round 1 goes up to entry 19, and as far as the leader knows, S1 has 18.');
+    expect(why.question).toMatchInlineSnapshot(`"Why doesn’t S1 vote yet?"`);
+    expect(why.answer).toMatchInlineSnapshot(
+      `"It has to catch up first. Round 1 goes up to entry 19, and as far as the leader knows, S1 has 18."`,
+    );
     expect(decided(why)).toEqual([['T4.2.1', '18 < 19']]);
     expect(ask(frame, 'S1').question).toBe(why.question);
   });
@@ -77,7 +79,7 @@ describe('a leader with another duty', () => {
     const config = members(['S1', 'S2', 'S5'], ['S3', 'S4', 'S5']);
     const progress = { S1: makeProgress(20, 19), S2: makeProgress(20, 19), S3: makeProgress(18, 0), S4: makeProgress(18, 0) };
     const why = ask(exampleFrame({ S5: { config, configIndex: 19, progress } }), 'S5');
-    expect(why.question).toBe('Why does S5 need two majorities?');
+    expect(why.question).toMatchInlineSnapshot(`"Why does S5 need two majorities?"`);
     expect(why.answer).toMatch(/a majority of S3, S4 and S5 and a majority of S1, S2 and S5 have to agree\./);
     expect(why.answer).toMatch(/That entry has 1 of the 2 copies it needs from the old half, a majority of the new\.$/);
     const done = ask(exampleFrame({ S5: { config, configIndex: 18, commitIndex: 18, progress } }), 'S5');
@@ -90,20 +92,20 @@ describe('a node without a vote', () => {
   it('is new', () => {
     const fresh = { entries: [], snapshotIndex: 0, commitIndex: 0, config, configIndex: 0, currentTerm: 0, leaderId: null };
     const why = ask(exampleFrame({ S1: fresh, S5: { config } }), 'S1');
-    expect(why.question).toBe('Why does S1 do nothing?');
+    expect(why.question).toMatchInlineSnapshot(`"Why does S1 do nothing?"`);
     expect(why.checks.at(-1)).toMatchObject({ text: 'members', value: 'S2 S3 S5' });
   });
 
   it('was removed and knows, or hasn’t heard', () => {
     const entries = makeEntries([1, 2, 2, 3, 3, 4], 12, [null, null, null, null, null, { config }]);
     const removed = { config, configIndex: 18, entries };
-    expect(ask(exampleFrame({ S1: removed, S5: removed }), 'S1').answer).toBe(
-      'S1 was removed with entry 18, and knows it. It starts no election and counts in no majority.',
+    expect(ask(exampleFrame({ S1: removed, S5: removed }), 'S1').answer).toMatchInlineSnapshot(
+      `"S1 was removed with entry 18, and knows it. It starts no election and counts in no majority."`,
     );
     const why = ask(exampleFrame({ S5: removed }), 'S1');
-    expect(why.question).toBe('Why is S1 no longer a member?');
-    expect(why.answer).toBe(
-      'S1 was removed with entry 18, but that hasn’t reached it yet. S5 still sends to it until the change is committed.',
+    expect(why.question).toMatchInlineSnapshot(`"Why is S1 no longer a member?"`);
+    expect(why.answer).toMatchInlineSnapshot(
+      `"S1 was removed with entry 18, but that hasn’t reached it yet. S5 still sends to it until the change is committed."`,
     );
     const silent = ask(exampleFrame({ S5: { ...removed, progress: {} } }), 'S1');
     expect(silent.answer).toMatch(/No leader sends it anything any more\.$/);
@@ -119,9 +121,9 @@ describe('a node that gets a snapshot', () => {
     const last = testEnvelope(installSnapshot({ from: 'S5', to: 'S1', term: 4, offset: 40 }), { id: 9, deliverAt: 12_490 });
     const frame = exampleFrame({ S1: { ...empty, incoming }, S5: { progress: { S1: sending } } }, { inFlight: [last] });
     const why = ask(frame, 'S1');
-    expect(why.question).toBe('Why does S1 get a snapshot?');
-    expect(why.answer).toBe(
-      'S5 should send it entry 11 next, but has compacted its log up to entry 12. So it sends the data that those entries produced. 40 of 84 characters have arrived.',
+    expect(why.question).toMatchInlineSnapshot(`"Why does S1 get a snapshot?"`);
+    expect(why.answer).toMatchInlineSnapshot(
+      `"S5 should send it entry 11 next, but has compacted its log up to entry 12. So it sends the data that those entries produced. 40 of 84 characters have arrived."`,
     );
     expect(decided(why)).toEqual([['P7', '11 ≤ 12']]);
     expect(why.chain).toMatchObject([{ text: 'S5’s chunk of the snapshot up to 12 reaches S1', message: 9 }]);
@@ -147,11 +149,11 @@ describe('a node that has just decided', () => {
       message: testEnvelope(requestVote({ from: 'S4', term: 7 })),
       notes: [ignored],
     });
-    expect(ask(exampleFrame(), 'S2', [passed]).question).toBe('Why did S2 ignore S4?');
+    expect(ask(exampleFrame(), 'S2', [passed]).question).toMatchInlineSnapshot(`"Why did S2 ignore S4?"`);
     const lost = note('quorumLost', 'checkQuorum', { term: 4, heard: 1, needed: 3, timeoutMs: 150 });
     const alone = traceEvent({ id: 999, time: 12_470, kind: 'timer', node: 'S2', notes: [lost] });
     const why = ask(exampleFrame(), 'S2', [alone]);
-    expect(why.question).toBe('Why did S2 step down?');
+    expect(why.question).toMatchInlineSnapshot(`"Why did S2 step down?"`);
     expect(decided(why)).toEqual([['T6.2', '1 < 3']]);
   });
 });
@@ -165,7 +167,7 @@ describe('an entry', () => {
     const nodes = frame.nodes.map((each) => (each.id === 'S5' ? { ...each, configIndex: 19, config: members(['S1', 'S2', 'S5']) } : each));
     const found = { ...frame, nodes };
     const why = entry19(found);
-    expect(why?.question).toBe('Why isn’t the configuration S1 S2 S5 committed yet?');
+    expect(why?.question).toMatchInlineSnapshot(`"Why isn’t the configuration S1 S2 S5 committed yet?"`);
     expect(why?.remark).toMatch(/^S5 uses this list of members/);
     expect(why?.checks.at(-1)).toMatchObject({ text: 'used by', value: 'S5' });
   });

@@ -69,18 +69,29 @@ describe('why a message', () => {
     const { stage, refusal } = await refusing();
     const answer = why(stage, refusal);
     expect(answer?.question).toBe('Why?');
-    expect(answer?.answer).toBe('S4 refuses S5’s AppendEntries: it builds on entry 19, and S4’s log ends at 17.');
+    expect(answer?.answer).toMatchInlineSnapshot(`"S4 refuses S5’s AppendEntries: it builds on entry 19, and S4’s log ends at 17."`);
     expect(answer?.checks.map((check) => [check.state, check.value])).toEqual([
       ['passes', '4 = 4'],
       ['passes', 'it restarts'],
       ['decides', '19 > 17'],
       ['moot', 'would be 0 → 18'],
     ]);
-    expect(answer?.chain.map((item) => [item.text, item.state]).slice(-3)).toEqual([
-      ['Heartbeat, S5 to S4', 'past'],
-      ['S4 refuses S5’s AppendEntries', 'now'],
-      ['S5 goes back to entry 18 for S4', 'expected'],
-    ]);
+    expect(answer?.chain.map((item) => [item.text, item.state]).slice(-3)).toMatchInlineSnapshot(`
+      [
+        [
+          "Heartbeat, S5 to S4",
+          "past",
+        ],
+        [
+          "S4 refuses S5’s AppendEntries",
+          "now",
+        ],
+        [
+          "S5 goes back to entry 18 for S4",
+          "expected",
+        ],
+      ]
+    `);
   });
 
   it('keeps to the recorded reason when the node has changed since', async () => {
@@ -108,9 +119,9 @@ describe('why a message', () => {
     await stage.command({ type: 'campaign', node: 'S4' });
     const [ask] = stage.inFlight('RequestVote', { from: 'S4', to: 'S3' });
     const answer = ask === undefined ? null : why(stage, ask);
-    expect(answer?.question).toBe('What if it arrived now?');
-    expect(answer?.answer).toBe(
-      'S3 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 2.',
+    expect(answer?.question).toMatchInlineSnapshot(`"What if it arrived now?"`);
+    expect(answer?.answer).toMatchInlineSnapshot(
+      `"S3 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 2."`,
     );
     expect(answer?.checks.filter(({ state }) => state === 'fact').map(({ text, value }) => [text, value])).toEqual([
       ['currentTerm', '2 → 3'],
@@ -128,8 +139,8 @@ describe('why a message', () => {
     const told = (events: TraceEvent[], envelope: Envelope) =>
       decided(events, envelope, messageStatus({ ...frame, inFlight: [] }, events, envelope))?.answer;
     const lost = { ...request, lost: 'cut' as const };
-    expect(told([{ ...timer, sent: [lost] }], lost)).toBe(
-      'It was lost: the link from S3 to S2 was cut. S3 isn’t told. S2 lacks entries 16–18.',
+    expect(told([{ ...timer, sent: [lost] }], lost)).toMatchInlineSnapshot(
+      `"It was lost: the link from S3 to S2 was cut. S3 isn’t told. S2 lacks entries 16–18."`,
     );
     const dead = traceEvent({ id: 2, kind: 'lost', node: 'S2', cause: 1, message: request });
     const known = testEnvelope(appendEntries({ from: 'S5', to: 'S2', term: 4, prevLogIndex: 17, entries: noOpEntries(18, 18, 4) }), {
@@ -137,13 +148,15 @@ describe('why a message', () => {
       sentBy: 1,
       lost: 'loss',
     });
-    expect(told([{ ...timer, sent: [known] }], known)).toBe('It was lost: the network dropped it by chance. S5 isn’t told.');
-    expect(told([timer, dead], request)).toBe('It was lost: S2 was down. S3 isn’t told. S2 lacks entries 16–18.');
+    expect(told([{ ...timer, sent: [known] }], known)).toMatchInlineSnapshot(
+      `"It was lost: the network dropped it by chance. S5 isn’t told."`,
+    );
+    expect(told([timer, dead], request)).toMatchInlineSnapshot(`"It was lost: S2 was down. S3 isn’t told. S2 lacks entries 16–18."`);
   });
 
   it('did something when it arrived', () => {
     const answer = decided([timer, refused], request, { kind: 'delivered', event: refused });
-    expect(answer?.question).toBe('What did it do?');
+    expect(answer?.question).toMatchInlineSnapshot(`"What did it do?"`);
     expect(answer?.answer).toMatch(/^S2 refuses/);
   });
 });

@@ -10,29 +10,45 @@ describe('what if it crashed now', () => {
 
   it('the leader: who could win then, by the core’s own elections', () => {
     const why = renderPlainExplanation(stage.whatIf('S5', 'crash'));
-    expect(why.question).toBe('What if S5 crashed now?');
-    expect(why.answer).toBe(
-      'S5 loses nothing that counts: its disk has term 4, its vote for S5 and its log up to 19. It can rebuild its dictionary from that.',
+    expect(why.question).toMatchInlineSnapshot(`"What if S5 crashed now?"`);
+    expect(why.answer).toMatchInlineSnapshot(
+      `"S5 loses nothing that counts: its disk has term 4, its vote for S5 and its log up to 19. It can rebuild its dictionary from that."`,
     );
-    expect(why.facts).toEqual([
-      ['requests that would end with “outcome unknown”', '1'],
-      ['would lead then', 'none'],
-      ['role', 'leader → down'],
-      ['commitIndex', '18 → 0'],
-    ]);
-    expect(why.remark).toBe('S1 and S2 could win the election that follows, S3 and S4 couldn’t.');
+    expect(why.facts).toMatchInlineSnapshot(`
+      [
+        [
+          "requests that would end with “outcome unknown”",
+          "1",
+        ],
+        [
+          "would lead then",
+          "none",
+        ],
+        [
+          "role",
+          "leader → down",
+        ],
+        [
+          "commitIndex",
+          "18 → 0",
+        ],
+      ]
+    `);
+    expect(why.remark).toMatchInlineSnapshot(`"S1 and S2 could win the election that follows, S3 and S4 couldn’t."`);
   });
 
   it('a follower: the leader goes on as long as it reaches a majority', async () => {
-    expect(renderPlainExplanation(stage.whatIf('S3', 'crash')).remark).toBe(
-      'S5 still leads and reaches a majority. So the cluster keeps working.',
+    expect(renderPlainExplanation(stage.whatIf('S3', 'crash')).remark).toMatchInlineSnapshot(
+      `"S5 still leads and reaches a majority. So the cluster keeps working."`,
     );
     const thin = await playExampleCluster();
     for (const node of ['S1', 'S4']) await thin.command({ type: 'crash', node });
-    expect(renderPlainExplanation(thin.whatIf('S3', 'crash')).remark).toBe(
-      'S5 still leads, but reaches no majority. So it can’t commit anything new.',
+    expect(renderPlainExplanation(thin.whatIf('S3', 'crash')).remark).toMatchInlineSnapshot(
+      `"S5 still leads, but reaches no majority. So it can’t commit anything new."`,
     );
-    expect(renderPlainExplanation(thin.whatIf('S5', 'crash')).remark).toBe('No node that is left could win an election.');
+    expect(renderPlainExplanation(thin.whatIf('S5', 'crash')).remark).toMatchInlineSnapshot(
+      `"No node that is left could win an election."`,
+    );
   });
 
   it('a companion of a leader that is cut off: the others elect one of their own', async () => {
@@ -44,29 +60,35 @@ describe('what if it crashed now', () => {
         ['S1', 'S2', 'S3'],
       ],
     });
-    expect(renderPlainExplanation(apart.whatIf('S4', 'crash')).remark).toBe('S2 could win the election that follows, S1 and S3 couldn’t.');
+    expect(renderPlainExplanation(apart.whatIf('S4', 'crash')).remark).toMatchInlineSnapshot(
+      `"S2 could win the election that follows, S1 and S3 couldn’t."`,
+    );
   });
 
   it('a split vote and a stale term keep nobody from winning the next election', async () => {
     const split = await ManualTestCluster.of([{}, {}, {}]);
     await split.command({ type: 'campaign', node: 'S2' });
-    expect(renderPlainExplanation(split.whatIf('S1', 'crash')).remark).toBe('S2 and S3 could win the election that follows.');
+    expect(renderPlainExplanation(split.whatIf('S1', 'crash')).remark).toMatchInlineSnapshot(
+      `"S2 and S3 could win the election that follows."`,
+    );
     for (let times = 0; times < 3; times += 1) await split.command({ type: 'campaign', node: 'S3' });
-    expect(renderPlainExplanation(split.whatIf('S1', 'crash')).remark).toBe('S2 and S3 could win the election that follows.');
+    expect(renderPlainExplanation(split.whatIf('S1', 'crash')).remark).toMatchInlineSnapshot(
+      `"S2 and S3 could win the election that follows."`,
+    );
   });
 
   it('a leader that is about to hear of a later term doesn’t stay one', async () => {
     const late = await playExampleCluster();
     await late.command({ type: 'campaign', node: 'S1' });
-    expect(renderPlainExplanation(late.whatIf('S4', 'crash')).remark).toBe(
-      'S2 and S5 could win the election that follows, S1 and S3 couldn’t.',
+    expect(renderPlainExplanation(late.whatIf('S4', 'crash')).remark).toMatchInlineSnapshot(
+      `"S2 and S5 could win the election that follows, S1 and S3 couldn’t."`,
     );
   });
 
   it('under the bug that loses the disk nothing of it comes back', async () => {
     const forgetful = await playExampleCluster({}, ['returns-with-empty-disk']);
-    expect(renderPlainExplanation(forgetful.whatIf('S1', 'crash')).answer).toBe(
-      'Its disk has term 4, its vote for S5 and its log up to 18. But with this bug it finds nothing there when it restarts.',
+    expect(renderPlainExplanation(forgetful.whatIf('S1', 'crash')).answer).toMatchInlineSnapshot(
+      `"Its disk has term 4, its vote for S5 and its log up to 18. But with this bug it finds nothing there when it restarts."`,
     );
   });
 
@@ -79,7 +101,9 @@ describe('what if it crashed now', () => {
     await stage.deliver('AppendEntriesReply', { from: 'S1' });
     await stage.command({ type: 'disk', settings: { fsyncMs: [0, 0], mode: 'manual' } });
     await stage.deliver('InstallSnapshot');
-    expect(renderPlainExplanation(stage.whatIf('S1', 'crash')).answer).toBe('S1 loses entries 3–6: they are in memory only.');
+    expect(renderPlainExplanation(stage.whatIf('S1', 'crash')).answer).toMatchInlineSnapshot(
+      `"S1 loses entries 3–6: they are in memory only."`,
+    );
   });
 
   it('goes by the bug: with half for a majority two of four could win', async () => {
@@ -90,8 +114,8 @@ describe('what if it crashed now', () => {
       await stage.command({ type: 'crash', node: 'S3' });
       return renderPlainExplanation(stage.whatIf('S2', 'campaign')).remark;
     };
-    expect(await crashed([])).toBe('S1 would vote for it, S3 and S4 are out of reach: S2 couldn’t win.');
-    expect(await crashed(['half-is-enough'])).toBe('S1 would vote for it, S3 and S4 are out of reach: S2 would win.');
+    expect(await crashed([])).toMatchInlineSnapshot(`"S1 would vote for it, S3 and S4 are out of reach: S2 couldn’t win."`);
+    expect(await crashed(['half-is-enough'])).toMatchInlineSnapshot(`"S1 would vote for it, S3 and S4 are out of reach: S2 would win."`);
   });
 });
 
@@ -116,15 +140,15 @@ describe('what if its timer fired, or it started again', () => {
   it('a follower campaigns: who would vote for it, and whether that is enough', async () => {
     const stage = await playExampleCluster();
     const able = renderPlainExplanation(stage.whatIf('S2', 'campaign'));
-    expect(able.answer).toBe('S2’s election timer fires: it becomes a candidate for term 5 and votes for itself.');
-    expect(able.remark).toBe('S1, S3, S4 and S5 would vote for it: S2 would win.');
+    expect(able.answer).toMatchInlineSnapshot(`"S2’s election timer fires: it becomes a candidate for term 5 and votes for itself."`);
+    expect(able.remark).toMatchInlineSnapshot(`"S1, S3, S4 and S5 would vote for it: S2 would win."`);
     expect(able.facts).toEqual([
       ['role', 'follower → candidate'],
       ['currentTerm', '4 → 5'],
       ['votedFor', 'S5 → S2'],
     ]);
-    expect(renderPlainExplanation(stage.whatIf('S3', 'campaign')).remark).toBe(
-      'S4 would vote for it, S1, S2 and S5 would name a later term: S3 couldn’t win.',
+    expect(renderPlainExplanation(stage.whatIf('S3', 'campaign')).remark).toMatchInlineSnapshot(
+      `"S4 would vote for it, S1, S2 and S5 would name a later term: S3 couldn’t win."`,
     );
     await stage.command({
       type: 'cut',
@@ -133,15 +157,15 @@ describe('what if its timer fired, or it started again', () => {
         { from: 'S4', to: 'S2' },
       ],
     });
-    expect(renderPlainExplanation(stage.whatIf('S2', 'campaign')).remark).toBe(
-      'S1 and S3 would vote for it, S4 and S5 are out of reach: S2 would win.',
+    expect(renderPlainExplanation(stage.whatIf('S2', 'campaign')).remark).toMatchInlineSnapshot(
+      `"S1 and S3 would vote for it, S4 and S5 are out of reach: S2 would win."`,
     );
   });
 
   it('a leader sends heartbeats', async () => {
     const stage = await playExampleCluster();
-    expect(renderPlainExplanation(stage.whatIf('S5', 'heartbeat')).answer).toBe(
-      'S5’s heartbeat timer fires: it sends AppendEntries to S1, S2, S3 and S4.',
+    expect(renderPlainExplanation(stage.whatIf('S5', 'heartbeat')).answer).toMatchInlineSnapshot(
+      `"S5’s heartbeat timer fires: it sends AppendEntries to S1, S2, S3 and S4."`,
     );
   });
 
@@ -151,8 +175,8 @@ describe('what if its timer fired, or it started again', () => {
       await stage.command({ type: 'crash', node: 'S2' });
       return renderPlainExplanation(stage.whatIf('S2', 'restart')).answer;
     };
-    expect(await back([])).toBe(
-      'S2 comes back as a follower in term 4 with its log up to 19. Its dictionary is empty until a leader says what is committed. Then the node applies the log again.',
+    expect(await back([])).toMatchInlineSnapshot(
+      `"S2 comes back as a follower in term 4 with its log up to 19. Its dictionary is empty until a leader says what is committed. Then the node applies the log again."`,
     );
     expect(await back(['returns-with-empty-disk'])).toMatch(/^S2 comes back as a follower in term 0 with an empty log\./);
   });

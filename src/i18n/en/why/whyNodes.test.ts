@@ -26,7 +26,7 @@ const allMatch = { S1: makeProgress(20, 19), S2: makeProgress(20, 19), S3: makeP
 
 describe('the question about a leader', () => {
   it('is its first entry that waits, a command before a no-op', () => {
-    expect(ask(exampleFrame(), 'S5').question).toBe('Why isn’t x←7 committed yet?');
+    expect(ask(exampleFrame(), 'S5').question).toMatchInlineSnapshot(`"Why isn’t x←7 committed yet?"`);
   });
 
   it('is why it leads when nothing waits', () => {
@@ -38,7 +38,7 @@ describe('the question about a leader', () => {
     });
     const frame = exampleFrame({ S5: { commitIndex: 19, progress: allMatch } });
     const answer = ask(frame, 'S5', [won]);
-    expect(answer.question).toBe('Why does S5 lead?');
+    expect(answer.question).toMatchInlineSnapshot(`"Why does S5 lead?"`);
     expect(answer.checks[0]?.value).toBe('3 ≥ 3');
     expect(answer.chain.at(-1)).toMatchObject({ event: 3, text: 'S5 becomes leader of term 4' });
   });
@@ -47,10 +47,10 @@ describe('the question about a leader', () => {
     const reply = appendEntriesReply({ prevLogIndex: 15 });
     const news = testEnvelope(reply, { id: 9, deliverAt: 12_494 });
     const answer = ask(exampleFrame({}, { inFlight: [news], cuts: cutBetween(['S5', 'S1'], ['S3', 'S4']) }), 'S3');
-    expect(answer.question).toBe('Why does S3 still think it leads?');
-    expect(answer.answer).toBe('S5 leads term 4 now, but S3 hasn’t heard of that yet.');
+    expect(answer.question).toMatchInlineSnapshot(`"Why does S3 still think it leads?"`);
+    expect(answer.answer).toMatchInlineSnapshot(`"S5 leads term 4 now, but S3 hasn’t heard of that yet."`);
     expect(answer.checks.map((check) => check.value)).toEqual(['4 > 2', '3 ≥ 3', '2 < 3']);
-    expect(answer.remark).toBe('S3 can’t commit anything more.');
+    expect(answer.remark).toMatchInlineSnapshot(`"S3 can’t commit anything more."`);
     expect(answer.chain).toMatchObject([{ time: 12_494, text: 'S2’s refusal from term 4 reaches S3', state: 'expected', message: 9 }]);
   });
 });
@@ -62,14 +62,16 @@ describe('the question about a candidate', () => {
       { cuts: apart },
     );
     const answer = ask(frame, 'S1');
-    expect(answer.question).toBe('Why isn’t S1 leader yet?');
-    expect(answer.answer).toBe('It has 1 of the 3 votes it needs in term 5. S2 said no, S3 and S4 can’t be reached and S5 is down.');
+    expect(answer.question).toMatchInlineSnapshot(`"Why isn’t S1 leader yet?"`);
+    expect(answer.answer).toMatchInlineSnapshot(
+      `"It has 1 of the 3 votes it needs in term 5. S2 said no, S3 and S4 can’t be reached and S5 is down."`,
+    );
     expect(answer.checks.map((check) => check.value)).toEqual(['1 < 3']);
   });
 
   it('says that its own vote waits for the disk', () => {
     const frame = exampleFrame({ S1: { role: 'candidate', currentTerm: 5, votes: {} } });
-    expect(ask(frame, 'S1').remark).toBe('It first writes its own vote to disk. Then it asks the others.');
+    expect(ask(frame, 'S1').remark).toMatchInlineSnapshot(`"It first writes its own vote to disk. Then it asks the others."`);
   });
 });
 
@@ -95,15 +97,15 @@ describe('the question about a follower', () => {
 
   it('is its refusal while that is fresh', () => {
     const fresh = ask(exampleFrame(), 'S2', [refused(12_462)]);
-    expect(fresh.question).toBe('Why did S2 refuse S3?');
+    expect(fresh.question).toMatchInlineSnapshot(`"Why did S2 refuse S3?"`);
     expect(fresh.checks).toMatchObject([{ section: 'P5.1', value: '2 < 4', state: 'decides' }]);
     const since = traceEvent({
       ...refused(12_470),
       id: 11,
       notes: [note('appended', 'matchesPrevious', { from: 16, to: 18, already: 0 })],
     });
-    expect(ask(exampleFrame(), 'S2', [refused(12_462), since]).question).toBe('Why isn’t S2 a candidate?');
-    expect(ask(exampleFrame(), 'S2', [refused(11_000)]).question).toBe('Why isn’t S2 a candidate?');
+    expect(ask(exampleFrame(), 'S2', [refused(12_462), since]).question).toMatchInlineSnapshot(`"Why isn’t S2 a candidate?"`);
+    expect(ask(exampleFrame(), 'S2', [refused(11_000)]).question).toMatchInlineSnapshot(`"Why isn’t S2 a candidate?"`);
   });
 
   it('is its lost leadership before everything else', () => {
@@ -114,20 +116,20 @@ describe('the question about a follower', () => {
       message: testEnvelope(appendEntries({ term: 4 })),
       notes: [note('steppedDown', 'stepsDown', { from: 'leader', currentTerm: 2, messageTerm: 4 })],
     });
-    expect(ask(exampleFrame(), 'S2', [refused(12_462), down]).question).toBe('Why did S2 step down?');
+    expect(ask(exampleFrame(), 'S2', [refused(12_462), down]).question).toMatchInlineSnapshot(`"Why did S2 step down?"`);
   });
 
   it('speaks of no timer where none runs', () => {
     const { answer } = ask(exampleFrame({}, { network: { ...exampleFrame().network, mode: 'manual' } }), 'S2');
-    expect(answer).toBe('It hears S5, the leader of term 4. In this run its election timer fires only when you say so.');
+    expect(answer).toMatchInlineSnapshot(`"It hears S5, the leader of term 4. In this run its election timer fires only when you say so."`);
   });
 
   it('is what will be overwritten, then why it is cut off or behind', () => {
-    expect(ask(exampleFrame(), 'S4').question).toBe('Why will x←9 be overwritten?');
+    expect(ask(exampleFrame(), 'S4').question).toMatchInlineSnapshot(`"Why will x←9 be overwritten?"`);
     const cut = exampleFrame({ S1: { currentTerm: 3 } }, { cuts: cutBetween(['S5'], ['S1']) });
-    expect(ask(cut, 'S1').answer).toBe('The link from S5 to S1 is cut, so S1 hears nothing from it.');
+    expect(ask(cut, 'S1').answer).toMatchInlineSnapshot(`"The link from S5 to S1 is cut, so S1 hears nothing from it."`);
     const behind = ask(exampleFrame({ S1: { commitIndex: 17 } }), 'S1');
-    expect(behind.question).toBe('Why hasn’t S1 applied entry 18 yet?');
+    expect(behind.question).toMatchInlineSnapshot(`"Why hasn’t S1 applied entry 18 yet?"`);
     expect(behind.answer).toMatch(/^S1 has it, but doesn’t know yet that it’s committed/);
   });
 
@@ -136,41 +138,43 @@ describe('the question about a follower', () => {
       S1: { commitIndex: 0, lastApplied: 0, entries: [], durableIndex: 0, snapshotIndex: 0 },
       S5: { progress: allMatch, snapshotIndex: 0, entries: noOpEntries(1, 20, 4) },
     });
-    expect(ask(empty, 'S1').answer).toBe(
-      'S1’s log ends before entry 1. It had that entry and told S5 so. S5 relies on it, and won’t send it again.',
+    expect(ask(empty, 'S1').answer).toMatchInlineSnapshot(
+      `"S1’s log ends before entry 1. It had that entry and told S5 so. S5 relies on it, and won’t send it again."`,
     );
   });
 
   it('is why nobody leads, and whether it could', () => {
     const none = exampleFrame({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' }, S1: { electionAt: 12_520 } });
     const answer = ask(none, 'S1');
-    expect(answer.question).toBe('Why is there no leader?');
+    expect(answer.question).toMatchInlineSnapshot(`"Why is there no leader?"`);
     expect(answer.answer).toContain('The next election timer fires at 12.520 s, on S1.');
     expect(answer.checks.at(-1)?.value).toBe('3 ≥ 3');
     const split = exampleFrame({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' } }, { cuts: apart });
-    expect(ask(split, 'S1').remark).toBe('S1 can’t win an election now: it can’t reach a majority.');
+    expect(ask(split, 'S1').remark).toMatchInlineSnapshot(`"S1 can’t win an election now: it can’t reach a majority."`);
     // S4's log ends in term 2, so only S3, whose log is no better in term but longer, is left to refuse it too.
     const poor = exampleFrame({
       S3: { role: 'follower' },
       S5: { status: 'down', role: 'follower' },
       S4: { entries: [], durableIndex: 12 },
     });
-    expect(ask(poor, 'S4').remark).toBe('S4 can’t win an election now: too many voters have a newer log.');
+    expect(ask(poor, 'S4').remark).toMatchInlineSnapshot(`"S4 can’t win an election now: too many voters have a newer log."`);
   });
 
   it('is what stops a node that is down or paused', () => {
-    expect(ask(exampleFrame({ S1: { status: 'down' } }), 'S1').remark).toBe('4 of 5 voters are up. That’s enough to go on.');
-    expect(ask(exampleFrame({ S1: { status: 'down', error: 'missing: entry 3' } }), 'S1').answer).toBe(
-      'It stopped because of an error of its own: missing: entry 3.',
+    expect(ask(exampleFrame({ S1: { status: 'down' } }), 'S1').remark).toMatchInlineSnapshot(
+      `"4 of 5 voters are up. That’s enough to go on."`,
     );
-    expect(ask(exampleFrame({ S1: { status: 'paused' } }), 'S1').question).toBe('Why does S1 do nothing?');
+    expect(ask(exampleFrame({ S1: { status: 'down', error: 'missing: entry 3' } }), 'S1').answer).toMatchInlineSnapshot(
+      `"It stopped because of an error of its own: missing: entry 3."`,
+    );
+    expect(ask(exampleFrame({ S1: { status: 'paused' } }), 'S1').question).toMatchInlineSnapshot(`"Why does S1 do nothing?"`);
   });
 });
 
 it('promises nothing while a bug is on', () => {
   const cut = { cuts: apart, bugs: ['half-is-enough'] };
-  expect(ask(exampleFrame({}, { cuts: apart }), 'S3').remark).toBe('S3 can’t commit anything more.');
-  expect(ask(exampleFrame({}, cut), 'S3').remark).toBe('A bug is on, so Raft’s promises may not hold.');
+  expect(ask(exampleFrame({}, { cuts: apart }), 'S3').remark).toMatchInlineSnapshot(`"S3 can’t commit anything more."`);
+  expect(ask(exampleFrame({}, cut), 'S3').remark).toMatchInlineSnapshot(`"A bug is on, so Raft’s promises may not hold."`);
 });
 
 describe('an event as an answer', () => {

@@ -35,20 +35,22 @@ describe('with a bug on', () => {
     ];
     const frame = makeFrame(nodes, { bugs: ['commits-old-term'] });
     const answers = frame.nodes.map((node) => why(frame, node.id, 2).answer);
-    expect(answers).toEqual([
-      'S1 treats it as committed.',
-      'S1 treats another entry at 2 as committed.',
-      'S1 treats another entry at 2 as committed.',
-    ]);
+    expect(answers).toMatchInlineSnapshot(`
+      [
+        "S1 treats it as committed.",
+        "S1 treats another entry at 2 as committed.",
+        "S1 treats another entry at 2 as committed.",
+      ]
+    `);
   });
 });
 
 describe('an entry that is not committed', () => {
   it('says how many copies count and what the others wait for', () => {
     const answer = why(waiting, 'S5', 19);
-    expect(answer.question).toBe('Why isn’t x←7 committed yet?');
-    expect(answer.answer).toBe(
-      'S5 knows of its own copy only: 1 of the 3 copies it needs. S2 is still writing it to disk. S1 has a copy on its way. S3 and S4 can’t be reached.',
+    expect(answer.question).toMatchInlineSnapshot(`"Why isn’t x←7 committed yet?"`);
+    expect(answer.answer).toMatchInlineSnapshot(
+      `"S5 knows of its own copy only: 1 of the 3 copies it needs. S2 is still writing it to disk. S1 has a copy on its way. S3 and S4 can’t be reached."`,
     );
     expect(answer.checks.map((check) => check.value)).toEqual([null, '1 < 3', '4 = 4']);
     expect(answer.checks[0]?.section).toBe('P5.3, P5.4.2');
@@ -79,15 +81,15 @@ describe('an entry that is not committed', () => {
 
   it('says when no majority can answer', () => {
     const alone = exampleFrame({ S1: { status: 'down' } }, { cuts: cutBetween(['S5', 'S1', 'S2'], ['S3', 'S4']) });
-    expect(why(alone, 'S5', 19).remark).toBe('Only 2 of 5 voters can answer, so S5 can’t commit it now.');
+    expect(why(alone, 'S5', 19).remark).toMatchInlineSnapshot(`"Only 2 of 5 voters can answer, so S5 can’t commit it now."`);
   });
 
   it('has enough copies and still may not commit, for its term', () => {
     const counted = { S1: makeProgress(20, 19), S2: makeProgress(20, 19), S3: makeProgress(18, 0), S4: makeProgress(18, 0) };
     const later = exampleFrame({ S5: { currentTerm: 5, progress: counted }, S1: { currentTerm: 5 }, S2: { currentTerm: 5 } });
     const answer = why(later, 'S5', 19);
-    expect(answer.answer).toBe(
-      'S5 knows of copies on S1, S2 and S5, a majority. But it is from term 4, and S5 leads term 5: it can only be committed together with an entry from term 5.',
+    expect(answer.answer).toMatchInlineSnapshot(
+      `"S5 knows of copies on S1, S2 and S5, a majority. But it is from term 4, and S5 leads term 5: it can only be committed together with an entry from term 5."`,
     );
     expect(answer.checks.at(-1)?.value).toBe('4 ≠ 5');
     expect(answer.checks[0]?.section).toBe('P5.4.2');
@@ -102,9 +104,9 @@ describe('an entry that is not committed', () => {
 describe('an entry that will be overwritten', () => {
   it('names what is there instead, and that nothing promised is lost', () => {
     const answer = why(exampleFrame(), 'S3', 17);
-    expect(answer.question).toBe('Why will z←1 be overwritten?');
-    expect(answer.answer).toBe(
-      'At index 16 an entry from term 3 is committed, but S3 has one from term 2 there. S5 will make S3 replace entries 16–18.',
+    expect(answer.question).toMatchInlineSnapshot(`"Why will z←1 be overwritten?"`);
+    expect(answer.answer).toMatchInlineSnapshot(
+      `"At index 16 an entry from term 3 is committed, but S3 has one from term 2 there. S5 will make S3 replace entries 16–18."`,
     );
     expect(answer.checks.map((check) => check.value)).toEqual(['t2 ≠ t3', '2 < 3']);
     expect(answer.remark).toMatch(/^No client was told/);
@@ -113,8 +115,8 @@ describe('an entry that will be overwritten', () => {
 
 describe('an entry that is committed', () => {
   it('is on a majority of disks, and says so where the node doesn’t know yet', () => {
-    expect(why(exampleFrame(), 'S1', 18).answer).toBe(
-      'S1, S2 and S5 have it on disk, and 3 are enough for a majority. So no node can be elected leader without it.',
+    expect(why(exampleFrame(), 'S1', 18).answer).toMatchInlineSnapshot(
+      `"S1, S2 and S5 have it on disk, and 3 are enough for a majority. So no node can be elected leader without it."`,
     );
     expect(why(exampleFrame({ S1: { commitIndex: 17 } }), 'S1', 18).answer).toMatch(/S1 itself doesn’t know yet: its commitIndex is 17\.$/);
   });
@@ -128,7 +130,7 @@ describe('an entry that is committed', () => {
       notes: [note('commitAdvanced', 'mayCommit', { from: 15, to: 18, copies: 3, needed: 3, leaderCommit: null, proven: null })],
     });
     const answer = why(exampleFrame(), 'S5', 16, [commit]);
-    expect(answer.remark).toBe('S5 committed it in one step with the entries up to 18.');
+    expect(answer.remark).toMatchInlineSnapshot(`"S5 committed it in one step with the entries up to 18."`);
     expect(answer.chain.at(-1)?.event).toBe(900);
   });
 
