@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
+import type { Json } from '../trace/scenario.ts';
 import { planExperiment } from './trials.ts';
 import { builtInExperiment, experimentDocuments } from './builtInExperiments.ts';
 import { decodeExperiment, reproducesPublication, readFieldValues, parseFieldInput } from './experimentDefinition.ts';
+import { oneMessagePerKind, type RejectionFacts, rejectionFacts, rejectionMessage } from '../scenarios/decode/rejection.testkit.ts';
 
 const LEAST = { version: 1, name: 'More nodes?', measure: 'failover', vary: { nodes: [3, 5] } };
 const read = (changes: object) => decodeExperiment(JSON.stringify({ ...LEAST, ...changes }));
@@ -30,24 +32,43 @@ describe('a question’s file', () => {
   });
 
   const field = { label: 'a', value: 1 };
-  it.each<[object, string]>([
-    [{ measure: 'failovr' }, 'did you mean "failover"'],
-    [{ given: { roundTrip: 2 } }, 'did you mean "roundTripMs"'],
-    [{ given: { handOver: true } }, 'given.handOver: expected a setting that the measure "failover" looks at'],
-    [{ given: { nodes: 3 } }, 'vary.nodes: expected each setting in one place, found "nodes" in "given" too'],
-    [{ vary: { nodes: [5, 3] } }, 'vary.nodes: expected numbers that rise'],
-    [{ vary: { nodes: [] } }, 'not empty'],
-    [{ vary: { nodes: [3, 99] } }, 'vary.nodes[1]: expected a count of at most 15'],
-    [{ columns: [{ label: 'a' }] }, 'expected one of "vary" or "columns"'],
-    [{ advice: 'timeout' }, 'advice: expected "vary" to have "timeoutMs" and nothing else'],
-    [{ fields: { writeMs: { ...field, range: [2, 9] } } }, 'fields.writeMs.value: expected a time in ms of at least 2'],
+  const invalidChanges: readonly (readonly [changes: object, facts: RejectionFacts])[] = [
+    [{ measure: 'failovr' }, { path: 'measure', found: '"failovr" "failover"' }],
+    [{ given: { roundTrip: 2 } }, { path: 'given.roundTrip', found: '"roundTrip" "roundTripMs"' }],
+    [{ given: { handOver: true } }, { path: 'given.handOver', expected: '"failover"' }],
+    [{ given: { nodes: 3 } }, { path: 'vary.nodes', found: '"nodes" "given"' }],
+    [{ vary: { nodes: [5, 3] } }, { path: 'vary.nodes' }],
+    [{ vary: { nodes: [] } }, { path: 'vary.nodes', found: '[]' }],
+    [{ vary: { nodes: [3, 99] } }, { path: 'vary.nodes[1]', expected: '≤15' }],
+    [{ columns: [{ label: 'a' }] }, { path: 'document', expected: '"vary" "columns"' }],
+    [{ advice: 'timeout' }, { path: 'advice', expected: '"vary" "timeoutMs"' }],
+    [{ fields: { writeMs: { ...field, range: [2, 9] } } }, { path: 'fields.writeMs.value', expected: '≥2' }],
     [
       { fields: { writeMs: field, roundTripMs: field, stallMs: field, failing: field, timeoutMs: field, lossPercent: field } },
-      'at most 5 fields',
+      { path: 'fields', expected: '≤5' },
     ],
-    [{ cluster: { nodes: [] } }, 'expected a question, found a scenario'],
-  ])('refuses %j', (changes, message) => {
-    expect(() => read(changes)).toThrow(message);
+    [{ cluster: { nodes: [] } }, { path: 'document' }],
+  ];
+
+  it.each(invalidChanges)('refuses %j', (changes, facts) => {
+    expect(rejectionFacts(rejectionMessage(() => read(changes)))).toMatchObject(facts);
+  });
+
+  it('words each kind of error as a sentence', () => {
+    expect(oneMessagePerKind(invalidChanges.map(([changes]) => rejectionMessage(() => read(changes))))).toMatchInlineSnapshot(`
+      "measure: expected one of "failover", "stall", "write", "rollingRestart" or "read", found "failovr" (did you mean "failover"?)
+      given.roundTrip: expected no other keys than "nodes", "roundTripMs", "lossPercent", "writeMs", "waitsForDisk", "timeoutMs", "heartbeatShare", "timers" and 23 more, found "roundTrip" (did you mean "roundTripMs"?)
+      given.handOver: expected a setting that the measure "failover" looks at, found "handOver"
+      vary.nodes: expected each setting in one place, found "nodes" in "given" too
+      vary.nodes: expected numbers that rise, found [5,3]
+      vary.nodes: expected a list of values that is not empty, found []
+      vary.nodes[1]: expected a count of at most 15, found 99
+      document: expected one of "vary" or "columns", found "vary" and "columns"
+      advice: expected "vary" to have "timeoutMs" and nothing else for this advice, found "nodes"
+      fields.writeMs.value: expected a time in ms of at least 2, found 1
+      fields: expected at most 5 fields, found 6
+      document: expected a question, found a scenario"
+    `);
   });
 
   it('may stand in a Markdown fence, and an error still names its line', () => {
@@ -87,8 +108,9 @@ describe('a field', () => {
 
   it('holds a link’s values to its own range', () => {
     expect(readFieldValues(timeouts, { path: 'values', value: { nodes: 5 } })).toEqual({ nodes: 5 });
-    expect(() => readFieldValues(timeouts, { path: 'values', value: { nodes: 11 } })).toThrow('at most 9');
-    expect(() => readFieldValues(timeouts, { path: 'values', value: { preVote: true } })).toThrow('no other keys');
+    const rejected = (value: Json) => rejectionFacts(rejectionMessage(() => readFieldValues(timeouts, { path: 'values', value })));
+    expect(rejected({ nodes: 11 })).toEqual({ path: 'values.nodes', expected: '≤9', found: '11' });
+    expect(rejected({ preVote: true })).toMatchObject({ path: 'values.preVote', found: '"preVote"' });
   });
 });
 

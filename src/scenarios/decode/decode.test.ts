@@ -9,6 +9,7 @@ import {
   documentWithSteps,
   threeNodeIds,
 } from './documents.testkit.ts';
+import { oneMessagePerKind, type RejectionFacts, rejectionFacts, rejectionMessage } from './rejection.testkit.ts';
 
 describe('what a whole document means', () => {
   it('fills in every default', () => {
@@ -253,14 +254,7 @@ const document = (story: object, cluster: object = {}) =>
     ...story,
   });
 
-function complaint(story: object, cluster?: object): string {
-  try {
-    decodeScenario(document(story, cluster));
-    return 'no complaint';
-  } catch (error) {
-    return String(error);
-  }
-}
+const complaint = (story: object): string => rejectionMessage(() => decodeScenario(document(story)));
 
 const chapter = (change: object) => ({ name: 'S1 leads', text: 'It has two votes.', ...change });
 const chapters = (...list: object[]) => ({ chapters: list });
@@ -304,44 +298,66 @@ describe('the story of a document', () => {
   it('can end with the same run without its bug, if it has one', () => {
     const story = { ending: { try: [{ text: 'Without', withoutBug: true }] } };
     expect(decodeScenario(document(story, { bugs: [1] })).story.ending).toEqual({ saw: null, ...story.ending });
-    expect(complaint(story)).toContain('ending.try[0]: expected a run with a bug');
+    expect(complaint(story)).toMatchInlineSnapshot(`"ending.try[0]: expected a run with a bug, as this says to take it out, found true"`);
   });
 });
 
 describe('what is wrong with a story is said with its place', () => {
   const look = (one: object) => chapters(chapter({ look: [one] }));
-  it.each([
-    [{ cites: ['5.4.2'] }, 'cites[0]: expected a section such as "P5.4.2" or "T6.4", or "Figure 8", found "5.4.2"'],
-    [{ level: 4 }, 'level: expected a level of at most 3, found 4'],
-    [{ speed: 0 }, 'speed: expected virtual seconds a second of at least 0.001, found 0'],
-    [chapters({ text: 'x' }), 'chapters[0].name: expected a name (text), found nothing'],
-    [chapters(chapter({ name: 'x'.repeat(41) })), 'chapters[0].name: expected a name of at most 40 characters'],
-    [chapters(chapter({ title: 'x' })), 'chapters[0].title: expected no other keys than'],
+  const invalidStories: readonly (readonly [story: object, facts: RejectionFacts])[] = [
+    [{ cites: ['5.4.2'] }, { path: 'cites[0]', expected: '"P5.4.2" "T6.4" "Figure 8"', found: '"5.4.2"' }],
+    [{ level: 4 }, { path: 'level', expected: '≤3', found: '4' }],
+    [{ speed: 0 }, { path: 'speed', expected: '≥0.001', found: '0' }],
+    [chapters({ text: 'x' }), { path: 'chapters[0].name' }],
+    [chapters(chapter({ name: 'x'.repeat(41) })), { path: 'chapters[0].name', expected: '≤40' }],
+    [chapters(chapter({ title: 'x' })), { path: 'chapters[0].title' }],
+    [chapters(chapter({}), chapter({})), { path: 'chapters[0].until' }],
+    [chapters(chapter({ until: { step: 4 } })), { path: 'chapters[0].until.step', expected: '3 1', found: '4' }],
+    [chapters(chapter({ until: { step: 1, time: 2 } })), { path: 'chapters[0].until', expected: '"step" "time"', found: '"step" "time"' }],
+    [chapters(chapter({ until: { step: 2 } }), chapter({ until: { step: 2 } })), { path: 'chapters[1].until', expected: '2' }],
+    [chapters(chapter({ until: { time: 2 } }), chapter({ until: { time: 1 } })), { path: 'chapters[1].until', expected: '2' }],
+    [chapters(chapter({ text: [] })), { path: 'chapters[0].text', found: '[]' }],
+    [chapters(chapter({ text: ['a', 'b', 'c'] })), { path: 'chapters[0].text', expected: '≤2', found: '3' }],
+    [chapters(chapter({ text: 'so '.repeat(61) })), { path: 'chapters[0].text', expected: '≤60', found: '61' }],
+    [look({ text: 'there', node: 'S4' }), { path: 'chapters[0].look[0].node', expected: '"S1" "S2" "S3"', found: '"S4"' }],
+    [look({ text: 'there' }), { path: 'chapters[0].look[0]', expected: '"node" "entry" "link"' }],
+    [look({ text: 'there', link: ['S1'] }), { path: 'chapters[0].look[0].link', expected: '["S1", "S2"]', found: '["S1"]' }],
+    [look({ text: 'there', link: ['S1', 'S1'] }), { path: 'chapters[0].look[0].link[1]', found: '"S1"' }],
+    [look({ text: 'there', entry: { node: 'S1', index: 0 } }), { path: 'chapters[0].look[0].entry.index', expected: '≥1', found: '0' }],
     [
-      chapters(chapter({}), chapter({})),
-      'chapters[0].until: expected where the chapter ends (only the last may leave it out), found nothing',
+      { ending: { try: [{ text: 'Broken', bug: 'commits-old-terms' }] } },
+      { path: 'ending.try[0].bug', found: '"commits-old-terms" "commits-old-term"' },
     ],
-    [chapters(chapter({ until: { step: 4 } })), 'chapters[0].until.step: expected one of the 3 steps, which count from 1, found 4'],
-    [chapters(chapter({ until: { step: 1, time: 2 } })), 'chapters[0].until: expected one of "step" or "time", found "step" and "time"'],
-    [
-      chapters(chapter({ until: { step: 2 } }), chapter({ until: { step: 2 } })),
-      'chapters[1].until: expected a step after 2, where an earlier chapter ends',
-    ],
-    [
-      chapters(chapter({ until: { time: 2 } }), chapter({ until: { time: 1 } })),
-      'chapters[1].until: expected a time after 2, where an earlier chapter ends',
-    ],
-    [chapters(chapter({ text: [] })), 'chapters[0].text: expected one paragraph or two, found []'],
-    [chapters(chapter({ text: ['a', 'b', 'c'] })), 'chapters[0].text: expected at most 2 paragraphs, found 3'],
-    [chapters(chapter({ text: 'so '.repeat(61) })), 'chapters[0].text: expected a paragraph of at most 60 words, found 61 words'],
-    [look({ text: 'there', node: 'S4' }), 'chapters[0].look[0].node: expected one of the nodes "S1", "S2" or "S3", found "S4"'],
-    [look({ text: 'there' }), 'chapters[0].look[0]: expected one of "node", "entry" or "link", found none'],
-    [look({ text: 'there', link: ['S1'] }), 'chapters[0].look[0].link: expected two nodes, such as ["S1", "S2"], found ["S1"]'],
-    [look({ text: 'there', link: ['S1', 'S1'] }), 'chapters[0].look[0].link[1]: expected another node than the first, found "S1"'],
-    [look({ text: 'there', entry: { node: 'S1', index: 0 } }), 'chapters[0].look[0].entry.index: expected an index of at least 1, found 0'],
-    [{ ending: { try: [{ text: 'Broken', bug: 'commits-old-terms' }] } }, '(did you mean "commits-old-term"?)'],
-    [{ ending: { saw: ' ' } }, 'ending.saw: expected a sentence that is not empty'],
-  ])('%j', (story, said) => {
-    expect(complaint(story)).toContain(said);
+    [{ ending: { saw: ' ' } }, { path: 'ending.saw' }],
+  ];
+
+  it.each(invalidStories)('%j', (story, facts) => {
+    expect(rejectionFacts(complaint(story))).toMatchObject(facts);
+  });
+
+  it('words each kind of error as a sentence', () => {
+    expect(oneMessagePerKind(invalidStories.map(([story]) => complaint(story)))).toMatchInlineSnapshot(`
+      "cites[0]: expected a section such as "P5.4.2" or "T6.4", or "Figure 8", found "5.4.2"
+      level: expected a level of at most 3, found 4
+      speed: expected virtual seconds a second of at least 0.001, found 0
+      chapters[0].name: expected a name (text), found nothing
+      chapters[0].name: expected a name of at most 40 characters, found "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx"
+      chapters[0].title: expected no other keys than "name", "until", "text" and "look", found "title"
+      chapters[0].until: expected where the chapter ends (only the last may leave it out), found nothing
+      chapters[0].until.step: expected one of the 3 steps, which count from 1, found 4
+      chapters[0].until: expected one of "step" or "time", found "step" and "time"
+      chapters[1].until: expected a step after 2, where an earlier chapter ends, found an object with "step"
+      chapters[1].until: expected a time after 2, where an earlier chapter ends, found an object with "time"
+      chapters[0].text: expected one paragraph or two, found []
+      chapters[0].text: expected at most 2 paragraphs, found 3
+      chapters[0].text: expected a paragraph of at most 60 words, found 61 words
+      chapters[0].look[0].node: expected one of the nodes "S1", "S2" or "S3", found "S4"
+      chapters[0].look[0]: expected one of "node", "entry" or "link", found none
+      chapters[0].look[0].link: expected two nodes, such as ["S1", "S2"], found ["S1"]
+      chapters[0].look[0].link[1]: expected another node than the first, found "S1"
+      chapters[0].look[0].entry.index: expected an index of at least 1, found 0
+      ending.try[0].bug: expected one of "commits-old-term", "forgets-its-vote", "writes-term-and-vote-apart", "clears-its-vote", "votes-blindly" or 27 more, found "commits-old-terms" (did you mean "commits-old-term"?)
+      ending.saw: expected a sentence that is not empty, found " ""
+    `);
   });
 });

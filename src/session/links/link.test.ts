@@ -15,6 +15,7 @@ import { LinkError, type LinkErrorReason } from './linkContents.ts';
 import { readRunLink, prependChecksum, compressPayload, decompressPayload, writeRunLink } from './link.ts';
 import { allScenarioDocuments, linkOfScenario, linkOfLongLecture } from './runs.testkit.ts';
 import { readRunV1 } from './version1.ts';
+import { rejectionFacts } from '../../scenarios/decode/rejection.testkit.ts';
 
 /** Why `hash` can't be opened; null: it can. Anything but a LinkError is thrown on. */
 function troubleOf(hash: string): LinkErrorReason | null {
@@ -125,10 +126,10 @@ describe('a link of version 1', () => {
   });
 
   it.each([
-    [{ 4: [1, 92] }, 'moment, events: expected a number of events (where its branch ends) of at most 91, found 92'],
-    [{ 4: [1, 81, 900_001] }, 'moment, time: expected microseconds (where its branch ends) of at most 900000, found 900001'],
-    [{ 4: [2] }, 'moment, branch: expected a branch of at most 1, found 2'],
-    [{ 3: [[[[0, 0, { crash: 'S9' }]], 0, 0]] }, 'branch 1, command 1.crash: expected one of the nodes "S1", "S2" or "S3", found "S9"'],
+    [{ 4: [1, 92] }, { path: 'moment, events', expected: '≤91', found: '92' }],
+    [{ 4: [1, 81, 900_001] }, { path: 'moment, time', expected: '≤900000', found: '900001' }],
+    [{ 4: [2] }, { path: 'moment, branch', expected: '≤1', found: '2' }],
+    [{ 3: [[[[0, 0, { crash: 'S9' }]], 0, 0]] }, { path: 'branch 1, command 1.crash', expected: '"S1" "S2" "S3"', found: '"S9"' }],
     [
       {
         3: [
@@ -136,14 +137,15 @@ describe('a link of version 1', () => {
           [[], 0, 0, 1, 0],
         ],
       },
-      'branch 2: expected an earlier branch of at most 0, found 1',
+      { path: 'branch 2', expected: '≤0', found: '1' },
     ],
-    [{ 2: { cluster: { nodes: [] } } }, 'setup.cluster.nodes: expected at least one node, found []'],
-    [{ 5: [-20, 'logs', ['node', 'S7']] }, 'selection: expected one of the nodes "S1", "S2" or "S3", found "S7"'],
-    [{ 5: [1000] }, 'speed: expected a speed of at most 100, found 1000'],
-  ])('with %j says which part can’t be', (change, defect) => {
+    [{ 2: { cluster: { nodes: [] } } }, { path: 'setup.cluster.nodes', found: '[]' }],
+    [{ 5: [-20, 'logs', ['node', 'S7']] }, { path: 'selection', expected: '"S1" "S2" "S3"', found: '"S7"' }],
+    [{ 5: [1000] }, { path: 'speed', expected: '≤100', found: '1000' }],
+  ])('with %j says which part can’t be', (change, facts) => {
     const json = Object.assign(JSON.parse(goldenJson) as unknown[], change);
-    expect(troubleOf(holding(json))).toEqual({ kind: 'impossible', defect });
+    const trouble = troubleOf(holding(json));
+    expect(trouble?.kind === 'impossible' ? rejectionFacts(trouble.defect) : trouble).toEqual(facts);
   });
 });
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isForEmbed, parseEmbedCommand, encodeEmbedMessage } from './embedMessaging.ts';
+import { oneMessagePerKind, type RejectionFacts, rejectionFacts, rejectionMessage } from '../../../scenarios/decode/rejection.testkit.ts';
 
 const letters = ['a', 'b', 'c'];
 const order = (said: object, of = letters) => parseEmbedCommand(structuredClone({ raftPlayground: 1, ...said }), of);
@@ -24,27 +25,70 @@ describe('what the page around asks for', () => {
 const circle: unknown[] = [];
 circle.push(circle);
 
-it.each([
-  [{}, 'message.type: expected one of "play", "pause", "seek", "chapter" or "speed", found nothing'],
-  [{ type: 'paly' }, 'message.type: expected one of "play", "pause", "seek", "chapter" or "speed", found "paly" (did you mean "play"?)'],
-  [{ type: 'play', raftPlayground: 2 }, 'message.raftPlayground: expected a version of these messages of at most 1, found 2'],
-  [{ type: 'seek' }, 'message: expected one of "ms" or "event", found none'],
-  [{ type: 'seek', ms: NaN }, 'message.ms: expected a virtual time in ms (a number), found NaN'],
-  [{ type: 'seek', ms: -1 }, 'message.ms: expected a virtual time in ms of at least 0, found -1'],
-  [{ type: 'seek', ms: '1; alert(1)' }, 'message.ms: expected a virtual time in ms (a number), found "1; alert(1)"'],
-  [{ type: 'seek', event: 1.5 }, 'message.event: expected the number of an event (a whole number), found 1.5'],
-  [{ type: 'chapter', chapter: 'd' }, 'message.chapter: expected one of "a", "b" or "c", found "d"'],
-  [{ type: 'chapter', chapter: 4 }, 'message.chapter: expected a chapter of at most 3, found 4'],
-  [{ type: 'speed', speed: Infinity }, 'message.speed: expected virtual seconds a second of at most 100, found Infinity'],
-  [{ type: 'play', then: 'crash' }, 'message.then: expected no other keys than "raftPlayground" and "type", found "then"'],
-])('%j is refused in a sentence', (said, sentence) => {
-  expect(() => order(said)).toThrow(sentence);
+const invalidMessages: readonly (readonly [message: object, facts: RejectionFacts])[] = [
+  [{}, { path: 'message.type', expected: '"play" "pause" "seek" "chapter" "speed"' }],
+  [{ type: 'paly' }, { path: 'message.type', expected: '"play" "pause" "seek" "chapter" "speed"', found: '"paly" "play"' }],
+  [
+    { type: 'play', raftPlayground: 2 },
+    { path: 'message.raftPlayground', expected: '≤1', found: '2' },
+  ],
+  [{ type: 'seek' }, { path: 'message', expected: '"ms" "event"' }],
+  [
+    { type: 'seek', ms: NaN },
+    { path: 'message.ms', found: 'NaN' },
+  ],
+  [
+    { type: 'seek', ms: -1 },
+    { path: 'message.ms', expected: '≥0', found: '-1' },
+  ],
+  [
+    { type: 'seek', ms: '1; alert(1)' },
+    { path: 'message.ms', found: '"1; alert(1)"' },
+  ],
+  [
+    { type: 'seek', event: 1.5 },
+    { path: 'message.event', found: '1.5' },
+  ],
+  [
+    { type: 'chapter', chapter: 'd' },
+    { path: 'message.chapter', expected: '"a" "b" "c"', found: '"d"' },
+  ],
+  [
+    { type: 'chapter', chapter: 4 },
+    { path: 'message.chapter', expected: '≤3', found: '4' },
+  ],
+  [
+    { type: 'speed', speed: Infinity },
+    { path: 'message.speed', expected: '≤100', found: 'Infinity' },
+  ],
+  [
+    { type: 'play', then: 'crash' },
+    { path: 'message.then', expected: '"raftPlayground" "type"', found: '"then"' },
+  ],
+];
+
+it.each(invalidMessages)('%j is refused', (message, facts) => {
+  expect(rejectionFacts(rejectionMessage(() => order(message)))).toEqual(facts);
+});
+
+it('words each kind of error as a sentence', () => {
+  expect(oneMessagePerKind(invalidMessages.map(([message]) => rejectionMessage(() => order(message))))).toMatchInlineSnapshot(`
+    "message.type: expected one of "play", "pause", "seek", "chapter" or "speed", found nothing
+    message.type: expected one of "play", "pause", "seek", "chapter" or "speed", found "paly" (did you mean "play"?)
+    message.raftPlayground: expected a version of these messages of at most 1, found 2
+    message: expected one of "ms" or "event", found none
+    message.ms: expected a virtual time in ms (a number), found NaN
+    message.ms: expected a virtual time in ms of at least 0, found -1
+    message.event: expected the number of an event (a whole number), found 1.5
+    message.chapter: expected one of "a", "b" or "c", found "d"
+    message.chapter: expected a chapter of at most 3, found 4
+    message.speed: expected virtual seconds a second of at most 100, found Infinity
+    message.then: expected no other keys than "raftPlayground" and "type", found "then""
+  `);
 });
 
 it('a run without chapters says so', () => {
-  expect(() => order({ type: 'chapter', chapter: 'a' }, [])).toThrow(
-    'message.chapter: expected a run that has chapters, found one without',
-  );
+  expect(rejectionMessage(() => order({ type: 'chapter', chapter: 'a' }, []))).toMatchInlineSnapshot(`"message.chapter: expected a run that has chapters, found one without"`);
 });
 
 it('what no JSON could hold is refused as well', () => {
