@@ -12,26 +12,44 @@ async function judged(file: string): Promise<{ why: unknown; answer: string | un
   return { why: (JSON.parse(printed.join('')) as { why: unknown }).why, answer: said.at(-1) };
 }
 
-it.each([
-  [
-    'etcd-slow-disk/m1.log',
-    'disk',
-    'm1 stepped down, as it no longer heard a majority. No node led for 5.3 to 7 s. Probably the disks were slow.',
-  ],
-  [
-    'etcd-upgrade/node1.log',
-    'stopped',
-    'node1 was told to stop and handed over to 4c90… first. No node led for 3 ms. This change of leader was wanted.',
-  ],
-  [
-    'consul-two-servers/srv-42.log',
-    'ended',
-    'srv-43’s process ended, so srv-42 lost its majority. No node leads when the logs end, 38 s later.',
-  ],
-  ['consul-removed-server/compose.log', 'disturbed', 'consul-node0-1 came back with a later term, so consul-node2-1 stepped down.'],
-  ['etcd-filled/n1.log', 'none', 'n1 reported that space has run out.'],
-])('check-logs ends with the answer for %s', async (file, cause, words) => {
-  expect(await judged(file)).toMatchObject({ why: { cause }, answer: expect.stringContaining(words) });
+it('check-logs ends with the answer for etcd-slow-disk/m1.log', async () => {
+  const { why, answer } = await judged('etcd-slow-disk/m1.log');
+  expect(why).toMatchObject({ cause: 'disk' });
+  expect(answer).toMatchInlineSnapshot(
+    `"m1 stepped down, as it no longer heard a majority. No node led for 5.3 to 7 s. Probably the disks were slow. The leader was lost once in these logs."`,
+  );
+});
+
+it('check-logs ends with the answer for etcd-upgrade/node1.log', async () => {
+  const { why, answer } = await judged('etcd-upgrade/node1.log');
+  expect(why).toMatchObject({ cause: 'stopped' });
+  expect(answer).toMatchInlineSnapshot(
+    `"node1 was told to stop and handed over to 4c90… first. No node led for 3 ms. This change of leader was wanted."`,
+  );
+});
+
+it('check-logs ends with the answer for consul-two-servers/srv-42.log', async () => {
+  const { why, answer } = await judged('consul-two-servers/srv-42.log');
+  expect(why).toMatchObject({ cause: 'ended' });
+  expect(answer).toMatchInlineSnapshot(
+    `"srv-43’s process ended, so srv-42 lost its majority. No node leads when the logs end, 38 s later. The leader was lost once in these logs."`,
+  );
+});
+
+it('check-logs ends with the answer for consul-removed-server/compose.log', async () => {
+  const { why, answer } = await judged('consul-removed-server/compose.log');
+  expect(why).toMatchObject({ cause: 'disturbed' });
+  expect(answer).toMatchInlineSnapshot(
+    `"consul-node0-1 came back with a later term, so consul-node2-1 stepped down. No line shows a new leader. The leader was lost once in these logs."`,
+  );
+});
+
+it('check-logs ends with the answer for etcd-filled/n1.log', async () => {
+  const { why, answer } = await judged('etcd-filled/n1.log');
+  expect(why).toMatchObject({ cause: 'none' });
+  expect(answer).toMatchInlineSnapshot(
+    `"n1 led term 2 from 01:40:48 to the end of its log, 2.5 s later. No line shows a later change of leader. The other members’ logs may show one. n1 reported that space has run out. Writes fail then, even with a leader."`,
+  );
 });
 
 it('check-logs gives each change its time, its members in full, and its lines', async () => {

@@ -2,7 +2,9 @@ import { describe, expect, it, test } from 'vitest';
 import { clusterOptionTable } from '../../session/facts/optionTable.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
-import { memberWords, optionWords } from './runWords.ts';
+import { formWords } from './appWords.ts';
+import { autoClientWords } from './autoClientWords.ts';
+import { memberWords, newRunWords, optionWords } from './runWords.ts';
 
 describe('a change of members, in words', () => {
   const said = (fact: Parameters<typeof memberWords.plan>[0]) => plainText(memberWords.plan(fact));
@@ -58,4 +60,35 @@ test('values are told as a reader says them', () => {
   const threshold = clusterOptionTable.find(({ key }) => key === 'snapshotThreshold');
   const every = (entries: number) => threshold && optionWords.value(threshold, { ...defaultRaftOptions, snapshotThreshold: entries });
   expect([every(8), every(1)]).toEqual(['8 entries', '1 entry']);
+});
+
+test('each number of nodes says what it gives you', () => {
+  expect([3, 4, 5, 8].map(newRunWords.gives)).toMatchInlineSnapshot(`
+    [
+      "Three nodes keep working while one is down.",
+      "Four nodes keep working while one is down, just like three.",
+      "Five nodes keep working while two are down.",
+      "Eight nodes keep working while three are down, just like seven.",
+    ]
+  `);
+});
+
+test('a form’s errors and warnings name the field, the limits and the value', () => {
+  expect([
+    formWords.number({ where: 'Nodes', low: 1, high: 9, whole: true, unit: '', found: '10' }),
+    formWords.number({ where: 'Seed', low: 0, high: null, whole: true, unit: '', found: '-1' }),
+    formWords.number({ where: formWords.lowest('Disk write'), low: 0, high: 60_000, whole: false, unit: ' ms', found: null }),
+    formWords.lowAboveHigh('Latency', 50, 20),
+    newRunWords.warnings.rareHeartbeat(160, 150),
+    autoClientWords.form.length('Key', 256, 0),
+  ]).toMatchInlineSnapshot(`
+    [
+      "Nodes: expected a whole number from 1 to 9, found “10”.",
+      "Seed: expected a whole number of at least 0, found “-1”.",
+      "Disk write, lowest: expected a number from 0 to 60000 ms, found nothing.",
+      "Latency: the lowest (50 ms) is above the highest (20 ms). Swap them, or raise the highest.",
+      "Followers will time out between heartbeats: 160 ms is at least as long as the shortest election timeout, 150 ms.",
+      "Key: expected 1 to 256 characters, found nothing.",
+    ]
+  `);
 });

@@ -11,56 +11,85 @@ import { explainViolation } from './violations.ts';
 
 const set = (index: number, term: number, value: string) => ({ index, term, command: { set: ['x', value] } }) as const;
 
-test.each<[ViolationDetail, string]>([
-  [
-    { kind: 'commitsOther', node: 'S1', entry: set(1, 1, '1'), other: 'S3', otherEntry: set(1, 2, '2'), commitTerm: 2 },
-    'Entry 1 is x=1 on S1 and x=2 on S3, and both have committed it.',
-  ],
-  [
-    { kind: 'appliesOther', node: 'S2', entry: set(3, 1, '7'), other: 'S1', otherEntry: { index: 3, term: 2, command: null } },
-    'Entry 3 is x=7 on S2 and an empty entry on S1, and both have committed it.',
-  ],
-  [
-    {
+const sentenceOf = (detail: ViolationDetail): string => plainText(explainViolation(detail));
+
+test('commitsOther', () => {
+  expect(
+    sentenceOf({ kind: 'commitsOther', node: 'S1', entry: set(1, 1, '1'), other: 'S3', otherEntry: set(1, 2, '2'), commitTerm: 2 }),
+  ).toMatchInlineSnapshot(`"Entry 1 is x=1 on S1 and x=2 on S3, and both have committed it."`);
+});
+
+test('appliesOther', () => {
+  expect(
+    sentenceOf({ kind: 'appliesOther', node: 'S2', entry: set(3, 1, '7'), other: 'S1', otherEntry: { index: 3, term: 2, command: null } }),
+  ).toMatchInlineSnapshot(`"Entry 3 is x=7 on S2 and an empty entry on S1, and both have committed it."`);
+});
+
+test('committedTwoWays', () => {
+  expect(
+    sentenceOf({
       kind: 'committedTwoWays',
       node: 'S1',
       entry: set(2, 1, '7'),
       other: 'S2',
       otherEntry: { index: 2, term: 2, command: { delete: 'x' } },
-    },
-    'The run begins with entry 2 committed as x=7 on S1 and as delete x on S2.',
-  ],
-  [
-    { kind: 'entriesDiffer', node: 'S2', entry: set(3, 2, '7'), other: 'S1', otherEntry: set(3, 2, '8') },
-    'Entry 3 from term 2 is x=7 on S2 and x=8 on S1.',
-  ],
-  [
-    { kind: 'dictsDiffer', node: 'S1', lastApplied: 4, dict: '[["l",["a"]],["x","1"]]', other: 'S2', otherDict: '[["l",["a"]]]' },
-    'S1 and S2 have applied the same entries, up to 4. But x is 1 on S1 and nothing on S2.',
-  ],
-  [
-    { kind: 'otherEffect', node: 'S1', index: 4, key: 'l', has: ['a', 'b'], wanted: { length: 1, last: 'a' } },
-    'After the committed entries up to 4, l should be a list of 1 that ends with a. On S1 it is the list a, b.',
-  ],
-  [
-    { kind: 'effectTwice', node: 'S1', index: 4, key: 'l', has: ['a', 'a'] },
-    'The command in entry 4 came twice, and S1 has carried it out twice: l is the list a, a now.',
-  ],
-  [
-    { kind: 'secondVote', node: 'S3', term: 2, first: 'S1', second: 'S2', shown: 'disk' },
-    'S3 voted twice in term 2: first for S1, and now for S2.',
-  ],
-  [
-    { kind: 'commitsOfOldTerm', node: 'S1', currentTerm: 4, from: 1, index: 3, term: 2 },
-    'S1 leads term 4, but committed entry 3 from term 2 by counting its copies.',
-  ],
-  [
-    { kind: 'cutCommitted', node: 'S2', where: 'log', index: 3, lastIndex: 5, term: 1, other: 'S1', commitTerm: 2 },
-    'S2 deleted entry 3 from its log, but S1 had committed that entry in term 2.',
-  ],
-  [{ kind: 'secondLeader', node: 'S3', term: 2, first: 'S1' }, 'S3 became leader of term 2, which S1 was already elected to lead.'],
-])('%j', (of, said) => {
-  expect(plainText(explainViolation(of))).toBe(said);
+    }),
+  ).toMatchInlineSnapshot(`"The run begins with entry 2 committed as x=7 on S1 and as delete x on S2."`);
+});
+
+test('entriesDiffer', () => {
+  expect(
+    sentenceOf({ kind: 'entriesDiffer', node: 'S2', entry: set(3, 2, '7'), other: 'S1', otherEntry: set(3, 2, '8') }),
+  ).toMatchInlineSnapshot(`"Entry 3 from term 2 is x=7 on S2 and x=8 on S1."`);
+});
+
+test('dictsDiffer', () => {
+  expect(
+    sentenceOf({
+      kind: 'dictsDiffer',
+      node: 'S1',
+      lastApplied: 4,
+      dict: '[["l",["a"]],["x","1"]]',
+      other: 'S2',
+      otherDict: '[["l",["a"]]]',
+    }),
+  ).toMatchInlineSnapshot(`"S1 and S2 have applied the same entries, up to 4. But x is 1 on S1 and nothing on S2."`);
+});
+
+test('otherEffect', () => {
+  expect(
+    sentenceOf({ kind: 'otherEffect', node: 'S1', index: 4, key: 'l', has: ['a', 'b'], wanted: { length: 1, last: 'a' } }),
+  ).toMatchInlineSnapshot(`"After the committed entries up to 4, l should be a list of 1 that ends with a. On S1 it is the list a, b."`);
+});
+
+test('effectTwice', () => {
+  expect(sentenceOf({ kind: 'effectTwice', node: 'S1', index: 4, key: 'l', has: ['a', 'a'] })).toMatchInlineSnapshot(
+    `"The command in entry 4 came twice, and S1 has carried it out twice: l is the list a, a now."`,
+  );
+});
+
+test('secondVote', () => {
+  expect(sentenceOf({ kind: 'secondVote', node: 'S3', term: 2, first: 'S1', second: 'S2', shown: 'disk' })).toMatchInlineSnapshot(
+    `"S3 voted twice in term 2: first for S1, and now for S2."`,
+  );
+});
+
+test('commitsOfOldTerm', () => {
+  expect(sentenceOf({ kind: 'commitsOfOldTerm', node: 'S1', currentTerm: 4, from: 1, index: 3, term: 2 })).toMatchInlineSnapshot(
+    `"S1 leads term 4, but committed entry 3 from term 2 by counting its copies."`,
+  );
+});
+
+test('cutCommitted', () => {
+  expect(
+    sentenceOf({ kind: 'cutCommitted', node: 'S2', where: 'log', index: 3, lastIndex: 5, term: 1, other: 'S1', commitTerm: 2 }),
+  ).toMatchInlineSnapshot(`"S2 deleted entry 3 from its log, but S1 had committed that entry in term 2."`);
+});
+
+test('secondLeader', () => {
+  expect(sentenceOf({ kind: 'secondLeader', node: 'S3', term: 2, first: 'S1' })).toMatchInlineSnapshot(
+    `"S3 became leader of term 2, which S1 was already elected to lead."`,
+  );
 });
 
 it('tells no bug of the zoo as code', () => {

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { type RejectionFacts, rejectionFacts } from '../../scenarios/decode/rejection.testkit.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { IssuedCommand } from '../contract/engineProtocol.ts';
@@ -316,16 +317,29 @@ describe('what a run is', () => {
 
   it('is what its document can say: a command that none can say is refused', async () => {
     await page.play(100);
-    const refused = async (command: RunCommand): Promise<string | null> => {
+    const refused = async (command: RunCommand): Promise<RejectionFacts | null> => {
       const { eventCount } = page.state.frame;
       const reason = (await page.command(command, 100)).refusals?.[0]?.reason;
       expect(page.engine.exportRun().endEvents).toBe(eventCount);
-      return reason?.kind === 'document' ? reason.defect : null;
+      return reason?.kind === 'document' ? rejectionFacts(reason.defect) : null;
     };
-    expect(await refused({ type: 'addNode', node: '__proto__' })).toMatch(/no reserved word, found "__proto__"/);
-    expect(await refused({ type: 'clockRate', node: 'S1', rate: 1e6 })).toMatch(/rate: expected a rate of at most 100/);
-    expect(await refused({ type: 'read', to: 'S1', key: 'x'.repeat(257), mode: 'local' })).toMatch(/a key of at most 256 characters/);
-    expect(await refused({ type: 'propose', to: 'S1', command: { set: ['', ''] } })).toMatch(/a key that is not empty/);
+    expect(await refused({ type: 'addNode', node: '__proto__' })).toEqual({
+      path: expect.stringMatching(/addNode$/),
+      found: '"__proto__"',
+    });
+    expect(await refused({ type: 'clockRate', node: 'S1', rate: 1e6 })).toEqual({
+      path: expect.stringMatching(/rate$/),
+      expected: '≤100',
+      found: '1000000',
+    });
+    expect(await refused({ type: 'read', to: 'S1', key: 'x'.repeat(257), mode: 'local' })).toMatchObject({
+      path: expect.stringMatching(/key$/),
+      expected: '≤256',
+    });
+    expect(await refused({ type: 'propose', to: 'S1', command: { set: ['', ''] } })).toEqual({
+      path: expect.stringMatching(/set\[0\]$/),
+      found: '""',
+    });
   });
 
   it('stays as it is when a broken scenario is opened', async () => {

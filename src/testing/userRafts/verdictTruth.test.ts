@@ -15,6 +15,7 @@ import { type CodeGradeResult, tallyVerdicts, type TestVerdict } from '../../gra
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { summarizeTestVerdicts } from '../../session/homework/codeHomework.ts';
+import { specTestWords } from '../../i18n/en/graderTestTitles.ts';
 import { graderWords } from '../../i18n/en/graderWords.ts';
 import { sampleOf, sweep } from '../sweep.ts';
 import { legalRaftVariants } from './legalVariants.ts';
@@ -279,7 +280,8 @@ describe('a failure claims the harm that its run shows', () => {
   test('a remark doesn’t repeat the harm that breaking the whole rule can do', () => {
     const remark = verdictOn(judged(legal('frees the vote for itself when it has lost'), 'forgotten'), 'followingKeepsVote');
     const failure = verdictOn(judged(wrong('frees its vote when it follows'), 'forgotten'), 'followingKeepsVote');
-    expect(graderWords.finding(failure)?.why).toContain('make a second leader');
-    expect(graderWords.finding(remark)?.why).not.toContain('make a second leader');
+    const [, harmOfBreaking] = specTestWords.followingKeepsVote;
+    expect(graderWords.finding(failure)?.why).toContain(harmOfBreaking);
+    expect(graderWords.finding(remark)?.why).not.toContain(harmOfBreaking);
   });
 });

@@ -13,6 +13,8 @@ const client = (id: string, phase: ClientActor['phase'] = 'thinks'): ClientActor
   operation: null,
   request: null,
 });
+const { forms } = englishWords;
+const words = englishWords.clients.form;
 const none = { clients: [] };
 const form = defaultClientForm(none);
 
@@ -34,12 +36,12 @@ describe('the form of a client', () => {
   });
 
   it.each([
-    [{ name: ' ' }, 'Name: expected 1 to'],
-    [{ key: '' }, 'Key: expected 1 to 256 characters, found nothing.'],
-    [{ loss: '101' }, 'Loss: expected a number from 0 to 100 %, found “101”.'],
-    [{ timeout: '0' }, 'Timeout: expected a number from 1 to 60000 ms, found “0”.'],
-    [{ think: { low: '9', high: '3' } }, 'Rest: the lowest (9 ms) is above the highest (3 ms).'],
-    [{ think: { low: '0', high: '0' }, latency: { low: '0', high: '0' } }, 'time would stand still'],
+    [{ name: ' ' }, words.length(words.name.label, 32, 0)],
+    [{ key: '' }, words.length(words.key.label, 256, 0)],
+    [{ loss: '101' }, forms.number({ where: words.loss.label, low: 0, high: 100, whole: false, unit: ' %', found: '101' })],
+    [{ timeout: '0' }, forms.number({ where: words.timeout.label, low: 1, high: 60_000, whole: false, unit: ' ms', found: '0' })],
+    [{ think: { low: '9', high: '3' } }, forms.lowAboveHigh(words.think.label, 9, 3)],
+    [{ think: { low: '0', high: '0' }, latency: { low: '0', high: '0' } }, words.standsStill],
   ])('refuses %j', (typed, text) => {
     const { settings, errors } = validateClientForm({ ...form, ...typed }, none, englishWords);
     expect(settings).toBeNull();

@@ -19,6 +19,8 @@ const good: RunForm = {
   options: optionsToDraft({ ...defaultRaftOptions, fastBacktracking: false, maxInflightAppends: 4 }),
   bugs: [],
 };
+const { forms, run: runWords } = englishWords;
+const { fields } = runWords;
 const errors = (is: Partial<RunForm>) => validateRunForm({ ...good, ...is }, englishWords).errors.map(({ text }) => text);
 const warnings = (is: Partial<RunForm>) => validateRunForm({ ...good, ...is }, englishWords).warnings.map(({ text }) => text);
 
@@ -55,22 +57,30 @@ test('a good form becomes a setup, and the setup the same form again', () => {
 });
 
 test('an error says where, what was expected and what was found', () => {
-  expect(errors({ size: '10' })).toEqual(['Nodes: expected a whole number from 1 to 9, found “10”.']);
+  expect(errors({ size: '10' })).toEqual([forms.number({ where: fields.size.label, low: 1, high: 9, whole: true, unit: '', found: '10' })]);
   expect(errors({ size: '2.5' })).toHaveLength(1);
-  expect(errors({ seed: '-1' })).toEqual(['Seed: expected a whole number of at least 0, found “-1”.']);
-  expect(errors({ heartbeat: '' })).toEqual(['Heartbeat: expected a number from 1 to 60000 ms, found nothing.']);
-  expect(errors({ loss: '101' })).toEqual(['Loss: expected a number from 0 to 100 %, found “101”.']);
-  expect(errors({ options: { ...good.options, maxInflightAppends: '0' } })).toEqual([
-    'Messages in flight: expected a whole number from 1 to 10000 (or nothing for no limit), found “0”.',
+  expect(errors({ seed: '-1' })).toEqual([
+    forms.number({ where: fields.seed.label, low: 0, high: null, whole: true, unit: '', found: '-1' }),
   ]);
-  expect(errors({ fsync: { low: 'abc', high: '3' } })).toEqual(['Disk write, lowest: expected a number from 0 to 60000 ms, found “abc”.']);
+  expect(errors({ heartbeat: '' })).toEqual([
+    forms.number({ where: fields.heartbeat.label, low: 1, high: 60_000, whole: false, unit: ' ms', found: null }),
+  ]);
+  expect(errors({ loss: '101' })).toEqual([
+    forms.number({ where: fields.loss.label, low: 0, high: 100, whole: false, unit: ' %', found: '101' }),
+  ]);
+  expect(errors({ options: { ...good.options, maxInflightAppends: '0' } })).toMatchInlineSnapshot(`
+    [
+      "Messages in flight: expected a whole number from 1 to 10000 (or nothing for no limit), found “0”.",
+    ]
+  `);
+  expect(errors({ fsync: { low: 'abc', high: '3' } })).toEqual([
+    forms.number({ where: forms.lowest(fields.fsync.label), low: 0, high: 60_000, whole: false, unit: ' ms', found: 'abc' }),
+  ]);
   expect(errors({ seed: '1e3' })).toHaveLength(1);
 });
 
 test('a range whose lowest is above its highest is refused in words', () => {
-  expect(errors({ latency: { low: '50', high: '20' } })).toEqual([
-    'Latency: the lowest (50 ms) is above the highest (20 ms). Swap them, or raise the highest.',
-  ]);
+  expect(errors({ latency: { low: '50', high: '20' } })).toEqual([forms.lowAboveHigh(fields.latency.label, 50, 20)]);
   expect(validateRunForm({ ...good, latency: { low: '50', high: '20' } }, englishWords).setup).toBeNull();
 });
 
@@ -81,22 +91,11 @@ test('all errors are told at once', () => {
 test('what is allowed and likely not meant is warned about, and still gives a setup', () => {
   const late = validateRunForm({ ...good, heartbeat: '150' }, englishWords);
   expect(late.setup).not.toBeNull();
-  expect(late.warnings.map(({ text }) => text)).toEqual([
-    'Followers will time out between heartbeats: 150 ms is at least as long as the shortest election timeout, 150 ms.',
-  ]);
+  expect(late.warnings.map(({ text }) => text)).toEqual([runWords.warnings.rareHeartbeat(150, 150)]);
   expect(warnings({ heartbeat: '120' })).toHaveLength(1);
   expect(warnings({ election: { low: '200', high: '200' } })).toHaveLength(1);
   expect(warnings({ latency: { low: '100', high: '200' } })).toHaveLength(2);
   expect(warnings({ loss: '100' })).toHaveLength(1);
-});
-
-test('each number of nodes says what it gives you', () => {
-  expect([3, 4, 5, 8].map(englishWords.run.gives)).toEqual([
-    'Three nodes keep working while one is down.',
-    'Four nodes keep working while one is down, just like three.',
-    'Five nodes keep working while two are down.',
-    'Eight nodes keep working while three are down, just like seven.',
-  ]);
 });
 
 test('every preset is valid without a warning, and is recognised again', () => {
