@@ -8,6 +8,7 @@ import { FrameClock } from './support/frameClock.ts';
 import { CalmPage } from './support/calmPage.ts';
 import { Playground } from './support/playground.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
+import { suggestionWords } from '../src/i18n/en/sidePanelWords.ts';
 
 const CONTROLS = 'button, a, input, select, textarea, summary, [role=button], [role=slider], [role=tab]';
 
@@ -103,7 +104,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
       await playground.idle();
       expect(await placesOf(frame)).toEqual(before);
     }
-    await expect(now).toContainText('You can write now.');
+    await expect(now).toContainText(suggestionWords.announced);
     await expect(logs.or(lanes)).toHaveCount(0);
   });
 

@@ -14,6 +14,9 @@ import { Playground } from './support/playground.ts';
 import { playStory, shippedStory } from './support/stories.ts';
 import { Visitor } from './support/visitor.ts';
 import { builtInRaftLineOf, STUDENT_VOTE_HANDLER, EditorPageObject } from './support/editorPage.ts';
+import { specTestWords } from '../src/i18n/en/graderTestTitles.ts';
+import { writeRaftWords } from '../src/i18n/en/writeRaftWords.ts';
+import { editorWords } from '../src/i18n/en/editorWords.ts';
 
 test.use({ everything: true });
 
@@ -51,7 +54,7 @@ test.describe('a newcomer', () => {
     await page.getByRole('button', { name: 'Write Raft' }).click();
     await expect(desk.strip).toContainText(`in line ${builtInRaftLineOf('term <= node')}, change <= to <`);
     await desk.settle();
-    await expect(desk.whoRuns).toHaveText('All five nodes run this.');
+    await expect(desk.whoRuns).toHaveText(editorWords.who.run(['S1', 'S2', 'S3', 'S4', 'S5'], 5));
     expect(page.url()).toMatch(/#write$/);
 
     await desk.change('term <= node', 'term < node');
@@ -242,12 +245,12 @@ test('a learner writes the vote by themselves, in a working cluster', { tag: '@f
   await page.goto('./#write=vote');
   const rail = page.getByRole('region', { name: 'Task' });
   const failed = rail.locator('[data-open]');
-  await expect(failed).toContainText('The first to ask in a term gets the vote.');
+  await expect(failed).toContainText(specTestWords.firstGetsVote[0]);
   await expect(desk.whoRuns).toContainText('S2 runs this');
 
   // Lengths alone: one test is left, and its run is on the stage.
   await desk.write(STUDENT_VOTE_HANDLER.replace(/lastLogTerm === mine.*;/, 'lastLogIndex >= node.log.length - 1;'));
-  await expect(failed).toContainText('A later last term beats a longer log.');
+  await expect(failed).toContainText(specTestWords.laterTermWins[0]);
   await expect(desk.strip).toContainText('S2 answers S1');
   await expect(desk.text.locator('.cm-line.cm-tone-blamed')).toContainText('isNew');
   await page.keyboard.press('ControlOrMeta+Enter');
@@ -264,10 +267,10 @@ test('a learner writes the vote by themselves, in a working cluster', { tag: '@f
 
   // The next function builds on it, also after a reload.
   await rail.getByRole('button', { name: 'Next' }).click();
-  await expect(rail).toContainText('What does a higher term change?');
+  await expect(rail).toContainText(writeRaftWords.steps.terms.question);
   await expect(page).toHaveURL(/#write=terms$/);
   await page.reload();
-  await expect(rail).toContainText('What does a higher term change?');
+  await expect(rail).toContainText(writeRaftWords.steps.terms.question);
   await desk.retype('voteGranted: yes }', 'voteGranted: !yes }');
   await expect(desk.text).toContainText('term: node.currentTerm, voteGranted: !yes });');
 });

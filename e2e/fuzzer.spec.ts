@@ -3,6 +3,8 @@ import { accessibilityViolations } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
 import { builtInRaftLineOf, EditorPageObject } from './support/editorPage.ts';
+import { fuzzWords } from '../src/i18n/en/fuzzWords.ts';
+import { editorWords } from '../src/i18n/en/editorWords.ts';
 
 test.use({ everything: true });
 
@@ -103,7 +105,7 @@ test('the background hunt names the line that was broken, and says when it is me
     await desk.retype('isFree && true', 'isFree && true && true');
     await expect(rail).toHaveAttribute('data-stale');
   });
-  await expect(rail).toContainText('It still breaks after your change.');
+  await expect(rail).toContainText(fuzzWords.background.still);
   await desk.change('true && true', 'isUpToDate');
   await expect(rail.getByRole('heading')).toHaveText('Mended');
 
@@ -117,7 +119,7 @@ test('the background hunt names the line that was broken, and says when it is me
   await expect(rail.getByRole('heading')).toHaveText('Mended');
   await expect(button('Kept as a test')).toBeVisible();
   await button('Back to my run').click();
-  await expect(desk.whoRuns).toHaveText('All five nodes run this.');
+  await expect(desk.whoRuns).toHaveText(editorWords.who.run(['S1', 'S2', 'S3', 'S4', 'S5'], 5));
   await expect(status).toContainText(/\d runs in the background: nothing broken/);
   await desk.beforeAnyCheck(async () => {
     await desk.retype('isFree && isUpToDate', 'isFree');

@@ -10,6 +10,9 @@ import { makeAnswer, answerUrl, makeTask } from '../src/session/homework/class.t
 import { accessibilityViolations } from './support/axe.ts';
 import { paceFrames } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
+import { homeworkWords } from '../src/i18n/en/homeworkWords.ts';
+import { commonWords } from '../src/i18n/en/appWords.ts';
+import { noticeWords } from '../src/i18n/en/noticeWords.ts';
 
 test.use({ everything: true });
 
@@ -53,7 +56,7 @@ test('a task from this run, done on a phone, comes back as a link and is judged'
   await expect(goals.getByRole('checkbox', { name: `${leader} is down` })).toBeChecked();
   await student.setSpeed();
   await student.play();
-  await expect(sheet).toContainText('You’ve reached all goals.');
+  await expect(sheet).toContainText(homeworkWords.task.done);
   await student.pause();
   await sheet.getByRole('button', { name: 'Hand in' }).tap();
   await expect(sheet).toContainText('Passed with 1 action');
@@ -120,19 +123,19 @@ test.describe('a student', () => {
     await page.reload();
     await playground.idle();
     await playground.key('c');
-    await expect(playground.messages).toContainText('This task doesn’t allow that action');
+    await expect(playground.messages).toContainText(noticeWords.text({ kind: 'forbiddenByTask' }));
     await expect(sheet).toContainText('your actions 0');
 
     await page.getByRole('button', { name: /^Network: latency/ }).click();
     await expect(page.getByRole('switch')).toBeDisabled();
     await expect(page.locator('[role=slider][data-disabled]')).toHaveCount(6);
-    await expect(page.getByRole('dialog')).toContainText('not allowed in this task');
+    await expect(page.getByRole('dialog')).toContainText(commonWords.forbiddenByTask);
     await page.keyboard.press('Escape');
     await expect(page.getByRole('switch')).toBeHidden();
 
     await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
     await playground.cluster.run(100);
-    await expect(sheet).toContainText('You’ve reached all goals.');
+    await expect(sheet).toContainText(homeworkWords.task.done);
   });
 
   test(
@@ -166,7 +169,7 @@ test.describe('a student', () => {
     await expect(sheet.getByRole('checkbox', { name: `${follower} is leader` })).toBeChecked();
     await expect(link).toBeHidden();
     await expect(sheet).not.toContainText('Not yet');
-    await expect(sheet).toContainText('You’ve reached all goals.');
+    await expect(sheet).toContainText(homeworkWords.task.done);
 
     expect(await handIn()).toBe('passed');
     await playground.cluster.run(100);

@@ -1,5 +1,7 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
+import { formWords } from '../src/i18n/en/appWords.ts';
+import { newRunWords } from '../src/i18n/en/runWords.ts';
 
 test.use({ everything: true });
 
@@ -98,9 +100,13 @@ test(
     await dialog.getByRole('textbox', { name: 'Election timeout, lowest' }).fill('900');
     await dialog.getByRole('textbox', { name: 'Heartbeat' }).fill('soon');
     await dialog.getByRole('textbox', { name: 'Loss' }).fill('250');
-    await expect(dialog).toContainText('the lowest (900 ms) is above the highest (300 ms)');
-    await expect(dialog).toContainText('Heartbeat: expected a number from 1 to 60000 ms, found “soon”.');
-    await expect(dialog).toContainText('Loss: expected a number from 0 to 100 %, found “250”.');
+    await expect(dialog).toContainText(formWords.lowAboveHigh(newRunWords.fields.election.label, 900, 300));
+    await expect(dialog).toContainText(
+      formWords.number({ where: newRunWords.fields.heartbeat.label, low: 1, high: 60_000, whole: false, unit: ' ms', found: 'soon' }),
+    );
+    await expect(dialog).toContainText(
+      formWords.number({ where: newRunWords.fields.loss.label, low: 0, high: 100, whole: false, unit: ' %', found: '250' }),
+    );
     await expect(dialog.getByRole('textbox', { name: 'Loss' })).toHaveAttribute('aria-invalid', 'true');
     await expect(dialog.getByRole('button', { name: 'Start' })).toBeDisabled();
     await dialog.getByRole('textbox', { name: 'Loss' }).press('Enter');
@@ -111,7 +117,7 @@ test(
 
     await page.getByRole('button', { name: 'New run' }).click();
     await dialog.getByRole('radiogroup', { name: 'Nodes' }).getByRole('radio', { name: '4' }).click();
-    await expect(dialog).toContainText('Four nodes keep working while one is down, just like three.');
+    await expect(dialog).toContainText(newRunWords.gives(4));
     await dialog.getByRole('button', { name: 'Start' }).click();
     await expect(dialog).toBeHidden();
     await playground.idle();

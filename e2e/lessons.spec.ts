@@ -8,10 +8,19 @@ import { challenges, courseLessons } from '../src/scenarios/course.ts';
 import { accessibilityViolations } from './support/axe.ts';
 import { keyboardInput, scrollToEndOfText } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
+import { teachingWords } from '../src/i18n/en/teachingWords.ts';
+import firstElection from '../src/scenarios/lessons/02-first-election.json' with { type: 'json' };
+import oldLeaderReturns from '../src/scenarios/lessons/08-old-leader-returns.json' with { type: 'json' };
+import figure8 from '../src/scenarios/lessons/11-figure-8.json' with { type: 'json' };
+import { assertDefined } from '../src/base/assert.ts';
 
 const panel = (page: Page) => page.getByRole('region', { name: 'Lesson' });
 const question = (page: Page) => panel(page).getByRole('heading', { level: 2 });
 const row = (page: Page, name: RegExp) => page.getByRole('main').getByRole('button', { name });
+
+/** Returns the question or title of a step, as the lesson's document has it. */
+const headingOf = ({ steps }: { steps: readonly { question?: string; title?: string }[] }, index: number): string =>
+  assertDefined(steps[index]?.question ?? steps[index]?.title, 'the heading of a step');
 
 async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
@@ -47,18 +56,18 @@ test('by what people believe: told what is right in it, shown again, helped to t
   const playground = await Playground.openCalm(page);
   await begin(playground, /First election/);
   await press(page, 'Enter');
-  await expect(question(page)).toHaveText('Who leads term 2?');
+  await expect(question(page)).toHaveText(headingOf(firstElection, 1));
   await press(page, '1', 'Enter');
   await expect(panel(page)).toContainText('It’s S3.');
   await expect(panel(page)).toContainText('S1 did ask first');
   await press(page, 'Enter');
-  await expect(question(page)).toHaveText('What did you see?');
+  await expect(question(page)).toHaveText(teachingWords.lesson.whatSeen);
   await press(page, '1');
   await expect(panel(page)).toContainText('Look again.');
   await expect(panel(page).getByRole('button', { name: 'Next' })).toHaveAttribute('aria-disabled', 'true');
   await press(page, '2', 'Enter');
 
-  await expect(question(page)).toHaveText('How many votes will each of them have?');
+  await expect(question(page)).toHaveText(headingOf(firstElection, 3));
   await press(page, 'Tab');
   await page.keyboard.type('3');
   await press(page, 'Tab');
@@ -78,7 +87,7 @@ test('from one lesson to the course and into another, where a wrong log is corre
   await press(page, 'Escape');
   await begin(playground, /The old leader returns/);
   await press(page, 'Enter');
-  await expect(question(page)).toHaveText('What is S1’s log after one second of heartbeats?');
+  await expect(question(page)).toHaveText(headingOf(oldLeaderReturns, 1));
   await press(page, 'Tab', '1', '1', 'Enter');
   await expect(panel(page)).toContainText('It’s 1 1 1.');
   await expect(panel(page)).toContainText('A leader does go back one entry at a time');
@@ -93,7 +102,7 @@ test(
     await begin(playground, /Figure 8/);
     await press(page, 'Enter');
 
-    await expect(question(page)).toHaveText('Can entry 2 still disappear?');
+    await expect(question(page)).toHaveText(headingOf(figure8, 1));
     await expect(question(page)).toBeFocused();
     await playground.idle();
     // The page tells what is so, and nothing that follows from it.
@@ -108,16 +117,16 @@ test(
     expect(await accessibilityViolations(page)).toEqual([]);
     await press(page, 'd', 'Enter');
 
-    await expect(panel(page)).toContainText('D is right.');
+    await expect(panel(page)).toContainText(teachingWords.lesson.verdict(true, { mark: 'D', text: '' }));
     await playground.idle();
     await expect(playground.headline).toContainText('S5 leads');
     await expect(page.getByRole('region', { name: 'Time' }).getByRole('button', { name: /^Moment/ })).toHaveText(['1', '2']);
     expect(await accessibilityViolations(page)).toEqual([]);
     await press(page, 'Enter');
-    await expect(question(page)).toHaveText('What did you see?');
+    await expect(question(page)).toHaveText(teachingWords.lesson.whatSeen);
     await press(page, '2', 'Enter');
 
-    await expect(question(page)).toHaveText('Now save entry 2.');
+    await expect(question(page)).toHaveText(headingOf(figure8, 3));
     await playground.idle();
     // The page's own keys do it: a write, a crash, whole links, and an election.
     await press(page, 'Escape', 's');
@@ -129,14 +138,14 @@ test(
     await playground.playUntil(() => panel(page).getByRole('checkbox', { name: 'S1 commits entry 2 with it' }).isChecked(), space, space);
     for (const key of ['1', 'c', 'h', '2', 't']) await playground.key(key);
     await playground.playUntil(() => panel(page).getByText('Done in').first().isVisible(), space, space);
-    await expect(panel(page)).toContainText('Done in 4 actions. The shortest way we know takes 3.');
+    await expect(panel(page)).toContainText(teachingWords.lesson.done(4, 3));
     await press(page, 'q');
     await expect(question(page)).toBeFocused();
     await press(page, 'Enter');
 
-    await expect(question(page)).toHaveText('What will S2 and S3 say this time?');
+    await expect(question(page)).toHaveText(headingOf(figure8, 4));
     await press(page, 'b', 'Enter');
-    await expect(panel(page)).toContainText('B is right.');
+    await expect(panel(page)).toContainText(teachingWords.lesson.verdict(true, { mark: 'B', text: '' }));
     await press(page, 'Enter');
     await expect(question(page)).toHaveText('A majority isn’t enough.');
     await press(page, 'Escape', 'u');
@@ -148,7 +157,7 @@ test('with everything shown, what a lesson speaks of stands in the panels, and g
   const playground = new Playground(page);
   await showEverything(page.context());
   await page.goto('./#lesson=figure-8&at=3');
-  await expect(question(page)).toContainText('Gone, with every disk intact.');
+  await expect(question(page)).toContainText(headingOf(figure8, 2));
   await playground.idle();
   await expect(page.getByText('was here until')).toHaveCount(2);
   const moments = page.getByRole('group', { name: 'Timeline' }).getByRole('button', { name: /^Moment/ });
@@ -161,11 +170,11 @@ test('with everything shown, what a lesson speaks of stands in the panels, and g
   await scrollToEndOfText(panel(page), keyboardInput);
   await panel(page).getByRole('button', { name: 'Next' }).click();
   await panel(page).getByRole('button', { name: 'Skip' }).click();
-  await expect(question(page)).toHaveText('Now save entry 2.');
+  await expect(question(page)).toHaveText(headingOf(figure8, 3));
   await expect(moments).toHaveCount(0);
   await expect(page.getByTestId('goal')).toHaveText(['t4goal', 'goal: committed']);
   await panel(page).getByRole('button', { name: 'Solve' }).click();
-  await expect(panel(page)).toContainText('Done. This is one way to do it.');
+  await expect(panel(page)).toContainText(teachingWords.lesson.solved);
   await expect(page.getByTestId('goal')).toHaveCount(0);
 });
 
@@ -256,18 +265,18 @@ test.describe('for who likes motion', { tag: '@full' }, () => {
     const playground = new Playground(page);
     const clock = page.getByRole('region', { name: 'Time' }).getByRole('slider');
     await page.goto('./#lesson=first-election&at=4');
-    await expect(question(page)).toHaveText('How many votes will each of them have?');
+    await expect(question(page)).toHaveText(headingOf(firstElection, 3));
     await expect(clock).toHaveAttribute('aria-valuenow', '10');
     await panel(page).getByRole('textbox').first().fill('2');
     await panel(page).getByRole('textbox').last().fill('2');
     await playground.idle();
     const frames = await FrameClock.hold(page);
     await press(page, 'Enter');
-    await expect(question(page)).toHaveText('Watch what happens.');
+    await expect(question(page)).toHaveText(teachingWords.lesson.watch);
     await frames.runUntil(() => playground.playButton('Pause').isVisible());
-    await expect(question(page)).toHaveText('Watch what happens.');
-    await frames.runUntil(async () => (await question(page).innerText()) !== 'Watch what happens.', 3);
-    await expect(question(page)).toHaveText('2 and 2 is right.');
+    await expect(question(page)).toHaveText(teachingWords.lesson.watch);
+    await frames.runUntil(async () => (await question(page).innerText()) !== teachingWords.lesson.watch, 3);
+    await expect(question(page)).toHaveText(teachingWords.lesson.verdict(true, { mark: teachingWords.lesson.numbers([2, 2]), text: '' }));
     await frames.release();
     await playground.idle();
     await expect(clock).toHaveAttribute('aria-valuenow', '45');
@@ -281,6 +290,6 @@ test.describe('for who likes motion', { tag: '@full' }, () => {
       () => press(page, 'Space'),
     );
     await expect(clock).toHaveAttribute('aria-valuenow', '45');
-    await expect(question(page)).toHaveText('2 and 2 is right.');
+    await expect(question(page)).toHaveText(teachingWords.lesson.verdict(true, { mark: teachingWords.lesson.numbers([2, 2]), text: '' }));
   });
 });

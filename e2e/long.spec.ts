@@ -1,6 +1,7 @@
 import { keepNotices } from './support/notices.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
+import { noticeWords } from '../src/i18n/en/noticeWords.ts';
 
 const cluster = { nodes: ['S1', 'S2', 'S3'] };
 const endless = JSON.stringify({ version: 1, cluster, steps: [{ run: 1e9 }] });
@@ -57,7 +58,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       await expect(strip(page).getByRole('progressbar')).toBeVisible();
       await cancel();
       await expect(strip(page)).toBeHidden();
-      await expect(playground.messages).toContainText('Cancelled. The run is as it was.');
+      await expect(playground.messages).toContainText(noticeWords.text({ kind: 'cancelled' }));
       await playground.messages.getByRole('button', { name: 'Close this message' }).click();
       await playground.backToRun();
     }

@@ -5,6 +5,9 @@ import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
 import { type DeployedSite, deploySite, NON_LOCAL_HOST_ARGUMENTS } from './support/deployedSite.ts';
 import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
 import { Playground } from './support/playground.ts';
+import { helpWords } from '../src/i18n/en/helpWords.ts';
+import { failureWords } from '../src/i18n/en/failure.ts';
+import { noticeWords } from '../src/i18n/en/noticeWords.ts';
 
 const test = base.extend<{ site: DeployedSite }>({
   site: async ({}, use) => {
@@ -31,7 +34,7 @@ async function isKept({ page }: Playground): Promise<void> {
   await page.keyboard.press('?');
   await page.keyboard.press('?');
   const help = page.getByRole('dialog', { name: 'How this page works' });
-  await expect(help).toContainText('This browser has the whole page');
+  await expect(help).toContainText(helpWords.kept);
   await page.keyboard.press('Escape');
   await expect(help).toBeHidden();
 }
@@ -143,9 +146,9 @@ test(
     await playground.play();
     await comeBack(page);
     await expect.poll(() => workerOf(page)).toBe('and a newer one');
-    await expect(playground.messages).not.toContainText('A new version');
+    await expect(playground.messages).not.toContainText(noticeWords.text({ kind: 'newerVersion' }));
     await playground.pause();
-    await expect(playground.messages).toContainText('A new version of this page is ready.');
+    await expect(playground.messages).toContainText(noticeWords.text({ kind: 'newerVersion' }));
 
     // The server has none of its parts any more.
     await playground.openLibrary();
@@ -166,12 +169,12 @@ test.describe('in a browser that keeps no sites', () => {
     await site.deployNewVersion();
     // A small one is left out.
     await playground.facts.getByRole('button', { name: 'term', exact: true }).hover();
-    await expect(playground.messages).toContainText('A part of this page couldn’t be fetched');
+    await expect(playground.messages).toContainText(failureWords.missing);
     await playground.crash(leader);
 
     await page.getByRole('button', { name: 'Library', exact: true }).click();
     const failure = page.getByRole('alert');
-    await expect(failure).toContainText('A part of this page couldn’t be fetched');
+    await expect(failure).toContainText(failureWords.missing);
     await failure.getByRole('button', { name: 'Reload' }).click();
     await expect(playground.messages).toContainText('Here’s your last run');
     // The library is, too.

@@ -3,6 +3,7 @@ import { CalmPage } from './support/calmPage.ts';
 import { keepNotices } from './support/notices.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
+import { statusLineWords } from '../src/i18n/en/appWords.ts';
 
 const invitation = (page: Page) => page.getByRole('region', { name: 'Three ways in' });
 const happened = (page: Page) => page.getByRole('group', { name: 'What just happened' });
@@ -75,7 +76,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const playground = await Playground.open(page);
     await playground.key('Escape');
     await expect(invitation(page)).toBeHidden();
-    await expect(happened(page)).toContainText('Nothing has happened yet.');
+    await expect(happened(page)).toContainText(statusLineWords.nothingYet);
     await page.reload();
     await expect(playground.playButton('Play')).toBeVisible();
     await expect(happened(page)).toBeVisible();

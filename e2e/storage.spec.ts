@@ -4,6 +4,8 @@ import { FrameClock } from './support/frameClock.ts';
 import { keepNotices } from './support/notices.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
+import { libraryWords } from '../src/i18n/en/libraryWords.ts';
+import { noticeWords } from '../src/i18n/en/noticeWords.ts';
 
 const clock = async (page: Page): Promise<number> => Number.parseFloat(await page.getByTestId('clock').innerText());
 
@@ -113,12 +115,12 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await other.page.keyboard.type('Without a crash');
     await other.page.keyboard.press('Enter');
     await recent.getByRole('button', { name: 'Delete Without a crash' }).click();
-    await expect(recent).toContainText('Deleted “Without a crash”.');
+    await expect(recent).toContainText(libraryWords.recent.deleted('Without a crash'));
     await recent.getByRole('button', { name: 'Undo' }).click();
     await recent.getByRole('button', { name: 'Without a crash', exact: true }).click();
     await other.expectRole(leader, 'leader');
     await other.key('Control+z');
-    await expect(other.messages).toContainText('Back in the run that was open');
+    await expect(other.messages).toContainText(noticeWords.text({ kind: 'backIn', title: null }));
     await other.expectRole(leader, 'crashed');
 
     await reload(playground);
@@ -140,7 +142,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const playground = await Playground.open(page);
     await expect(playground.messages).not.toContainText('This browser');
     await playground.key('ArrowRight');
-    await expect(playground.messages).toContainText('This browser doesn’t save your run.');
+    await expect(playground.messages).toContainText(noticeWords.text({ kind: 'notKept', why: 'noPlace' }));
     await playground.messages.getByRole('button', { name: 'Share' }).click();
     const dialog = page.getByRole('dialog', { name: 'Share' });
     await expect(dialog).toBeVisible();
@@ -178,7 +180,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const recent = page.getByRole('region', { name: 'Recent' });
     await playground.openLibrary();
     await expect(recent.getByRole('listitem')).toHaveCount(3);
-    await expect(recent.getByRole('listitem').filter({ hasText: 'later' })).toContainText('This version of the page can’t read it.');
+    await expect(recent.getByRole('listitem').filter({ hasText: 'later' })).toContainText(libraryWords.recent.unread);
     const download = page.waitForEvent('download');
     await recent.getByRole('button', { name: 'Save its file' }).click();
     expect((await download).suggestedFilename()).toBe('later.raft.json');

@@ -2,6 +2,7 @@
 import { expect, type Page, test } from './support/test.ts';
 import { accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
+import { storyWords } from '../src/i18n/en/story.ts';
 
 const rail = (page: Page) => page.getByRole('region', { name: 'Story' });
 const chapter = (page: Page, letter: string) =>
@@ -23,7 +24,7 @@ test('an address opens a story at a chapter; the reader leaves it by an action, 
   await expect(playground.headline).toContainText('S1 leads term 4.');
   await expect(rail(page)).toContainText('On three of five');
   await playground.chooseFromNodeMenu('S1', 'Crash');
-  await expect(rail(page)).toContainText('You’ve left the story');
+  await expect(rail(page)).toContainText(storyWords.off.title);
   await expect(playground.node('S1')).toHaveAccessibleName(/^S1, crashed/);
   await playground.waitUntilClickable(foot(page, /^Return to/));
   await foot(page, /^Return to/).click();
@@ -77,7 +78,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await page.keyboard.press('Escape');
 
     await playground.crashLeader.click();
-    await expect(rail(page)).toContainText('You’ve left the story');
+    await expect(rail(page)).toContainText(storyWords.off.title);
     await playground.expectRole('S1', 'crashed');
     await foot(page, 'Return to (c)').click();
     await playground.idle();
@@ -95,7 +96,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
 
   test('what a run of the zoo violates stands in its story, and what is offered at the end opens', async ({ page }) => {
     const playground = await open(page, /^1 Commits an old term by counting/);
-    await expect(rail(page)).toContainText('The paper’s rule');
+    await expect(rail(page)).toContainText(storyWords.asks);
     await foot(page, 'Commit Rule, event 35').click();
     await playground.idle();
     await expect(page.getByTestId('invariants-pill')).toContainText('Commit Rule');
@@ -110,9 +111,9 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       () => playground.playButton('Pause').isVisible(),
       () => rail(page).getByRole('button', { name: 'The same run without the bug' }).click(),
     );
-    await expect(rail(page)).toContainText('This run was changed');
+    await expect(rail(page)).toContainText(storyWords.changed.title);
     await foot(page, 'Open the story again').click();
     await playground.idle();
-    await expect(rail(page)).toContainText('The paper’s rule');
+    await expect(rail(page)).toContainText(storyWords.asks);
   });
 });

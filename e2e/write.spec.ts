@@ -3,6 +3,7 @@ import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
 import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
 import { builtInRaftLineOf, EditorPageObject } from './support/editorPage.ts';
+import { editorWords } from '../src/i18n/en/editorWords.ts';
 
 test.use({ everything: true });
 
@@ -50,20 +51,20 @@ test('slips get their line, the nodes go on, and a change can begin now', { tag:
   const { playground, diagnostic, whoRuns } = desk;
   await desk.toFirstLeader();
   await desk.change('if (voteGranted) {', 'if (voteGranted {');
-  await expect(diagnostic).toContainText('Meanwhile the nodes run your last whole text.');
+  await expect(diagnostic).toContainText(editorWords.slips.meanwhile);
   await expect(page.locator('.cm-lineNumbers .cm-tone-warn').first()).toHaveText(String(builtInRaftLineOf('if (voteGranted) {')));
   await expect(playground.facts).toContainText('S2');
 
   // Half a line is there after a reload.
   await page.reload();
-  await expect(whoRuns).toHaveText('The nodes run your last whole text.');
+  await expect(whoRuns).toHaveText(editorWords.who.lastWhole);
   await playground.key('F8');
   await expect(diagnostic).toBeInViewport();
   await desk.change('if (voteGranted {', 'while (voteGranted) {');
   await expect(diagnostic).toContainText(/S\d stopped here\./);
   expect(await accessibilityViolations(page, 'main')).toEqual([]);
   await diagnostic.getByRole('button', { name: 'Undo my last change' }).click();
-  await expect(whoRuns).toHaveText('All five nodes run this.');
+  await expect(whoRuns).toHaveText(editorWords.who.run(['S1', 'S2', 'S3', 'S4', 'S5'], 5));
   await expect(playground.facts).toContainText('S2');
 
   await desk.change('term <= node', 'term < node');
