@@ -2,6 +2,10 @@
 import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
+import { helpWords } from '../src/i18n/en/helpWords.ts';
+import { assertDefined } from '../src/base/assert.ts';
+
+const termMark = assertDefined(helpWords.marks.term[0], 'the description of the term mark');
 
 test('the keys write, select, crash, pause, time out and name the marks', async ({ page }) => {
   const calm = await CalmPage.open(page, { nodes: 3 });
@@ -28,7 +32,7 @@ test('the keys write, select, crash, pause, time out and name the marks', async 
   await calm.key('Escape');
   await expect(calm.inspector).toBeHidden();
   await calm.key('?');
-  await expect(page.getByRole('dialog', { name: 'What the marks mean' })).toContainText('The number is the term.');
+  await expect(page.getByRole('dialog', { name: 'What the marks mean' })).toContainText(termMark);
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {
@@ -95,7 +99,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
 
     await test.step('help and the list of actions', async () => {
       await press('?');
-      await expect(page.getByRole('dialog', { name: 'What the marks mean' })).toContainText('The number is the term.');
+      await expect(page.getByRole('dialog', { name: 'What the marks mean' })).toContainText(termMark);
       await press('?');
       const help = page.getByRole('dialog', { name: 'How this page works' });
       await expect(help).toContainText('Play or pause.');

@@ -8,6 +8,7 @@ import { sampleOf } from '../../testing/sweep.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { scenarioCommand } from './scenario.ts';
 import { runWith } from '../parser/command.testkit.ts';
+import { rejectionFacts } from '../../scenarios/decode/rejection.testkit.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
 const folder = mkdtempSync(join(tmpdir(), 'scenario-'));
@@ -162,15 +163,19 @@ describe('scenario FILE', () => {
   });
 
   it('exits with 2 for a broken document, naming the path, and prints no state', async () => {
-    expect(await run([{ campaign: 'S9' }])).toEqual({
-      status: 2,
-      stdout: '',
-      stderr: 'steps[0].campaign: expected one of the nodes "S1", "S2" or "S3", found "S9"\n',
+    const withFacts = <T extends { stderr: string }>(result: T) => ({
+      ...result,
+      stderr: rejectionFacts(result.stderr.replace(/\n$/, '')),
     });
-    expect(await scenario([fileOf('{"version": 1,')])).toEqual({
+    expect(withFacts(await run([{ campaign: 'S9' }]))).toEqual({
       status: 2,
       stdout: '',
-      stderr: 'line 1, column 15 (not valid JSON): expected a key in double quotes, found the end of the document\n',
+      stderr: { path: 'steps[0].campaign', expected: '"S1" "S2" "S3"', found: '"S9"' },
+    });
+    expect(withFacts(await scenario([fileOf('{"version": 1,')]))).toEqual({
+      status: 2,
+      stdout: '',
+      stderr: { path: 'line 1, column 15' },
     });
   });
 

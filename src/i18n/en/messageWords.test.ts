@@ -18,29 +18,48 @@ const values = (message: Parameters<typeof messageFields>[0]) => messageFields(m
 describe('a message', () => {
   it('has a heading and a noun', () => {
     const entries = appendEntries({ entries: noOpEntries(16, 18, 2) });
-    const cases = [
-      [requestVote(), 'RequestVote', 'vote request'],
-      [requestVoteReply(), 'RequestVote reply: granted', 'vote'],
-      [requestVoteReply({ voteGranted: false }), 'RequestVote reply: refused', 'refusal of a vote'],
-      [appendEntries(), 'AppendEntries: heartbeat', 'heartbeat'],
-      [appendEntries({ entries: noOpEntries(16, 16, 2) }), 'AppendEntries: 1 entry', 'AppendEntries 16'],
-      [entries, 'AppendEntries: 3 entries', 'AppendEntries 16–18'],
-      [appendEntriesReply(), 'AppendEntries reply: refused', 'refusal'],
-      [appendEntriesReply({ success: true }), 'AppendEntries reply: accepted', 'acknowledgement'],
-      [preVote(), 'PreVote', 'pre-vote request'],
-      [preVoteReply(), 'PreVote reply: granted', 'pre-vote'],
-      [preVoteReply({ voteGranted: false }), 'PreVote reply: refused', 'refusal of a pre-vote'],
-      [installSnapshot(), 'InstallSnapshot: whole, up to 12', 'snapshot up to 12'],
-      [installSnapshot({ done: false }), 'InstallSnapshot: up to 12, first chunk', 'chunk of the snapshot up to 12'],
-      [installSnapshot({ offset: 40, done: false }), 'InstallSnapshot: up to 12, from 40 on', 'chunk of the snapshot up to 12'],
-      [installSnapshot({ offset: 40 }), 'InstallSnapshot: up to 12, last chunk', 'chunk of the snapshot up to 12'],
-      [installSnapshotReply(), 'InstallSnapshot reply: installed', 'acknowledgement of a snapshot'],
-      [installSnapshotReply({ installed: false, nextOffset: 40 }), 'InstallSnapshot reply: continue at 40', 'answer to a chunk'],
-      [timeoutNow(), 'TimeoutNow: start an election', 'TimeoutNow'],
-    ] as const;
-    for (const [message, title, noun] of cases) {
-      expect([messageTitle(message), messageNoun(message)]).toEqual([title, noun]);
-    }
+    const messages = [
+      requestVote(),
+      requestVoteReply(),
+      requestVoteReply({ voteGranted: false }),
+      appendEntries(),
+      appendEntries({ entries: noOpEntries(16, 16, 2) }),
+      entries,
+      appendEntriesReply(),
+      appendEntriesReply({ success: true }),
+      preVote(),
+      preVoteReply(),
+      preVoteReply({ voteGranted: false }),
+      installSnapshot(),
+      installSnapshot({ done: false }),
+      installSnapshot({ offset: 40, done: false }),
+      installSnapshot({ offset: 40 }),
+      installSnapshotReply(),
+      installSnapshotReply({ installed: false, nextOffset: 40 }),
+      timeoutNow(),
+    ];
+    expect(messages.map((message) => `${messageTitle(message)} | ${messageNoun(message)}`)).toMatchInlineSnapshot(`
+      [
+        "RequestVote | vote request",
+        "RequestVote reply: granted | vote",
+        "RequestVote reply: refused | refusal of a vote",
+        "AppendEntries: heartbeat | heartbeat",
+        "AppendEntries: 1 entry | AppendEntries 16",
+        "AppendEntries: 3 entries | AppendEntries 16–18",
+        "AppendEntries reply: refused | refusal",
+        "AppendEntries reply: accepted | acknowledgement",
+        "PreVote | pre-vote request",
+        "PreVote reply: granted | pre-vote",
+        "PreVote reply: refused | refusal of a pre-vote",
+        "InstallSnapshot: whole, up to 12 | snapshot up to 12",
+        "InstallSnapshot: up to 12, first chunk | chunk of the snapshot up to 12",
+        "InstallSnapshot: up to 12, from 40 on | chunk of the snapshot up to 12",
+        "InstallSnapshot: up to 12, last chunk | chunk of the snapshot up to 12",
+        "InstallSnapshot reply: installed | acknowledgement of a snapshot",
+        "InstallSnapshot reply: continue at 40 | answer to a chunk",
+        "TimeoutNow: start an election | TimeoutNow",
+      ]
+    `);
   });
 
   it('shows every field under its name in Figure 2', () => {
