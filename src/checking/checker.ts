@@ -163,8 +163,8 @@ class RunChecker implements Checker, CheckContext {
     if (node !== null && node.role === 'leader') checkMatchIndexes(this, at, previous, node);
     if (node !== null && node.role === 'candidate') checkWonElection(this, previous, node, observedNode);
     if (event.sent.length > 0) checkPersistBeforeSend(this, at, observedNode, event);
-    for (const { breach, nodes } of this.clients.afterEvent(event, requests)) {
-      this.report('Linearizability', breach, nodes, null);
+    for (const { detail, nodes } of this.clients.afterEvent(event, requests)) {
+      this.report('Linearizability', detail, nodes, null);
     }
     if (event.replies.length > 0) this.staleReads = countStaleReads(this.staleReads, event, requests, this.ghost.referenceState);
     if (this.thorough) checkThoroughly(this, node, this.#dicts);

@@ -47,8 +47,8 @@ describe('Replica', () => {
   it('says what each entry did', () => {
     const replica = new ReferenceState(config, 2);
     const effects = commands.map((command, i) => replica.apply({ index: i + 1, command }));
-    expect(effects.flatMap(({ again }, i) => (again === null ? [] : [i + 1]))).toEqual([5, 6, 13]);
-    expect(effects[3]).toEqual({ key: 'list', value: { length: 1, last: '1' }, again: null });
+    expect(effects.flatMap(({ ifReapplied }, i) => (ifReapplied === null ? [] : [i + 1]))).toEqual([5, 6, 13]);
+    expect(effects[3]).toEqual({ key: 'list', value: { length: 1, last: '1' }, ifReapplied: null });
     expect([effects[0]?.key, effects[8]?.key, effects[9]?.key, effects[11]?.value]).toEqual([null, null, null, null]);
   });
 

@@ -21,7 +21,7 @@ export interface EntryEffect {
    * Set if the entry was skipped because its session has already applied the command or has expired (dissertation §6.3). Holds
    * the value that the key would have if the entry were applied anyway. Null for all other entries.
    */
-  readonly again: { readonly value: ValueSummary | null } | null;
+  readonly ifReapplied: { readonly value: ValueSummary | null } | null;
 }
 
 /** One client's session: its latest sequence number, that command's result, and the log index at which it was last used. */
@@ -35,7 +35,7 @@ export interface ReferenceSession {
 /** A client command that writes to the dictionary, as opposed to a no-op, a read or a configuration. */
 type WriteCommand = Exclude<ObservedCommand, null | { readonly read: string } | { readonly config: Configuration }>;
 
-const NO_EFFECT: EntryEffect = { key: null, value: null, again: null };
+const NO_EFFECT: EntryEffect = { key: null, value: null, ifReapplied: null };
 
 /** The state that a correct node has after applying the committed entries up to `index`. */
 export class ReferenceState {
@@ -64,12 +64,12 @@ export class ReferenceState {
     const key = keyWrittenBy(command);
     const value = this.dict.get(key);
     if (!this.#takesEffect(command, index))
-      return { key, value: summarizeValue(value), again: { value: summarizeValue(applyWrite(command, value)[0]) } };
+      return { key, value: summarizeValue(value), ifReapplied: { value: summarizeValue(applyWrite(command, value)[0]) } };
     const [next, result] = applyWrite(command, value);
     if (next === undefined) this.dict.delete(key);
     else if (next !== value) this.dict.set(key, next);
     if (command.client !== undefined) this.#updateSession(command.client, command.seq ?? 0, result, index);
-    return { key, value: summarizeValue(next), again: null };
+    return { key, value: summarizeValue(next), ifReapplied: null };
   }
 
   /** Returns this state as snapshot data, in the same JSON format that the nodes write. */

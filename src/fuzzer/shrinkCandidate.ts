@@ -82,7 +82,7 @@ export function manualCandidates({ run, finding: { event, harm } }: FailedRun, r
   });
 }
 
-const WITH_CLOCKS = { led: null, timed: true, fromManual: false, reorders: false };
+const WITH_CLOCKS = { targetEvent: null, timed: true, fromManual: false, reorders: false };
 /**
  * Commands that a manual run doesn't need. An undelivered message needs no partition or drop, and a node that gets no input
  * needn't be frozen.

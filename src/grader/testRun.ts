@@ -89,7 +89,7 @@ interface BlamedEvent {
 export class GraderTestRun {
   readonly simulation: Simulation;
   /** The most severe violation so far, and the earliest among equals. Harmless violations don't count. */
-  worstViolation: { readonly violation: Violation; readonly harm: FindingSeverity; readonly node: NodeId | null } | null = null;
+  worstViolation: { readonly violation: Violation; readonly severity: FindingSeverity; readonly node: NodeId | null } | null = null;
   /** All violations so far, including harmless ones. */
   readonly violations: Violation[] = [];
   /** The first deviation that deserves a remark but doesn't fail the test. */
@@ -138,8 +138,8 @@ export class GraderTestRun {
 
   #recordViolation(violation: Violation, node: NodeId | null): void {
     const severity = severityOfViolation(violation);
-    if (this.worstViolation === null || isMoreSevere(severity, this.worstViolation.harm))
-      this.worstViolation = { violation, harm: severity, node };
+    if (this.worstViolation === null || isMoreSevere(severity, this.worstViolation.severity))
+      this.worstViolation = { violation, severity: severity, node };
   }
 
   get now(): VirtualMs {
@@ -197,15 +197,15 @@ export class GraderTestRun {
   /** Returns the worst violation as a finding, or null if every invariant has held. */
   violationFinding(): TestFinding | null {
     if (this.worstViolation === null) return null;
-    const { violation, harm, node } = this.worstViolation;
-    return this.createFinding({ kind: 'property', violation }, harm, { event: violation.event, node });
+    const { violation, severity, node } = this.worstViolation;
+    return this.createFinding({ kind: 'property', violation }, severity, { event: violation.event, node });
   }
 
   /** Raises a finding's severity to that of the worst violation in the same run, and attaches that violation. */
   withWorstSeverity(finding: TestFinding): TestFinding {
     const { worstViolation } = this;
-    return worstViolation !== null && isMoreSevere(worstViolation.harm, finding.harm)
-      ? { ...finding, harm: worstViolation.harm, broke: worstViolation.violation }
+    return worstViolation !== null && isMoreSevere(worstViolation.severity, finding.harm)
+      ? { ...finding, harm: worstViolation.severity, broke: worstViolation.violation }
       : finding;
   }
 

@@ -61,6 +61,8 @@ export interface TestFinding {
    * - `noProgress`: something that should have happened didn't, or a node stopped.
    * - `unsafe`: a safety property was violated.
    * - `losesData`: a committed command is permanently missing from a node's data.
+   *
+   * The field's name is part of saved homework grades and of the JSON that `test` prints.
    */
   readonly harm: FindingSeverity;
   /** The violation in the same run from which the severity derives, if any. */

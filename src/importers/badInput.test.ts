@@ -19,8 +19,8 @@ import { logWrappers, sampleLogLines } from './wrappers/wrappers.testkit.ts';
 
 const etcd = new TextDecoder().decode(sampleBytes('etcd-text/n1.log'));
 
-function troubles(...texts: readonly string[]): unknown[] {
-  return importTexts(...texts).troubles.map(({ kind, file, line, count }) => [kind, file, line, count]);
+function warningsOf(...texts: readonly string[]): unknown[] {
+  return importTexts(...texts).warnings.map(({ kind, file, line, count }) => [kind, file, line, count]);
 }
 
 describe('a text', () => {
@@ -40,18 +40,18 @@ describe('a text', () => {
   });
 
   it('that is nothing known is left out, and the others are read', () => {
-    expect(troubles(etcd, '# Notes\nnothing here\n', '')).toEqual([
+    expect(warningsOf(etcd, '# Notes\nnothing here\n', '')).toEqual([
       ['unknownFormat', 1, 1, 1],
       ['empty', 2, 1, 1],
     ]);
   });
 
   it('has its bad lines named: half, no text, another format, a clock that steps back', () => {
-    expect(troubles('@raft {"n":"S1","term":1}\n@raft {"n":"S1","te\n')).toEqual([['halfLine', 0, 2, 1]]);
-    expect(troubles(`${etcd}{"log":"a1 became leader at term 9\n`)).toEqual([['halfLine', 0, 221, 1]]);
-    expect(troubles(`${etcd}\0\0\0\n`)).toEqual([['notText', 0, 221, 1]]);
-    expect(troubles(`${etcd}@raft {"n":"S1","term":1}\n`)).toEqual([['mixed', 0, 221, 1]]);
-    expect(troubles('@raft {"n":"S1","t":5}\n@raft {"n":"S1","t":2}\n')).toEqual([['clockBack', 0, 2, 1]]);
+    expect(warningsOf('@raft {"n":"S1","term":1}\n@raft {"n":"S1","te\n')).toEqual([['halfLine', 0, 2, 1]]);
+    expect(warningsOf(`${etcd}{"log":"a1 became leader at term 9\n`)).toEqual([['halfLine', 0, 221, 1]]);
+    expect(warningsOf(`${etcd}\0\0\0\n`)).toEqual([['notText', 0, 221, 1]]);
+    expect(warningsOf(`${etcd}@raft {"n":"S1","term":1}\n`)).toEqual([['mixed', 0, 221, 1]]);
+    expect(warningsOf('@raft {"n":"S1","t":5}\n@raft {"n":"S1","t":2}\n')).toEqual([['clockBack', 0, 2, 1]]);
   });
 
   it('with a receive before its send says that the clocks differ, and keeps the order of cause', () => {
@@ -60,7 +60,7 @@ describe('a text', () => {
       '@raft {"n":"S2","t":100,"recv":{"type":"RequestVote","from":"S1"}}\n',
     );
     expect(trace.events.map(({ file }) => file)).toEqual([0, 1]);
-    expect(trace.troubles).toEqual([{ kind: 'clocksDiffer', file: 1, line: 1, count: 1, ms: 800 }]);
+    expect(trace.warnings).toEqual([{ kind: 'clocksDiffer', file: 1, line: 1, count: 1, ms: 800 }]);
   });
 
   it('is told by what stands in it', () => {
@@ -159,7 +159,7 @@ it('gives the same answer with lines added that say nothing', () => {
     return [
       leadersAndViolations(trace),
       trace.lanes.map(({ label }) => label),
-      trace.events.map(({ time, says }) => [time, says]),
+      trace.events.map(({ time, reported }) => [time, reported]),
       trace.operations.length,
     ];
   };
@@ -207,7 +207,7 @@ it('doesn’t work out entries that nobody has', () => {
   const state = (log: number): string =>
     `{"event":{"name":"Ready","nid":"1","state":{"term":1,"vote":"0","commit":0},"role":"StateLeader","log":${log}}}\n`;
   const trace = importTexts(Array.from({ length: 500 }, (_, i) => state(i % 2 === 0 ? 2 ** 50 : 1_000_000)).join(''));
-  expect(trace.events.reduce((sum, { says }) => sum + (says.log?.terms.length ?? 0), 0)).toBeLessThanOrEqual(1_000_000);
+  expect(trace.events.reduce((sum, { reported }) => sum + (reported.log?.terms.length ?? 0), 0)).toBeLessThanOrEqual(1_000_000);
   expect(importSamples('jepsen.log').events).toEqual([]);
 });
 
@@ -225,7 +225,7 @@ describe.each(['constructor', '__proto__', 'toString'])('the name %s, which ever
 
   it('is an unknown role and an unknown event in the TLA+ format', () => {
     const [event] = importTexts(tlaLine({ name, role: name })).events;
-    expect([event?.kind, event?.says.role]).toEqual(['note', undefined]);
+    expect([event?.kind, event?.reported.role]).toEqual(['note', undefined]);
   });
 
   it('may be a key of a malformed message field in the TLA+ format', () => {

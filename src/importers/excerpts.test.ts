@@ -50,7 +50,7 @@ describe('an excerpt', () => {
     const files = cases.get(name) ?? [];
     expect(files).not.toEqual([]);
     for (const trace of [importNamedTexts(files), importNamedTexts(files.toReversed())])
-      expect([trace.lanes.length, leadersAndViolations(trace).toSorted(), trace.troubles.map(({ kind }) => kind)]).toEqual([
+      expect([trace.lanes.length, leadersAndViolations(trace).toSorted(), trace.warnings.map(({ kind }) => kind)]).toEqual([
         nodes,
         wanted,
         notes,

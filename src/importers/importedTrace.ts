@@ -19,7 +19,7 @@ import type { LeaderReport } from './why/leaderReport.ts';
 /** Describes one input file of an import: its format, its line offsets and the time span that it covers. */
 export interface ImportedFile {
   readonly name: string;
-  /** Null if the file was skipped. `ImportedTrace.troubles` then has a warning with the reason. */
+  /** Null if the file was skipped. `ImportedTrace.warnings` then has a warning with the reason. */
   readonly format: LogFormatId | null;
   /** The byte offset of each line that was read, plus one offset for the end. Use `lineText` to get a line's text. */
   readonly lineStarts: Uint32Array;
@@ -103,7 +103,7 @@ export interface ImportedEvent extends LineRef {
   readonly lane: number;
   readonly kind: ImportedEventKind;
   /** The node's state as this line reports it. */
-  readonly says: ReportedState;
+  readonly reported: ReportedState;
   /** The messages that the node sent, as indexes into `ImportedTrace.messages`. `receives` is such an index too. */
   readonly sends: readonly number[];
   readonly receives: number | null;
@@ -182,7 +182,7 @@ export interface ImportedTrace {
   /** The client operations, in the order in which they were invoked. */
   readonly operations: readonly ImportedOperation[];
   /** The warnings about problems in the input, such as malformed lines or skipped files. */
-  readonly troubles: readonly ImportWarning[];
+  readonly warnings: readonly ImportWarning[];
   /** The results of the checks that run while the playground's own trace files are parsed. */
   readonly stateFindings: readonly StateCheckFindings[];
   /** For each cluster, the report on its leader changes and their causes. */

@@ -26,7 +26,7 @@ export interface KnownLog {
   readonly terms: ReadonlyMap<LogIndex, Term>;
 }
 
-type LineContent = Pick<ImportedTrace['events'][number], 'kind' | 'says'>;
+type LineContent = Pick<ImportedTrace['events'][number], 'kind' | 'reported'>;
 
 /** Tracks the known state of one node. Pass the node's events to `add` in order. */
 export class NodeStateTracker implements KnownNodeState {
@@ -39,28 +39,28 @@ export class NodeStateTracker implements KnownNodeState {
   tally: ReportedState['tally'] | null = null;
   readonly log: { last: LogIndex | null; readonly terms: Map<LogIndex, Term> } = { last: null, terms: new Map() };
 
-  add({ kind, says }: LineContent): void {
+  add({ kind, reported }: LineContent): void {
     if (kind === 'start' || kind === 'stop') {
       this.role = null;
       this.commit = null;
       this.leader = null;
       this.tally = null;
     }
-    if (says.term !== undefined && says.term !== this.term) {
+    if (reported.term !== undefined && reported.term !== this.term) {
       // A leader can't keep its role into a new term without an election, so its role is unknown until a line reports it.
       if (this.role === 'leader' && this.term !== null) this.role = null;
-      this.term = says.term;
+      this.term = reported.term;
       this.vote = undefined;
       this.leader = null;
       this.tally = null;
     }
-    if (says.role !== undefined) this.role = says.role;
-    if (says.vote !== undefined) this.vote = says.vote;
-    if (says.commit !== undefined) this.commit = says.commit;
-    if (says.leader !== undefined) this.leader = says.leader;
-    if (says.voters !== undefined) this.voters = says.voters;
-    if (says.tally !== undefined) this.tally = says.tally;
-    if (says.log !== undefined) addToLog(this.log, says.log);
+    if (reported.role !== undefined) this.role = reported.role;
+    if (reported.vote !== undefined) this.vote = reported.vote;
+    if (reported.commit !== undefined) this.commit = reported.commit;
+    if (reported.leader !== undefined) this.leader = reported.leader;
+    if (reported.voters !== undefined) this.voters = reported.voters;
+    if (reported.tally !== undefined) this.tally = reported.tally;
+    if (reported.log !== undefined) addToLog(this.log, reported.log);
   }
 }
 

@@ -10,10 +10,10 @@ import type { LogTimeMs } from './timestamps.ts';
  * @param term the term of the event's node after the event
  */
 export function leaderProvenBy(trace: ImportedTrace, event: ImportedEvent, term: Term | null): Pick<LeaderTerm, 'leader' | 'term'> | null {
-  const { says, lane, receives, file } = event;
-  if (says.role === 'leader') return { leader: trace.lanes[lane]?.node ?? '', term };
+  const { reported, lane, receives, file } = event;
+  if (reported.role === 'leader') return { leader: trace.lanes[lane]?.node ?? '', term };
   if (trace.files[file]?.isServerLog !== true) return null;
-  if (typeof says.leader === 'string' && typeof says.term === 'number') return { leader: says.leader, term: says.term };
+  if (typeof reported.leader === 'string' && typeof reported.term === 'number') return { leader: reported.leader, term: reported.term };
   const message = receives === null ? undefined : trace.messages[receives];
   return message?.type === 'AppendEntries' && message.term !== null ? { leader: message.from, term: message.term } : null;
 }
@@ -32,15 +32,15 @@ export interface LeaderTerm {
 
 /** Lists each leader and term that the trace proves, in the order of their first evidence. */
 export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
-  const nodes = trace.lanes.map(() => ({ known: new NodeStateTracker(), lives: 0, led: undefined as LeaderTerm | undefined }));
+  const nodes = trace.lanes.map(() => ({ known: new NodeStateTracker(), lives: 0, leaderTerm: undefined as LeaderTerm | undefined }));
   const terms = new Map<string, LeaderTerm>();
   const open = trace.clusters.map(() => new Map<NodeId, LeaderTerm>());
   trace.events.forEach((event, at) => {
     const [lane, node] = [trace.lanes[event.lane], nodes[event.lane]];
     const leading = open[lane?.cluster ?? -1];
     if (lane === undefined || node === undefined || leading === undefined) return;
-    const end = (led: LeaderTerm | undefined, time: LogTimeMs | null): void => {
-      if (led !== undefined && leading.delete(led.leader)) led.until = time;
+    const end = (leaderTerm: LeaderTerm | undefined, time: LogTimeMs | null): void => {
+      if (leaderTerm !== undefined && leading.delete(leaderTerm.leader)) leaderTerm.until = time;
     };
     const wasLeader = node.known.role === 'leader';
     node.known.add(event);
@@ -50,20 +50,21 @@ export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
       end(own, event.time);
       // Only the restart reveals that the previous process ended at its last line.
       const died = lane.lives[node.lives - 2]?.until.time ?? null;
-      if (wasLeader && node.led !== undefined && died !== null) node.led.until = Math.min(node.led.until ?? died, died);
+      if (wasLeader && node.leaderTerm !== undefined && died !== null)
+        node.leaderTerm.until = Math.min(node.leaderTerm.until ?? died, died);
     } else if (
-      wasLeader ? node.known.role !== 'leader' : event.says.role === 'follower' && (node.known.term ?? Infinity) >= (own?.term ?? 0)
+      wasLeader ? node.known.role !== 'leader' : event.reported.role === 'follower' && (node.known.term ?? Infinity) >= (own?.term ?? 0)
     )
       end(own, event.time);
     const proved = leaderProvenBy(trace, event, node.known.term);
     if (proved === null || (proved.term === null && wasLeader)) return;
     const key = `${lane.cluster} ${proved.term ?? `at ${at}`} ${proved.leader}`;
-    const led = terms.get(key) ?? { cluster: lane.cluster, ...proved, from: event.time, until: null };
-    if (proved.leader === lane.node) node.led = led;
+    const leaderTerm = terms.get(key) ?? { cluster: lane.cluster, ...proved, from: event.time, until: null };
+    if (proved.leader === lane.node) node.leaderTerm = leaderTerm;
     if (terms.has(key)) return;
     for (const other of leading.values()) if ((other.term ?? -1) < (proved.term ?? Infinity)) end(other, event.time);
-    terms.set(key, led);
-    leading.set(led.leader, led);
+    terms.set(key, leaderTerm);
+    leading.set(leaderTerm.leader, leaderTerm);
   });
   return [...terms.values()];
 }

@@ -53,7 +53,7 @@ export function buildNodeStream(
     first: stream[0]?.time ?? 0,
     last: stream.at(-1)?.time ?? 0,
     age: ageOf(stream[0]?.file ?? 0),
-    term: stream.find(({ says }) => typeof says.term === 'number')?.says.term ?? 0,
+    term: stream.find(({ reported }) => typeof reported.term === 'number')?.reported.term ?? 0,
   }));
   ranked.sort((a, b) => a.first - b.first || a.last - b.last || b.age - a.age || a.term - b.term);
   return sortByTime(

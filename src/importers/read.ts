@@ -28,7 +28,7 @@ export interface ImportProgress {
 
 /**
  * Parses log files into one trace, and yields its progress on the way. Never throws: input that can't be read is skipped, with a
- * warning in the trace's `troubles`.
+ * warning in the trace's `warnings`.
  */
 export function* importLogs(sources: readonly LogSource[], decode: DecodeBytes): Resumable<ImportProgress, ImportedTrace> {
   const warnings = new WarningCollector();
@@ -69,7 +69,7 @@ export function* importLogs(sources: readonly LogSource[], decode: DecodeBytes):
     operations: shared.operations.toSorted(
       (a, b) => a.asked.file - b.asked.file || a.asked.line - b.asked.line || (a.asked.nth ?? 0) - (b.asked.nth ?? 0),
     ),
-    troubles: warnings.all,
+    warnings: warnings.all,
     stateFindings: shared.stateFindings,
   };
   yield done;

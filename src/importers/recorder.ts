@@ -41,7 +41,7 @@ export interface ImportedEventDraft {
   readonly time: LogTimeMs | null;
   readonly lane: number;
   kind: ImportedEventKind;
-  readonly says: ReportedState;
+  readonly reported: ReportedState;
   sends: readonly number[];
   receives: number | null;
 }
@@ -192,7 +192,7 @@ export class LogRecorder {
   addEvent(
     node: NodeId,
     kind: ImportedEventKind,
-    says: ReportedState = NO_STATE,
+    reported: ReportedState = NO_STATE,
     messages?: { readonly sends?: readonly MessageEndpoint[]; readonly receives?: MessageEndpoint },
   ): ImportedEventDraft {
     const cluster = (this.#cluster ??= this.shared.cluster(null, this));
@@ -202,7 +202,7 @@ export class LogRecorder {
       time: this.time,
       lane: this.shared.lane(cluster, node),
       kind,
-      says,
+      reported,
       sends: messages?.sends === undefined ? NO_SENDS : messages.sends.map((endpoint) => this.#addEndpoint(endpoint, cluster)),
       receives: messages?.receives === undefined ? null : this.#addEndpoint(messages.receives, cluster),
     };
@@ -231,11 +231,11 @@ export class LogRecorder {
       (found, event) => (event.line >= (found?.line ?? 0) ? event : found),
       undefined,
     );
-    if (last === undefined || typeof last.says.term !== 'number' || last.kind === 'start') return;
-    const digits = String(last.says.term);
+    if (last === undefined || typeof last.reported.term !== 'number' || last.kind === 'start') return;
+    const digits = String(last.reported.term);
     const before =
-      this.events.findLast(({ lane, line, says }) => lane === last.lane && line < last.line && typeof says.term === 'number')?.says.term ??
-      0;
+      this.events.findLast(({ lane, line, reported }) => lane === last.lane && line < last.line && typeof reported.term === 'number')
+        ?.reported.term ?? 0;
     const couldFollow = Array.from({ length: MAX_TERM_JUMP }, (_, i) => String(before + i)).some((term) => term.startsWith(digits));
     if (digits.length >= String(before).length || !couldFollow || !textAt(last.line).endsWith(digits)) return;
     this.events.splice(this.events.lastIndexOf(last), 1);

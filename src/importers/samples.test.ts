@@ -31,7 +31,7 @@ describe('three members of an etcd cluster, as text', () => {
       [82, '2026-11-27T17:44:23.032Z', 'restart'],
       [220, '2026-11-27T17:44:43.627Z', 'file'],
     ]);
-    expect(etcdText.troubles).toEqual([]);
+    expect(etcdText.warnings).toEqual([]);
   });
 
   it('knows which line answers which, and leaves open what nobody wrote', () => {

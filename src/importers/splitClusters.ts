@@ -82,13 +82,13 @@ function findNodeGroups(shared: SharedImportState, events: readonly ImportedEven
   const lists = new Map<readonly NodeId[], NodeId>();
   const lastVoteTarget = new Map<NodeId, NodeId>();
   for (const event of events) {
-    const { says, sends, receives } = event;
+    const { reported, sends, receives } = event;
     const node = shared.lanes[event.lane]?.node ?? '';
     if (!firsts.has(node)) firsts.set(node, event);
-    join(node, says.leader);
+    join(node, reported.leader);
     if (receives !== null) join(node, shared.endpoints[receives]?.from);
     // Skip a member list that was already handled for this node, since logs repeat it often.
-    const voters = says.voters === undefined || lists.get(says.voters) === node ? [] : says.voters;
+    const voters = reported.voters === undefined || lists.get(reported.voters) === node ? [] : reported.voters;
     if (voters.length > 0) lists.set(voters, node);
     for (const voter of voters) {
       join(node, voter);

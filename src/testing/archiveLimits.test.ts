@@ -102,7 +102,7 @@ async function troublesOf(files: readonly NamedFile[], mostBytes: number): Promi
   const unpacked = await unpackArchives(await unpackArchives(files, mostBytes), mostBytes);
   const taken = await loadLogSources(await Promise.all(unpacked.map(({ name, blob }) => inspectLogFile(name, blob, {}))), null);
   const trace = runToCompletion(importLogs('sources' in taken ? taken.sources : [], decodeBytes));
-  return trace.troubles.map((trouble) => importerWords.trouble(trace, trouble));
+  return trace.warnings.map((trouble) => importerWords.trouble(trace, trouble));
 }
 
 const twoLogs: Entries = [

@@ -51,7 +51,7 @@ describe('a full trace of ours', () => {
       expect(node.logTerms.map((_, i) => told?.log.terms.get(node.snapshotIndex + 1 + i))).toEqual(node.logTerms);
     }
     expect(wrong(trace)).toEqual([]);
-    expect(trace.troubles).toEqual([]);
+    expect(trace.warnings).toEqual([]);
   });
 
   it('of a node that forgets its vote shows both votes and both leaders', () => {

@@ -45,14 +45,14 @@ export function extraFieldNamesOf(message: UserMessage): string[] {
 }
 
 /**
- * The inputs for inferring missing fields. `said` is the object that user code passed to `send`, and `message` is the network
- * message being built. `asked` is the request that it replies to, or an empty object.
+ * The inputs for inferring missing fields. `userMessage` is the object that user code passed to `send`, and `message` is the network
+ * message being built. `request` is the request that it replies to, or an empty object.
  */
 interface SendContext {
   readonly process: UserProcess;
-  readonly said: UserObject;
+  readonly userMessage: UserObject;
   readonly message: UserObject;
-  readonly asked: UserObject;
+  readonly request: UserObject;
 }
 
 interface MessageField {
@@ -73,32 +73,32 @@ const defineField = (name: string, kind: MessageField['kind'], fill: MessageFiel
  * Returns the value of the first field whose name matches the pattern and whose value has the right type. This finds fields that
  * user code has renamed.
  */
-function findAlias(said: UserObject, name: RegExp, fits: (value: unknown) => boolean = isWholeNumber): unknown {
-  for (const key in said) if (name.test(key) && fits(said[key])) return said[key];
+function findAlias(userMessage: UserObject, name: RegExp, fits: (value: unknown) => boolean = isWholeNumber): unknown {
+  for (const key in userMessage) if (name.test(key) && fits(userMessage[key])) return userMessage[key];
   return undefined;
 }
 
 const isBoolean = (value: unknown): boolean => typeof value === 'boolean';
 
 /** Finds a reply's yes or no under another name, such as `ok` or `rejected`. */
-function inferYesOrNo(said: UserObject): unknown {
-  const no = findAlias(said, /reject|refus|fail|den[iy]/i, isBoolean);
-  return no === undefined ? findAlias(said, /^ok$|grant|vote|accept|succe|agree|yes|^ack|install|result/i, isBoolean) : no === false;
+function inferYesOrNo(userMessage: UserObject): unknown {
+  const no = findAlias(userMessage, /reject|refus|fail|den[iy]/i, isBoolean);
+  return no === undefined ? findAlias(userMessage, /^ok$|grant|vote|accept|succe|agree|yes|^ack|install|result/i, isBoolean) : no === false;
 }
 
 /** Infers `prevLogIndex`: from the position of the first entry in the sender's log, or else from a field with a similar name. */
-function inferPrevLogIndex({ said, process: { node, module, memory } }: SendContext): unknown {
-  const entries = (findAlias(said, /./, Array.isArray) ?? []) as unknown[];
+function inferPrevLogIndex({ userMessage, process: { node, module, memory } }: SendContext): unknown {
+  const entries = (findAlias(userMessage, /./, Array.isArray) ?? []) as unknown[];
   const place = entries.length > 0 && Array.isArray(node['log']) ? node['log'].lastIndexOf(entries[0]) : -1;
   if (place >= module.placeholderCount) return memory.log.snapshotIndex + place - module.placeholderCount;
-  const named = findAlias(said, /^(?!.*(term|commit)).*(prev|before|after|prefix|index|idx)/i);
+  const named = findAlias(userMessage, /^(?!.*(term|commit)).*(prev|before|after|prefix|index|idx)/i);
   return named ?? Math.max(0, lastIndex(memory.log) - entries.length);
 }
 
 const senderLog = ({ process }: SendContext) => process.memory.log;
-const isRequestInCurrentTerm = ({ asked, process }: SendContext): boolean => asked['term'] === process.node['currentTerm'];
-const requestPrevLogIndex = ({ asked }: SendContext): number => (asked['prevLogIndex'] as number | undefined) ?? 0;
-const requestEntryCount = ({ asked }: SendContext): number => (asked['entries'] as unknown[] | undefined)?.length ?? 0;
+const isRequestInCurrentTerm = ({ request, process }: SendContext): boolean => request['term'] === process.node['currentTerm'];
+const requestPrevLogIndex = ({ request }: SendContext): number => (request['prevLogIndex'] as number | undefined) ?? 0;
+const requestEntryCount = ({ request }: SendContext): number => (request['entries'] as unknown[] | undefined)?.length ?? 0;
 
 /**
  * Infers the `matchIndex` of a successful AppendEntries reply that doesn't state one.
@@ -108,16 +108,16 @@ const requestEntryCount = ({ asked }: SendContext): number => (asked['entries'] 
  * confirms, so in that case only the part of the request that is in the node's log is confirmed.
  */
 function inferMatchIndex(context: SendContext): number {
-  const { asked, process } = context;
+  const { request, process } = context;
   const before = requestPrevLogIndex(context);
-  if (!isFromUserCode(asked)) return before + requestEntryCount(context);
+  if (!isFromUserCode(request)) return before + requestEntryCount(context);
   // Read the user's log array, because new entries reach the `RaftNode` only after the handler has returned.
   const log = (Array.isArray(process.node['log']) ? process.node['log'] : []) as readonly (UserObject | undefined)[];
   const { snapshotIndex } = senderLog(context);
   const holds = (index: number, term: unknown): boolean =>
     index <= snapshotIndex || log[index - snapshotIndex - 1 + process.module.placeholderCount]?.['term'] === term;
-  if (!holds(before, asked['prevLogTerm'])) return 0;
-  const lacking = ((asked['entries'] ?? []) as readonly UserLogEntry[]).findIndex(({ index, term }) => !holds(index, term));
+  if (!holds(before, request['prevLogTerm'])) return 0;
+  const lacking = ((request['entries'] ?? []) as readonly UserLogEntry[]).findIndex(({ index, term }) => !holds(index, term));
   return before + (lacking < 0 ? requestEntryCount(context) : lacking);
 }
 
@@ -126,12 +126,12 @@ const snapshotField = (name: string, kind: MessageField['kind']): MessageField =
   defineField(
     name,
     kind,
-    ({ said, process }) => ((findAlias(said, /snapshot/i, isRecord) ?? process.node['snapshot'] ?? {}) as UserObject)[name],
+    ({ userMessage, process }) => ((findAlias(userMessage, /snapshot/i, isRecord) ?? process.node['snapshot'] ?? {}) as UserObject)[name],
   );
 
 const TERM = defineField('term', 'whole', ({ process }) => process.node['currentTerm']);
-const FOR_TERM = defineField('forTerm', 'core', ({ asked, message }) => asked['term'] ?? message['term']);
-const ROUND = defineField('round', 'core', ({ asked }) => asked['round'] ?? 0);
+const FOR_TERM = defineField('forTerm', 'core', ({ request, message }) => request['term'] ?? message['term']);
+const ROUND = defineField('round', 'core', ({ request }) => request['round'] ?? 0);
 const NO_ROUND = defineField('round', 'core', () => 0);
 const LAST_LOG = [
   defineField('lastLogIndex', 'whole', (context) => lastIndex(senderLog(context))),
@@ -144,24 +144,24 @@ const STANDARD_FIELDS: Readonly<Record<MessageType, readonly MessageField[]>> = 
     TERM,
     FOR_TERM,
     defineField('voteGranted', 'boolean', (context) => {
-      const { said, process, message } = context;
-      return inferYesOrNo(said) ?? (isRequestInCurrentTerm(context) && process.node['votedFor'] === message['to']);
+      const { userMessage, process, message } = context;
+      return inferYesOrNo(userMessage) ?? (isRequestInCurrentTerm(context) && process.node['votedFor'] === message['to']);
     }),
   ],
   PreVote: [TERM, NO_ROUND, ...LAST_LOG],
-  PreVoteReply: [TERM, FOR_TERM, ROUND, defineField('voteGranted', 'boolean', ({ said }) => inferYesOrNo(said) ?? false)],
+  PreVoteReply: [TERM, FOR_TERM, ROUND, defineField('voteGranted', 'boolean', ({ userMessage }) => inferYesOrNo(userMessage) ?? false)],
   AppendEntries: [
     TERM,
     defineField('prevLogIndex', 'whole', inferPrevLogIndex),
     defineField('prevLogTerm', 'whole', (context) => {
       return (
-        findAlias(context.said, /(prev|before|prefix|after|^log).*term/i) ??
+        findAlias(context.userMessage, /(prev|before|prefix|after|^log).*term/i) ??
         termAt(senderLog(context), context.message['prevLogIndex'] as number) ??
         0
       );
     }),
-    defineField('entries', 'entries', ({ said }) => findAlias(said, /./, Array.isArray) ?? []),
-    defineField('leaderCommit', 'whole', ({ said }) => findAlias(said, /commit/i) ?? 0),
+    defineField('entries', 'entries', ({ userMessage }) => findAlias(userMessage, /./, Array.isArray) ?? []),
+    defineField('leaderCommit', 'whole', ({ userMessage }) => findAlias(userMessage, /commit/i) ?? 0),
     NO_ROUND,
   ],
   AppendEntriesReply: [
@@ -169,8 +169,8 @@ const STANDARD_FIELDS: Readonly<Record<MessageType, readonly MessageField[]>> = 
     FOR_TERM,
     defineField('success', 'boolean', (context) => {
       const [log, index] = [senderLog(context), requestPrevLogIndex(context)];
-      const matches = index < log.snapshotIndex || termAt(log, index) === context.asked['prevLogTerm'];
-      return inferYesOrNo(context.said) ?? (isRequestInCurrentTerm(context) && matches);
+      const matches = index < log.snapshotIndex || termAt(log, index) === context.request['prevLogTerm'];
+      return inferYesOrNo(context.userMessage) ?? (isRequestInCurrentTerm(context) && matches);
     }),
     defineField('matchIndex', 'hint', (context) => (context.message['success'] === true ? inferMatchIndex(context) : 0)),
     defineField('prevLogIndex', 'hint', requestPrevLogIndex),
@@ -196,8 +196,8 @@ const STANDARD_FIELDS: Readonly<Record<MessageType, readonly MessageField[]>> = 
   InstallSnapshotReply: [
     TERM,
     FOR_TERM,
-    defineField('lastIncludedIndex', 'hint', ({ asked }) => asked['lastIncludedIndex'] ?? 0),
-    defineField('installed', 'boolean', (context) => inferYesOrNo(context.said) ?? isRequestInCurrentTerm(context)),
+    defineField('lastIncludedIndex', 'hint', ({ request }) => request['lastIncludedIndex'] ?? 0),
+    defineField('installed', 'boolean', (context) => inferYesOrNo(context.userMessage) ?? isRequestInCurrentTerm(context)),
     defineField('nextOffset', 'core', () => 0),
     ROUND,
   ],
@@ -219,22 +219,22 @@ export function standardFieldNamesOf(type: unknown): readonly string[] | undefin
  * Validates the object that user code passed to `node.send`, and converts it into a standard network message.
  * @throws UserCodeError
  */
-export function messageFromUserCode({ process, inbound }: UserStep, to: NodeId, said: unknown): Message {
-  const type = isRecord(said) ? said['type'] : undefined;
-  if (!isRecord(said) || typeof type !== 'string' || !Object.hasOwn(STANDARD_FIELDS, type)) {
+export function messageFromUserCode({ process, inbound }: UserStep, to: NodeId, userMessage: unknown): Message {
+  const type = isRecord(userMessage) ? userMessage['type'] : undefined;
+  if (!isRecord(userMessage) || typeof type !== 'string' || !Object.hasOwn(STANDARD_FIELDS, type)) {
     const near = typeof type === 'string' ? closestWord(type.replace(/Response$|Result$/i, 'Reply'), TYPES) : null;
     throwDiagnostic({ kind: 'unknownType', value: describeValue(type), near });
   }
   const fields = STANDARD_FIELDS[type as MessageType];
   const message: UserObject = { type, from: process.memory.id, to };
   const isReply = inbound !== null && inbound.from === to && type.startsWith(inbound.type) && type !== inbound.type;
-  const context = { process, said, message, asked: isReply ? (inbound as unknown as UserObject) : NO_REQUEST };
+  const context = { process, userMessage, message, request: isReply ? (inbound as unknown as UserObject) : NO_REQUEST };
   let filled = 0;
   let taken = 1;
   for (let at = 0; at < fields.length; at += 1) {
     const { name, kind, fill } = fields[at] as MessageField;
-    let value = kind === 'core' ? undefined : said[name];
-    if (kind === 'hint' ? isWholeNumber(value) : value !== undefined || (kind !== 'core' && name in said)) taken += 1;
+    let value = kind === 'core' ? undefined : userMessage[name];
+    if (kind === 'hint' ? isWholeNumber(value) : value !== undefined || (kind !== 'core' && name in userMessage)) taken += 1;
     else {
       filled |= 1 << at;
       value = fill(context);
@@ -247,7 +247,7 @@ export function messageFromUserCode({ process, inbound }: UserStep, to: NodeId, 
   if (type === 'InstallSnapshot' && !parseUserSnapshot(message, process.memory.snapshot))
     badMessage(context, 'data', message['data'], 'snapshot');
   message['filled'] = filled;
-  if (Object.keys(said).length !== taken) addExtra(context, fields, filled);
+  if (Object.keys(userMessage).length !== taken) addExtra(context, fields, filled);
   return message as unknown as Message;
 }
 
@@ -277,12 +277,12 @@ function entriesFromUserCode(context: SendContext, list: unknown, isExplicit: bo
   return entries;
 }
 
-function addExtra({ process, said, message }: SendContext, fields: readonly MessageField[], filled: number): void {
+function addExtra({ process, userMessage, message }: SendContext, fields: readonly MessageField[], filled: number): void {
   const extra: UserObject = {};
-  for (const key of Object.keys(said)) {
+  for (const key of Object.keys(userMessage)) {
     const at = fields.findIndex(({ name }) => name === key);
     const isStandard = at < 0 ? key === 'type' || key === 'from' : (filled & (1 << at)) === 0;
-    if (!isStandard) extra[key] = said[key];
+    if (!isStandard) extra[key] = userMessage[key];
   }
   if (Object.keys(extra).length > 0)
     message['extra'] = packOrThrowDiagnostic(process, () => packValue(extra, process.module.constants), 'message');

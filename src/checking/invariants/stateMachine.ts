@@ -120,7 +120,7 @@ export function checkDictEffects(context: CheckContext, node: ObservedMemory, fr
   const { effects } = context.ghost;
   if (to === from + 1) {
     const effect = effects.get(to);
-    if (effect?.key !== null && effect !== undefined) checkEffect(context, node, to, effect, effect.key, effect.again !== null);
+    if (effect?.key !== null && effect !== undefined) checkEffect(context, node, to, effect, effect.key, effect.ifReapplied !== null);
     return;
   }
   const seen = new Map<string, { readonly index: LogIndex; readonly effect: EntryEffect; repeated: boolean }>();
@@ -128,8 +128,8 @@ export function checkDictEffects(context: CheckContext, node: ObservedMemory, fr
     const effect = effects.get(index);
     if (effect === undefined || effect.key === null) continue;
     const last = seen.get(effect.key);
-    if (last === undefined) seen.set(effect.key, { index, effect, repeated: effect.again !== null });
-    else if (effect.again !== null) last.repeated = true;
+    if (last === undefined) seen.set(effect.key, { index, effect, repeated: effect.ifReapplied !== null });
+    else if (effect.ifReapplied !== null) last.repeated = true;
   }
   for (const [key, { index, effect, repeated }] of seen) checkEffect(context, node, index, effect, key, repeated);
 }
@@ -167,7 +167,7 @@ function checkEffect(
  * Returns true if a repeated command seems to have been applied again: the key holds the value that this would give, or a list
  * that is too long.
  */
-function wasAppliedTwice(actual: DictValue | undefined, { value, again }: EntryEffect): boolean {
+function wasAppliedTwice(actual: DictValue | undefined, { value, ifReapplied }: EntryEffect): boolean {
   const isLonger = Array.isArray(actual) && typeof value === 'object' && actual.length > (value?.length ?? 0);
-  return isLonger || (again !== null && matchesSummary(actual, again.value));
+  return isLonger || (ifReapplied !== null && matchesSummary(actual, ifReapplied.value));
 }

@@ -68,7 +68,7 @@ describe('ClientHistory', () => {
     told.ask({ append: ['x', 'a'] });
     expect(told.reply(4, 'ok', 1)).toEqual([
       {
-        breach: {
+        detail: {
           kind: 'noOrder',
           key: 'x',
           operation: { call: { append: ['x', 'a'] }, by: { request: 4, to: 'S1' } },
@@ -212,7 +212,7 @@ describe('a command of a session', () => {
     twice.reply(1, 'ok', 1);
     expect(twice.reply(2, 'ok', 2)).toEqual([
       {
-        breach: { kind: 'answeredTwoWays', client: 'c', seq: 1, first: 1, then: 2 },
+        detail: { kind: 'answeredTwoWays', client: 'c', seq: 1, first: 1, then: 2 },
         nodes: ['S1'],
       },
     ]);

@@ -22,7 +22,7 @@ import { type CallAnswer, type DictCall, dictModel, keyOfCall, decodeKeyState, e
 /** A reply to a client that violates linearizability. */
 export interface ClientViolation {
   /** The details of the violation. */
-  readonly breach: ViolationDetail;
+  readonly detail: ViolationDetail;
   /** The node that sent the reply. */
   readonly nodes: readonly NodeId[];
 }
@@ -92,8 +92,8 @@ export class ClientHistory {
       const record = requests[reply.request - 1];
       const violation = record === undefined ? null : this.#recordReply(record, reply);
       if (record === undefined || violation === null) continue;
-      const breach = 'kind' in violation ? violation : this.#toViolationDetail(violation, requests);
-      found = [...found, { breach, nodes: [record.to] }];
+      const detail = 'kind' in violation ? violation : this.#toViolationDetail(violation, requests);
+      found = [...found, { detail, nodes: [record.to] }];
     }
     return found;
   }

@@ -39,10 +39,10 @@ export interface KeyViolation<Call> {
   readonly concurrent: readonly KeyOperation<Call>[];
 }
 
-/** Says why the linearizability check gave up on a key: the limit named `limit`, whose value is `most`, was exceeded. */
+/** Says why the linearizability check gave up on a key: the limit named `limit`, whose value is `max`, was exceeded. */
 export interface ExceededLimit {
   readonly limit: keyof HistoryLimits;
-  readonly most: number;
+  readonly max: number;
 }
 
 /** The number of returns between two attempts to compact the history while operations are open. */
@@ -138,7 +138,7 @@ export class KeyHistory<Call> {
     if (this.#model.isReadOnly(operation.what)) this.#remove(operation);
     else if (this.#unknownCount >= this.#limits.unknown && !used) {
       this.#remove(operation);
-      this.#exceededLimit ??= { limit: 'unknown', most: this.#limits.unknown };
+      this.#exceededLimit ??= { limit: 'unknown', max: this.#limits.unknown };
     } else {
       this.#unknownCount += 1;
       const moved = (each: SearchPosition): SearchPosition => this.#moveToUsed(each, operation);
@@ -239,7 +239,7 @@ export class KeyHistory<Call> {
       if (trySearch(search, level, assertDefined(this.#path[level], 'a place on the trail'))) return;
     }
     for (const start of this.#frontier) if (trySearch(search, 0, start)) return;
-    if (search.exhausted) this.#stop({ limit: 'search', most: this.#limits.search });
+    if (search.exhausted) this.#stop({ limit: 'search', max: this.#limits.search });
     else if (this.#exceededLimit !== null) this.#stop(this.#exceededLimit);
     else {
       const level = this.#returns.length - (answer === null ? 0 : 1);
@@ -288,7 +288,7 @@ export class KeyHistory<Call> {
     if (passed > 0) this.#compactTo(passed, frontier);
     const left = this.#returns.length;
     if (left > this.#limits.window) {
-      this.#exceededLimit ??= { limit: 'window', most: this.#limits.window };
+      this.#exceededLimit ??= { limit: 'window', max: this.#limits.window };
       const middle = left >> 1;
       this.#compactTo(middle, [assertDefined(this.#path[middle], 'a place on the trail')]);
     }

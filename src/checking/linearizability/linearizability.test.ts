@@ -385,11 +385,11 @@ describe('the cost', () => {
       [7, read],
       [7, '=', value('5')],
     ]);
-    expect([unknown.verdict(), unknown.exceededLimit]).toEqual(['unknown', { key: 'x', limit: 'unknown', most: 3 }]);
+    expect([unknown.verdict(), unknown.exceededLimit]).toEqual(['unknown', { key: 'x', limit: 'unknown', max: 3 }]);
     const search = createLinearizabilityChecker(dictModel, { limits: { search: 5 } });
     const open = Array.from({ length: 12 }, (_, i): Line<DictCall> => [i + 1, append(String(i))]);
     play(search, [...open, [20, read], [20, '=', value(['none', 'of', 'these'])]]);
     expect(search.verdict()).toBe('unknown');
-    expect(search.exceededLimit).toEqual({ key: 'x', limit: 'search', most: 5 });
+    expect(search.exceededLimit).toEqual({ key: 'x', limit: 'search', max: 5 });
   });
 });

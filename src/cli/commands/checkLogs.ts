@@ -68,7 +68,7 @@ export const checkLogsCommand = defineCommand(
     if (operands.length === 0) throw new ArgumentError('Name the log files to check.');
     const sources = await openSources(operands, options, terminal);
     const trace = readTrace(sources, terminal);
-    for (const warning of trace.troubles) printError(`note: ${importerWords.trouble(trace, warning)}`);
+    for (const warning of trace.warnings) printError(`note: ${importerWords.trouble(trace, warning)}`);
     if (trace.files.every(({ told }) => told === 0) && trace.why.length === 0) return EXIT.usage;
     const verdicts = runWithProgress(checkImportedTrace(trace), terminal, (share) => `Checking: ${Math.floor(100 * share)} %`);
     if (options.json || !terminal.isInteractive) {

@@ -146,7 +146,8 @@ export class LabCluster extends GraderTestRun {
     for (let events = 0; events < most; events += 1) {
       if (!this.step(time)) return true;
       if (this.#disagreed !== null) this.fail(this.#disagreed, 'unsafe');
-      if (this.worstViolation?.harm === 'losesData') this.fail({ kind: 'property', violation: this.worstViolation.violation }, 'losesData');
+      if (this.worstViolation?.severity === 'losesData')
+        this.fail({ kind: 'property', violation: this.worstViolation.violation }, 'losesData');
       for (let message = this.#toDelay.pop(); message !== undefined; message = this.#toDelay.pop()) {
         this.tryCommand({ type: 'delay', message, byMs: 200 + this.random(1 + this.random(2000)) });
       }

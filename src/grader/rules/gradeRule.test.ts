@@ -33,17 +33,17 @@ describe.each(sampleOf(exercises, 3))('$rule', (exercise) => {
 
   it('begins just before a node needs the rule, and no node runs the empty function', () => {
     const verdict = verdictOn(rule, '// return comes later');
-    const { run, event, asked } = (verdict as Extract<RuleVerdict, { is: 'unwritten' }>).scene;
-    expect([verdict.is, run.cluster.code?.nodes, asked?.event]).toEqual(['unwritten', [], event + 1]);
+    const { run, event, call } = (verdict as Extract<RuleVerdict, { is: 'unwritten' }>).scene;
+    expect([verdict.is, run.cluster.code?.nodes, call?.event]).toEqual(['unwritten', [], event + 1]);
   });
 
   it('takes the solution, and all its runs are clean', () => {
-    expect(verdictOn(rule, solution)).toMatchObject({ is: 'right', scene: { harm: null, asked: { isRight: true } } });
+    expect(verdictOn(rule, solution)).toMatchObject({ is: 'right', scene: { failure: null, call: { isRight: true } } });
   });
 
   it('knows the tempting answer by name, and shows its harm in a known run', () => {
-    const { table, scene, hunted } = wrong(rule, temptingMistake);
-    expect([table.mistake === null, scene.harm === null, scene.asked?.isRight, hunted]).toEqual([false, false, false, null]);
+    const { table, scene, fuzzProgress } = wrong(rule, temptingMistake);
+    expect([table.mistake === null, scene.failure === null, scene.call?.isRight, fuzzProgress]).toEqual([false, false, false, null]);
   });
 
   it('tells its mistakes apart, each by a case', () => {
@@ -55,9 +55,9 @@ describe.each(sampleOf(exercises, 3))('$rule', (exercise) => {
   it('shows the harm of its mistakes at once', () => {
     // The core keeps its voters in a set, and a candidate that hears no to a copy of its request has the yes already.
     const real = mistakes.filter(({ name }) => name !== 'twice' && name !== 'once');
-    expect(real.filter(({ implementation }) => findFirstRuleFailure(exercise, implementation as RuleImplementation).harm === null)).toEqual(
-      [],
-    );
+    expect(
+      real.filter(({ implementation }) => findFirstRuleFailure(exercise, implementation as RuleImplementation).failure === null),
+    ).toEqual([]);
   });
 });
 
@@ -84,7 +84,7 @@ it.each(
     2,
   ),
 )('%s is right in other words, and where it differs no such case occurs: %s', (rule, body) => {
-  expect(verdictOn(rule, body)).toMatchObject({ is: 'right', scene: { harm: null } });
+  expect(verdictOn(rule, body)).toMatchObject({ is: 'right', scene: { failure: null } });
 });
 
 it.each(
@@ -110,10 +110,10 @@ it('doesn’t call a rule right that agrees with the whole table and does harm i
 });
 
 it('doesn’t call a wrong rule harmless if its random runs couldn’t be checked', () => {
-  expect(wrong('mayVoteFor', 'return votedFor === null;').hunted?.isInconclusive).toBe(false);
+  expect(wrong('mayVoteFor', 'return votedFor === null;').fuzzProgress?.isInconclusive).toBe(false);
   const verdict = vi.spyOn(ClientHistory.prototype, 'verdict', 'get').mockReturnValue('unknown');
   onTestFinished(() => verdict.mockRestore());
-  expect(wrong('mayVoteFor', 'return votedFor === null;').hunted?.isInconclusive).toBe(true);
+  expect(wrong('mayVoteFor', 'return votedFor === null;').fuzzProgress?.isInconclusive).toBe(true);
 });
 
 it('names the case, by the names that the learner sees', () => {
@@ -121,10 +121,10 @@ it('names the case, by the names that the learner sees', () => {
   const exercise = findRuleExercise('followerCommit') as RuleExercise;
   expect(exercise.mistakes[table.mistake ?? -1]?.seenIn).toHaveLength(4);
   expect(scene).toMatchObject({
-    asked: { node: 'S2', gives: '4', wanted: '2' },
-    harm: { violation: { property: 'State Machine Safety' } },
+    call: { node: 'S2', gives: '4', wanted: '2' },
+    failure: { violation: { property: 'State Machine Safety' } },
   });
-  expect(ruleArgumentsByName(exercise, scene.asked?.args ?? [])).toEqual({ leaderCommit: 4, lastNew: 2, lastIndex: 4 });
+  expect(ruleArgumentsByName(exercise, scene.call?.args ?? [])).toEqual({ leaderCommit: 4, lastNew: 2, lastIndex: 4 });
 });
 
 it('takes half a node for a wrong answer, and a throw or a loop for a slip', () => {
@@ -136,7 +136,10 @@ it('takes half a node for a wrong answer, and a throw or a loop for a slip', () 
 
 it('hunts where no known run shows harm, and says so when there is none', () => {
   const found = wrong('quorumSize', 'return voters === 3 ? 1 : Math.floor(voters / 2) + 1;', { events: 60_000, polish: 0 });
-  expect(found).toMatchObject({ scene: { name: null, harm: { kind: 'hunted' }, asked: { isRight: false } }, hunted: { isOver: true } });
+  expect(found).toMatchObject({
+    scene: { name: null, failure: { kind: 'fuzzed' }, call: { isRight: false } },
+    fuzzProgress: { isOver: true },
+  });
   const harmless = wrong('mayVoteFor', 'return votedFor === null;');
-  expect([harmless.scene.harm, harmless.hunted?.isOver, (harmless.hunted?.runs ?? 0) > 0]).toEqual([null, true, true]);
+  expect([harmless.scene.failure, harmless.fuzzProgress?.isOver, (harmless.fuzzProgress?.runs ?? 0) > 0]).toEqual([null, true, true]);
 });

@@ -34,9 +34,9 @@ export interface RuleExampleRun {
   readonly event: EventId;
   readonly events: EventId;
   /** The most instructive call of the rule in this run. */
-  readonly asked: ObservedRuleCall | null;
-  /** What goes wrong in this run, or null if nothing does. `hunted` marks a failure that the fuzzer found. */
-  readonly harm: RuleFailure | { readonly kind: 'hunted'; readonly found: FailureKind } | null;
+  readonly call: ObservedRuleCall | null;
+  /** What goes wrong in this run, or null if nothing does. `fuzzed` marks a failure that the fuzzer found. */
+  readonly failure: RuleFailure | { readonly kind: 'fuzzed'; readonly found: FailureKind } | null;
 }
 
 /** The result of grading a learner's implementation of one rule. */
@@ -48,8 +48,13 @@ export type RuleVerdict =
   /** The function has no `return` yet. The run uses the reference rule, and stops just before a node needs it. */
   | { readonly is: 'unwritten'; readonly scene: RuleExampleRun }
   | { readonly is: 'right'; readonly table: RuleCaseSummary; readonly scene: RuleExampleRun }
-  /** `hunted` is the fuzzer's progress. It is null if a known run already shows a failure. */
-  | { readonly is: 'wrong'; readonly table: RuleCaseSummary; readonly scene: RuleExampleRun; readonly hunted: RuleFuzzProgress | null };
+  /** `fuzzProgress` is the fuzzer's progress. It is null if a known run already shows a failure. */
+  | {
+      readonly is: 'wrong';
+      readonly table: RuleCaseSummary;
+      readonly scene: RuleExampleRun;
+      readonly fuzzProgress: RuleFuzzProgress | null;
+    };
 
 /** The progress of fuzzing for a run in which a wrong rule causes a failure. */
 export interface RuleFuzzProgress {
@@ -83,14 +88,14 @@ export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Res
     const userRule = loadUserRule(code.text, exercise.rule);
     if (!/return|=>/.test(stripCommentsAndSpace(code.text))) return { is: 'unwritten', scene: exampleBeforeRuleCall(exercise, code) };
     const table = checkAllRuleCases(exercise, userRule);
-    const { name, run, events, asked, harm } = findFirstRuleFailure(exercise, userRule, request.shown ?? undefined);
-    const event = harm?.kind === 'broken' ? harm.violation.event : harm === null ? (asked?.event ?? events) : events;
-    const scene: RuleExampleRun = { name, run: withCode(run, code), event, events, asked, harm };
+    const { name, run, events, call, failure } = findFirstRuleFailure(exercise, userRule, request.shown ?? undefined);
+    const event = failure?.kind === 'broken' ? failure.violation.event : failure === null ? (call?.event ?? events) : events;
+    const scene: RuleExampleRun = { name, run: withCode(run, code), event, events, call, failure };
     // A run may call the rule with arguments that the table doesn't cover.
-    if (table.wrong === null && harm !== null && asked?.isRight === false)
-      return { is: 'wrong', table: { ...table, of: table.of + 1, wrong: asked }, scene, hunted: null };
+    if (table.wrong === null && failure !== null && call?.isRight === false)
+      return { is: 'wrong', table: { ...table, of: table.of + 1, wrong: call }, scene, fuzzProgress: null };
     if (table.wrong === null) return { is: 'right', table, scene };
-    if (harm !== null) return { is: 'wrong', table, scene, hunted: null };
+    if (failure !== null) return { is: 'wrong', table, scene, fuzzProgress: null };
 
     const fuzzing = runFuzzer({ code, ...(exercise.rule === 'countsVote' && { setup: WITHOUT_PRE_VOTE }) }, 1, budget);
     let next = fuzzing.next();
@@ -98,20 +103,20 @@ export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Res
       const { runs } = next.value;
       const isUpdateDue = runs >= reportedRuns + RUNS_PER_UPDATE;
       if (isUpdateDue) reportedRuns = runs;
-      yield isUpdateDue ? { is: 'wrong', table, scene, hunted: { runs, isOver: false } } : null;
+      yield isUpdateDue ? { is: 'wrong', table, scene, fuzzProgress: { runs, isOver: false } } : null;
     }
     const { runs, incomplete, counterexample } = next.value;
-    const hunted = { runs: runs - incomplete, isOver: true, isInconclusive: !isConclusive(next.value) };
-    if (counterexample === null) return { is: 'wrong', table, scene, hunted };
+    const fuzzProgress = { runs: runs - incomplete, isOver: true, isInconclusive: !isConclusive(next.value) };
+    if (counterexample === null) return { is: 'wrong', table, scene, fuzzProgress };
     const found: RuleExampleRun = {
       name: null,
       run: counterexample.run,
       event: counterexample.event,
       events: counterexample.event,
-      asked: findInstructiveRuleCall(exercise, userRule, counterexample.run, counterexample.event),
-      harm: { kind: 'hunted', found: counterexample.harm },
+      call: findInstructiveRuleCall(exercise, userRule, counterexample.run, counterexample.event),
+      failure: { kind: 'fuzzed', found: counterexample.harm },
     };
-    return { is: 'wrong', table, scene: found, hunted };
+    return { is: 'wrong', table, scene: found, fuzzProgress };
   } catch (error) {
     if (error instanceof UserCodeError) return { is: 'slip', slip: error.slip };
     throw error;
@@ -123,9 +128,9 @@ export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Res
  * source, but no node executes it.
  */
 function exampleBeforeRuleCall(exercise: RuleExercise, code: ClusterCode): RuleExampleRun {
-  const { name, run, events, asked } = findFirstRuleFailure(exercise, paperRules[exercise.rule] as RuleImplementation);
-  const event = (asked?.event ?? events) - 1;
-  return { name, run: withCode(run, { ...code, nodes: [] }), event, events: event, asked, harm: null };
+  const { name, run, events, call } = findFirstRuleFailure(exercise, paperRules[exercise.rule] as RuleImplementation);
+  const event = (call?.event ?? events) - 1;
+  return { name, run: withCode(run, { ...code, nodes: [] }), event, events: event, call, failure: null };
 }
 
 function withCode(run: Run, code: ClusterCode): Run {

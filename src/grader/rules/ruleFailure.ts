@@ -50,9 +50,9 @@ export interface RuleRunOutcome {
    * The most instructive call of the rule: the first wrong one, or else the first that the most common mistake would get wrong,
    * or else the last.
    */
-  readonly asked: ObservedRuleCall | null;
+  readonly call: ObservedRuleCall | null;
   /** What went wrong, or null if the run ends as well as it does with the reference rule. */
-  readonly harm: RuleFailure | null;
+  readonly failure: RuleFailure | null;
 }
 
 /** A run counts as leaderless after this many maximum election timeouts without a leader, as it does for the known bugs. */
@@ -61,7 +61,7 @@ const LEADERLESS_TIMEOUTS = 10;
 const ENDLESS_FACTOR = 5;
 const ENDLESS_EXTRA_EVENTS = 500;
 
-interface ScenarioResult extends Omit<RuleRunOutcome, 'harm'> {
+interface ScenarioResult extends Omit<RuleRunOutcome, 'failure'> {
   readonly violation: Violation | null;
   readonly stopped: NodeId | null;
   readonly isEndless: boolean;
@@ -79,7 +79,7 @@ export function findFirstRuleFailure(exercise: RuleExercise, userRule: RuleImple
   const outcomes: RuleRunOutcome[] = [];
   for (const name of new Set([...exercise.runs.filter((run) => run === first), ...exercise.runs])) {
     const outcome = compareWithReference(exercise, userRule, name);
-    if (outcome.harm !== null) return outcome;
+    if (outcome.failure !== null) return outcome;
     outcomes.push(outcome);
   }
   return assertDefined(outcomes[0], 'a run of the exercise');
@@ -88,7 +88,7 @@ export function findFirstRuleFailure(exercise: RuleExercise, userRule: RuleImple
 function compareWithReference(exercise: RuleExercise, userRule: RuleImplementation, name: string): RuleRunOutcome {
   const reference = runWithRule(exercise, paperRules[exercise.rule] as RuleImplementation, name, Infinity);
   const actual = runWithRule(exercise, userRule, name, ENDLESS_EXTRA_EVENTS + ENDLESS_FACTOR * reference.events);
-  return { name, run: actual.run, events: actual.events, asked: actual.asked, harm: failureOf(actual, reference) };
+  return { name, run: actual.run, events: actual.events, call: actual.call, failure: failureOf(actual, reference) };
 }
 
 /** Replays a fuzzer counterexample up to `event`, and returns the most instructive call of the rule in it, or null if there was none. */
@@ -153,7 +153,7 @@ function runWithRule(exercise: RuleExercise, userRule: RuleImplementation, name:
     name,
     run,
     events: simulation.eventCount,
-    asked: recorder.bestCall,
+    call: recorder.bestCall,
     violation: checker.violations[0] ?? null,
     stopped: simulation.observed.find(({ error }) => error !== null)?.id ?? null,
     isEndless: simulation.eventCount >= maxEvents,
@@ -176,7 +176,7 @@ function hasLeader(observed: readonly ObservedNode[]): boolean {
 class RuleCallRecorder {
   readonly #exercise: RuleExercise;
   readonly #userRule: RuleImplementation;
-  #bestInEvent: { readonly asked: RuleCase; readonly weight: number } | null = null;
+  #bestInEvent: { readonly call: RuleCase; readonly weight: number } | null = null;
   #weight = 0;
   bestCall: ObservedRuleCall | null = null;
 
@@ -188,11 +188,11 @@ class RuleCallRecorder {
   readonly callRule: RuleImplementation = (...args) => {
     const exercise = this.#exercise;
     const answer = callRule(this.#userRule, args);
-    const asked = compareRuleCase(exercise, args, answer);
+    const call = compareRuleCase(exercise, args, answer);
     const commonMistake = assertDefined(exercise.mistakes[0], 'a common mistake').implementation as RuleImplementation;
     const exposesCommonMistake = !compareRuleCase(exercise, args, commonMistake(...args)).isRight;
-    const weight = asked.isRight ? (exposesCommonMistake ? 1 : 0) : 2;
-    if (this.#bestInEvent === null || weight > this.#bestInEvent.weight) this.#bestInEvent = { asked, weight };
+    const weight = call.isRight ? (exposesCommonMistake ? 1 : 0) : 2;
+    if (this.#bestInEvent === null || weight > this.#bestInEvent.weight) this.#bestInEvent = { call, weight };
     // Repeating the call throws, which stops the node just as it would on the page.
     return answer instanceof InvalidRuleResult ? this.#userRule(...args) : answer;
   };
@@ -202,6 +202,6 @@ class RuleCallRecorder {
     this.#bestInEvent = null;
     if (now === null || node === null || (this.#weight > 0 && now.weight <= this.#weight)) return;
     this.#weight = now.weight;
-    this.bestCall = { ...now.asked, node, event };
+    this.bestCall = { ...now.call, node, event };
   }
 }

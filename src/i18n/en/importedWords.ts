@@ -115,35 +115,36 @@ const becomes: Readonly<Record<Role, string>> = {
 };
 
 function describeImportedEvent({ event, message, node, known, label }: ImportedEventContext): string {
-  const { says, kind } = event;
+  const { reported, kind } = event;
   const inTerm = known?.term === null || known === null ? '' : ` in term ${known.term}`;
-  if (says.tally !== undefined) return `${node} counts ${says.tally.granted} for it and ${says.tally.refused} against${inTerm}.`;
+  if (reported.tally !== undefined)
+    return `${node} counts ${reported.tally.granted} for it and ${reported.tally.refused} against${inTerm}.`;
   switch (kind) {
     case 'start':
       return `${node} starts${inTerm}.`;
     case 'stop':
       return `${node} stops.`;
     case 'role':
-      return says.role === undefined ? `${node} changes its role.` : `${node} ${becomes[says.role]}${inTerm}.`;
+      return reported.role === undefined ? `${node} changes its role.` : `${node} ${becomes[reported.role]}${inTerm}.`;
     case 'timeout':
       return `${node} begins an election.`;
     case 'vote':
-      return typeof says.vote === 'string'
-        ? `${node} votes for ${label(says.vote) === node ? 'itself' : label(says.vote)}${inTerm}.`
+      return typeof reported.vote === 'string'
+        ? `${node} votes for ${label(reported.vote) === node ? 'itself' : label(reported.vote)}${inTerm}.`
         : `${node} says yes${inTerm}.`;
     case 'log':
-      return says.log === undefined ? `${node} mentions its log.` : `The log of ${node} ends at ${says.log.last}.`;
+      return reported.log === undefined ? `${node} mentions its log.` : `The log of ${node} ends at ${reported.log.last}.`;
     case 'commit':
-      return says.commit === undefined ? `${node} commits.` : `${node} has committed up to ${says.commit}.`;
+      return reported.commit === undefined ? `${node} commits.` : `${node} has committed up to ${reported.commit}.`;
     case 'snapshot':
       return `${node} mentions a snapshot.`;
     case 'members':
-      return says.voters === undefined || says.voters.length === 0
+      return reported.voters === undefined || reported.voters.length === 0
         ? `${node} mentions its configuration.`
-        : `In ${node}’s configuration, ${new Intl.ListFormat('en-GB').format(says.voters.map(label))} vote.`;
+        : `In ${node}’s configuration, ${new Intl.ListFormat('en-GB').format(reported.voters.map(label))} vote.`;
     case 'leader':
-      return typeof says.leader === 'string'
-        ? `${node} thinks ${label(says.leader) === node ? 'it' : label(says.leader)} is the leader${inTerm}.`
+      return typeof reported.leader === 'string'
+        ? `${node} thinks ${label(reported.leader) === node ? 'it' : label(reported.leader)} is the leader${inTerm}.`
         : `${node} knows of no leader${inTerm}.`;
     case 'transfer':
       return message === null ? `${node} hands leadership over.` : describeMessage(message, event.receives !== null, label);

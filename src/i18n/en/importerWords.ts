@@ -283,27 +283,27 @@ function violation(trace: ImportedTrace, found: LogViolation): string {
   }
 }
 
-function describeStateViolation({ breach }: StateViolation): string {
-  const [one = '', other = ''] = breach.nodes.map(name);
-  switch (breach.is) {
+function describeStateViolation({ detail }: StateViolation): string {
+  const [one = '', other = ''] = detail.nodes.map(name);
+  switch (detail.is) {
     case 'recorded':
-      return `The run that wrote this trace found ${name(breach.property)} violated${one === '' ? '' : ` at ${listed(breach.nodes.map(name))}`}`;
+      return `The run that wrote this trace found ${name(detail.property)} violated${one === '' ? '' : ` at ${listed(detail.nodes.map(name))}`}`;
     case 'commandsDiffer':
-      return `${one} and ${other} have different commands in entry ${breach.index} from term ${breach.term}`;
+      return `${one} and ${other} have different commands in entry ${detail.index} from term ${detail.term}`;
     case 'resultsDiffer':
-      return `Command ${breach.seq} of ${name(breach.client)} gets another result when it’s sent again`;
+      return `Command ${detail.seq} of ${name(detail.client)} gets another result when it’s sent again`;
     case 'dictsDiffer':
-      return `${one} and ${other} have different dictionaries after applying entry ${breach.index}`;
+      return `${one} and ${other} have different dictionaries after applying entry ${detail.index}`;
     case 'configsDiffer':
-      return `${one} and ${other} use different configurations, though both logs end with the same entry ${breach.index}`;
+      return `${one} and ${other} use different configurations, though both logs end with the same entry ${detail.index}`;
     case 'electedByMinority':
-      return `${one} leads term ${breach.term} without the votes of a majority`;
+      return `${one} leads term ${detail.term} without the votes of a majority`;
     case 'commitsWithoutQuorum':
-      return `${one} commits entry ${breach.index}, which no majority of the voters has on disk`;
+      return `${one} commits entry ${detail.index}, which no majority of the voters has on disk`;
     case 'matchFell':
-      return `${one} lowers its matchIndex for ${other} to ${breach.index} within one term`;
+      return `${one} lowers its matchIndex for ${other} to ${detail.index} within one term`;
     case 'matchNotOnDisk':
-      return `${one} believes that ${other} has entry ${breach.index}, which isn’t on the disk of ${other}`;
+      return `${one} believes that ${other} has entry ${detail.index}, which isn’t on the disk of ${other}`;
   }
 }
 

@@ -102,7 +102,7 @@ describe('the facts', () => {
   });
 
   it('have no note that a file tells nothing if it has a finding', () => {
-    expect(['slow-disk-no-election', 'member-removed'].flatMap((name) => traceOf(name).troubles)).toEqual([]);
+    expect(['slow-disk-no-election', 'member-removed'].flatMap((name) => traceOf(name).warnings)).toEqual([]);
   });
 
   it('tell a cluster that was set up again from two leaders in one term', () => {

@@ -27,18 +27,18 @@ import { formatDiagnostic } from './diagnostics.ts';
 
 const request = (op: RequestOp): string => requestNouns[op];
 
-const ruleFailures: SentenceTable<NonNullable<RuleExampleRun['harm']>> = {
+const ruleFailures: SentenceTable<NonNullable<RuleExampleRun['failure']>> = {
   broken: ({ violation }) => say`In this run that breaks ${violation.property}.`,
-  stopped: (harm) => say`In this run ${node(harm.node)} can’t go on with that answer, and stops.`,
+  stopped: (failure) => say`In this run ${node(failure.node)} can’t go on with that answer, and stops.`,
   endless: () => say`In this run the nodes answer each other without end.`,
   leaderless: () => say`With the paper’s rule this run gets a leader. With yours it’s left without one.`,
   unanswered: ({ op }) => say`With the paper’s rule a ${request(op)} succeeds in this run. With yours none does.`,
-  behind: (harm) => say`With the paper’s rule ${node(harm.node)} commits entries in this run. With yours it commits none.`,
-  hunted: ({ found }) => describeFailure(found),
+  behind: (failure) => say`With the paper’s rule ${node(failure.node)} commits entries in this run. With yours it commits none.`,
+  fuzzed: ({ found }) => describeFailure(found),
 };
 
-function describeRuleFailure({ harm }: RuleExampleRun, fuzzing: RuleFuzzProgress | null): RichText {
-  if (harm !== null) return sentenceFor(ruleFailures, harm);
+function describeRuleFailure({ failure }: RuleExampleRun, fuzzing: RuleFuzzProgress | null): RichText {
+  if (failure !== null) return sentenceFor(ruleFailures, failure);
   if (fuzzing?.isOver !== true) return say`Looking for a run in which that does harm: ${formatWithCommas(fuzzing?.runs ?? 0)} tried.`;
   if (fuzzing.isInconclusive === true) return say`Random runs couldn’t tell whether that does harm. It isn’t the paper’s rule.`;
   return say`That did no harm in ${formatWithCommas(fuzzing.runs)} random runs. It still isn’t the paper’s rule.`;

@@ -135,12 +135,12 @@ class EventChecker {
   constructor(trace: ImportedTrace) {
     this.#trace = trace;
     for (const event of trace.events) {
-      const { lane, says, receives, file } = event;
-      if (typeof says.term !== 'number' || trace.files[file]?.isServerLog !== true) continue;
-      if (says.term >= (this.#lastTerms.get(lane)?.says.term ?? 0)) this.#lastTerms.set(lane, event);
+      const { lane, reported, receives, file } = event;
+      if (typeof reported.term !== 'number' || trace.files[file]?.isServerLog !== true) continue;
+      if (reported.term >= (this.#lastTerms.get(lane)?.reported.term ?? 0)) this.#lastTerms.set(lane, event);
       const receivedTerm = receives === null ? 0 : (trace.messages[receives]?.term ?? 0);
-      if (says.role === 'candidate') this.#learnedTerms.set(`${lane} ${says.term}`, false);
-      else if (receivedTerm > says.term && !this.#learnedTerms.has(`${lane} ${receivedTerm}`))
+      if (reported.role === 'candidate') this.#learnedTerms.set(`${lane} ${reported.term}`, false);
+      else if (receivedTerm > reported.term && !this.#learnedTerms.has(`${lane} ${receivedTerm}`))
         this.#learnedTerms.set(`${lane} ${receivedTerm}`, true);
     }
     for (const { cluster, spans } of trace.lanes)
@@ -193,7 +193,7 @@ class EventChecker {
       lane.life += 1;
     }
     if (lane.awaitsTerm && !isFirst) this.#checkRestart(event, lane, cluster, at, termBefore);
-    if (typeof event.says.term === 'number') lane.awaitsTerm = false;
+    if (typeof event.reported.term === 'number') lane.awaitsTerm = false;
     this.#checkElectionSafety(event, lane, cluster, at);
     this.#checkVotes(event, lane, cluster, at);
     this.#checkMonotonicity(event, lane, at);
@@ -206,11 +206,17 @@ class EventChecker {
    * Checks that the term survives a restart (Figure 2). Only a node that has lost its data or was restored from a backup may
    * start again.
    */
-  #checkRestart({ says, lane, file, kind }: ImportedEvent, known: CheckedLane, cluster: number, at: number, termBefore: Term | null): void {
-    const { term } = says;
+  #checkRestart(
+    { reported, lane, file, kind }: ImportedEvent,
+    known: CheckedLane,
+    cluster: number,
+    at: number,
+    termBefore: Term | null,
+  ): void {
+    const { term } = reported;
     const { durableTerm } = known;
     this.#monotoneTerm.hasPair ||= typeof term === 'number' && durableTerm !== null && this.#isLater(at, durableTerm.at);
-    const isEmpty = typeof term === 'number' ? term <= 1 && term < (termBefore ?? 0) : kind === 'start' && says.log?.last === 0;
+    const isEmpty = typeof term === 'number' ? term <= 1 && term < (termBefore ?? 0) : kind === 'start' && reported.log?.last === 0;
     if (isEmpty && this.#trace.files[file]?.isServerLog === true) {
       this.#generations[cluster] = (this.#generations[cluster] ?? 0) + 1;
       this.#logRules[cluster]?.end();
@@ -229,10 +235,11 @@ class EventChecker {
     const markDurable = (lane: CheckedLane | undefined, term: Term | null | undefined): void => {
       if (typeof term === 'number' && lane?.term?.is === term && term > (lane.durableTerm?.is ?? 0)) lane.durableTerm = lane.term;
     };
-    const { says, kind, receives } = event;
-    const isLoaded = (kind === 'log' && says.commit !== undefined && this.#trace.files[event.file]?.format === 'etcd') || own.start === at;
-    if (isLoaded || (says.role === 'leader' && own.node.voters?.length !== 1 && this.#trace.files[event.file]?.isServerLog === true))
-      markDurable(own, says.term);
+    const { reported, kind, receives } = event;
+    const isLoaded =
+      (kind === 'log' && reported.commit !== undefined && this.#trace.files[event.file]?.format === 'etcd') || own.start === at;
+    if (isLoaded || (reported.role === 'leader' && own.node.voters?.length !== 1 && this.#trace.files[event.file]?.isServerLog === true))
+      markDurable(own, reported.term);
     const message = receives === null ? undefined : this.#trace.messages[receives];
     if (message?.type === 'AppendEntries' || (message?.type === 'RequestVoteReply' && message.granted === true))
       markDurable(this.#lanes[this.#laneOf.get(`${cluster} ${message.from}`) ?? -1], message.term);
@@ -274,9 +281,10 @@ class EventChecker {
   }
 
   /** Checks that a node votes once per term, using its own lines and those of the candidates that received its vote (paper §5.2). */
-  #checkVotes({ says, lane, receives }: ImportedEvent, { node, life }: CheckedLane, cluster: number, at: number): void {
+  #checkVotes({ reported, lane, receives }: ImportedEvent, { node, life }: CheckedLane, cluster: number, at: number): void {
     const voter = this.#trace.lanes[lane]?.node ?? '';
-    if (typeof says.vote === 'string' && node.term !== null) this.#addVote(cluster, voter, node.term, { candidate: says.vote, life, at });
+    if (typeof reported.vote === 'string' && node.term !== null)
+      this.#addVote(cluster, voter, node.term, { candidate: reported.vote, life, at });
     const message = receives === null ? undefined : this.#trace.messages[receives];
     if (message?.type !== 'RequestVoteReply' || message.granted !== true || message.term === null) return;
     this.#addVote(cluster, message.from, message.term, { candidate: message.to, life: null, at });
@@ -303,7 +311,7 @@ class EventChecker {
    * Checks that the term and the commit index never decrease within a process lifetime, and that the commit index never exceeds
    * the log (paper §5.1, Figure 2).
    */
-  #checkMonotonicity({ says: { term, commit, log }, lane }: ImportedEvent, known: CheckedLane, at: number): void {
+  #checkMonotonicity({ reported: { term, commit, log }, lane }: ImportedEvent, known: CheckedLane, at: number): void {
     if (typeof term === 'number') {
       this.#monotoneTerm.asked += 1;
       const before = known.term;
@@ -358,6 +366,6 @@ class EventChecker {
     const arrival = this.#trace.events[received ?? -1]?.time ?? Infinity;
     if (this.#generations[cluster] !== undefined) return false;
     if (type === 'RequestVote' && this.#learnedTerms.get(`${sender} ${term}`) === true) return true;
-    return (last?.says.term ?? Infinity) < (term ?? 0) && (last?.time ?? 0) > arrival + MAX_CLOCK_SKEW_MS;
+    return (last?.reported.term ?? Infinity) < (term ?? 0) && (last?.time ?? 0) > arrival + MAX_CLOCK_SKEW_MS;
   }
 }

@@ -183,7 +183,7 @@ export type LogViolation =
 export interface StateViolation {
   readonly kind: 'state';
   /** The details of the violation. */
-  readonly breach: StateViolationDetail;
+  readonly detail: StateViolationDetail;
   readonly lines: readonly LineRef[];
 }
 

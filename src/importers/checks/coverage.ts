@@ -45,14 +45,14 @@ function effectOf({ files }: Pick<ImportedTrace, 'files'>, { kind, file, line, c
 /** Returns for each file the first line at which information was lost, or Infinity if none was. */
 export function firstUnreadLines(trace: ImportedTrace): number[] {
   const lines = trace.files.map(() => Infinity);
-  for (const warning of trace.troubles)
+  for (const warning of trace.warnings)
     if (effectOf(trace, warning) === 'gap') lines[warning.file] = Math.min(lines[warning.file] ?? Infinity, warning.line);
   return lines;
 }
 
 /** Returns the warnings about input that wasn't read. Gaps in the logs themselves come first. */
 export function unreadInputWarnings(trace: ImportedTrace): ImportWarning[] {
-  return (['gap', 'aside'] as const).flatMap((effect) => trace.troubles.filter((warning) => effectOf(trace, warning) === effect));
+  return (['gap', 'aside'] as const).flatMap((effect) => trace.warnings.filter((warning) => effectOf(trace, warning) === effect));
 }
 
 /**
@@ -88,7 +88,7 @@ export function overallLogOutcome(trace: ImportedTrace, verdicts: readonly Check
   const isOpen = (verdict: CheckVerdict): boolean =>
     verdict.result === 'undecided' ||
     (verdict.result === 'unasked' && verdict.check === 'linearizability' && verdict.why !== 'onlyWrites' && trace.operations.length > 0);
-  if (verdicts.some(isOpen) || trace.troubles.some((warning) => effectOf(trace, warning) === 'gap')) return 'undecided';
+  if (verdicts.some(isOpen) || trace.warnings.some((warning) => effectOf(trace, warning) === 'gap')) return 'undecided';
   if (!verdicts.some(({ result }) => result === 'holds')) return 'unchecked';
   return unreadInputWarnings(trace).length > 0 ? 'partial' : 'holds';
 }

@@ -70,7 +70,7 @@ const LOG_CHECKS = [
 export type LogRuleFindings = Readonly<Record<(typeof LOG_CHECKS)[number], CheckFindings>>;
 
 export function createLogRuleFindings(trace: ImportedTrace): LogRuleFindings {
-  const hasTerms = trace.events.some(({ says }) => says.log?.terms.some((term) => term !== null));
+  const hasTerms = trace.events.some(({ reported }) => reported.log?.terms.some((term) => term !== null));
   const entries = LOG_CHECKS.map((check) => {
     const findings = new CheckFindings(check, trace);
     findings.uncheckedReason = hasTerms ? 'nothingToCompare' : 'needsEntries';

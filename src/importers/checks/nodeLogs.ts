@@ -46,23 +46,25 @@ export class NodeLogTracker {
 
   add(event: ImportedEvent, at: number, rules: LogRuleChecker): void {
     if (this.#trace.files[event.file]?.isServerLog === true) return this.#addServerLine(event, at, rules);
-    const { lane, file, says } = event;
+    const { lane, file, reported } = event;
     const before = this.#stateBefore(event);
-    const term = says.term === undefined ? (before?.term ?? null) : says.term;
+    const term = reported.term === undefined ? (before?.term ?? null) : reported.term;
     const isSameTerm = before !== undefined && before.term === term;
-    const role = says.role ?? (isSameTerm ? before.role : null);
+    const role = reported.role ?? (isSameTerm ? before.role : null);
     const isComplete = !this.#skipsChanges.has(lane);
-    const commit = says.commit === undefined ? (before?.commit ?? null) : { index: says.commit, term };
-    const reported = says.log === undefined ? null : { ...toRunLengthLog(says.log), lane, at, nodeTerm: term, leads: role === 'leader' };
-    const log = reported ?? before?.log ?? null;
+    const commit = reported.commit === undefined ? (before?.commit ?? null) : { index: reported.commit, term };
+    const reportedLog =
+      reported.log === undefined ? null : { ...toRunLengthLog(reported.log), lane, at, nodeTerm: term, leads: role === 'leader' };
+    const log = reportedLog ?? before?.log ?? null;
     this.#nodes.set(lane, { file, term, role, commit, log });
 
-    if (reported !== null) rules.onLog(reported);
-    if (reported !== null && before !== undefined) this.#compare(before, reported, rules);
-    const current = reported ?? (isComplete ? log : null);
+    if (reportedLog !== null) rules.onLog(reportedLog);
+    if (reportedLog !== null && before !== undefined) this.#compare(before, reportedLog, rules);
+    const current = reportedLog ?? (isComplete ? log : null);
     const hasLed = isSameTerm && before.role === 'leader';
-    if (role === 'leader' && term !== null && current !== null && (reported !== null || !hasLed)) rules.onLeader(term, current, at, null);
-    if (commit === null || (says.commit === undefined && reported === null)) return;
+    if (role === 'leader' && term !== null && current !== null && (reportedLog !== null || !hasLed))
+      rules.onLeader(term, current, at, null);
+    if (commit === null || (reported.commit === undefined && reportedLog === null)) return;
     rules.onCommit({ lane, index: commit.index, term, log: current, at });
     // A commit index from an earlier term may be out of date, unless the program prints every change.
     const from = isSameTerm && (hasLed || before.role === 'candidate') ? before.commit : null;
@@ -86,17 +88,17 @@ export class NodeLogTracker {
     rules.onLogChange({ was, log, cut, term, ownCommit: commit?.index ?? 0 });
   }
 
-  #addServerLine({ lane, kind, says, sends }: ImportedEvent, at: number, rules: LogRuleChecker): void {
-    const term = says.term ?? null;
+  #addServerLine({ lane, kind, reported, sends }: ImportedEvent, at: number, rules: LogRuleChecker): void {
+    const term = reported.term ?? null;
     const candidacy = this.#candidacies.get(lane);
-    if (says.role === 'leader' && term !== null && candidacy?.log.nodeTerm === term)
+    if (reported.role === 'leader' && term !== null && candidacy?.log.nodeTerm === term)
       rules.onLeader(term, candidacy.log, at, candidacy.asked);
     if (kind === 'start') this.#candidacies.delete(lane);
-    if (says.log === undefined) return;
-    const log = { ...toRunLengthLog(says.log), lane, at, nodeTerm: term, leads: false };
+    if (reported.log === undefined) return;
+    const log = { ...toRunLengthLog(reported.log), lane, at, nodeTerm: term, leads: false };
     rules.onLog(log);
     // A snapshot contains only committed entries.
-    const commit = kind === 'snapshot' ? log.last : says.commit;
+    const commit = kind === 'snapshot' ? log.last : reported.commit;
     if (commit !== undefined) rules.onCommit({ lane, index: commit, term, log, at });
     for (const id of sends) {
       const message = this.#trace.messages[id];
@@ -116,10 +118,10 @@ function toRunLengthLog({ runs, from, terms, last }: ReportedLog): RunLengthLog 
 function lanesThatSkipChanges({ events }: ImportedTrace): Set<number> {
   const lanes = new Set<number>();
   const ends = new Map<number, LogIndex>();
-  for (const { lane, kind, says } of events) {
-    if (says.log !== undefined) ends.set(lane, says.log.last);
+  for (const { lane, kind, reported } of events) {
+    if (reported.log !== undefined) ends.set(lane, reported.log.last);
     else if (kind === 'start') ends.delete(lane);
-    else if ((says.commit ?? 0) > (ends.get(lane) ?? Infinity)) lanes.add(lane);
+    else if ((reported.commit ?? 0) > (ends.get(lane) ?? Infinity)) lanes.add(lane);
   }
   return lanes;
 }

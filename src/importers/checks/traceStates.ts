@@ -196,7 +196,7 @@ export class TraceStateChecker {
     this.#reported.add(key);
     const findings = this.#findingsFor(check);
     findings.count += 1;
-    if (findings.found.length < MAX_STORED_VIOLATIONS) findings.found.push({ kind: 'state', breach: detail, lines });
+    if (findings.found.length < MAX_STORED_VIOLATIONS) findings.found.push({ kind: 'state', detail: detail, lines });
   }
 }
 

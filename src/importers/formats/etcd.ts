@@ -155,7 +155,7 @@ class EtcdReader implements LineReader {
       shared.lanes[event.lane]?.node === node && (time ?? 0) - (event.time ?? 0) <= START_MS;
     const own = events.slice(-START_EVENTS).filter(isJustBefore);
     const last = own.at(-1);
-    const follows = last?.says.role === 'follower' && last.says.term === term ? own.pop() : undefined;
+    const follows = last?.reported.role === 'follower' && last.reported.term === term ? own.pop() : undefined;
     const first = own.at(-1)?.kind === 'members' ? own.at(-1) : follows;
     if (follows !== undefined) follows.kind = 'role';
     if (first === undefined) this.#record.addEvent(node, 'start');
@@ -166,7 +166,7 @@ class EtcdReader implements LineReader {
     const record = this.#record;
     const { term } = state;
     const log = state.logterm === undefined || state.index === undefined ? undefined : endOfLog(state.index, state.logterm);
-    const says = log === undefined ? (term === undefined ? {} : { term }) : { log };
+    const reported = log === undefined ? (term === undefined ? {} : { term }) : { log };
     if (term !== undefined) this.#termOf.set(node, term);
     let found: RegExpExecArray | null;
     if ((found = BECAME.exec(rest)) !== null) {
@@ -182,13 +182,13 @@ class EtcdReader implements LineReader {
     } else if ((found = REPLY.exec(rest)) !== null) this.#readReply(node, found);
     else if ((found = TALLY.exec(rest)) !== null)
       record.addEvent(node, 'tally', { tally: { granted: Number(found[1]), refused: Number(found[2]) } });
-    else if ((found = VOTE_DECISION.exec(rest)) !== null) this.#readVoteDecision(node, says, found);
+    else if ((found = VOTE_DECISION.exec(rest)) !== null) this.#readVoteDecision(node, reported, found);
     else if ((found = HIGHER_TERM.exec(rest)) !== null) {
       const [, type = '', from = '', theirs] = found;
       const endpoint = makeEndpoint(type, from, node, Number(theirs), {});
       this.#pendingRequests.set(node, endpoint);
-      record.addEvent(node, 'receive', says, { receives: endpoint });
-    } else this.#readOtherMessage(node, says, rest);
+      record.addEvent(node, 'receive', reported, { receives: endpoint });
+    } else this.#readOtherMessage(node, reported, rest);
   }
 
   #readReply(node: NodeId, [, type = '', refused, from = '', at]: RegExpExecArray): void {
@@ -206,7 +206,7 @@ class EtcdReader implements LineReader {
       );
   }
 
-  #readVoteDecision(node: NodeId, says: ReportedState, [, how, type = 'vote', from = '', logterm, index, at]: RegExpExecArray): void {
+  #readVoteDecision(node: NodeId, reported: ReportedState, [, how, type = 'vote', from = '', logterm, index, at]: RegExpExecArray): void {
     const term = Number(at);
     const candidate = { logterm: Number(logterm), index: Number(index) };
     // A node that ignores a request logs its own term, so the request's term is unknown.
@@ -218,11 +218,11 @@ class EtcdReader implements LineReader {
     const isKnown = isVote && pending?.type === request.type && pending.from === from && pending.term === request.term;
     const sends = how === 'ignored' ? [] : [makeEndpoint(isVote ? 'MsgVoteResp' : 'MsgPreVoteResp', node, from, term, {}, granted)];
     this.#pendingRequests.delete(node);
-    const decided = Object.assign(isVote && granted ? { term, vote: this.#record.shared.intern(from) } : { term }, says);
+    const decided = Object.assign(isVote && granted ? { term, vote: this.#record.shared.intern(from) } : { term }, reported);
     this.#record.addEvent(node, granted ? 'vote' : 'refusal', decided, isKnown ? { sends } : { sends, receives: request });
   }
 
-  #readOtherMessage(node: NodeId, says: ReportedState, rest: string): void {
+  #readOtherMessage(node: NodeId, reported: ReportedState, rest: string): void {
     const record = this.#record;
     let found: RegExpExecArray | null;
     if ((found = VOTERS.exec(rest)) !== null) {
@@ -230,21 +230,21 @@ class EtcdReader implements LineReader {
     } else if (rest.startsWith('has the voters ')) record.addEvent(node, 'members', { voters: [...new Set(rest.match(/\d+/g))] });
     else if ((found = LEADERLESS.exec(rest)) !== null) record.addEvent(node, 'note', { term: Number(found[1]), leader: null });
     else if ((found = SENT_SNAPSHOT.exec(rest)) !== null) {
-      record.addEvent(node, 'snapshot', says, { sends: [makeEndpoint('MsgSnap', node, found[1] ?? '', null, {})] });
+      record.addEvent(node, 'snapshot', reported, { sends: [makeEndpoint('MsgSnap', node, found[1] ?? '', null, {})] });
     } else if ((found = TRANSFER.exec(rest)) !== null) {
       const endpoint = makeEndpoint('MsgTimeoutNow', node, found[1] ?? '', this.#termOf.get(node) ?? null, {});
-      record.addEvent(node, 'transfer', says, rest.startsWith('sen') ? { sends: [endpoint] } : {});
+      record.addEvent(node, 'transfer', reported, rest.startsWith('sen') ? { sends: [endpoint] } : {});
     } else if ((found = RECEIVED_TIMEOUT_NOW.exec(rest)) !== null) {
-      record.addEvent(node, 'transfer', says, {
+      record.addEvent(node, 'transfer', reported, {
         receives: makeEndpoint('MsgTimeoutNow', found[1] ?? '', node, this.#termOf.get(node) ?? null, {}),
       });
     } else if ((found = RESTORED_SNAPSHOT.exec(rest)) !== null) {
       record.addEvent(node, 'snapshot', { log: endOfLog(Number(found[1]), Number(found[2])) });
-    } else if (rest.startsWith('stepped down to follower')) record.addEvent(node, 'role', { ...says, role: 'follower' });
+    } else if (rest.startsWith('stepped down to follower')) record.addEvent(node, 'role', { ...reported, role: 'follower' });
     else if (/snapshot/.test(rest)) record.addEvent(node, 'snapshot');
     // The term and index in front of this message belong to the requested entry, not to the end of the log.
     else if (/^rejected MsgApp/i.test(rest)) record.addEvent(node, 'refusal');
-    else if (/^ignored a |^received Msg|^decreased progress/.test(rest)) record.addEvent(node, 'refusal', says);
+    else if (/^ignored a |^received Msg|^decreased progress/.test(rest)) record.addEvent(node, 'refusal', reported);
     // The first word of an unrelated line can look like a short hexadecimal node id.
     else if (node.length > 8 || this.#termOf.has(node)) record.addEvent(node, 'note');
   }

@@ -74,21 +74,21 @@ class TlaReader implements LineReader {
     const log = last === undefined ? undefined : this.#logs.update({ name, node, role, term, commit, last, message });
     const vote = asName(state['vote']);
     const voters = asArray(asArray(event['conf'])[0]).flatMap((id) => asName(id) ?? []);
-    const says: ReportedState = {
+    const reported: ReportedState = {
       ...omitUndefined<ReportedState>({ role, term, commit, log }),
       ...(vote === undefined ? {} : { vote: vote === '0' ? null : vote }),
       voters,
     };
-    this.#addEvent(name, node, says, message);
+    this.#addEvent(name, node, reported, message);
   }
 
-  #addEvent(name: string, node: NodeId, says: ReportedState, message: JsonFields | undefined): void {
+  #addEvent(name: string, node: NodeId, reported: ReportedState, message: JsonFields | undefined): void {
     const endpoint = message === undefined ? null : makeEndpoint(message);
     // A node's reply to itself is a local step, not a network message.
     const isNetworkMessage = endpoint !== null && endpoint.from !== endpoint.to;
-    if (name.startsWith('Receive')) this.#record.addEvent(node, 'receive', says, isNetworkMessage ? { receives: endpoint } : {});
-    else if (name.startsWith('Send')) this.#record.addEvent(node, 'send', says, isNetworkMessage ? { sends: [endpoint] } : {});
-    else this.#record.addEvent(node, eventKinds.get(name) ?? 'note', says);
+    if (name.startsWith('Receive')) this.#record.addEvent(node, 'receive', reported, isNetworkMessage ? { receives: endpoint } : {});
+    else if (name.startsWith('Send')) this.#record.addEvent(node, 'send', reported, isNetworkMessage ? { sends: [endpoint] } : {});
+    else this.#record.addEvent(node, eventKinds.get(name) ?? 'note', reported);
   }
 }
 

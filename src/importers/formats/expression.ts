@@ -108,7 +108,7 @@ function recordMatch(record: LogRecorder, found: MatchedGroups, file: string): v
   const { node = file, from, to, message = '' } = found;
   if (found.time !== undefined) record.setTime(parseTimestamp(found.time));
   const term = parseWholeNumber(found.term);
-  const says = omitUndefined<ReportedState>({
+  const reported = omitUndefined<ReportedState>({
     role: parseRole(found.role),
     term,
     vote: found.vote,
@@ -125,7 +125,7 @@ function recordMatch(record: LogRecorder, found: MatchedGroups, file: string): v
   });
   const sends = to === undefined || to === node ? [] : [endpoint(node, to)];
   const arrived = from === undefined || from === node ? null : endpoint(from, node);
-  record.addEvent(node, chooseEventKind(says, sends, arrived), says, { sends, ...(arrived === null ? {} : { receives: arrived }) });
+  record.addEvent(node, chooseEventKind(reported, sends, arrived), reported, { sends, ...(arrived === null ? {} : { receives: arrived }) });
 }
 
 function parseWholeNumber(text: string | undefined): number | undefined {

@@ -326,7 +326,7 @@ class HashicorpReader implements LineReader {
     // A pre-vote line has the term that the node would use for its election, not its current term.
     const isOwn = term !== undefined && !isPreVote;
     if (isOwn) this.#candidacies.set(self, { term, time: line.time ?? 0, isPreVote });
-    const says = !isOwn ? {} : hasBegun || candidacy?.isPreVote === true ? { term, role: 'candidate' as const } : { term };
+    const reported = !isOwn ? {} : hasBegun || candidacy?.isPreVote === true ? { term, role: 'candidate' as const } : { term };
     const id = valueOfKey(line, 'from') ?? /granted from (\S+?)\.? /.exec(message)?.[1];
     const peer = id === undefined ? self : this.#names.nodeOfServerId(id);
     if (peer === self) {
@@ -334,15 +334,15 @@ class HashicorpReader implements LineReader {
       this.#record.addEvent(
         self,
         hasBegun && isOwn ? 'role' : kind === 'vote' && isPreVote ? 'note' : kind,
-        votes ? { ...says, vote: self } : says,
+        votes ? { ...reported, vote: self } : reported,
       );
     } else if (kind === 'send') {
-      this.#record.addEvent(self, kind, says, {
+      this.#record.addEvent(self, kind, reported, {
         sends: [{ type: isPreVote ? 'PreVote' : 'RequestVote', from: self, to: peer, term: term ?? null }],
       });
     } else {
       const type = isPreVote ? 'PreVoteReply' : 'RequestVoteReply';
-      this.#record.addEvent(self, 'receive', says, {
+      this.#record.addEvent(self, 'receive', reported, {
         receives: { type, from: peer, to: self, term: term ?? null, granted: kind === 'vote' },
       });
     }

@@ -63,7 +63,7 @@ const layouts: Readonly<Record<string, (entries: readonly Entry[]) => string>> =
 describe.each(Object.entries(layouts))('a history as %s', (_, write) => {
   it('has all its operations, in their order', () => {
     const history = (read: string): string => write([...done('write', '1'), ...done('write', '2'), ...done('read', 'nil', read, 1)]);
-    expect(importTexts(history('2')).troubles).toEqual([]);
+    expect(importTexts(history('2')).warnings).toEqual([]);
     expect(verdict(history('2'))).toEqual({ check: 'linearizability', result: 'holds', asked: 3 });
     expect(verdict(history('1'))).toMatchObject({ result: 'violated', found: [{ history: { operation: 2 } }] });
   });

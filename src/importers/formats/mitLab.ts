@@ -52,8 +52,8 @@ class LabReader implements LineReader {
     const at = term === undefined ? {} : { term };
     const role = roleIn(rest);
     if (topic === 'VOTE' && peer !== undefined && peer !== node) {
-      const [kind, says, messages] = voteOf(node, peer, rest, term);
-      this.#record.addEvent(node, kind, says, messages);
+      const [kind, reported, messages] = voteOf(node, peer, rest, term);
+      this.#record.addEvent(node, kind, reported, messages);
     } else if (role !== undefined) this.#record.addEvent(node, 'role', { role, term: term ?? null });
     else if (/^(?:Saved State|Restored State)/i.test(rest)) this.#record.addEvent(node, 'note', at);
     else if (/\b(?:kill|crash)/i.test(rest)) this.#record.addEvent(node, 'stop');

@@ -85,7 +85,7 @@ class PlaygroundReader implements LineReader {
     const isUp = state['up'] !== false;
     const was = this.#isUp.get(id);
     this.#isUp.set(id, isUp);
-    const says: ReportedState = {
+    const reported: ReportedState = {
       ...omitUndefined<ReportedState>({
         role: role !== undefined && roles.has(role) ? (role as Role) : undefined,
         term: asWholeNumber(state['term']),
@@ -99,21 +99,21 @@ class PlaygroundReader implements LineReader {
     // Of the compacted entries, only the last one's term is known.
     const log =
       snapshot === 0 ? this.#logs.diff(id, terms) : this.#logs.diff(id, [asWholeNumber(state['snapshotTerm']) ?? null, ...terms], snapshot);
-    const text = JSON.stringify([says, isUp, log.last]);
+    const text = JSON.stringify([reported, isUp, log.last]);
     const hasChanged = text !== this.#last.get(id) || log.terms.length > 0;
     this.#last.set(id, text);
     if (line === null && !hasChanged) return;
-    const reported = { ...says, log };
-    if (isUp && was !== true) this.#record.addEvent(id, 'start', reported);
+    const withLog = { ...reported, log };
+    if (isUp && was !== true) this.#record.addEvent(id, 'start', withLog);
     else if (!isUp && was === true) this.#record.addEvent(id, 'stop');
-    else if (isUp) this.#addEvent(id, line, reported);
+    else if (isUp) this.#addEvent(id, line, withLog);
   }
 
-  #addEvent(id: NodeId, line: JsonFields | null, says: ReportedState): void {
+  #addEvent(id: NodeId, line: JsonFields | null, reported: ReportedState): void {
     const sends = asArray(line?.['sent']).flatMap((envelope) => this.#makeEndpoint(envelope) ?? []);
     // A trace without `--full` doesn't say whether a message was handled, but only a `deliver` event can handle one.
     const arrived = line?.['kind'] === 'deliver' ? this.#makeEndpoint(line['message']) : null;
-    this.#record.addEvent(id, kindOf(line, says), says, { sends, ...(arrived === null ? {} : { receives: arrived }) });
+    this.#record.addEvent(id, kindOf(line, reported), reported, { sends, ...(arrived === null ? {} : { receives: arrived }) });
   }
 
   #makeEndpoint(envelope: unknown): MessageEndpoint | null {
@@ -139,15 +139,15 @@ class PlaygroundReader implements LineReader {
   }
 }
 
-function kindOf(line: JsonFields | null, says: ReportedState): ImportedEventKind {
+function kindOf(line: JsonFields | null, reported: ReportedState): ImportedEventKind {
   switch (line?.['kind']) {
     case 'deliver':
       return 'receive';
     case 'timer':
-      return says.role === 'candidate' || says.role === 'preCandidate' ? 'timeout' : 'send';
+      return reported.role === 'candidate' || reported.role === 'preCandidate' ? 'timeout' : 'send';
     case 'disk':
       return 'log';
     default:
-      return says.role === undefined ? 'note' : 'role';
+      return reported.role === undefined ? 'note' : 'role';
   }
 }

@@ -47,7 +47,7 @@ class RaftLineReader implements LineReader {
     const time = asNumber(line['t']);
     if (time !== undefined) this.#record.setTime({ ms: time, resolution: 1 });
     const terms = Array.isArray(line['log']) ? line['log'].map((term) => asWholeNumber(term) ?? null) : undefined;
-    const says = omitUndefined<ReportedState>({
+    const reported = omitUndefined<ReportedState>({
       role: parseRole(line['role']),
       term: asWholeNumber(line['term']),
       vote: NO_VOTE.has(line['vote']) ? null : asName(line['vote']),
@@ -58,14 +58,14 @@ class RaftLineReader implements LineReader {
     const sends = sent.flatMap((each) => makeEndpoint(each, node, true) ?? []);
     const arrived = makeEndpoint(line['recv'], node, false);
     const bad =
-      STATE_FIELDS.find((field) => isGiven(line[field]) && says[field] === undefined) ??
+      STATE_FIELDS.find((field) => isGiven(line[field]) && reported[field] === undefined) ??
       (asArray(line['log']).some((term, i) => term !== null && terms?.[i] === null) ? 'log' : undefined) ??
       (sends.length < sent.length ? 'send' : isGiven(line['recv']) && arrived === null ? 'recv' : undefined);
     if (bad !== undefined) this.#record.warnMissing('badField', bad);
     const isStart = line['start'] === true;
     const isFirst = !this.#seen.has(node);
-    const kind = isStart && !isFirst ? 'start' : chooseEventKind(says, sends, arrived);
-    const event = this.#record.addEvent(node, kind, says, { sends, ...(arrived === null ? {} : { receives: arrived }) });
+    const kind = isStart && !isFirst ? 'start' : chooseEventKind(reported, sends, arrived);
+    const event = this.#record.addEvent(node, kind, reported, { sends, ...(arrived === null ? {} : { receives: arrived }) });
     if (!isFirst) return;
     this.#seen.add(node);
     const info = this.#record.shared.nodeInfo(node);
@@ -89,16 +89,16 @@ function isGiven(value: unknown): boolean {
 
 /** Chooses a single event kind for a line that reports several things. A receive takes priority, then a send, then state changes. */
 export function chooseEventKind(
-  says: ReportedState,
+  reported: ReportedState,
   sends: readonly MessageEndpoint[],
   arrived: MessageEndpoint | null,
 ): ImportedEventKind {
   if (arrived !== null) return 'receive';
   if (sends.length > 0) return 'send';
-  if (says.role !== undefined) return 'role';
-  if (says.vote !== undefined) return 'vote';
-  if (says.commit !== undefined) return 'commit';
-  return says.log === undefined ? 'note' : 'log';
+  if (reported.role !== undefined) return 'role';
+  if (reported.vote !== undefined) return 'vote';
+  if (reported.commit !== undefined) return 'commit';
+  return reported.log === undefined ? 'note' : 'log';
 }
 
 /** Parses the name of a role, ignoring case and punctuation. Returns undefined if it isn't a role. */

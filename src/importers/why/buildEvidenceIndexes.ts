@@ -106,9 +106,9 @@ export function buildEvidenceIndexes(trace: TraceWithoutReports, records: readon
 function listedVoters({ events, lanes, messages }: TraceWithoutReports): number[] {
   const counts: number[] = [];
   const lastAsked = new Map<number, string>();
-  for (const { lane, says, sends } of events) {
+  for (const { lane, reported, sends } of events) {
     const cluster = lanes[lane]?.cluster ?? 0;
-    if (says.voters !== undefined) counts[cluster] = says.voters.length;
+    if (reported.voters !== undefined) counts[cluster] = reported.voters.length;
     for (const sent of sends) {
       const { type, to = '' } = messages[sent] ?? {};
       if (type !== 'RequestVote' && type !== 'PreVote') continue;
@@ -251,23 +251,23 @@ function makeEvidence(kind: EvidenceKind, peer?: string, term?: number): LogEvid
   return { kind, peer, term, ms: undefined, error: undefined, detail: undefined };
 }
 
-function evidenceOfEvent({ kind, says, sends, receives }: ImportedEvent, { messages }: TraceWithoutReports): LogEvidence[] {
+function evidenceOfEvent({ kind, reported, sends, receives }: ImportedEvent, { messages }: TraceWithoutReports): LogEvidence[] {
   const items: LogEvidence[] = [];
-  const term = says.term ?? undefined;
-  if (kind === 'start') items.push({ ...makeEvidence('start'), detail: says.log?.last === 0 || term === 0 ? 'empty' : undefined });
-  else if (says.role === 'leader') items.push(makeEvidence('won', undefined, term));
-  else if (says.role === 'follower' || kind === 'stop') items.push(makeEvidence('follower', undefined, term));
-  else if (says.role === 'candidate') items.push(makeEvidence('stands', undefined, term));
-  else if (says.role === 'preCandidate') items.push({ ...makeEvidence('stands'), detail: 'preVote' });
+  const term = reported.term ?? undefined;
+  if (kind === 'start') items.push({ ...makeEvidence('start'), detail: reported.log?.last === 0 || term === 0 ? 'empty' : undefined });
+  else if (reported.role === 'leader') items.push(makeEvidence('won', undefined, term));
+  else if (reported.role === 'follower' || kind === 'stop') items.push(makeEvidence('follower', undefined, term));
+  else if (reported.role === 'candidate') items.push(makeEvidence('stands', undefined, term));
+  else if (reported.role === 'preCandidate') items.push({ ...makeEvidence('stands'), detail: 'preVote' });
   if (kind === 'timeout') items.push(makeEvidence('timerFired'));
-  if (typeof says.leader === 'string') items.push(makeEvidence('follows', says.leader, term));
-  if (typeof says.vote === 'string') items.push(makeEvidence('votes', says.vote, term));
+  if (typeof reported.leader === 'string') items.push(makeEvidence('follows', reported.leader, term));
+  if (typeof reported.vote === 'string') items.push(makeEvidence('votes', reported.vote, term));
   const messageIndex = sends[0] ?? receives;
   const message = messageIndex === null ? undefined : messages[messageIndex];
   if (message?.granted === false && message.type.endsWith('VoteReply')) items.push(makeEvidence('refuses', message.from));
   if (message !== undefined && receives !== null) items.push(makeEvidence('heard', messages[receives]?.from, term));
   else if (message !== undefined) items.push(makeEvidence('naming', message.to));
-  for (const peer of says.voters ?? []) items.push(makeEvidence('naming', peer));
+  for (const peer of reported.voters ?? []) items.push(makeEvidence('naming', peer));
   return items;
 }
 

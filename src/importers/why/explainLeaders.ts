@@ -75,7 +75,7 @@ const MIN_CLOCK_SKEW_MS = 100;
 
 /** Returns a report on the leader changes of each cluster for which the logs have any evidence. */
 export function explainLeaderChanges(trace: TraceWithoutReports, records: readonly FileEvidence[]): LeaderReport[] {
-  const skew = trace.troubles.reduce((max, { kind, ms }) => (kind === 'clocksDiffer' ? Math.max(max, ms ?? 0) : max), 0);
+  const skew = trace.warnings.reduce((max, { kind, ms }) => (kind === 'clocksDiffer' ? Math.max(max, ms ?? 0) : max), 0);
   return buildEvidenceIndexes(trace, records).flatMap((evidence, cluster) =>
     evidence.parts.items.length === 0 ? [] : [buildReport(evidence, cluster, skew)],
   );

@@ -20,7 +20,7 @@ const programs = {
   hclog: formatSampleLog((clock, _, i) => `2026-11-27T${clock}Z [INFO]  storage.raft: ${ofVault[i]}`),
 };
 
-const told = (text: string): unknown[] => importTexts(text).events.map(({ time, kind, says }) => [time, kind, says]);
+const told = (text: string): unknown[] => importTexts(text).events.map(({ time, kind, reported }) => [time, kind, reported]);
 
 describe.each(sampleOf(Object.entries(programs), 1))('a story in %s', (_, lines) => {
   const plain = told(`${lines.join('\n')}\n`);

@@ -40,7 +40,7 @@ it.each([
 ])('tells the writers apart in %s', (_, label, text) => {
   const trace = importTexts(looksLikeLogExport(text) ? `${exportToJsonLines(text).join('\n')}\n` : text);
   expect(apart).toHaveProperty('oneVote');
-  expect([checkResults(trace), trace.lanes[0]?.label, trace.troubles]).toEqual([apart, label, []]);
+  expect([checkResults(trace), trace.lanes[0]?.label, trace.warnings]).toEqual([apart, label, []]);
 });
 
 it('takes one process after another for a restart', () => {
@@ -49,5 +49,5 @@ it('takes one process after another for a restart', () => {
 });
 
 it('says so where nothing tells them apart', () => {
-  expect(importTexts(saved(({ line }) => line)).troubles).toMatchObject([{ kind: 'writerUnknown', line: 7, count: 6 }]);
+  expect(importTexts(saved(({ line }) => line)).warnings).toMatchObject([{ kind: 'writerUnknown', line: 7, count: 6 }]);
 });

@@ -59,7 +59,7 @@ const WRITE_LOOKAHEAD_EVENTS = 16;
 export function buildSchedule(exported: SchedulableRun, makeWorld: WorldFactory): Schedule {
   const { run, endEvents } = exported;
   const events = recordEvents(makeWorld(run, run.commands), endEvents);
-  return writeSchedule(exported, events, messageOriginsOf(events), { led: null, reorders: hasNoBugs(run) });
+  return writeSchedule(exported, events, messageOriginsOf(events), { targetEvent: null, reorders: hasNoBugs(run) });
 }
 
 /**
@@ -79,11 +79,11 @@ export function buildCausalSchedule(exported: SchedulableRun, id: EventId, makeW
   for (const roots of candidateRoots(id, wanted, events.slice(0, id))) {
     const cone = causalConeOf(events, roots);
     for (const reorders of wanted.length > 0 || hasNoBugs(run) ? [true, false] : [false]) {
-      schedule = writeSchedule(exported, cone, origins, { led: id, reorders });
+      schedule = writeSchedule(exported, cone, origins, { targetEvent: id, reorders });
       if (wanted.length === 0 || reproducesViolations(schedule.document, wanted, makeWorld)) return schedule;
     }
   }
-  return schedule ?? writeSchedule(exported, events.slice(0, id), origins, { led: id, reorders: false });
+  return schedule ?? writeSchedule(exported, events.slice(0, id), origins, { targetEvent: id, reorders: false });
 }
 
 /**
@@ -116,7 +116,7 @@ function reproducesViolations(document: ScenarioDocument, wanted: readonly Viola
 
 interface ScheduleScope {
   /** The id of the event whose causal cone is being written; null for a whole run. */
-  readonly led: EventId | null;
+  readonly targetEvent: EventId | null;
   readonly reorders: boolean;
 }
 
@@ -124,13 +124,13 @@ function writeSchedule(
   { run, title, endEvents }: SchedulableRun,
   events: readonly RecordedEvent[],
   origins: MessageOrigins,
-  { led, reorders }: ScheduleScope,
+  { targetEvent, reorders }: ScheduleScope,
 ): Schedule {
   const timed = dependsOnClocks(run, events);
-  const options = { led, timed, fromManual: run.network.mode === 'manual', reorders: !timed && reorders };
+  const options = { targetEvent, timed, fromManual: run.network.mode === 'manual', reorders: !timed && reorders };
   const steps = writeScheduleSteps(events, origins, options);
   const network = { ...defaultNetworkV1, mode: 'manual' as const };
-  const which = led === null ? `Events 1 to ${endEvents} of a run` : `What led to event ${led} of a run`;
+  const which = targetEvent === null ? `Events 1 to ${endEvents} of a run` : `What led to event ${targetEvent} of a run`;
   const document: ScenarioDocument = {
     version: SCENARIO_VERSION,
     ...(title === null ? {} : { name: title }),

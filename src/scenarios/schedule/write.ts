@@ -83,7 +83,7 @@ export interface ScheduleWriteOptions {
    * The id of the event whose causal cone is being written. Null for a whole run, whose cut links and final messages in flight
    * are reproduced too.
    */
-  readonly led: EventId | null;
+  readonly targetEvent: EventId | null;
   /** True if steps carry the run's virtual times, because the run depends on clock readings. */
   readonly timed: boolean;
   /** True if the original run was already in manual mode. */
@@ -93,14 +93,14 @@ export interface ScheduleWriteOptions {
 }
 
 /** Returns true if a schedule has to reproduce this event. Commands without a lasting effect and clients' internal events are left out. */
-export function belongsInSchedule({ event, before, stops }: RecordedEvent, { timed, led }: ScheduleWriteOptions): boolean {
+export function belongsInSchedule({ event, before, stops }: RecordedEvent, { timed, targetEvent }: ScheduleWriteOptions): boolean {
   const { kind, command, error, notes } = event;
   if (kind === 'client') return false;
   if (kind !== 'command') return true;
   // A command that couldn't be carried out also has an error, but it doesn't take the node down.
   if (command === null || (error !== null && !stops)) return false;
   // The event that the user asked about is kept even if it has no effect.
-  const isTarget = event.id === led;
+  const isTarget = event.id === targetEvent;
   switch (command.type) {
     // These control the automatic behaviour of messages, writes and clients, which a schedule doesn't have.
     case 'network':
@@ -179,7 +179,7 @@ function dueTimerStep(
   const { id, notes } = recorded.event;
   const fired = notes.some(({ what }) => what === 'heartbeatSent' || what === 'electionStarted' || what === 'campaignIgnored');
   if (fired) return timerStep(recorded, options);
-  return id === options.led ? { timer: node, which: 'clock' } : null;
+  return id === options.targetEvent ? { timer: node, which: 'clock' } : null;
 }
 
 /**
@@ -229,7 +229,7 @@ class ScheduleWriter {
 
   constructor(events: readonly RecordedEvent[], origins: MessageOrigins, options: ScheduleWriteOptions) {
     this.#options = options;
-    this.#inFlight = new InFlightTracker(events, origins, options.led === null);
+    this.#inFlight = new InFlightTracker(events, origins, options.targetEvent === null);
     const included = events.filter((recorded) => belongsInSchedule(recorded, options));
     this.#events = options.reorders ? reorderForFewerSteps(included) : included;
   }
@@ -238,7 +238,8 @@ class ScheduleWriter {
     for (let at = 0; at < this.#events.length;) at += this.#writeNext(at);
     this.#writeDrops();
     const last = this.#events.at(-1);
-    if (last !== undefined && this.#options.led === null) for (const id of this.#inFlight.missingCopies()) this.#duplicate(last, id);
+    if (last !== undefined && this.#options.targetEvent === null)
+      for (const id of this.#inFlight.missingCopies()) this.#duplicate(last, id);
     return this.#steps;
   }
 

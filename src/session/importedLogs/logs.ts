@@ -205,9 +205,9 @@ export function termsAfterEvents({ lanes, events }: ImportedTrace): Int32Array {
  */
 export function termsWithLeader({ events }: ImportedTrace, terms: Int32Array): { term: number; event: number }[] {
   const first = new Map<number, number>();
-  events.forEach(({ says }, event) => {
+  events.forEach(({ reported }, event) => {
     const term = terms[event] ?? -1;
-    if (term > 0 && !first.has(term) && (says.role === 'leader' || (says.leader ?? null) !== null)) first.set(term, event);
+    if (term > 0 && !first.has(term) && (reported.role === 'leader' || (reported.leader ?? null) !== null)) first.set(term, event);
   });
   return [...first].map(([term, event]) => ({ term, event }));
 }

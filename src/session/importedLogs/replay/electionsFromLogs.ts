@@ -158,7 +158,7 @@ class ClusterLogs {
     }
     this.#lastEventOfLifetime = lastOfLife;
     for (const i of this.#events) {
-      const log = trace.events[i]?.says.log;
+      const log = trace.events[i]?.reported.log;
       if (log?.from === 1 && typeof log.terms[0] === 'number') this.#lastIndexByTerm.set(0, 0);
       log?.terms.forEach((term, k) => {
         if (term !== null) this.#lastIndexByTerm.set(term, Math.max(this.#lastIndexByTerm.get(term) ?? 0, log.from + k));
@@ -196,7 +196,7 @@ class ClusterLogs {
     });
     // A leader whose own log is missing or ends too early can still be known from its followers.
     for (const i of this.#events) {
-      const { leader } = this.#trace.events[i]?.says ?? {};
+      const { leader } = this.#trace.events[i]?.reported ?? {};
       if (typeof leader !== 'string') continue;
       const [node, term] = [this.#numbers.get(leader), this.#terms[i] ?? -1];
       if (node !== undefined && term > 0 && (found.get(term)?.led.size ?? 0) === 0) add('led', term, node, i);

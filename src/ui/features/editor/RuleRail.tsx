@@ -24,7 +24,7 @@ export function useRuleResult({ id, exercise }: RuleExerciseRef) {
   const page = usePage();
   useEffect(() => void getRuleGrader(page), [page]);
   const { verdict, scene, text, isStale } = useRuleVerdict(id);
-  const onStage = scene?.asked ?? null;
+  const onStage = scene?.call ?? null;
   const example: ObservedRuleCall | RuleCase | null = verdict?.is === 'wrong' && onStage?.isRight !== false ? verdict.table.wrong : onStage;
   const mistake = verdict?.is === 'wrong' ? exercise.mistakes[verdict.table.mistake ?? -1] : undefined;
   return { verdict, text: text ?? '', isStale, told: example, mistake, at: example === onStage ? onStage : null };
@@ -100,8 +100,8 @@ export function RuleVerdictView({ place }: { place: RuleExerciseRef }) {
       {verdict?.is === 'wrong' && told !== null && (
         <p>
           {`${situation} ${words.gives(told)} `}
-          <RichTextView noLinks text={words.harm(verdict.scene, verdict.hunted)} />{' '}
-          {verdict.scene.harm !== null && (
+          <RichTextView noLinks text={words.harm(verdict.scene, verdict.fuzzProgress)} />{' '}
+          {verdict.scene.failure !== null && (
             <button type="button" title="Ctrl Enter" onClick={() => void getRuleGrader(page).play()}>
               {testList.play}
             </button>

@@ -23,9 +23,9 @@ import textColumnStyles from './LogTextPanel.module.css';
  */
 export function EventIcon({ event, message, term }: { event: ImportedEvent; message: ImportedMessage | null; term: number | null }) {
   const { fill, line, on } = term === null ? { fill: 'var(--n-2)', line: 'var(--n-5)', on: 'var(--n-8)' } : termColors(term);
-  const { says } = event;
-  if (says.tally !== undefined) return <span className={styles.tally}>{`${says.tally.granted}:${says.tally.refused}`}</span>;
-  if (says.role !== undefined && event.kind === 'role') return <ImportedRoleIcon role={says.role} term={term} />;
+  const { reported } = event;
+  if (reported.tally !== undefined) return <span className={styles.tally}>{`${reported.tally.granted}:${reported.tally.refused}`}</span>;
+  if (reported.role !== undefined && event.kind === 'role') return <ImportedRoleIcon role={reported.role} term={term} />;
   return (
     <svg className={styles.mark} width="16" height="16" viewBox="-8 -8 16 16" fill="none" stroke={line} strokeWidth="1.4" aria-hidden>
       {message === null ? (

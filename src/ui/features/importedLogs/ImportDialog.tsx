@@ -288,7 +288,7 @@ function FileState({ intake: { files, choices, signs, done, state }, number }: {
   const format = expression === undefined ? (chosen ?? signature?.format ?? null) : 'expression';
   const share = done[number] ?? 0;
   const unread = typeof state === 'object' && 'unread' in state ? state : null;
-  const warning = unread?.unread.trace.troubles.find((each) => each.file === number);
+  const warning = unread?.unread.trace.warnings.find((each) => each.file === number);
   const heads = unread?.heads[number] ?? [];
   return (
     <li className={styles.file}>

@@ -180,11 +180,11 @@ function CheckResults() {
           </li>
         ))}
       </ul>
-      {trace.troubles.length > 0 && (
+      {trace.warnings.length > 0 && (
         <>
           <h2 className={styles.head}>{words.troubles}</h2>
           <ul>
-            {trace.troubles.map((warning, i) => (
+            {trace.warnings.map((warning, i) => (
               <li key={i} className={styles.trouble}>
                 {words.trouble(trace, warning)}{' '}
                 {trace.files[warning.file]?.format !== null && <LogLineLink to={warning}>{words.showLine}</LogLineLink>}

@@ -107,7 +107,9 @@ export function openParsedLogs(read: LogImportData, wanted: LogImportRequest): v
   const broken = firstLogViolation(read.verdicts)?.found;
   const place =
     broken === undefined
-      ? (read.trace.events.findLast(({ says }) => says.role === 'leader') ?? read.trace.events[0] ?? read.trace.operations[0]?.asked)
+      ? (read.trace.events.findLast(({ reported }) => reported.role === 'leader') ??
+        read.trace.events[0] ??
+        read.trace.operations[0]?.asked)
       : broken.kind === 'notLinearizable'
         ? read.trace.operations[broken.history.operation]?.answered
         : linesOfViolation(read.trace, broken).at(-1);
