@@ -71,9 +71,8 @@ describe('what it says of the data', () => {
 describe('when nobody leads for long', () => {
   it('says so once it is no accident, and who could', () => {
     const one = { S1: { status: 'down' as const }, S2: { entries: [] } };
-    expect(text(five(one, { time: 2500, leaderlessSince: 100 }))).toBe(
-      'No majority has followed a leader for 8 election timeouts, though S3, S4 and S5 could lead. | ' +
-        'S3, S4 and S5 are up and reach a majority whose logs are no newer. No property is violated, but the cluster makes no progress.',
+    expect(text(five(one, { time: 2500, leaderlessSince: 100 }))).toMatchInlineSnapshot(
+      `"No majority has followed a leader for 8 election timeouts, though S3, S4 and S5 could lead. | S3, S4 and S5 are up and reach a majority whose logs are no newer. No property is violated, but the cluster makes no progress."`,
     );
     expect(text(five(one, { time: 2499, leaderlessSince: 100 }))).not.toContain('election timeouts');
     expect(text(five(one, { time: 2500, leaderlessSince: null }))).not.toContain('election timeouts');
@@ -335,9 +334,8 @@ describe('with the whole of Raft', () => {
 
   it('says who asks whether it could win, and what comes of it', () => {
     const S2 = { role: 'preCandidate', votes: { S2: true, S3: false } } as const;
-    expect(text(five({ S2 }))).toBe(
-      'No node leads term 4. S2 asks whether it could win. So far it would get 1 of the 3 votes it needs. | ' +
-        'Asking doesn’t raise the term. A node that a majority would vote for starts an election for term 5.',
+    expect(text(five({ S2 }))).toMatchInlineSnapshot(
+      `"No node leads term 4. S2 asks whether it could win. So far it would get 1 of the 3 votes it needs. | Asking doesn’t raise the term. A node that a majority would vote for starts an election for term 5."`,
     );
     expect(text(five({ S5: leader, S2 }))).toMatchInlineSnapshot(
       `"S5 leads term 4. S2 asks whether it could win. | Asking doesn’t raise the term, and nodes that hear S5 say no to S2."`,

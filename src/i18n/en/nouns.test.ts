@@ -10,11 +10,18 @@ const among =
 
 it('says how many agree of those that are needed, in each half', () => {
   const plain = countVotes(makeVoterConfig(5), among('S1', 'S2'));
-  expect([describeTally(plain, 'votes'), formatTally(plain)]).toEqual(['2 of the 3 votes it needs', '2 < 3']);
-  expect(describeTally(countVotes(makeVoterConfig(1), among('S1')), 'copies')).toBe('1 of the 1 copy it needs');
+  expect([describeTally(plain, 'votes'), formatTally(plain)]).toMatchInlineSnapshot(`
+    [
+      "2 of the 3 votes it needs",
+      "2 < 3",
+    ]
+  `);
+  expect(describeTally(countVotes(makeVoterConfig(1), among('S1')), 'copies')).toMatchInlineSnapshot(`"1 of the 1 copy it needs"`);
   const joint = countVotes({ voters: ['S3', 'S4', 'S5'], votersOutgoing: ['S1', 'S2', 'S3'], learners: [] }, among('S1', 'S2', 'S3'));
-  expect([describeTally(joint, 'votes'), formatTally(joint)]).toEqual([
-    'a majority of the old half, 1 of the 2 votes it needs from the new',
-    '3 ≥ 2, 1 < 2',
-  ]);
+  expect([describeTally(joint, 'votes'), formatTally(joint)]).toMatchInlineSnapshot(`
+    [
+      "a majority of the old half, 1 of the 2 votes it needs from the new",
+      "3 ≥ 2, 1 < 2",
+    ]
+  `);
 });

@@ -11,9 +11,8 @@ describe('a change of members, in words', () => {
 
   it('names who catches up, and the leader that steps down', () => {
     const consequences = { catchUp: ['S4', 'S5'], stepsDown: 'S1' };
-    expect(said({ kind: 'joint', consequences, steps: [] })).toBe(
-      'The leader writes two entries. The first needs a majority of the old voters and a majority of the new ones. The second has only the new list (P6). ' +
-        'S4 and S5 catch up first (T4.2.1). S1 leads, but won’t be a voter. It will step down when the change is committed (T4.2.2).',
+    expect(said({ kind: 'joint', consequences, steps: [] })).toMatchInlineSnapshot(
+      `"The leader writes two entries. The first needs a majority of the old voters and a majority of the new ones. The second has only the new list (P6). S4 and S5 catch up first (T4.2.1). S1 leads, but won’t be a voter. It will step down when the change is committed (T4.2.2)."`,
     );
     expect(said({ kind: 'single', consequences: { catchUp: ['S4'], stepsDown: null }, steps: [] })).toMatch(
       /\(T4\.1\)\. S4 catches up first \(T4\.2\.1\)\.$/,

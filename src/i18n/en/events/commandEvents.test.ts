@@ -13,7 +13,7 @@ describe('an entry’s command', () => {
     expect(formatCommand({ set: ['x', '7'] })).toBe('set x=7');
     expect(formatCommand({ delete: 'x' })).toBe('delete x');
     expect(formatCommand({ cas: ['x', '7', '8'] })).toBe('cas x: 7→8');
-    expect(formatCommand({ cas: ['x', null, '8'] })).toBe('cas x: absent→8');
+    expect(formatCommand({ cas: ['x', null, '8'] })).toMatchInlineSnapshot(`"cas x: absent→8"`);
     expect(formatCommand({ append: ['l', 'v'] })).toBe('append l←v');
     expect(formatCommand({ read: 'x' })).toBe('read x');
     expect(formatCommand({ set: ['x', '7'], client: 'c1', seq: 2 })).toBe('set x=7 (c1 #2)');
@@ -163,7 +163,7 @@ describe('a person’s command', () => {
 
   it('names a message by its number when the event doesn’t carry it', () => {
     const event = traceEvent({ kind: 'command', command: { type: 'drop', message: 7 } });
-    expect(plainText(describeCommandEvent(event).full)).toBe('Message 7 is dropped by hand.');
+    expect(plainText(describeCommandEvent(event).full)).toMatchInlineSnapshot(`"Message 7 is dropped by hand."`);
   });
 });
 
