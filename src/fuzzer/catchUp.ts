@@ -12,8 +12,10 @@ import type { LogIndex, NodeId } from '../raft/types.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { repairAllFaults, newestLeader } from './converge.ts';
 import type { CatchUpGoal } from './fuzzTypes.ts';
-import { chance, pick, randomSetup } from './randomSetup.ts';
-import { randomCommandMix, randomIntBetween, runSwarm } from './swarm.ts';
+import { randomSetup } from './randomSetup.ts';
+import { chance, pick } from '../base/random.ts';
+import { randomCommandMix, runSwarm } from './swarm.ts';
+import { randomIntBetween } from '../base/random.ts';
 import { FaultScriptDriver } from './faultScriptDriver.ts';
 import type { CheckedRun } from './checkedRun.ts';
 

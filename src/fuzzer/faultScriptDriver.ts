@@ -8,7 +8,7 @@ import type { NodeId } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { Envelope, ObservedNode } from '../trace/event.ts';
 import { followsLeader } from './converge.ts';
-import { chance, pick, shuffledCopy } from './randomSetup.ts';
+import { chance, pick, shuffledCopy } from '../base/random.ts';
 import { claimedLeaders, sendLinearizableRead, writeAndWait } from './swarm.ts';
 import type { CheckedRun } from './checkedRun.ts';
 

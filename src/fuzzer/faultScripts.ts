@@ -6,7 +6,8 @@ import { lastIndex } from '../raft/log.ts';
 import type { Message } from '../raft/messages.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { Envelope } from '../trace/event.ts';
-import { chance, pick, usesLeaseReads } from './randomSetup.ts';
+import { usesLeaseReads } from './randomSetup.ts';
+import { chance, pick } from '../base/random.ts';
 import { claimedLeaders } from './swarm.ts';
 import type { FaultScriptDriver } from './faultScriptDriver.ts';
 

@@ -12,10 +12,12 @@ import { runLoadArm } from './catchUp.ts';
 import { requireConvergence, repairAllFaults } from './converge.ts';
 import { requireLeaderInRandomMajority } from './liveness.ts';
 import { randomFault, randomRequest, randomSlowness } from './randomCommand.ts';
-import { chance, pick, randomSetup } from './randomSetup.ts';
+import { randomSetup } from './randomSetup.ts';
+import { chance, pick } from '../base/random.ts';
 import { reportedBugSetup, reportedBugScripts } from './reportedBugScripts.ts';
 import { electDuringLease, faultScripts } from './faultScripts.ts';
-import { SMALL_CLUSTER_SIZES, randomCommandMix, randomIntBetween, runSwarm } from './swarm.ts';
+import { SMALL_CLUSTER_SIZES, randomCommandMix, runSwarm } from './swarm.ts';
+import { randomIntBetween } from '../base/random.ts';
 import { FaultScriptDriver } from './faultScriptDriver.ts';
 import { type DetectedFailure, type CheckedRunOptions, type LivenessCheckStart, CheckedRun } from './checkedRun.ts';
 

@@ -37,7 +37,7 @@ import {
   type FuzzTargetSpec,
 } from './fuzzTypes.ts';
 import { severityOf, MAX_SEVERITY, type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
-import { chance, pick } from './randomSetup.ts';
+import { chance, pick } from '../base/random.ts';
 import { toSavedSteps } from './replayCounterexample.ts';
 import { shrinkFailedRun } from './shrink.ts';
 import type { FailedRun } from './shrinkCandidate.ts';

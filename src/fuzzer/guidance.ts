@@ -9,7 +9,7 @@ import type { EventId } from '../trace/ids.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import type { Run } from '../trace/run.ts';
 import type { ScheduledArm, FuzzProgress } from './fuzzTypes.ts';
-import { chance, pick } from './randomSetup.ts';
+import { chance, pick } from '../base/random.ts';
 
 /** The relative share of events that each arm gets before rewards are taken into account. */
 const BASE_SHARES: Readonly<Record<ScheduledArm, number>> = {

@@ -14,7 +14,7 @@ import type { NodeId } from '../raft/types.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import { followsLeader, isNetworkReliable, speedUpNetworkAndDisks, stopClients } from './converge.ts';
-import { chance, pick, shuffledCopy } from './randomSetup.ts';
+import { chance, pick, shuffledCopy } from '../base/random.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
 /** A quorum must be following a leader within this many maximum election timeouts. */

@@ -5,7 +5,8 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { ClientSettings } from '../trace/client.ts';
 import type { LinkEnd, RunCommand, RequestCommand } from '../trace/command.ts';
 import type { MessageId } from '../trace/ids.ts';
-import { chance, pick, usesLeaseReads } from './randomSetup.ts';
+import { usesLeaseReads } from './randomSetup.ts';
+import { chance, pick } from '../base/random.ts';
 
 /** Returns a random fault or repair of a process, link, message, clock or disk. The command may not be applicable in the current state. */
 export function randomFault(prng: Prng, simulation: Simulation): RunCommand {

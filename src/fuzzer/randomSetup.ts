@@ -2,27 +2,10 @@
  * Generates the random setup of a fuzz run: cluster size, Raft options, network and disk. The choices include both ordinary and
  * extreme values.
  */
-import { nextIntBelow, nextFloat, type Prng } from '../base/prng.ts';
+import type { Prng } from '../base/prng.ts';
 import type { NodeId } from '../raft/types.ts';
 import { freshCluster, type ClusterSetup, type RunSetup } from '../trace/run.ts';
-
-/** Returns a random element of `from`, which must not be empty. */
-export function pick<T>(prng: Prng, from: readonly T[]): T {
-  return from[nextIntBelow(prng, from.length)] as T;
-}
-
-/** Returns a copy of `from` in random order. */
-export function shuffledCopy<T>(prng: Prng, from: readonly T[]): T[] {
-  const left = [...from];
-  const order: T[] = [];
-  while (left.length > 0) order.push(...left.splice(nextIntBelow(prng, left.length), 1));
-  return order;
-}
-
-/** Returns true with the given probability. */
-export function chance(prng: Prng, probability: number): boolean {
-  return nextFloat(prng) < probability;
-}
+import { pick, chance } from '../base/random.ts';
 
 /** Cluster sizes from one to seven nodes, weighted towards three and five. */
 const ANY_SIZE: readonly number[] = [1, 2, 3, 3, 3, 4, 5, 5, 5, 6, 7];

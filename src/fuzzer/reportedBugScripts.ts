@@ -7,7 +7,7 @@ import type { NodeId, RaftOptions } from '../raft/types.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
 import { requireConvergence } from './converge.ts';
 import { requireLeaderInRandomMajority, requireLeaderInMajority } from './liveness.ts';
-import { chance, pick } from './randomSetup.ts';
+import { chance, pick } from '../base/random.ts';
 import type { FaultScript } from './faultScripts.ts';
 import type { FaultScriptDriver } from './faultScriptDriver.ts';
 

@@ -2,12 +2,13 @@
  * Implements swarm testing (Groce et al., "Swarm testing", 2012): short runs on few nodes, each of which leaves out a random half
  * of the command types. A bug that needs many commands of one type is rarely found when all types compete in every run.
  */
-import { nextIntBelow, type Prng } from '../base/prng.ts';
+import type { Prng } from '../base/prng.ts';
 import type { NodeId, ReadMode } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
 import { randomManualCommand, randomFault, randomRequest } from './randomCommand.ts';
-import { chance, pick, usesLeaseReads } from './randomSetup.ts';
+import { usesLeaseReads } from './randomSetup.ts';
+import { chance, pick } from '../base/random.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
 export const SMALL_CLUSTER_SIZES: readonly number[] = [3, 3, 3, 3, 4, 5];
@@ -98,11 +99,6 @@ export function runSwarm(run: CheckedRun, prng: Prng, mix: CommandMix, events: n
     else if (staleLeaderProbes > 0 && chance(prng, staleLeaderProbes)) probeStaleLeaders(run, prng);
     else if (!run.step(Infinity)) run.injectFault(randomFault(prng, simulation));
   }
-}
-
-/** Returns a random integer from `low` to `high`, inclusive. */
-export function randomIntBetween(prng: Prng, low: number, high: number): number {
-  return low + nextIntBelow(prng, high - low + 1);
 }
 
 // Probes for stale reads: a value that was just written through one leader must be visible at any other node that answers as

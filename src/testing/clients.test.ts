@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
+import { createPrng, nextIntBelow } from '../base/prng.ts';
+import { shuffledCopy } from '../base/random.ts';
 import { createChecker } from '../checking/checker.ts';
 import { startInlineRun, applyCommandNow, InlineHost, restoreInlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -191,13 +192,13 @@ function withLosses(seed: number): { readonly bench: Bench; readonly lost: reado
   const size = 3 + nextIntBelow(prng, 4);
   const fresh = freshCluster(size + nextIntBelow(prng, 3));
   const all = fresh.nodes.map(({ id }) => id);
-  const voters = shuffled(prng, all).slice(0, size).sort();
+  const voters = shuffledCopy(prng, all).slice(0, size).sort();
   const learners = all.filter((id) => !voters.includes(id));
   const bench = new Bench([], seed, { ...fresh, voters, learners });
   for (const client of ['c1', 'c2']) bench.start(client);
   bench.run(1500);
-  const lost = [...shuffled(prng, voters).slice(0, Math.floor((size - 1) / 2)), ...learners.filter(() => nextIntBelow(prng, 2) === 0)];
-  for (const node of shuffled(prng, lost)) {
+  const lost = [...shuffledCopy(prng, voters).slice(0, Math.floor((size - 1) / 2)), ...learners.filter(() => nextIntBelow(prng, 2) === 0)];
+  for (const node of shuffledCopy(prng, lost)) {
     const how = (['crash', 'pause', 'cut', 'restart'] as const)[nextIntBelow(prng, 4)] ?? 'cut';
     if (how === 'crash' || how === 'pause') bench.do({ type: how, node });
     else
@@ -216,11 +217,6 @@ function withLosses(seed: number): { readonly bench: Bench; readonly lost: reado
     bench.run(nextIntBelow(prng, 400));
   }
   return { bench, lost };
-}
-
-function shuffled<T>(prng: Prng, list: readonly T[]): T[] {
-  const rest = [...list];
-  return list.flatMap(() => rest.splice(nextIntBelow(prng, rest.length), 1));
 }
 
 /** What a client says of whom it asks next is what it does. */

@@ -6,7 +6,8 @@ import { createLinearizabilityChecker } from '../../checking/linearizability/lin
 import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
 import { fuzzSeed } from '../../fuzzer/fuzzRun.ts';
 import { randomSetup } from '../../fuzzer/randomSetup.ts';
-import { SMALL_CLUSTER_SIZES, randomCommandMix, randomIntBetween, runSwarm } from '../../fuzzer/swarm.ts';
+import { SMALL_CLUSTER_SIZES, randomCommandMix, runSwarm } from '../../fuzzer/swarm.ts';
+import { randomIntBetween } from '../../base/random.ts';
 import { CheckedRun } from '../../fuzzer/checkedRun.ts';
 import { exploreCore, testedBounds } from '../../model/exploration.ts';
 

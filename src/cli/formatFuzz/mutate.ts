@@ -1,6 +1,7 @@
 // Generates invalid and extreme scenario documents by mutating the bundled ones. The same number always yields the same document.
 
 import { createPrng, nextIntBelow, nextFloat, type Prng } from '../../base/prng.ts';
+import { pick } from '../../base/random.ts';
 import { comparisonPresets } from '../../scenarios/comparisons.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
@@ -156,12 +157,6 @@ function isObject(value: MutableJson): value is { [key: string]: MutableJson } {
 
 /** A JSON value that can be modified in place. */
 export type MutableJson = null | boolean | number | string | MutableJson[] | { [key: string]: MutableJson };
-
-function pick<T>(prng: Prng, among: readonly T[]): T {
-  const one = among[nextIntBelow(prng, among.length)];
-  if (one === undefined) throw new RangeError('nothing to pick from');
-  return one;
-}
 
 const numbers: readonly number[] = [
   0,

@@ -2,16 +2,12 @@
 // fixed latencies, disks without delay and nearly equal timers.
 
 import { nextIntBelow, type Prng } from '../../base/prng.ts';
+import { pick } from '../../base/random.ts';
 import type { DictCommand, NodeId } from '../../raft/types.ts';
 import type { Frame } from '../../session/contract/frame.ts';
 import { defaultClient } from '../../trace/client.ts';
 import type { LinkEnd, RunCommand } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
-
-/** Returns a random element. */
-export function pick<T>(prng: Prng, from: readonly T[]): T {
-  return from[nextIntBelow(prng, from.length)] as T;
-}
 
 /** Sets of node ids. Some include numeric ids, which JavaScript objects list in a different order than the cluster. */
 const NODE_ID_SETS: readonly (readonly NodeId[])[] = [

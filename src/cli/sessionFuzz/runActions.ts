@@ -4,6 +4,7 @@
  * and the actions.
  */
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
+import { pick } from '../../base/random.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import type { ClusterState } from '../../session/contract/cluster.ts';
@@ -18,7 +19,7 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { SeedRange } from '../fuzz/seeds.ts';
 import { commandPrefix } from '../io/invocation.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { pick, randomCommand, randomSetup } from './randomActions.ts';
+import { randomCommand, randomSetup } from './randomActions.ts';
 
 const MAX_FAILURES = 5;
 
