@@ -33,6 +33,12 @@ export interface DetectedFailure {
  */
 export const DEFAULT_MAX_RUN_EVENTS = 200_000;
 
+/**
+ * The limit on the events of a replay of a failing run. Faulty nodes may reply to each other for ever, and a step that delivers
+ * all messages would then never end.
+ */
+export const MAX_REPLAY_EVENTS = 60_000;
+
 /** Controls which faults may be injected into a checked run, and which failures end it. */
 export interface CheckedRunOptions {
   readonly maxEvents?: number;

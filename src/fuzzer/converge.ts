@@ -1,15 +1,14 @@
 /**
- * Checks that a cluster recovers at the end of a fuzz run. All faults are repaired; then a leader must emerge, all members must
+ * Checks that a cluster recovers at the end of a fuzz run. Once all faults are repaired, a leader must emerge, all members must
  * converge on the same log and data, and every reply that a client received must agree with that log.
  */
 import type { ObservedMemory } from '../checking/logView.ts';
-import { applyEntry } from '../raft/replicatedState.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
-import { paperRules } from '../raft/rules.ts';
-import type { Command, LogIndex, NodeId } from '../raft/types.ts';
+import type { LogIndex, NodeId } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import type { ClusterLag, NodeStatePart } from './fuzzTypes.ts';
 import type { CheckedRun } from './checkedRun.ts';
+import { checkRequests } from './checkRequests.ts';
 
 /**
  * After all faults are repaired, a leader must emerge within this many maximum election timeouts. The limit is generous because
@@ -21,59 +20,6 @@ export const MAX_TIMEOUTS_TO_ELECT = 40;
  * time, at one round trip each.
  */
 export const MAX_TIMEOUTS_TO_CONVERGE = 200;
-
-/**
- * Stops the automatic clients and repairs every fault: links, processes, clocks and disks. Messages that were held back are
- * delivered, however late they are.
- */
-export function repairAllFaults(run: CheckedRun): void {
-  const { simulation } = run;
-  run.repair({ type: 'heal', links: null }, simulation.conditions.cuts.length > 0);
-  speedUpNetworkAndDisks(run);
-  stopClients(run);
-  for (const { id, status, clockRate } of [...simulation.observed]) {
-    run.repair({ type: 'clockRate', node: id, rate: 1 }, clockRate !== 1);
-    if (status === 'down') run.apply({ type: 'restart', node: id });
-    if (status === 'paused') run.apply({ type: 'resume', node: id });
-    // A node resumed with `keepInbox` still has queued inputs. Drain them.
-    while (run.apply({ type: 'take', node: id, nth: 1 }));
-  }
-  const soon = simulation.now + healthyDelayMs(run);
-  for (const { id, deliverAt } of simulation.inFlight())
-    run.repair({ type: 'deliver', message: id }, deliverAt === null || deliverAt > soon);
-}
-
-export function stopClients(run: CheckedRun): void {
-  for (const { id } of run.simulation.clients) run.apply({ type: 'stopClient', client: id });
-}
-
-/** Returns the longest message latency or disk write that needs no repair: a tenth of the minimum election timeout. */
-function healthyDelayMs({ simulation }: CheckedRun): number {
-  return simulation.setup.cluster.options.electionTimeoutMs[0] / 10;
-}
-
-/**
- * Returns whether every link is known to deliver each message exactly once. False if the last `network` command gave one link its
- * own settings, which may lose or duplicate messages.
- */
-export function isNetworkReliable({ simulation }: CheckedRun): boolean {
-  const { loss, duplicate } = simulation.conditions.network;
-  const last = simulation.toRun().commands.findLast(({ command }) => command.type === 'network')?.command;
-  return loss === 0 && duplicate === 0 && (last?.type !== 'network' || last.link === null);
-}
-
-/**
- * Makes the network reliable and fast, the disks fast, and slow nodes normal. No leader can be elected unless a request and its
- * reply take much less than an election timeout.
- */
-export function speedUpNetworkAndDisks(run: CheckedRun): void {
-  const { network, disk } = run.simulation.conditions;
-  const quick = healthyDelayMs(run);
-  const settings = { loss: 0, duplicate: 0, latencyMs: [0, quick / 2] } as const;
-  run.repair({ type: 'network', link: null, settings }, network.latencyMs[1] > quick || !isNetworkReliable(run));
-  run.repair({ type: 'disk', settings: { fsyncMs: [0, quick / 2] } }, disk.fsyncMs[1] > quick || disk.mode === 'manual');
-  for (const { id, slow } of run.simulation.observed) if (slow) run.apply({ type: 'slow', node: id, settings: {} });
-}
 
 /**
  * Shuts down the nodes outside the current committed configuration, as an operator would. A node that never learned of its
@@ -280,53 +226,4 @@ function serializeDict({ dict }: ObservedMemory): string {
 
 function serializeEntriesAfter({ log }: NonNullable<ObservedNode['node']>, from: LogIndex): string {
   return JSON.stringify(log.entries.slice(from - log.snapshotIndex).map(({ term, command }) => [term, command]));
-}
-
-// Checks the replies that clients received against the log on which all nodes finally agree (paper §8).
-
-/** Returns the value that identifies a command within its run. Null if the command has no such value. */
-function uniqueValueOf(command: Command): string | null {
-  if (command === null || 'delete' in command || 'config' in command || 'read' in command) return null;
-  const value = 'set' in command ? command.set[1] : 'cas' in command ? command.cas[2] : command.append[1];
-  // Only the fuzzer's own values (`v1`, `v2`, …) qualify. Automatic clients resend their commands.
-  return value.startsWith('v') ? value : null;
-}
-
-/**
- * Reports a request that is still pending, or whose reply contradicts the final log. A command that got `ok` must be in the log
- * exactly once, with the result that applying the log gives. A command that was `refused` must not be in the log.
- *
- * Two cases are left to the invariant checkers: a compacted log, which no longer shows all its entries, and commands in a client
- * session, which may be in the log more than once.
- */
-function checkRequests(run: CheckedRun): void {
-  const { observed, requests } = run.simulation;
-  const [leader] = observed.flatMap(({ node }) => (node?.role === 'leader' ? [node] : []));
-  const isUncompacted = leader !== undefined && leader.log.snapshotIndex === 0;
-  const entries = leader?.log.entries ?? [];
-  const { options } = run.simulation.setup.cluster;
-  const machine = { node: { dict: new Map(), sessions: new Map(), options }, rules: paperRules, notes: null };
-  const results = new Map<string, { result: unknown; times: number }>();
-  for (const entry of entries) {
-    const { result } = applyEntry(machine, entry);
-    const uniqueValue = uniqueValueOf(entry.command);
-    if (uniqueValue !== null) results.set(uniqueValue, { result, times: (results.get(uniqueValue)?.times ?? 0) + 1 });
-  }
-  for (const request of requests) {
-    const { id, status, result } = request;
-    if (status === 'pending') return run.report({ kind: 'unanswered', request: id });
-    if (request.op !== 'propose' || request.command?.client !== undefined || !isUncompacted) continue;
-    const uniqueValue = uniqueValueOf(request.command);
-    if (uniqueValue === null) continue;
-    const applied = results.get(uniqueValue);
-    if (status === 'ok' && applied?.times !== 1) {
-      return run.report({ kind: 'misled', request: id, told: 'ok', times: applied?.times ?? 0 });
-    }
-    if (status === 'ok' && applied?.result !== result) {
-      return run.report({ kind: 'wrongResult', request: id, told: String(result), right: String(applied?.result) });
-    }
-    if (status === 'refused' && applied !== undefined) {
-      return run.report({ kind: 'misled', request: id, told: 'refused', times: applied.times });
-    }
-  }
 }

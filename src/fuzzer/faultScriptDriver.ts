@@ -9,7 +9,7 @@ import type { RunCommand } from '../trace/command.ts';
 import type { Envelope, ObservedNode } from '../trace/event.ts';
 import { followsLeader } from './converge.ts';
 import { chance, pick, shuffledCopy } from '../base/random.ts';
-import { claimedLeaders, sendLinearizableRead, writeAndWait } from './swarm.ts';
+import { claimedLeaders, sendLinearizableRead, writeAndWait } from './staleReads.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
 /** The default limit for waiting on a condition, in maximum election timeouts. */

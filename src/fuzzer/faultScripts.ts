@@ -8,7 +8,7 @@ import type { NodeId } from '../raft/types.ts';
 import type { Envelope } from '../trace/event.ts';
 import { usesLeaseReads } from './randomSetup.ts';
 import { chance, pick } from '../base/random.ts';
-import { claimedLeaders } from './swarm.ts';
+import { claimedLeaders } from './staleReads.ts';
 import type { FaultScriptDriver } from './faultScriptDriver.ts';
 
 /** A scripted sequence of faults and requests, for a cluster whose current leader is `leader`. */

@@ -36,7 +36,8 @@ import {
   type FuzzProgress,
   type FuzzTargetSpec,
 } from './fuzzTypes.ts';
-import { severityOf, MAX_SEVERITY, type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
+import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
+import { severityOf, MAX_SEVERITY } from './severity.ts';
 import { chance, pick } from '../base/random.ts';
 import { toSavedSteps } from './replayCounterexample.ts';
 import { shrinkFailedRun } from './shrink.ts';

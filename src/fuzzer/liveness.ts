@@ -13,7 +13,8 @@ import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';
 import type { ObservedNode } from '../trace/event.ts';
-import { followsLeader, isNetworkReliable, speedUpNetworkAndDisks, stopClients } from './converge.ts';
+import { followsLeader } from './converge.ts';
+import { isNetworkReliable, speedUpNetworkAndDisks, stopClients } from './repair.ts';
 import { chance, pick, shuffledCopy } from '../base/random.ts';
 import type { CheckedRun } from './checkedRun.ts';
 

@@ -13,7 +13,7 @@ import type { FailureKind, SavedCounterexample } from './fuzzTypes.ts';
 import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
 import { isSameFailure, createReproductionRun } from './shrink.ts';
 import { checkLivenessGoal, playCandidate, type ShrinkCandidate } from './shrinkCandidate.ts';
-import { CheckedRun } from './checkedRun.ts';
+import { CheckedRun, MAX_REPLAY_EVENTS } from './checkedRun.ts';
 
 /** The outcome of replaying a saved counterexample. */
 export interface ReplayResult {
@@ -57,7 +57,7 @@ export function replayAsCheckedRun(saved: SavedCounterexample, code?: ClusterCod
         isFailure,
         skipNeedlessRepairs: true,
         compareSteps: null,
-        maxEvents: 60_000,
+        maxEvents: MAX_REPLAY_EVENTS,
       }),
     );
   const first = replayWith(target.isFailure);
@@ -69,9 +69,6 @@ export function replayAsCheckedRun(saved: SavedCounterexample, code?: ClusterCod
 function scenarioOf(document: ScenarioDocument): Scenario {
   return decodeScenario(JSON.stringify(document));
 }
-
-/** Limits a replay, because faulty nodes may reply to each other for ever, and a step that delivers all messages would then never end. */
-const MAX_REPLAY_EVENTS = 60_000;
 
 /**
  * Plays the steps of a saved counterexample on a fresh `run` until the first failure. If there is none, checks the

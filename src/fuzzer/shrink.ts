@@ -20,7 +20,8 @@
 import type { Resumable } from '../base/resumable.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { type FailureKind, violatedPropertyName } from './fuzzTypes.ts';
-import { severityOf, MAX_SEVERITY, createReferenceRun, type FuzzTarget } from './fuzzTarget.ts';
+import { createReferenceRun, type FuzzTarget } from './fuzzTarget.ts';
+import { severityOf, MAX_SEVERITY } from './severity.ts';
 import {
   reduceClusterSize,
   simplifyStartState,
@@ -33,7 +34,7 @@ import {
   removeRoutineMoves,
 } from './simplifiers.ts';
 import { type FailedRun, playCandidate, timedCandidate, type ShrinkCandidate, manualCandidates } from './shrinkCandidate.ts';
-import { type CheckedRunOptions, CheckedRun } from './checkedRun.ts';
+import { type CheckedRunOptions, CheckedRun, MAX_REPLAY_EVENTS } from './checkedRun.ts';
 
 /** Starting a run costs about as much as this many events, and is charged to the budget accordingly. */
 const RUN_START_COST = 30;
@@ -64,7 +65,7 @@ export function createReproductionRun(
     isFailure,
     skipNeedlessRepairs: true,
     compareSteps: null,
-    maxEvents: 60_000,
+    maxEvents: MAX_REPLAY_EVENTS,
     ...options,
   });
 }

@@ -2,6 +2,7 @@
  * The simplification passes of the shrinker. Each takes a failing candidate and proposes variants that are simpler in one
  * respect. shrink.ts replays them to see which still fail.
  */
+import { isSameJson } from '../base/sameJson.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { Entry, NodeId, RaftOptions } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
@@ -14,7 +15,6 @@ export type Simplifier = (candidate: ShrinkCandidate) => Iterable<ShrinkCandidat
 
 const isManual = ({ setup }: ShrinkCandidate): boolean => setup.network.mode === 'manual';
 const typeOf = (move: ShrinkMove): RunCommand['type'] => ('command' in move ? move.command.type : 'deliver');
-const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 function withCluster(candidate: ShrinkCandidate, change: Partial<RunSetup['cluster']>): ShrinkCandidate {
   return { ...candidate, setup: { ...candidate.setup, cluster: { ...candidate.setup.cluster, ...change } } };
@@ -88,7 +88,7 @@ export function* resetOptionsToDefaults(candidate: ShrinkCandidate): Iterable<Sh
     ? { ...defaultRaftOptions, noOpOnElection: false, snapshotChunkBytes: null }
     : defaultRaftOptions;
   const { electionTimeoutMs, heartbeatMs, ...others } = plain;
-  if (!same(options.electionTimeoutMs, electionTimeoutMs) || options.heartbeatMs !== heartbeatMs) {
+  if (!isSameJson(options.electionTimeoutMs, electionTimeoutMs) || options.heartbeatMs !== heartbeatMs) {
     const rescaled = scaleTimes(candidate, electionTimeoutMs[0] / options.electionTimeoutMs[0]);
     yield withCluster(rescaled, { options: { ...options, electionTimeoutMs, heartbeatMs } });
   }
@@ -100,9 +100,9 @@ export function* resetOptionsToDefaults(candidate: ShrinkCandidate): Iterable<Sh
   if (isManual(candidate)) return;
   for (const key of ['loss', 'duplicate', 'reorder', 'latencyMs'] as const) {
     const network = { ...setup.network, [key]: defaultNetwork[key] };
-    if (!same(network, setup.network)) yield { ...candidate, setup: { ...setup, network } };
+    if (!isSameJson(network, setup.network)) yield { ...candidate, setup: { ...setup, network } };
   }
-  if (!same(setup.disk, defaultDisk)) yield { ...candidate, setup: { ...setup, disk: defaultDisk } };
+  if (!isSameJson(setup.disk, defaultDisk)) yield { ...candidate, setup: { ...setup, disk: defaultDisk } };
 }
 
 function scaleTimes(candidate: ShrinkCandidate, factor: number): ShrinkCandidate {
@@ -157,7 +157,7 @@ export function* simplifyMoves(candidate: ShrinkCandidate): Iterable<ShrinkCandi
     if (command.type !== 'propose') continue;
     writes += 1;
     const plain: RunCommand = { ...command, command: { set: ['x', String(writes)] } };
-    if (!same(plain, command)) yield replaced(at, { ...move, command: plain });
+    if (!isSameJson(plain, command)) yield replaced(at, { ...move, command: plain });
   }
 }
 
@@ -357,7 +357,7 @@ export function* simplifyStartState(candidate: ShrinkCandidate): Iterable<Shrink
     (node) => ({ ...node, log: node.log.map(plain) }),
     (node) => ({ ...node, up: true }),
   ];
-  for (const variant of changes.map(changed)) if (!same(variant.setup.cluster.nodes, nodes)) yield variant;
+  for (const variant of changes.map(changed)) if (!isSameJson(variant.setup.cluster.nodes, nodes)) yield variant;
   if (candidate.setup.seed !== 1 && isManual(candidate)) yield { ...candidate, setup: { ...candidate.setup, seed: 1 } };
 }
 

@@ -7,7 +7,7 @@ import { createChecker } from '../checking/checker.ts';
 import { InlineHost, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { NodeFailure } from '../hosts/host.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
-import { isHarmlessViolation, isAllowedByPaper } from '../fuzzer/fuzzTarget.ts';
+import { isHarmlessViolation, isAllowedByPaper } from '../fuzzer/severity.ts';
 import type { Entry, NodeId } from '../raft/types.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import { Simulation } from '../simulation/simulation.ts';

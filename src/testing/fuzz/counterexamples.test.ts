@@ -24,7 +24,8 @@ import { readRunLink } from '../../session/links/link.ts';
 import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
-import { applyReplacements, correctRafts } from '../userRafts/correctRafts.ts';
+import { correctRafts } from '../userRafts/correctRafts.ts';
+import { applyReplacements } from '../userRafts/sourceEdits.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
 allowUserCode(createUserCodeProgram);

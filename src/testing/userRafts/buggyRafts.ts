@@ -2,6 +2,7 @@
 import type { GraderTestId } from '../../grader/testList.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
+import { raftsByStyle } from './correctRafts.ts';
 import {
   insertAfter,
   backtrackTo,
@@ -12,10 +13,9 @@ import {
   appendNoOpOnElection,
   optimisticNextIndex,
   addPersistentField,
-  raftsByStyle,
   type SourceReplacement,
   addVolatileField,
-} from './correctRafts.ts';
+} from './sourceEdits.ts';
 
 export interface BuggyRaft {
   readonly does: string;

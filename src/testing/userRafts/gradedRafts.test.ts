@@ -21,7 +21,8 @@ import { plainText } from '../../i18n/text.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { heldOutCorrectRafts, heldOutBuggyRafts } from './heldOutRafts.ts';
 import { legalRaftVariants } from './legalVariants.ts';
-import { applyReplacements, correctRafts, raftsByStyle } from './correctRafts.ts';
+import { correctRafts, raftsByStyle } from './correctRafts.ts';
+import { applyReplacements } from './sourceEdits.ts';
 import { commonMistakes, subtleMistakes, type BuggyRaft } from './buggyRafts.ts';
 
 allowUserCode(createUserCodeProgram);

@@ -4,22 +4,20 @@
  */
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
+import { heldOutRaftsByStyle, raftsByStyle } from './correctRafts.ts';
 import {
+  editBuiltIn,
   insertAfter,
   backtrackTo,
   limitBatchSize,
   insertBefore,
   applyReplacements,
-  heldOutRaftsByStyle,
   appendNoOpOnElection,
   optimisticNextIndex,
   addPersistentField,
-  raftsByStyle,
-  type SourceReplacement,
   addVolatileField,
-} from './correctRafts.ts';
+} from './sourceEdits.ts';
 
-const editBuiltIn = (...edits: readonly SourceReplacement[]): string => applyReplacements(WHOLE_RAFT, ...edits);
 const STORES = 'if (node.log[index]?.term !== entry.term) node.log.splice(index, Infinity, entry);';
 
 export const heldOutCorrectRafts: Readonly<Record<string, string>> = {

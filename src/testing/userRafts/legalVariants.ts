@@ -3,8 +3,9 @@
  * stress some test or check, and has its safety argument beside it where that isn't obvious. Model-written and model-labelled.
  */
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
-import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
+import { raftsByStyle } from './correctRafts.ts';
 import {
+  editBuiltIn,
   insertAfter,
   backtrackTo,
   limitBatchSize,
@@ -13,12 +14,9 @@ import {
   appendNoOpOnElection,
   sendOnlyOnHeartbeats,
   addPersistentField,
-  raftsByStyle,
   type SourceReplacement,
   addVolatileField,
-} from './correctRafts.ts';
-
-const editBuiltIn = (...edits: readonly SourceReplacement[]): string => applyReplacements(WHOLE_RAFT, ...edits);
+} from './sourceEdits.ts';
 
 const ON_MESSAGE = 'onMessage(node, { term }) {\n';
 const ON_TIMEOUT = 'export function onElectionTimeout(node) {\n';

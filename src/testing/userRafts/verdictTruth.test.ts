@@ -19,7 +19,8 @@ import { specTestWords } from '../../i18n/en/graderTestTitles.ts';
 import { graderWords } from '../../i18n/en/graderWords.ts';
 import { sampleOf, sweep } from '../sweep.ts';
 import { legalRaftVariants } from './legalVariants.ts';
-import { insertBefore, applyReplacements, heldOutRaftsByStyle, raftsByStyle, type SourceReplacement } from './correctRafts.ts';
+import { heldOutRaftsByStyle, raftsByStyle } from './correctRafts.ts';
+import { insertBefore, applyReplacements, type SourceReplacement } from './sourceEdits.ts';
 import { commonMistakes, subtleMistakes } from './buggyRafts.ts';
 
 allowUserCode(createUserCodeProgram);

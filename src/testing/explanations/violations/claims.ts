@@ -1,4 +1,5 @@
 /** States, for each kind of violation detail, what its message claims about the run, as a predicate over the recorded node history. */
+import { isSameJson } from '../../../base/sameJson.ts';
 import type { Message } from '../../../raft/messages.ts';
 import { decodeSnapshotState } from '../../../raft/snapshotState.ts';
 import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
@@ -8,14 +9,13 @@ import type { NodeStateHistory, RecordedLog, RecordedNodeState } from './history
 type DetailOfKind<K extends ViolationDetail['kind']> = Extract<ViolationDetail, { readonly kind: K }>;
 type SeenEntry = Pick<Entry, 'index' | 'term' | 'command'>;
 
-const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 const lastOf = ({ snapshotIndex, entries }: RecordedLog): LogIndex => snapshotIndex + entries.length;
 const entryOf = (log: RecordedLog, index: LogIndex) => log.entries[index - log.snapshotIndex - 1];
 const termOf = (log: RecordedLog, index: LogIndex): Term | null =>
   index === log.snapshotIndex ? log.snapshotTerm : (entryOf(log, index)?.term ?? null);
 const logsOf = ({ node, disk }: RecordedNodeState): RecordedLog[] => (node === null ? [disk.log] : [node.log, disk.log]);
 const holds = (state: RecordedNodeState, { index, term, command }: SeenEntry): boolean =>
-  logsOf(state).some((log) => same([entryOf(log, index)?.term, entryOf(log, index)?.command], [term, command]));
+  logsOf(state).some((log) => isSameJson([entryOf(log, index)?.term, entryOf(log, index)?.command], [term, command]));
 const majority = (ids: readonly NodeId[], voters: readonly NodeId[]): boolean =>
   voters.filter((id) => ids.includes(id)).length > voters.length / 2;
 const isQuorum = (ids: readonly NodeId[], { voters, votersOutgoing }: Pick<Configuration, 'voters' | 'votersOutgoing'>): boolean =>
@@ -59,7 +59,7 @@ function isReplaced(run: NodeStateHistory, id: NodeId, where: 'log' | 'disk', in
   const [was, is] = [entryOf(oldLog(run, id, where), index), entryOf(log, index)];
   const rewritten = run.event?.persist.some(({ truncateFrom }) => truncateFrom !== null && truncateFrom <= index) === true;
   const isGone = index <= lastOf(oldLog(run, id, where)) && index > lastOf(log);
-  return isGone || rewritten || (index > log.snapshotIndex && !same(was, is));
+  return isGone || rewritten || (index > log.snapshotIndex && !isSameJson(was, is));
 }
 
 function isCut(
@@ -94,7 +94,7 @@ export const violationClaims: { readonly [K in ViolationDetail['kind']]: (of: De
   wonAndDoesNotLead: ({ node, term, voters, config }, run) =>
     !leads(run.now(node), term) && voters.every((id) => hasVoted(run, id, term, node)) && isQuorum(voters, config),
   voteTakenBack: ({ node, term, votedFor }, run) =>
-    hasVoted(run, node, term, votedFor) && same([run.now(node).node?.currentTerm, run.now(node).node?.votedFor], [term, null]),
+    hasVoted(run, node, term, votedFor) && isSameJson([run.now(node).node?.currentTerm, run.now(node).node?.votedFor], [term, null]),
   secondVote: ({ node, term, first, second, shown }, run) => {
     const { node: memory, disk } = run.now(node);
     const so = {
@@ -112,7 +112,7 @@ export const violationClaims: { readonly [K in ViolationDetail['kind']]: (of: De
   campaignsUnasked: ({ node, term }, run) => run.now(node).node?.currentTerm === term && run.now(node).node?.votedFor === node,
   preVoteBinds: ({ node, before, after }, run) => {
     const ballots = [run.before(node), run.now(node)].map((state) => ({ term: state.node?.currentTerm, votedFor: state.node?.votedFor }));
-    return same(ballots, [before, after]);
+    return isSameJson(ballots, [before, after]);
   },
 
   entriesDiffer: ({ node, entry, other, otherEntry }, run) =>
@@ -175,8 +175,8 @@ export const violationClaims: { readonly [K in ViolationDetail['kind']]: (of: De
   commitsOther: ({ node, entry, other, otherEntry, commitTerm }, run) => {
     const message = run.event?.message?.message;
     // An entry that arrives, commits and is compacted in one step never appears in a log, so look in the message and the writes too.
-    const came = message?.type === 'AppendEntries' && message.entries.some((each) => same(each, entry));
-    const appended = came || run.event?.persist.some(({ append }) => append.some((each) => same(each, entry))) === true;
+    const came = message?.type === 'AppendEntries' && message.entries.some((each) => isSameJson(each, entry));
+    const appended = came || run.event?.persist.some(({ append }) => append.some((each) => isSameJson(each, entry))) === true;
     return (
       (run.now(node).node?.commitIndex ?? 0) >= entry.index &&
       (appended || holds(run.now(node), entry) || holds(run.before(node), entry)) &&
@@ -191,11 +191,11 @@ export const violationClaims: { readonly [K in ViolationDetail['kind']]: (of: De
     run.event?.notes.some(({ what, values }) => what === 'applied' && values.from === from) === true && from !== lastApplied + 1,
   committedTwoWays: ({ node, entry, other, otherEntry }, run) => holds(run.now(node), entry) && holds(run.now(other), otherEntry),
   dictsDiffer: () => true,
-  otherEffect: ({ node, key, has }, run) => same(run.now(node).node?.dict.get(key) ?? null, has),
+  otherEffect: ({ node, key, has }, run) => isSameJson(run.now(node).node?.dict.get(key) ?? null, has),
   effectTwice: ({ node, index, key, has }, run) => {
     const { node: memory } = run.now(node);
     const [was, is] = [run.before(node).node?.dict.get(key) ?? null, memory?.dict.get(key) ?? null];
-    return same(is, has) && (memory?.lastApplied ?? 0) >= index && !same(was, is);
+    return isSameJson(is, has) && (memory?.lastApplied ?? 0) >= index && !isSameJson(was, is);
   },
 
   fell: ({ node, what, from, to }, run) => {
@@ -220,7 +220,7 @@ export const violationClaims: { readonly [K in ViolationDetail['kind']]: (of: De
     const { node: memory } = run.now(node);
     return (
       memory !== null &&
-      same(
+      isSameJson(
         [memory.log.snapshotIndex, memory.lastApplied, memory.commitIndex, lastOf(memory.log)],
         [snapshotIndex, lastApplied, commitIndex, lastIndex],
       )
@@ -229,11 +229,12 @@ export const violationClaims: { readonly [K in ViolationDetail['kind']]: (of: De
   lastTermAboveOwn: ({ node, lastIndex, lastTerm, currentTerm }, run) => {
     const { node: memory } = run.now(node);
     return (
-      memory !== null && same([lastOf(memory.log), termOf(memory.log, lastIndex), memory.currentTerm], [lastIndex, lastTerm, currentTerm])
+      memory !== null &&
+      isSameJson([lastOf(memory.log), termOf(memory.log, lastIndex), memory.currentTerm], [lastIndex, lastTerm, currentTerm])
     );
   },
   voteNotDurable: ({ node, did, peer, term, disk }, run) =>
-    same({ term: run.now(node).disk.currentTerm, votedFor: run.now(node).disk.votedFor }, disk) &&
+    isSameJson({ term: run.now(node).disk.currentTerm, votedFor: run.now(node).disk.votedFor }, disk) &&
     sent(
       run,
       (message) => message.type === (did === 'asks' ? 'RequestVote' : 'RequestVoteReply') && message.to === peer && message.term === term,
@@ -284,15 +285,15 @@ export const violationClaims: { readonly [K in ViolationDetail['kind']]: (of: De
   restoredOther: ({ node, index, key }, run) => {
     const { node: memory } = run.now(node);
     const snapshot = memory?.snapshot ?? null;
-    return snapshot?.lastIncludedIndex === index && !same(decodeSnapshotState(snapshot).dict.get(key), memory?.dict.get(key));
+    return snapshot?.lastIncludedIndex === index && !isSameJson(decodeSnapshotState(snapshot).dict.get(key), memory?.dict.get(key));
   },
 
   twoChanges: ({ node, index, config, before }, run) => {
     const log = run.now(node).node?.log;
-    if (log === undefined || !same(configAt(log, index), config)) return false;
+    if (log === undefined || !isSameJson(configAt(log, index), config)) return false;
     const term = termOf(log, before.index);
     return (
-      same(configAt(log, before.index), before.config) &&
+      isSameJson(configAt(log, before.index), before.config) &&
       term !== null &&
       run.ids.every((id) => !hadCommitted(run, id, before.index, term, null))
     );
@@ -302,18 +303,18 @@ export const violationClaims: { readonly [K in ViolationDetail['kind']]: (of: De
     return (
       memory !== null &&
       (leads(run.now(node), term) || leads(run.before(node), term)) &&
-      same(configAt(memory.log, index), config) &&
+      isSameJson(configAt(memory.log, index), config) &&
       memory.commitIndex === commitIndex &&
       (termOf(memory.log, commitIndex) ?? 0) === commitTerm
     );
   },
   noVoter: ({ node, index }, run) => logsOf(run.now(node)).some((log) => configAt(log, index)?.voters.length === 0),
-  quorumsApart: ({ node, index, config }, run) => logsOf(run.now(node)).some((log) => same(configAt(log, index), config)),
+  quorumsApart: ({ node, index, config }, run) => logsOf(run.now(node)).some((log) => isSameJson(configAt(log, index), config)),
   goesByOther: ({ node, goesBy, latest, lastIndex }, run) => {
     const { node: memory } = run.now(node);
     return (
       memory !== null &&
-      same([memory.config, memory.configIndex], [goesBy.config, goesBy.index]) &&
+      isSameJson([memory.config, memory.configIndex], [goesBy.config, goesBy.index]) &&
       lastOf(memory.log) === lastIndex &&
       goesBy.index !== latest.index
     );

@@ -1,4 +1,5 @@
 /** Verifies the notes of an event against the node's state right after it, with one check per kind of note. */
+import { isSameJson } from '../../../base/sameJson.ts';
 import type { Message, MessageType } from '../../../raft/messages.ts';
 import type { Note, NoteKind, NoteValues } from '../../../raft/notes.ts';
 import type { RaftNode } from '../../../raft/state.ts';
@@ -174,9 +175,9 @@ const noteChecks: NoteChecks = {
   configInForce: ({ index, config }, after) =>
     after.event.notes.filter(({ what }) => what === 'configInForce').at(-1)?.values !== undefined &&
     after.node.configIndex >= index &&
-    (after.node.configIndex !== index || same(after.node.config, config)),
+    (after.node.configIndex !== index || isSameJson(after.node.config, config)),
   configReverted: ({ index, config }, after) =>
-    alsoHasNote(after, 'configInForce') || (after.node.configIndex === index && same(after.node.config, config)),
+    alsoHasNote(after, 'configInForce') || (after.node.configIndex === index && isSameJson(after.node.config, config)),
   catchUpStarted: ({ round, target, peers }, { node }) =>
     node.change?.catchUp?.round === round &&
     node.change.catchUp.target === target &&
@@ -200,10 +201,6 @@ const noteChecks: NoteChecks = {
   commandRepeated: ({ seq, lastSeq, index }, { node }) => seq <= lastSeq && node.lastApplied >= index,
   sessionRefused: ({ index }, { node }) => node.lastApplied >= index,
 };
-
-function same(a: unknown, b: unknown): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
-}
 
 /** Checks every note of `event`, which must be the event that has just happened. */
 export function checkEventNotes(event: TraceEvent, now: GroundTruth): ClaimResults {
