@@ -22,16 +22,43 @@ export interface FuzzTarget {
   readonly hasFixedSetup: boolean;
 }
 
-/** The commands in each category of faults. Repairs, client requests and timer commands are in no category, so they are always allowed. */
-const commandsByFault: Readonly<Record<FaultCategory, readonly CommandType[]>> = {
-  crashes: ['crash'],
-  pauses: ['pause'],
-  partitions: ['partition', 'cut'],
-  messages: ['drop', 'duplicate', 'delay', 'hold', 'network'],
-  clocks: ['clockRate', 'advance'],
-  disks: ['disk', 'slow'],
-  snapshots: ['compact'],
-  members: ['change', 'addNode', 'transfer'],
+/** The category of faults that each command belongs to. Commands without a category are always allowed. */
+const faultOfCommand: Readonly<Record<CommandType, FaultCategory | null>> = {
+  crash: 'crashes',
+  pause: 'pauses',
+  partition: 'partitions',
+  cut: 'partitions',
+  drop: 'messages',
+  duplicate: 'messages',
+  delay: 'messages',
+  hold: 'messages',
+  network: 'messages',
+  clockRate: 'clocks',
+  advance: 'clocks',
+  disk: 'disks',
+  slow: 'disks',
+  compact: 'snapshots',
+  change: 'members',
+  addNode: 'members',
+  transfer: 'members',
+  // Repairs.
+  restart: null,
+  resume: null,
+  heal: null,
+  // Client requests.
+  propose: null,
+  read: null,
+  startClient: null,
+  stopClient: null,
+  // Manual control of what otherwise happens by itself.
+  campaign: null,
+  heartbeat: null,
+  timer: null,
+  write: null,
+  take: null,
+  deliver: null,
+  // The fuzzer doesn't generate code.
+  code: null,
 };
 
 /**
@@ -47,7 +74,6 @@ export function createFuzzTarget(spec: FuzzTargetSpec): FuzzTarget {
   const unsupportedFaults: readonly FaultCategory[] =
     completeRaft === undefined ? [] : supportsSnapshots(completeRaft) ? ['members'] : ['members', 'snapshots'];
   const faults = (spec.faults ?? FAULT_CATEGORIES).filter((fault) => !unsupportedFaults.includes(fault));
-  const disabledCommands = new Set(FAULT_CATEGORIES.filter((fault) => !faults.includes(fault)).flatMap((fault) => commandsByFault[fault]));
   return {
     rules: rulesWithBugs(bugs),
     adaptSetup(generated) {
@@ -61,7 +87,8 @@ export function createFuzzTarget(spec: FuzzTargetSpec): FuzzTarget {
       // Fault scripts use a leadership transfer to get a particular leader. A user's Raft has no transfer, so the successor
       // starts an election instead.
       if (completeRaft !== undefined && command.type === 'transfer') return { type: 'campaign', node: command.to };
-      return disabledCommands.has(command.type) ? null : command;
+      const fault = faultOfCommand[command.type];
+      return fault === null || faults.includes(fault) ? command : null;
     },
     isFailure: (failure) =>
       completeRaft === undefined ||

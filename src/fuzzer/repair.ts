@@ -1,22 +1,75 @@
 /** Repairs the faults that a fuzz run has injected, so that a liveness check can begin. */
+import type { CommandType } from '../trace/command.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
+type Repair = (run: CheckedRun) => void;
+
 /**
- * Stops the automatic clients and repairs every fault: links, processes, clocks and disks. Messages that were held back are
- * delivered, however late they are.
+ * The repair that undoes the lasting effect of each command. Null if the command has no effect that needs one.
+ *
+ * Repairs are applied in the order of their first appearance here. Changing that order would change the run of every seed.
  */
+const repairOfCommand: Readonly<Record<CommandType, Repair | null>> = {
+  partition: healLinks,
+  cut: healLinks,
+  network: speedUpNetworkAndDisks,
+  disk: speedUpNetworkAndDisks,
+  slow: speedUpNetworkAndDisks,
+  startClient: stopClients,
+  clockRate: restoreProcesses,
+  crash: restoreProcesses,
+  pause: restoreProcesses,
+  resume: restoreProcesses,
+  delay: deliverLateMessages,
+  hold: deliverLateMessages,
+  // Raft must recover from these by itself.
+  campaign: null,
+  heartbeat: null,
+  timer: null,
+  advance: null,
+  drop: null,
+  duplicate: null,
+  compact: null,
+  code: null,
+  // Requests, and the nodes that they may add, are part of normal operation.
+  propose: null,
+  read: null,
+  change: null,
+  transfer: null,
+  addNode: null,
+  // These only repair something, or let pending work proceed.
+  restart: null,
+  heal: null,
+  stopClient: null,
+  deliver: null,
+  write: null,
+  take: null,
+};
+const REPAIRS = new Set(Object.values(repairOfCommand));
+
+/** Stops the automatic clients and repairs every fault: links, disks, processes, clocks and messages. */
 export function repairAllFaults(run: CheckedRun): void {
-  const { simulation } = run;
-  run.repair({ type: 'heal', links: null }, simulation.conditions.cuts.length > 0);
-  speedUpNetworkAndDisks(run);
-  stopClients(run);
-  for (const { id, status, clockRate } of [...simulation.observed]) {
+  for (const repair of REPAIRS) repair?.(run);
+}
+
+function healLinks(run: CheckedRun): void {
+  run.repair({ type: 'heal', links: null }, run.simulation.conditions.cuts.length > 0);
+}
+
+/** Makes every node run, with a normal clock and an empty inbox. */
+function restoreProcesses(run: CheckedRun): void {
+  for (const { id, status, clockRate } of [...run.simulation.observed]) {
     run.repair({ type: 'clockRate', node: id, rate: 1 }, clockRate !== 1);
     if (status === 'down') run.apply({ type: 'restart', node: id });
     if (status === 'paused') run.apply({ type: 'resume', node: id });
     // A node resumed with `keepInbox` still has queued inputs. Drain them.
     while (run.apply({ type: 'take', node: id, nth: 1 }));
   }
+}
+
+/** Delivers the messages that were held back or delayed, however late they are. */
+function deliverLateMessages(run: CheckedRun): void {
+  const { simulation } = run;
   const soon = simulation.now + healthyDelayMs(run);
   for (const { id, deliverAt } of simulation.inFlight())
     run.repair({ type: 'deliver', message: id }, deliverAt === null || deliverAt > soon);
