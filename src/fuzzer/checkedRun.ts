@@ -1,17 +1,18 @@
 /**
- * The harness in which every fuzz run executes. It runs a simulation on the current thread, checks every invariant after every
- * event, and records the first failure.
+ * Extends the simulation harness for fuzzing: it records the first failure, limits the number of events, filters the injected faults
+ * and notes where nodes diverge from the paper.
  */
-import { type Checker, createChecker } from '../checking/checker.ts';
-import { InlineHost, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { SimulationHarness } from '../hosts/inline/harness.ts';
 import { BuiltInRaftProgram, type NodeProgram, createNodeProgram } from '../hosts/nodeProgram.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { ScenarioWorld } from '../scenarios/world.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../trace/command.ts';
+import type { TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { RunSetup } from '../trace/run.ts';
+import type { Violation } from '../trace/verdict.ts';
 import { compareStepsWithFigure2, compareStepsWithCore, compareRulesWithPaper } from './divergence.ts';
 import { type Divergence, type LivenessGoal, type FailureKind, violatedPropertyName } from './fuzzTypes.ts';
 
@@ -90,8 +91,7 @@ export class CheckedRun {
   readonly divergences = new Map<EventId, Divergence>();
   /** The start of the most recent liveness check. Null if there hasn't been one. */
   waiting: LivenessCheckStart | null = null;
-  readonly #host: InlineHost;
-  readonly #checker: Checker;
+  readonly #harness: SimulationHarness;
   #pendingDivergence: Divergence | boolean = false;
 
   constructor(setup: RunSetup, rules: Rules, commands: readonly RecordedCommand[] = [], options: CheckedRunOptions = {}) {
@@ -100,21 +100,21 @@ export class CheckedRun {
     this.options = options;
     this.runsUserCode = code !== undefined && code.rule === undefined;
     this.isReference = code === undefined && rules === paperRules;
-    const simulation = Simulation.create(setup, commands);
-    this.simulation = simulation;
-    this.#host = new InlineHost(this.#createProgram(setup));
-    for (const start of simulation.initialStarts()) simulation.attachNode(start.id, this.#host.start(start));
-    const checker = createChecker(setup.cluster, simulation.observed);
-    this.#checker = checker;
-    for (const violation of checker.violations) this.report({ kind: 'violated', violation });
-    simulation.onEvent((event, observed) => {
-      if (this.#pendingDivergence !== false) this.divergentEvents.push(event.id);
-      if (typeof this.#pendingDivergence === 'object') this.divergences.set(event.id, this.#pendingDivergence);
-      this.#pendingDivergence = false;
-      for (const violation of checker.afterEvent(event, observed, simulation.requests)) this.report({ kind: 'violated', violation });
-      if (event.error !== null)
-        this.report({ kind: 'stopped', node: event.node ?? '', error: event.error, ...(event.slip && { slip: event.slip }) });
+    this.simulation = Simulation.create(setup, commands);
+    this.#harness = new SimulationHarness(this.simulation, {
+      program: this.#createProgram(setup),
+      onEvent: (event, violations) => this.#afterEvent(event, violations),
     });
+    for (const violation of this.#harness.checker.violations) this.report({ kind: 'violated', violation });
+  }
+
+  #afterEvent(event: TraceEvent, violations: readonly Violation[]): void {
+    if (this.#pendingDivergence !== false) this.divergentEvents.push(event.id);
+    if (typeof this.#pendingDivergence === 'object') this.divergences.set(event.id, this.#pendingDivergence);
+    this.#pendingDivergence = false;
+    for (const violation of violations) this.report({ kind: 'violated', violation });
+    if (event.error !== null)
+      this.report({ kind: 'stopped', node: event.node ?? '', error: event.error, ...(event.slip && { slip: event.slip }) });
   }
 
   #createProgram({ cluster }: RunSetup): NodeProgram {
@@ -133,7 +133,7 @@ export class CheckedRun {
 
   /** True if the linearizability check gave up, so that property is neither confirmed nor violated. */
   get isUndecided(): boolean {
-    return this.#checker.linearizable === 'unknown';
+    return this.#harness.checker.linearizable === 'unknown';
   }
 
   /** Records a failure at the current event, unless the run has already failed. */
@@ -159,7 +159,7 @@ export class CheckedRun {
 
   #next(until: VirtualMs): boolean {
     try {
-      return runOneEvent(this.simulation, this.#host, until);
+      return this.#harness.step(until);
     } catch (error) {
       if (error instanceof LimitReached) return this.#giveUp();
       throw error;
@@ -199,7 +199,7 @@ export class CheckedRun {
   get world(): ScenarioWorld {
     return {
       simulation: this.simulation,
-      runOne: (until) => runOneEvent(this.simulation, this.#host, until),
+      runOne: (until) => this.#harness.step(until),
       violations: () =>
         [...this.ignoredFailures, this.finding].flatMap((each) => (each?.harm.kind === 'violated' ? [each.harm.violation] : [])),
       linearizable: () => null,

@@ -3,8 +3,7 @@
  * number of events, and ends the test with a finding when something goes wrong.
  */
 import { assertDefined } from '../base/assert.ts';
-import { createChecker } from '../checking/checker.ts';
-import { InlineHost, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { SimulationHarness } from '../hosts/inline/harness.ts';
 import { NodeFailure } from '../hosts/host.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import { isHarmlessViolation, isAllowedByPaper } from '../fuzzer/severity.ts';
@@ -96,22 +95,31 @@ export class GraderTestRun {
   remark: TestFinding | null = null;
   /** True while the test is still setting up the situation that it is about. */
   protected isInSetup = false;
-  readonly #host: InlineHost;
+  readonly #program: NodeProgram;
+  /** Null until `startNodes` is called. */
+  #harness: SimulationHarness | null = null;
   readonly #maxEvents: number;
   #stopped: TraceEvent | null = null;
 
   constructor(given: RunSetup, { code, program, seed = given.seed }: ProgramUnderTest, maxEvents: number) {
     const setup = { ...given, seed };
     this.simulation = Simulation.create(code === undefined ? setup : { ...setup, cluster: { ...setup.cluster, code } });
-    this.#host = new InlineHost(program);
+    this.#program = program;
     this.#maxEvents = maxEvents;
   }
 
   /** Boots the nodes and attaches the checker. `onEvent` is called after every event. */
   protected startNodes(onEvent: (event: TraceEvent) => void): void {
-    const { simulation } = this;
     try {
-      for (const start of simulation.initialStarts()) simulation.attachNode(start.id, this.#host.start(start));
+      this.#harness = new SimulationHarness(this.simulation, {
+        program: this.#program,
+        checkReplies: false,
+        onEvent: (event, violations) => {
+          if (event.error !== null) this.#stopped ??= event;
+          for (const violation of violations) this.#onViolation(violation, event);
+          onEvent(event);
+        },
+      });
     } catch (error) {
       if (!(error instanceof NodeFailure)) throw error;
       this.fail({ kind: 'stopped', node: error.node, error: error.message, slip: error.slip ?? null }, 'noProgress', {
@@ -119,21 +127,15 @@ export class GraderTestRun {
         node: error.node,
       });
     }
-    const { cluster } = simulation.setup;
-    const checker = createChecker(cluster, simulation.observed);
-    simulation.onEvent((event, observed) => {
-      if (event.error !== null) this.#stopped ??= event;
-      for (const violation of checker.afterEvent(event, observed)) {
-        this.violations.push(violation);
-        // The built-in core must satisfy every invariant. User code may break those that a correct Raft needn't keep.
-        if (cluster.code === undefined || !(isAllowedByPaper(violation) || isHarmlessViolation(violation)))
-          this.#recordViolation(violation, event.node);
-        else if (isHarmlessViolation(violation)) {
-          this.remark ??= this.createFinding({ kind: 'property', violation }, 'differs', { event: event.id, node: event.node });
-        }
-      }
-      onEvent(event);
-    });
+  }
+
+  #onViolation(violation: Violation, { id: event, node }: TraceEvent): void {
+    this.violations.push(violation);
+    // The built-in core must satisfy every invariant. User code may break those that a correct Raft needn't keep.
+    if (this.simulation.setup.cluster.code === undefined || !(isAllowedByPaper(violation) || isHarmlessViolation(violation)))
+      this.#recordViolation(violation, node);
+    else if (isHarmlessViolation(violation))
+      this.remark ??= this.createFinding({ kind: 'property', violation }, 'differs', { event, node });
   }
 
   #recordViolation(violation: Violation, node: NodeId | null): void {
@@ -173,7 +175,7 @@ export class GraderTestRun {
     let isOver = simulation.eventCount >= this.#maxEvents;
     let happened = false;
     try {
-      happened = !isOver && runOneEvent(simulation, this.#host, until);
+      happened = !isOver && assertDefined(this.#harness, 'the started nodes').step(until);
     } catch (error) {
       if (!(error instanceof LimitReached)) throw error;
       isOver = true;

@@ -5,7 +5,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
-import { createChecker, type Checker } from '../checking/checker.ts';
+import type { Checker } from '../checking/checker.ts';
+import { attachChecker } from '../hosts/inline/harness.ts';
 import { sweep } from './sweep.ts';
 
 const SEEDS_PER_TEST = sweep(6, 20);
@@ -19,9 +20,7 @@ describe('the paper’s rules with everything on', () => {
       const run = runBroadFaults(seed, {
         events: 700,
         watch: (simulation) => {
-          const checker = createChecker(simulation.setup.cluster, simulation.observed, { thorough: true });
-          thorough = checker;
-          simulation.onEvent((event, observed) => checker.afterEvent(event, observed, simulation.requests));
+          thorough = attachChecker(simulation, { thorough: true });
         },
       });
       const found = thorough as Checker | null;

@@ -1,45 +1,35 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { shuffledCopy } from '../base/random.ts';
-import { createChecker } from '../checking/checker.ts';
-import { startInlineRun, applyCommandNow, InlineHost, restoreInlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { SimulationHarness } from '../hosts/inline/harness.ts';
+import { startInlineRun, InlineHost, restoreInlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../raft/types.ts';
 import { leadershipInputOf } from '../session/engine/metricsCounter.ts';
 import { computeLeadership } from '../session/facts/whoLeads.ts';
 import { defaultClient, type ClientSettings, type ClientStep } from '../trace/client.ts';
-import type { RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { type ClusterSetup, defaultDisk, defaultNetwork, freshCluster, freshNode } from '../trace/run.ts';
-import type { Simulation } from '../simulation/simulation.ts';
+import { Simulation } from '../simulation/simulation.ts';
 import { sweep } from './sweep.ts';
 
-class Bench {
-  readonly simulation: Simulation;
-  readonly host: InlineHost;
+class Bench extends SimulationHarness {
   readonly events: TraceEvent[] = [];
-  readonly violations: string[] = [];
 
   constructor(bugs: readonly string[] = [], seed = 3, cluster: ClusterSetup = { ...freshCluster(3), bugs }) {
-    ({ simulation: this.simulation, host: this.host } = startInlineRun({ seed, cluster, network: defaultNetwork, disk: defaultDisk }));
-    const checker = createChecker(cluster, this.simulation.observed);
-    this.simulation.onEvent((event, observed) => {
-      this.events.push(event);
-      for (const { property } of checker.afterEvent(event, observed, this.simulation.requests)) this.violations.push(property);
-    });
+    super(Simulation.create({ seed, cluster, network: defaultNetwork, disk: defaultDisk }));
+    this.simulation.onEvent((event) => this.events.push(event));
   }
 
-  do(command: RunCommand): void {
-    expect(this.simulation.checkCommand(command)).toBeNull();
-    applyCommandNow(this.simulation, this.host, command);
+  get violations(): string[] {
+    return this.checker.violations.map(({ property }) => property);
   }
 
   start(client: string, settings: Partial<ClientSettings> = {}): void {
-    this.do({ type: 'startClient', client, settings: { ...defaultClient, ...settings } });
+    this.apply({ type: 'startClient', client, settings: { ...defaultClient, ...settings } });
   }
 
   run(ms: number): void {
-    const until = this.simulation.now + ms;
-    while (runOneEvent(this.simulation, this.host, until));
+    this.runUntil(this.simulation.now + ms);
   }
 
   get list(): readonly string[] {
@@ -84,7 +74,7 @@ describe('a client', () => {
     bench.start('c1');
     bench.run(1000);
     const before = bench.simulation.operations.length;
-    bench.do({ type: 'crash', node: leaderOf(bench) });
+    bench.apply({ type: 'crash', node: leaderOf(bench) });
     bench.run(4000);
     expect(bench.simulation.operations.length).toBeGreaterThan(before + 3);
     expect(bench.violations).toEqual([]);
@@ -121,7 +111,7 @@ describe('a client', () => {
     bench.run(1000);
     bench.start('c1', { thinkMs: [0, 1] });
     bench.run(300);
-    bench.do({ type: 'stopClient', client: 'c1' });
+    bench.apply({ type: 'stopClient', client: 'c1' });
     const { length } = bench.simulation.operations;
     bench.run(1000);
     expect(bench.simulation.operations.length).toBe(length);
@@ -200,9 +190,9 @@ function withLosses(seed: number): { readonly bench: Bench; readonly lost: reado
   const lost = [...shuffledCopy(prng, voters).slice(0, Math.floor((size - 1) / 2)), ...learners.filter(() => nextIntBelow(prng, 2) === 0)];
   for (const node of shuffledCopy(prng, lost)) {
     const how = (['crash', 'pause', 'cut', 'restart'] as const)[nextIntBelow(prng, 4)] ?? 'cut';
-    if (how === 'crash' || how === 'pause') bench.do({ type: how, node });
+    if (how === 'crash' || how === 'pause') bench.apply({ type: how, node });
     else
-      bench.do({
+      bench.apply({
         type: 'cut',
         links: all.flatMap((other) =>
           other === node
@@ -213,7 +203,7 @@ function withLosses(seed: number): { readonly bench: Bench; readonly lost: reado
               ],
         ),
       });
-    if (how === 'restart') for (const type of ['crash', 'restart'] as const) bench.do({ type, node });
+    if (how === 'restart') for (const type of ['crash', 'restart'] as const) bench.apply({ type, node });
     bench.run(nextIntBelow(prng, 400));
   }
   return { bench, lost };

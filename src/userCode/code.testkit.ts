@@ -2,11 +2,10 @@
  * Provides helpers for unit tests of user code: editing the reference Raft's source, and running the result in a small simulated
  * cluster.
  */
-import { createChecker, type Checker } from '../checking/checker.ts';
-import { startInlineRun, applyCommandNow, runUntil, type InlineHost } from '../hosts/inline/inlineHost.ts';
+import { SimulationHarness } from '../hosts/inline/harness.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
 import type { RaftOptions } from '../raft/types.ts';
-import type { Simulation } from '../simulation/simulation.ts';
+import { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import { defaultNetwork, freshCluster, type ClusterCode } from '../trace/run.ts';
@@ -45,24 +44,17 @@ export function findLineContaining(source: string, words = '/*!*/'): number | nu
 export class UserCodeRun {
   readonly simulation: Simulation;
   readonly events: TraceEvent[] = [];
-  readonly #host: InlineHost;
-  readonly #checker: Checker;
+  readonly #harness: SimulationHarness;
 
   constructor(code: ClusterCode | string, size = 3, options: Partial<RaftOptions> = {}) {
     allowUserCode(createUserCodeProgram);
     const cluster = { ...freshCluster(size, options), code: typeof code === 'string' ? { text: code } : code };
-    const { simulation, host } = startInlineRun({ seed: 1, cluster, network: defaultNetwork, disk: { fsyncMs: [1, 3] } });
-    this.simulation = simulation;
-    this.#host = host;
-    this.#checker = createChecker(cluster, simulation.observed, { thorough: true });
-    simulation.onEvent((event, observed) => {
-      this.events.push(event);
-      this.#checker.afterEvent(event, observed, simulation.requests);
-    });
+    this.simulation = Simulation.create({ seed: 1, cluster, network: defaultNetwork, disk: { fsyncMs: [1, 3] } });
+    this.#harness = new SimulationHarness(this.simulation, { thorough: true, onEvent: (event) => this.events.push(event) });
   }
 
   get violatedProperties(): string[] {
-    return this.#checker.violations.map(({ property }) => property);
+    return this.#harness.checker.violations.map(({ property }) => property);
   }
 
   get leader(): string {
@@ -83,12 +75,12 @@ export class UserCodeRun {
   }
 
   wait(ms = 500): this {
-    runUntil(this.simulation, this.#host, this.simulation.now + ms);
+    this.#harness.runUntil(this.simulation.now + ms);
     return this;
   }
 
   apply(...commands: readonly RunCommand[]): this {
-    for (const command of commands) applyCommandNow(this.simulation, this.#host, command);
+    for (const command of commands) this.#harness.apply(command);
     return this;
   }
 

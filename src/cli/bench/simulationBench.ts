@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
-import { createChecker } from '../../checking/checker.ts';
+import { attachChecker } from '../../hosts/inline/harness.ts';
 import { startInlineRun, applyCommandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
 import { BranchHistory } from '../../session/engine/history.ts';
 import { takeCheckpoint, monitorSimulation } from '../../session/engine/replay.ts';
@@ -44,8 +44,7 @@ export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'tra
           () => history,
           () => undefined,
         );
-  const checker = world?.checker ?? createChecker(cluster, simulation.observed);
-  if (world === null) simulation.onEvent((event, observed) => void checker.afterEvent(event, observed, simulation.requests));
+  const checker = world?.checker ?? attachChecker(simulation);
   const trace: TraceEvent[] = [];
   if (recorded === 'trace') simulation.onEvent((event) => trace.push(event));
   if (world !== null) takeCheckpoint(world, history);

@@ -3,8 +3,10 @@
  * and the two runs are compared.
  */
 import { assertDefined } from '../../base/assert.ts';
-import { createChecker } from '../../checking/checker.ts';
-import { startInlineRun, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { SimulationHarness } from '../../hosts/inline/harness.ts';
+import { BuiltInRaftProgram } from '../../hosts/nodeProgram.ts';
+import { Simulation } from '../../simulation/simulation.ts';
+import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { NodeId, RequestOp } from '../../raft/types.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -120,14 +122,14 @@ function runWithRule(exercise: RuleExercise, userRule: RuleImplementation, name:
   const scenario = decodeScenario(knownRunJson(name));
   const setup = { ...scenario.setup, cluster: { ...scenario.setup.cluster, bugs: [] } };
   const recorder = new RuleCallRecorder(exercise, userRule);
-  const { simulation, host } = startInlineRun(setup, [], { ...paperRules, [exercise.rule]: recorder.callRule });
-  const checker = createChecker(setup.cluster, simulation.observed);
+  const program = new BuiltInRaftProgram({ ...paperRules, [exercise.rule]: recorder.callRule });
+  const harness = new SimulationHarness(Simulation.create(setup), { program });
+  const { simulation, checker } = harness;
   const maxLeaderlessMs = LEADERLESS_TIMEOUTS * setup.cluster.options.electionTimeoutMs[1];
   const committing = new Set<NodeId>();
   let ledAt: VirtualMs | null = null;
   let waitedLong = false;
   simulation.onEvent((event, observed) => {
-    checker.afterEvent(event, observed, simulation.requests);
     recorder.afterEvent(event.id, event.node);
     if (hasLeader(observed)) ledAt = event.time;
     waitedLong ||= event.time - (ledAt ?? 0) > maxLeaderlessMs;
@@ -141,7 +143,7 @@ function runWithRule(exercise: RuleExercise, userRule: RuleImplementation, name:
       simulation,
       runOne: (until) => {
         if (simulation.eventCount >= maxEvents) throw new StepFailure({ kind: 'tooManyEvents', most: maxEvents });
-        return runOneEvent(simulation, host, until);
+        return harness.step(until);
       },
       violations: () => checker.violations,
       linearizable: () => null,

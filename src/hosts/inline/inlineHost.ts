@@ -97,8 +97,13 @@ export interface InlineRun {
 export function startInlineRun(setup: RunSetup, commands: readonly RecordedCommand[] = [], rules?: Rules): InlineRun {
   const simulation = Simulation.create(setup, commands);
   const host = rules === undefined ? InlineHost.of(setup.cluster) : new InlineHost(new BuiltInRaftProgram(rules));
-  for (const start of simulation.initialStarts()) simulation.attachNode(start.id, host.start(start));
+  startNodes(simulation, host);
   return { simulation, host };
+}
+
+/** Starts on `host` the nodes that are up when a newly created simulation begins. */
+export function startNodes(simulation: Simulation, host: InlineHost): void {
+  for (const start of simulation.initialStarts()) simulation.attachNode(start.id, host.start(start));
 }
 
 /** Restores a simulation from `checkpoint` and hands its running nodes to `host`. */

@@ -2,10 +2,9 @@
  * Sets up the environment in which a scenario runs (simulation, checkers and trace hash) with all nodes on this thread. It serves
  * the command line, tests, and engine requests that need a separate copy of a run.
  */
-import { createChecker } from '../../checking/checker.ts';
-import { startInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { SimulationHarness } from '../../hosts/inline/harness.ts';
 import type { ScenarioWorld } from '../../scenarios/world.ts';
-import { type EventListener } from '../../simulation/simulation.ts';
+import { type EventListener, Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
@@ -22,17 +21,13 @@ export interface InlineWorldOptions {
 /** Creates a checked simulation at time 0, with all nodes on this thread, for the scenario runner to drive. */
 export function createInlineWorld(setup: RunSetup, options: InlineWorldOptions = {}): ScenarioWorld {
   const { listener, thorough = false, commands = [] } = options;
-  const { simulation, host } = startInlineRun(setup, commands);
   const hash = createTraceHash();
-  const checker = createChecker(setup.cluster, simulation.observed, { thorough });
-  simulation.onEvent((event, observed) => {
-    hashEvent(hash, event);
-    checker.afterEvent(event, observed, simulation.requests);
-  });
+  const harness = new SimulationHarness(Simulation.create(setup, commands), { thorough, onEvent: (event) => hashEvent(hash, event) });
+  const { simulation, checker } = harness;
   if (listener !== undefined) simulation.onEvent(listener);
   return {
     simulation,
-    runOne: (until) => runOneEvent(simulation, host, until),
+    runOne: (until) => harness.step(until),
     violations: () => checker.violations,
     linearizable: () => (checker.linearizable === 'unknown' ? null : checker.linearizable === 'linearizable'),
     traceHash: () => traceDigest(hash),

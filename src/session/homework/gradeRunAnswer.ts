@@ -7,7 +7,7 @@
  * and "there is one leader", crashing the leader S1 passes at the event in which its successor is elected, whatever happens
  * afterwards.
  */
-import { createChecker } from '../../checking/checker.ts';
+import { attachChecker } from '../../hosts/inline/harness.ts';
 import { startInlineRun, type InlineHost, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -139,8 +139,7 @@ class AnswerReplay {
     this.#violatedProperties = () => [];
     // Only `broken` goals need the invariant checker.
     if (task.goals.some(({ kind }) => kind === 'broken')) {
-      const checker = createChecker(run.setup.cluster, simulation.observed, { thorough: false });
-      simulation.onEvent((event, observed) => checker.afterEvent(event, observed, simulation.requests));
+      const checker = attachChecker(simulation);
       this.#violatedProperties = () => checker.violations.map(({ property }) => property);
     }
   }

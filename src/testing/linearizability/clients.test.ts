@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { applyCommandNow } from '../../hosts/inline/inlineHost.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { ManualCluster } from '../manualCluster.ts';
@@ -8,7 +7,7 @@ import { ManualCluster } from '../manualCluster.ts';
 function twoLeaders(quorumSize: (voters: number) => number): ManualCluster {
   const world = new ManualCluster(freshCluster(2, { noOpOnElection: false }), { quorumSize });
   const ask = (to: string): void => {
-    applyCommandNow(world.simulation, world.host, { type: 'propose', to, command: { cas: ['x', null, to] } });
+    world.apply({ type: 'propose', to, command: { cas: ['x', null, to] } });
   };
   world.do('campaign', 'S1', 'S2');
   ask('S1');

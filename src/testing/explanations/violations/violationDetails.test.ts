@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../../bugs/zoo.ts';
-import { createChecker } from '../../../checking/checker.ts';
-import { startInlineRun, runToEventCount } from '../../../hosts/inline/inlineHost.ts';
+import { SimulationHarness } from '../../../hosts/inline/harness.ts';
+import { Simulation } from '../../../simulation/simulation.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import type { ViolationDetail } from '../../../trace/verdict.ts';
@@ -23,18 +23,19 @@ function untrueIn(
   heard: (detail: ViolationDetail) => ViolationDetail = (detail) => detail,
 ): string[] {
   const cluster = { ...setup.cluster, bugs };
-  const { simulation, host } = startInlineRun({ ...setup, cluster }, commands);
-  const checker = createChecker(cluster, simulation.observed);
-  const history = new NodeStateHistory(simulation.observed);
+  const simulation = Simulation.create({ ...setup, cluster }, commands);
   const untrue: string[] = [];
-  simulation.onEvent((event, observed) => {
-    history.add(event, observed);
-    for (const { detail } of checker.afterEvent(event, observed, simulation.requests)) {
-      if (!isViolationDetailTrue(heard(detail), history))
-        untrue.push(`event ${event.id}: ${detail.kind}: ${plainText(describeViolation(detail))}`);
-    }
+  const harness = new SimulationHarness(simulation, {
+    onEvent(event, violations) {
+      history.add(event, simulation.observed);
+      for (const { detail } of violations) {
+        if (!isViolationDetailTrue(heard(detail), history))
+          untrue.push(`event ${event.id}: ${detail.kind}: ${plainText(describeViolation(detail))}`);
+      }
+    },
   });
-  runToEventCount(simulation, host, events);
+  const history = new NodeStateHistory(simulation.observed);
+  harness.runToEventCount(events);
   return untrue;
 }
 
