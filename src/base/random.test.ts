@@ -12,5 +12,5 @@ it('makes the same choices for a seed in every version', () => {
     letters.map(() => randomIntBetween(prng, 3, 5)).join(''),
     nextUint32(prng),
   ];
-  expect(choices.join(' ')).toMatchInlineSnapshot();
+  expect(choices.join(' ')).toMatchInlineSnapshot(`"dbeda dabec 00000 34544 1833931982"`);
 });

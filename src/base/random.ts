@@ -1,6 +1,5 @@
 /** Random choices made with a seeded generator. Seeds are public, so the numbers that each function draws must never change. */
-import { nextIntBelow, nextFloat, type Prng } from './prng.ts';
-import { nextIntBelow, type Prng } from './prng.ts';
+import { nextFloat, nextIntBelow, type Prng } from './prng.ts';
 
 /** Returns a random element of `from`, which must not be empty. */
 export function pick<T>(prng: Prng, from: readonly T[]): T {
