@@ -136,6 +136,11 @@ export class CheckedRun {
     return this.#harness.checker.linearizable === 'unknown';
   }
 
+  /** The violations so far, including those that `options.isFailure` rejected. */
+  get violations(): readonly Violation[] {
+    return this.#harness.checker.violations;
+  }
+
   /** Records a failure at the current event, unless the run has already failed. */
   report(failure: FailureKind): void {
     if (this.finding !== null) return;

@@ -2,64 +2,30 @@
 // the invariant that it is known for, and incremental checking finds the same as a full comparison.
 
 import { describe, expect, it } from 'vitest';
-import { createChecker, type Checker } from '../checking/checker.ts';
 import type { InvariantName } from '../checking/invariants.ts';
+import type { FailureKind } from '../fuzzer/fuzzTypes.ts';
+import { attachChecker } from '../hosts/inline/harness.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import type { PreparedNode } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
+import { type BasicRunOptions, startBasicRun } from './basicRun.ts';
 import { nodesWithLogs, entriesWithTerms } from './preparedLogs.ts';
-import { createRandomRun } from './randomRun.ts';
 import { sampleOf, sweep } from './sweep.ts';
 
-interface Watched {
-  readonly quick: Checker;
-  readonly thorough: Checker;
-  /** What the first event that broke something broke, by either checker. */
-  readonly first: { readonly quick: readonly Violation[]; readonly thorough: readonly Violation[] } | null;
+/** Runs `seed` for about `events` events, and returns the violations that each of the two checkers found. */
+function runWithBothCheckers(seed: number, events: number, options: BasicRunOptions = {}) {
+  const { run, advance } = startBasicRun(seed, options);
+  const thorough = attachChecker(run.simulation, { thorough: true });
+  advance(events);
+  return { quick: run.violations, thorough: thorough.violations, failure: run.finding };
 }
 
-interface WatchOptions {
-  readonly seed: number;
-  readonly moves: number;
-  readonly rules?: Partial<Rules>;
-  readonly size?: number;
-  readonly nodes?: readonly PreparedNode[];
-  /** Stop here; otherwise at the first violation. */
-  readonly until?: InvariantName;
-}
-
-/** Runs `seed` under both checkers. */
-function watchRandomRun({ moves, rules = {}, until, ...options }: WatchOptions): Watched {
-  let quick: Checker | null = null;
-  let thorough: Checker | null = null;
-  let first: Watched['first'] = null;
-  const run = createRandomRun({
-    ...options,
-    rules: { ...paperRules, ...rules },
-    listener: ({ setup, observed, requests }) => {
-      const both = [createChecker(setup.cluster, observed), createChecker(setup.cluster, observed, { thorough: true })] as const;
-      [quick, thorough] = both;
-      return (event, after) => {
-        const [found, all] = both.map((checker) => checker.afterEvent(event, after, requests));
-        if (first !== null || found === undefined || all === undefined) return;
-        if (found.length + all.length > 0) first = { quick: found, thorough: all };
-      };
-    },
-  });
-  const isDone = (): boolean =>
-    until === undefined ? first !== null : quick?.violations.some(({ property }) => property === until) === true;
-  for (let move = 0; move < moves && !isDone(); move += 1) run.advance();
-  if (quick === null || thorough === null) throw new Error('the run made no checkers');
-  return { quick, thorough, first };
-}
+const CLEAN = { quick: [], thorough: [], failure: null };
 
 const namesOf = (violations: readonly Violation[]): string[] => [...new Set(violations.map(({ property }) => property))].sort();
 
 describe('the paper’s rules', () => {
   it.each(Array.from({ length: sweep(4, 60) }, (_, i) => i + 1))('break nothing in random run %i', (seed) => {
-    const { quick, thorough } = watchRandomRun({ seed, moves: 1200 });
-    expect(quick.violations).toEqual([]);
-    expect(thorough.violations).toEqual([]);
+    expect(runWithBothCheckers(seed, 1200)).toEqual(CLEAN);
   });
 });
 
@@ -88,9 +54,7 @@ describe('the paper’s rules, from the paper’s figures', () => {
   ] as const;
   it.each(starts)('break nothing from %s on', (_, nodes) => {
     for (let seed = 1; seed <= sweep(1, 10); seed += 1) {
-      const { quick, thorough } = watchRandomRun({ seed, moves: 800, nodes });
-      expect(quick.violations, `seed ${seed}`).toEqual([]);
-      expect(thorough.violations, `seed ${seed}`).toEqual([]);
+      expect(runWithBothCheckers(seed, 800, { nodes }), `seed ${seed}`).toEqual(CLEAN);
     }
   });
 });
@@ -138,44 +102,41 @@ const mistakes: readonly Mistake[] = [
   { name: '21: takes half for a quorum', rules: halfIsEnough, breaks: 'State Machine Safety', size: 4 },
 ];
 
-const MISTAKE_MOVES = 1500;
-const MOST_SEEDS = 400;
+const MISTAKE_EVENTS = 1500;
+const MAX_SEEDS = 400;
 
-/** The first seed whose run breaks `breaks`; looked for, as every change of the core moves it. */
-function seedThatShows({ rules, breaks, size }: Mistake): number | null {
-  for (let seed = 1; seed <= MOST_SEEDS; seed += 1) {
-    let checker: Checker | null = null;
-    const run = createRandomRun({
-      seed,
-      rules: { ...paperRules, ...rules },
-      ...(size === undefined ? {} : { size }),
-      listener: ({ setup, observed, requests }) => {
-        const quick = createChecker(setup.cluster, observed);
-        checker = quick;
-        return (event, after) => quick.afterEvent(event, after, requests);
-      },
-    });
-    const found = (): boolean => checker?.violations.some(({ property }) => property === breaks) === true;
-    for (let move = 0; move < MISTAKE_MOVES && !found(); move += 1) run.advance();
-    if (found()) return seed;
+/** Returns the options of a run with the mistake, which continues past other failures until `breaks` is violated. */
+function optionsFor({ rules, breaks, size }: Mistake): BasicRunOptions {
+  return { rules, size, isFailure: (failure: FailureKind) => failure.kind === 'violated' && failure.violation.property === breaks };
+}
+
+/** Returns the first seed whose run violates `breaks`. It is searched for, because every change to the core moves it. */
+function seedThatShows(mistake: Mistake): number | null {
+  for (let seed = 1; seed <= MAX_SEEDS; seed += 1) {
+    const { run, advance } = startBasicRun(seed, optionsFor(mistake));
+    advance(MISTAKE_EVENTS);
+    if (run.finding?.property === mistake.breaks) return seed;
   }
   return null;
+}
+
+/** Returns the first event that violated something, and the properties that it violated. */
+function firstOf(violations: readonly Violation[]) {
+  const event = violations[0]?.event;
+  return { event, properties: namesOf(violations.filter((violation) => violation.event === event)) };
 }
 
 describe('a mistake in one rule', () => {
   it.each(sampleOf(mistakes, ({ rules }) => [forgetsItsVote, cutsAlways, passesVotesOver].includes(rules)))(
     '$name breaks $breaks',
     (mistake) => {
-      const { rules, breaks, size } = mistake;
       const seed = seedThatShows(mistake);
-      expect(seed, `no seed up to ${MOST_SEEDS}`).not.toBeNull();
-      const options = { seed: seed ?? 0, moves: MISTAKE_MOVES, ...(size === undefined ? {} : { size }) };
-      const { quick, first } = watchRandomRun({ ...options, rules, until: breaks });
-      expect(namesOf(quick.violations)).toContain(breaks);
+      expect(seed, `no seed up to ${MAX_SEEDS}`).not.toBeNull();
+      const { quick, thorough } = runWithBothCheckers(seed ?? 0, MISTAKE_EVENTS, optionsFor(mistake));
+      expect(namesOf(quick)).toContain(mistake.breaks);
       // Up to the first violation, both ways of checking say the same at the same event.
-      expect(namesOf(first?.quick ?? [])).toEqual(namesOf(first?.thorough ?? []));
-      const withTheRuleBack = watchRandomRun(options);
-      expect(withTheRuleBack.quick.violations).toEqual([]);
+      expect(firstOf(quick)).toEqual(firstOf(thorough));
+      expect(runWithBothCheckers(seed ?? 0, MISTAKE_EVENTS, { size: mistake.size })).toEqual(CLEAN);
     },
   );
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
+import { randomFault } from '../fuzzer/randomCommand.ts';
 import { compareSchedule } from '../cli/fuzz/schedules.ts';
-import { runUntil } from '../hosts/inline/inlineHost.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../userCode/userCodeProgram.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
@@ -17,18 +17,21 @@ import type { RunCommand } from '../trace/command.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
-import { createRandomRun } from './randomRun.ts';
+import { startBasicRun } from './basicRun.ts';
 import { replayRun } from './replayRun.ts';
 import { sweep } from './sweep.ts';
 
 /** A run with random faults, some of them given while nothing happened, and the hash of its trace. */
 function troubledRun(seed: number): ExportedRun & { readonly hash: string } {
   const hash = createTraceHash();
-  const { simulation, host, advance } = createRandomRun({ seed, listener: () => (event) => hashEvent(hash, event) });
+  const { run, advance } = startBasicRun(seed);
+  const { simulation } = run;
+  simulation.onEvent((event) => hashEvent(hash, event));
   const prng = createPrng(seed, 7);
-  while (simulation.eventCount < 300) {
-    advance();
-    if (nextIntBelow(prng, 40) === 0) runUntil(simulation, host, simulation.now + nextIntBelow(prng, 30_000) / 1000);
+  while (simulation.eventCount < 300 && run.finding === null) {
+    advance(30);
+    run.runUntil(simulation.now + nextIntBelow(prng, 30_000) / 1000);
+    run.injectFault(randomFault(prng, simulation));
   }
   return { ...captureRunForExport(simulation, null), hash: traceDigest(hash) };
 }

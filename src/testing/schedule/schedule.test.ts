@@ -11,7 +11,7 @@ import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
 import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
-import { createRandomRun } from '../randomRun.ts';
+import { startBasicRun } from '../basicRun.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { checkTrace } from '../traceCheck/checkTrace.ts';
 import { scenarioTrace } from '../traceCheck/traces.testkit.ts';
@@ -20,9 +20,9 @@ const SEEDS = Array.from({ length: 24 }, (_, i) => i + 1);
 
 /** A run in which hardly anybody looks at clocks, so that most schedules have no times. */
 function untimedRun(seed: number, events = 250) {
-  const { simulation, advance } = createRandomRun({ seed });
-  while (simulation.eventCount < events) advance();
-  return { run: simulation.toRun(), events: simulation.eventCount };
+  const { run, advance } = startBasicRun(seed);
+  advance(events);
+  return { run: run.simulation.toRun(), events: run.simulation.eventCount };
 }
 
 const stepsOf = (seed: number): readonly StepDocument[] => {
