@@ -215,6 +215,7 @@ export function describeValue(value: unknown): string {
     const text = value.length > TEXT_SHOWN / 2 ? null : JSON.stringify(value);
     return text === null || text.length > TEXT_SHOWN ? `a list of ${value.length}` : escapeAndTruncate(text, 2 * TEXT_SHOWN);
   }
+  // oxlint-disable-next-line typescript/no-base-to-string -- only primitives get here
   if (typeof value !== 'object' || value === null) return String(value);
   const keys = Object.keys(value);
   return keys.length === 0 ? '{}' : `an object with ${quoteList(keys)}`;
