@@ -3,7 +3,7 @@
  * same hosts.
  */
 import type { NodeId } from '../raft/types.ts';
-import { type ImportedEventDraft, SharedImportState } from './recorder.ts';
+import type { ImportedEventDraft, SharedImportState } from './recorder.ts';
 import { groupBy } from '../base/groupBy.ts';
 
 /** A group of nodes that are connected because their lines mention each other. */

@@ -8,8 +8,8 @@ import {
   type NodeMachine,
   type NodePermutation,
 } from './machine.ts';
-import { Interner } from './interning.ts';
-import { InboxTable } from './inboxes.ts';
+import type { Interner } from './interning.ts';
+import type { InboxTable } from './inboxes.ts';
 
 // Nodes differ only in their names, so states that are permutations of each other behave alike. "S1 leads and S2 is behind"
 // needn't be explored again as "S3 leads and S1 is behind". Only the lexicographically smallest row of each class is stored,

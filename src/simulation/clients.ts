@@ -10,7 +10,7 @@ import { toRequestCommand } from '../trace/request.ts';
 import { throwMissing, assertDefined } from '../base/assert.ts';
 import { nextIntBelow, nextDurationMs, nextFloat, type Prng } from '../base/prng.ts';
 import type { ClientReply } from '../raft/contract.ts';
-import type { ClientId, ClientRequest, DictCommand, NodeId, RequestId } from '../raft/types.ts';
+import type { ClientId, ClientRequest, DictCommand, RequestId } from '../raft/types.ts';
 import type { ClientOperation, ClientSettings, ClientStep } from '../trace/client.ts';
 import type { RequestCommand } from '../trace/command.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';

@@ -1,7 +1,6 @@
 // Reads the part of a scenario document that describes how the run starts: seed, cluster, network and disk.
 
 import { didYouMean } from '../../base/spelling.ts';
-import { quoteList } from '../../base/quote.ts';
 import { listUnionMembers, type KeysOfUnion } from '../../base/typeLevel.ts';
 import { bugNames } from '../../bugs/registry.ts';
 import { findBug } from '../../bugs/zoo.ts';
