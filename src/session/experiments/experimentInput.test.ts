@@ -21,7 +21,7 @@ import { handleTrialRequest, type TrialResponse } from './trialProtocol.ts';
 import { ExperimentRunner, type StartTrialWorker } from './trialWorkers.ts';
 
 const own = { version: 1, name: 'More nodes?', measure: 'failover', vary: { nodes: [3, 5] }, times: 45 };
-const trouble = (kind: string): unknown => expect.objectContaining({ trouble: expect.objectContaining({ kind }) as unknown });
+const linkError = (kind: string): unknown => expect.objectContaining({ reason: expect.objectContaining({ kind }) as unknown });
 
 describe('a question’s address', () => {
   it('is its name while nothing is changed', () => {
@@ -56,9 +56,9 @@ describe('a question’s address', () => {
   });
 
   it('is refused when it’s cut off, or names what the question doesn’t have', () => {
-    expect(() => parseExperimentHash(experimentHash(createExperimentInput(own)).slice(0, -20))).toThrow(reason('cutOff'));
+    expect(() => parseExperimentHash(experimentHash(createExperimentInput(own)).slice(0, -20))).toThrow(linkError('cutOff'));
     for (const contents of [[own, {}, [2, 1]], [own, { nodes: 3 }], ['election-timeout', { nodes: 99 }], [null]])
-      expect(() => parseExperimentHash(packLink('q', contents))).toThrow(trouble('impossible'));
+      expect(() => parseExperimentHash(packLink('q', contents))).toThrow(linkError('impossible'));
   });
 });
 
