@@ -4,7 +4,8 @@
  */
 import { createRoot } from 'react-dom/client';
 import type { PlaygroundDriver } from './session/driving/drivingContract.ts';
-import { isEmbedded, openLastRun } from './session/page/storage/deviceStorage.ts';
+import { isEmbedded } from './session/page/storage/deviceStorage.ts';
+import { openLastRun } from './session/page/storage/lastRun.ts';
 import { createPageWithRun } from './session/page/browserPage.ts';
 import type { Page } from './session/contract/page.ts';
 import { frameLoop } from './session/page/frameLoop.ts';

@@ -3,7 +3,7 @@ import { runToCompletion } from '../../src/base/resumable.ts';
 import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../src/scenarios/runner.ts';
 import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';
-import { leadershipInputOf } from '../../src/session/engine/metricsCounter.ts';
+import { leadershipInputOf } from '../../src/session/engine/leadershipInput.ts';
 import { computeLeadership } from '../../src/session/facts/whoLeads.ts';
 import type { ObservedNode } from '../../src/trace/event.ts';
 import { englishReasonFormatter } from '../../src/i18n/en/scenarioReasons.ts';

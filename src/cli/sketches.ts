@@ -16,7 +16,7 @@ import { NodeChangeTracker, currentNodeStates } from '../session/engine/nodeChan
 import type { NodeChange } from '../session/contract/dryRun.ts';
 import { type RunPreview, type ThumbnailPath, type ThumbnailArea, drawThumbnail, thumbnailSize } from '../session/facts/thumbnail.ts';
 import { TimelineBuilder } from '../session/facts/timeline/timelineBuilder.ts';
-import { estimateStoryMinutes } from '../session/facts/story/storyFacts.ts';
+import { estimateStoryMinutes } from '../session/facts/story/playbackSpeed.ts';
 import type { RecordedCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RunSetup } from '../trace/run.ts';

@@ -4,7 +4,7 @@ import { shuffledCopy } from '../base/random.ts';
 import { SimulationHarness } from '../hosts/inline/harness.ts';
 import { startInlineRun, InlineHost, restoreInlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../raft/types.ts';
-import { leadershipInputOf } from '../session/engine/metricsCounter.ts';
+import { leadershipInputOf } from '../session/engine/leadershipInput.ts';
 import { computeLeadership } from '../session/facts/whoLeads.ts';
 import { defaultClient, type ClientSettings, type ClientStep } from '../trace/client.ts';
 import type { TraceEvent } from '../trace/event.ts';

@@ -14,7 +14,8 @@ import { runWith } from '../cli/parser/command.testkit.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { unpackArchives } from '../session/importedLogs/archives.ts';
 import { decodeFileBytes } from '../session/importedLogs/decodeBytes.ts';
-import { findSubmissions, gradeBatch } from '../session/homework/batch.ts';
+import { gradeBatch } from '../session/homework/batch.ts';
+import { findSubmissions } from '../session/homework/submissions.ts';
 import { makeAnswer, answerUrl, makeTask } from '../session/homework/class.testkit.ts';
 import { sweep } from './sweep.ts';
 

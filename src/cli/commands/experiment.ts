@@ -18,7 +18,7 @@ import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
 import { plainText } from '../../i18n/text.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
-import { formatCsv } from '../../session/homework/batch.ts';
+import { formatCsv } from '../../session/homework/submissions.ts';
 import { runTrialsOnThreads } from '../experiments/trialThreads.ts';
 import { readFileOrName } from '../io/bundled.ts';
 import type { Terminal } from '../io/terminal.ts';

@@ -2,7 +2,8 @@
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { describeLinkError } from '../../i18n/en/shareWords.ts';
 import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
-import { gradeBatch, formatCsv } from '../../session/homework/batch.ts';
+import { gradeBatch } from '../../session/homework/batch.ts';
+import { formatCsv } from '../../session/homework/submissions.ts';
 import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
 import { randomSeed, type GradingOptions } from '../../session/homework/codeGrading.ts';
 import { readCodeTaskLink } from '../../session/homework/codeHomework.ts';

@@ -2,7 +2,7 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
-import { formatCsv } from '../../session/homework/batch.ts';
+import { formatCsv } from '../../session/homework/submissions.ts';
 import { type CodeAnswerBatch, type CodeAnswerRow, codeBatchTotals } from '../../session/homework/codeBatch.ts';
 import { type GradingConditions, INCONCLUSIVE_GRADES } from '../../session/homework/codeGrade.ts';
 import { gradeAnswer, type GradingOptions } from '../../session/homework/codeGrading.ts';

@@ -2,14 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../raft/notes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { testEnvelope, preVoteReply, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
-import {
-  MAX_CONSOLE_LINES,
-  type ConsoleLine,
-  createConsoleReader,
-  buildNodeFile,
-  formatNodeFile as textOf,
-  type NodeFile,
-} from '../../session/facts/console/consoleLines.ts';
+import { MAX_CONSOLE_LINES, type ConsoleLine, createConsoleReader } from '../../session/facts/console/consoleLines.ts';
+import { buildNodeFile, formatNodeFile as textOf, type NodeFile } from '../../session/facts/console/nodeFiles.ts';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../session/facts/frame.testkit.ts';
 import { plainText } from '../text.ts';
 import { consoleWords } from './consoleWords.ts';

@@ -3,7 +3,8 @@
 import type { Note } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
-import type { ConsoleFact, NodeFileRemark, NodeFile } from '../../session/facts/console/consoleLines.ts';
+import type { ConsoleFact } from '../../session/facts/console/consoleLines.ts';
+import type { NodeFileRemark, NodeFile } from '../../session/facts/console/nodeFiles.ts';
 import { say, type RichText } from '../text.ts';
 import { formatCommand } from './commandWords.ts';
 import {

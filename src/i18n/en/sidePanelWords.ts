@@ -2,7 +2,7 @@
 // actions. It also holds the text of the printed handout.
 
 import type { DictValue, LogIndex, NodeId, Role } from '../../raft/types.ts';
-import { type DictColumn, type DictSummary, formatDictValue } from '../../session/facts/logFacts.ts';
+import { type DictColumn, type DictSummary, formatDictValue } from '../../session/facts/dictTable.ts';
 import type { SuggestedQuestion, SuggestedAction } from '../../session/facts/suggestions.ts';
 import { say, type RichText } from '../text.ts';
 import { pluralize, formatAssignment, truncateText, nodes, formatTimelinePosition, roleWord } from './nouns.ts';

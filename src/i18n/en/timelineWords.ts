@@ -2,7 +2,7 @@
 
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
-import type { LaneState, TimelineSummary, TooltipFacts } from '../../session/facts/timeline/timelineCauses.ts';
+import type { LaneState, TimelineSummary, TooltipFacts } from '../../session/facts/timeline/timelineDescriptions.ts';
 import type { CommandMark, TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { plainText } from '../text.ts';

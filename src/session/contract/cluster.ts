@@ -12,7 +12,8 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { CommandResult } from './engineProtocol.ts';
 import type { RefusedCommand, SetupChange } from './comparison.ts';
 import type { DryRunResult, NodeChange } from './dryRun.ts';
-import type { Frame, RunStory } from './frame.ts';
+import type { Frame } from './frame.ts';
+import type { RunStory } from './runStory.ts';
 import type { HandlerRunQuery, HandlerRun } from './pageCode.ts';
 
 /** The item that the user has selected. All views of a cluster share one selection. */

@@ -3,7 +3,8 @@ import { sweep } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
 import { Autopilot } from '../page/autopilot.ts';
-import { type EngineUpdate, EngineUpdateCodec, type EncodedUpdate } from './engineProtocol.ts';
+import type { EngineUpdate, EncodedUpdate } from './engineProtocol.ts';
+import { EngineUpdateCodec } from './updateCodec.ts';
 
 const LENGTH_MS = sweep(8000, 20_000);
 

@@ -7,7 +7,8 @@ import type { CommandResult } from '../contract/engineProtocol.ts';
 import type { PlayedRun, RefusedCommand } from '../contract/comparison.ts';
 import { translateCommand } from '../contract/translateCommand.ts';
 import type { CancellableWork } from './cancellableWork.ts';
-import { currentMoment, nextCommandResult, type SteppableRun, advanceToMoment } from './prepareRun.ts';
+import { nextCommandResult } from './prepareRun.ts';
+import { currentMoment, type SteppableRun, advanceToMoment } from './moments.ts';
 import { simulationProgress } from './replay.ts';
 import { MetricsCounter } from './metricsCounter.ts';
 

@@ -29,7 +29,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { type DryRunResult, type CrashImpact, summarizeNode, type DryRunElection, type DryRunNodeState } from '../contract/dryRun.ts';
 import { computeLeadership } from '../facts/whoLeads.ts';
-import { leadershipInputOf } from './metricsCounter.ts';
+import { leadershipInputOf } from './leadershipInput.ts';
 import type { BranchHistory } from './history.ts';
 
 /**

@@ -36,17 +36,11 @@ import type { RefusalReason } from '../contract/refusalReason.ts';
 import { findNextEvent, findPreviousEvent } from './eventSearch.ts';
 import type { BranchHistory } from './history.ts';
 import { CancellableWork, RequestRefusedError } from './cancellableWork.ts';
-import {
-  isMomentAhead,
-  playRecordedRun,
-  prepareRun,
-  type PreparedRun,
-  nextCommandResult,
-  type RunToOpen,
-  advanceToMoment,
-} from './prepareRun.ts';
+import { playRecordedRun, prepareRun, type PreparedRun, nextCommandResult, type RunToOpen } from './prepareRun.ts';
+import { isMomentAhead, advanceToMoment } from './moments.ts';
 import { simulationProgress, replayResumably, type MonitoredSimulation } from './replay.ts';
-import { LiveNodes, ShownRun } from './shownRun.ts';
+import { ShownRun } from './shownRun.ts';
+import { LiveNodes } from './liveNodes.ts';
 
 /** Maximum number of events that a step looks ahead for its target. */
 const MAX_STEP_EVENTS = 20_000;

@@ -26,10 +26,10 @@ import {
   eventMemoryWeight,
   MAX_EVENT_WINDOW_WEIGHT,
 } from '../contract/runUpdates.ts';
-import { quorumSizesFor } from './metricsCounter.ts';
+import { quorumSizesFor } from './leadershipInput.ts';
 import type { BranchHistory } from './history.ts';
 import { buildNodeFrame } from './nodeFrame.ts';
-import { currentMoment } from './prepareRun.ts';
+import { currentMoment } from './moments.ts';
 import { type ReplayedEvents, loadEventRange, type MonitoredSimulation } from './replay.ts';
 
 /** How many events before and after the cursor a rebuilt window includes, as far as the memory limit allows. */

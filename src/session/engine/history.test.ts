@@ -4,7 +4,8 @@ import { startInlineRun, applyCommandNow, runUntil } from '../../hosts/inline/in
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { MetricsCounter } from './metricsCounter.ts';
-import { BranchHistory, compactState, ChunkPool } from './history.ts';
+import { BranchHistory } from './history.ts';
+import { compactState, ChunkPool } from './compactState.ts';
 import { threeNodeSetup } from './page.testkit.ts';
 
 it('however long a run is, from no moment is it far back to a checkpoint', () => {

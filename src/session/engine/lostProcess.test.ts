@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
-import { RunRecorder } from '../page/channel/engineClient.ts';
+import { RunRecorder } from '../page/runRecorder.ts';
 import { exportSavedRun } from './exportSavedRun.ts';
 import { openScenario, exportScenarioText } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';

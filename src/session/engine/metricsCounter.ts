@@ -2,18 +2,16 @@
 // scanned again.
 
 import type { Mutable } from '../../base/typeLevel.ts';
-import { rulesWithBugs } from '../../bugs/registry.ts';
 import type { RuleId } from '../../raft/ruleDescriptions.ts';
-import { paperRules } from '../../raft/rules.ts';
-import type { Configuration, Term } from '../../raft/types.ts';
+import type { Term } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
-import { NODES_MAX } from '../../trace/inputLimits.ts';
+import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import { firedRuleOf, type RuleFiring, type RuleFirings } from '../../trace/noteRanking.ts';
 import type { RunMetrics } from '../contract/comparison.ts';
 import { initialTermColorSlots, type TermColorSlots, assignTermColor } from '../facts/termColorSlots.ts';
-import { isMajority, computeLeadership, type LeadershipInput, type NodeWithRole } from '../facts/whoLeads.ts';
+import { isMajority, computeLeadership } from '../facts/whoLeads.ts';
+import { leadershipInputOf } from './leadershipInput.ts';
 
 /** Accumulates metrics, rule firings and term colours from the events of one run. Each checkpoint stores a clone. */
 export class MetricsCounter {
@@ -172,32 +170,4 @@ function hasFollowedLeader(simulation: Simulation): boolean {
     ({ status, node }) => status === 'up' && node?.leaderId === id && node.currentTerm === currentTerm,
   );
   return isMajority(now, config, [id, ...followers.map((each) => each.id)]);
-}
-
-// Adapts a running simulation to facts/whoLeads.ts, so that the engine and the UI agree on who leads.
-
-/** Placeholder for a node that is down, whose configuration is never consulted. */
-const NO_CONFIG: Configuration = { voters: [], votersOutgoing: [], learners: [] };
-
-/** Returns the simulation's current state in the form needed to determine the leader and majorities. */
-export function leadershipInputOf({ observed, conditions, setup }: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LeadershipInput {
-  const quorumSizes = quorumSizesFor(setup.cluster.bugs);
-  return { nodes: observed.map(toLeadershipNode), cuts: conditions.cuts, ...(quorumSizes === null ? null : { enough: quorumSizes }) };
-}
-
-function toLeadershipNode({ id, status, node, disk }: ObservedNode): NodeWithRole {
-  return {
-    id,
-    status,
-    role: node?.role ?? 'follower',
-    currentTerm: node?.currentTerm ?? disk.currentTerm,
-    config: node?.config ?? NO_CONFIG,
-  };
-}
-
-/** Returns the quorum size that nodes with these bugs use, indexed by the number of voters. Null if they use the paper's majority rule. */
-export function quorumSizesFor(bugs: readonly string[]): number[] | null {
-  const rules = rulesWithBugs(bugs);
-  if (rules.quorumSize === paperRules.quorumSize) return null;
-  return Array.from({ length: NODES_MAX + 1 }, (_, voters) => rules.quorumSize(voters));
 }

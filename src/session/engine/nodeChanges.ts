@@ -5,7 +5,7 @@ import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import { type NodeChange, summarizeNode } from '../contract/dryRun.ts';
 import { computeLeadership } from '../facts/whoLeads.ts';
-import { leadershipInputOf } from './metricsCounter.ts';
+import { leadershipInputOf } from './leadershipInput.ts';
 
 const NO_CHANGES: readonly NodeChange[] = [];
 

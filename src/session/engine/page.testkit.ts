@@ -18,7 +18,8 @@ import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.t
 import { TraceChecksummer } from '../../trace/traceChecksums.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { ClusterState } from '../contract/cluster.ts';
-import { type EngineUpdate, EngineUpdateCodec } from '../contract/engineProtocol.ts';
+import type { EngineUpdate } from '../contract/engineProtocol.ts';
+import { EngineUpdateCodec } from '../contract/updateCodec.ts';
 import type { DryRunResult } from '../contract/dryRun.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { mergeEngineUpdate } from '../page/engineCluster.ts';

@@ -3,7 +3,7 @@ import { startInlineRun, applyCommandNow, type InlineHost, runOneEvent } from '.
 import { defaultClient } from '../../trace/client.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { currentMoment, advanceToMoment, type SteppableRun } from './prepareRun.ts';
+import { currentMoment, advanceToMoment, type SteppableRun } from './moments.ts';
 import { MetricsCounter } from './metricsCounter.ts';
 
 const cluster = freshCluster(3);

@@ -1,5 +1,4 @@
-// Builds runs on this thread before they are shown, so that the previous run stays on screen until the new one is complete. Also
-// advances a run to the moment that corresponds to one in another run with the same commands.
+// Builds runs on this thread before they are shown, so that the previous run stays on screen until the new one is complete.
 
 import type { Resumable } from '../../base/resumable.ts';
 import { startInlineRun, type InlineHost } from '../../hosts/inline/inlineHost.ts';
@@ -9,9 +8,7 @@ import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { isRequestCommand } from '../../trace/request.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { Moment } from '../contract/comparison.ts';
 import type { CommandResult } from '../contract/engineProtocol.ts';
-import type { MetricsCounter } from './metricsCounter.ts';
 import { BranchHistory } from './history.ts';
 import { currentNodeStates } from './nodeChanges.ts';
 import { takeCheckpoint, replayResumably, monitorSimulation, type MonitoredSimulation } from './replay.ts';
@@ -66,50 +63,4 @@ export function* playRecordedRun(
   if (simulation.commandsDone < expectedCommands.length)
     yield* replayResumably(simulation, host, { events: Infinity, time: expectedCommands.at(-1)?.time ?? 0 });
   history.endTime = Math.max(history.endTime, until.time);
-}
-
-/** A run that can be advanced one event at a time. */
-export interface SteppableRun {
-  readonly simulation: Simulation;
-  readonly tally: MetricsCounter;
-  /** Executes the next event if it is due by `until`. Returns false if there is none. */
-  readonly runOne: (until: VirtualMs) => boolean | Promise<boolean>;
-}
-
-/** Returns the run's current position in a form that also applies to another run with the same commands. */
-export function currentMoment({ simulation, tally }: Omit<SteppableRun, 'runOne'>): Moment {
-  const { now, commandsDone } = simulation;
-  const more = simulation.nextEventAt() === now;
-  return { time: now, commands: commandsDone, events: more ? tally.eventsInInstant(now) : null };
-}
-
-/** Returns whether `moment` can be reached by playing forwards from the run's current position. */
-export function isMomentAhead({ simulation, tally }: Omit<SteppableRun, 'runOne'>, moment: Moment): boolean {
-  const { now, commandsDone } = simulation;
-  if (now !== moment.time) return now < moment.time;
-  if (commandsDone !== moment.commands) return commandsDone < moment.commands;
-  return moment.events === null || tally.eventsInInstant(now) <= moment.events;
-}
-
-/**
- * Advances a run to `moment`, which may come from another run with the same commands. `commands` are the commands recorded for
- * this run.
- *
- * Event ids can't be compared between runs, so a moment consists of a time, a command count, and a count of events since the last
- * command at that time. For `{ time: 50, commands: 2, events: 1 }` this executes all events before 50 ms, continues until two
- * commands have been applied, and then executes one more event at 50 ms. If this run has fewer events at that time, it executes
- * all of them.
- */
-export async function advanceToMoment(run: SteppableRun, moment: Moment, commands: readonly RecordedCommand[]): Promise<void> {
-  const { simulation, tally, runOne } = run;
-  const dueAt = (): VirtualMs => simulation.nextEventAt() ?? Infinity;
-  const commandIsNext = (): boolean => {
-    const next = commands[simulation.commandsDone];
-    return next !== undefined && next.afterEvents <= simulation.eventCount;
-  };
-  while (dueAt() < moment.time && (await runOne(moment.time)));
-  while (simulation.commandsDone < moment.commands && dueAt() <= moment.time && (await runOne(moment.time)));
-  const wanted = moment.events ?? Infinity;
-  while (dueAt() === moment.time && !commandIsNext() && tally.eventsInInstant(moment.time) < wanted && (await runOne(moment.time)));
-  simulation.waitUntil(moment.time);
 }

@@ -24,8 +24,9 @@ import { createSteppableRun } from './deriveSecondRun.ts';
 import type { Engine } from './engine.ts';
 import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './cancellableWork.ts';
 import { BranchHistory } from './history.ts';
-import { leadershipInputOf } from './metricsCounter.ts';
-import { currentMoment, prepareRun, type SteppableRun, advanceToMoment } from './prepareRun.ts';
+import { leadershipInputOf } from './leadershipInput.ts';
+import { prepareRun } from './prepareRun.ts';
+import { currentMoment, type SteppableRun, advanceToMoment } from './moments.ts';
 import { simulationProgress } from './replay.ts';
 
 type RemakeRequest = Extract<EngineRequest, { op: 'remake' }>;

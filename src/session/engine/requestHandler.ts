@@ -5,14 +5,8 @@ import { assert, formatErrorWithStack, unreachable } from '../../base/assert.ts'
 import type { ReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import {
-  type EngineReply,
-  type EngineCall,
-  type EngineUpdate,
-  type DecodedEngineReply,
-  EngineUpdateCodec,
-  type UpdateRequest,
-} from '../contract/engineProtocol.ts';
+import type { EngineReply, EngineCall, EngineUpdate, DecodedEngineReply, UpdateRequest } from '../contract/engineProtocol.ts';
+import { EngineUpdateCodec } from '../contract/updateCodec.ts';
 import type { Engine } from './engine.ts';
 import { WorkCancelledError, RequestRefusedError } from './cancellableWork.ts';
 

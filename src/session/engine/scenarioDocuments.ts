@@ -16,7 +16,7 @@ import type { Chapter, ParsedChapter, StoryMoment, ResolvedStory } from '../../t
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import type { EngineNotice, EngineUpdate } from '../contract/engineProtocol.ts';
-import type { RunStory } from '../contract/frame.ts';
+import type { RunStory } from '../contract/runStory.ts';
 import { hasNarration } from '../facts/story/storyMoments.ts';
 import type { Engine } from './engine.ts';
 import { createInlineWorld } from './inlineWorld.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Configuration, DictValue } from '../../raft/types.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { dictValueStatus, summarizeDictTable, buildDictTable, formatDictValue, tolerableNodeFailures } from './logFacts.ts';
+import { tolerableNodeFailures } from './faultTolerance.ts';
+import { dictValueStatus, summarizeDictTable, buildDictTable, formatDictValue } from './dictTable.ts';
 import { makeFrame, makeNodeFrame } from './frame.testkit.ts';
 
 function node(id: string, lastApplied: number, values: Record<string, DictValue>, is = {}) {

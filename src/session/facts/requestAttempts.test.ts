@@ -6,7 +6,8 @@ import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import { appendEntries, testEnvelope, noOpEntries, traceEvent } from '../../trace/event.testkit.ts';
 import type { Frame } from '../contract/frame.ts';
 import { TestPage } from '../engine/page.testkit.ts';
-import { predictClientReply, requestsWaitingForEntry, attemptsByOperation, messageStatus, findEnvelope } from './requestAttempts.ts';
+import { predictClientReply, requestsWaitingForEntry, attemptsByOperation } from './requestAttempts.ts';
+import { messageStatus, findEnvelope } from './messageStatus.ts';
 import { exampleFrame } from './why/manualCluster.testkit.ts';
 
 const asks = { op: 'read', key: 'x', mode: 'log' } as const;

@@ -1,15 +1,14 @@
-// Uses recorded events to follow client requests and Raft messages: the attempts of each client operation, the reply that a
-// pending request will get, and the current status of a message (paper §8).
+// Uses recorded events to follow client requests: the attempts of each client operation, and the reply that a pending request
+// will get (paper §8).
 
 import type { ClientReply } from '../../raft/contract.ts';
 import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { ClientOperation, ClientStep } from '../../trace/client.ts';
-import type { Envelope, RequestRecord, TraceEvent } from '../../trace/event.ts';
-import type { EventId, MessageId, VirtualMs } from '../../trace/ids.ts';
+import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ClusterState } from '../contract/cluster.ts';
-import type { Frame } from '../contract/frame.ts';
-import { type EventWindow, findEventForward, findEventBackward, logIndexOfRequest } from './eventWindow.ts';
+import { findEventForward, logIndexOfRequest } from './eventWindow.ts';
 import { findDoomedEntryBlocks } from './logFacts.ts';
 
 // One attempt at a client operation: the request that was sent, and its outcome (paper §8, dissertation §6.3).
@@ -115,49 +114,4 @@ export function requestsWaitingForEntry(
   return frame.requests.filter(
     (request) => request.status === 'pending' && request.to === node && logIndexOfRequest(request, events) === index,
   );
-}
-
-// Following a single message.
-
-/**
- * Where a message is at the cursor. `inbox` means that it is queued at a paused node, and `removed` that a command took it off
- * the network.
- */
-export type MessageStatus =
-  | { readonly kind: 'inFlight' }
-  | { readonly kind: 'notSent' }
-  | { readonly kind: 'lost'; readonly event: TraceEvent | null }
-  | { readonly kind: 'removed'; readonly event: TraceEvent }
-  | { readonly kind: 'inbox'; readonly event: TraceEvent }
-  | { readonly kind: 'delivered'; readonly event: TraceEvent };
-
-/** Finds the message with this id among those in flight or in the event window. Null if it is in neither. */
-export function findEnvelope(frame: Frame, events: EventWindow, id: MessageId): Envelope | null {
-  const flying = frame.inFlight.find((envelope) => envelope.id === id);
-  if (flying !== undefined) return flying;
-  const carries = (event: TraceEvent): boolean => event.message?.id === id || event.sent.some((envelope) => envelope.id === id);
-  const event = findEventBackward(events, frame.eventCount, carries) ?? findEventForward(events, frame.eventCount, carries);
-  if (event === null) return null;
-  // Delaying a message removes it and sends it again with a new arrival time, so prefer the copy in `sent`.
-  return event.sent.find((envelope) => envelope.id === id) ?? event.message;
-}
-
-/** Returns the status of a message at the cursor, with the event that decided it, if any. */
-export function messageStatus(frame: Frame, events: EventWindow, envelope: Envelope): MessageStatus {
-  if (frame.inFlight.some((each) => each.id === envelope.id)) return { kind: 'inFlight' };
-  if (envelope.sentBy > frame.eventCount) return { kind: 'notSent' };
-  const event = findEventBackward(
-    events,
-    frame.eventCount,
-    (each) => each.message?.id === envelope.id || each.removed.includes(envelope.id),
-  );
-  if (event === null) return envelope.lost === null ? { kind: 'inFlight' } : { kind: 'lost', event };
-  if (event.removed.includes(envelope.id)) {
-    // A delayed or held message is removed and sent again under the same id.
-    const again = event.sent.some((each) => each.id === envelope.id);
-    return again ? { kind: 'inFlight' } : { kind: 'removed', event };
-  }
-  if (event.kind === 'lost') return { kind: 'lost', event };
-  if (event.kind === 'inbox') return { kind: 'inbox', event };
-  return { kind: 'delivered', event };
 }

@@ -1,7 +1,6 @@
-// Grades a whole class's answers to a homework task that is solved by acting on a cluster. Extracts the answer links from pasted
-// text or a CSV export, grades each one, and flags answers that may have been copied.
+// Grades a whole class's answers to a homework task that is solved by acting on a cluster, and flags answers that may have been
+// copied.
 
-import { dsvFormat } from 'd3';
 import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/resumable.ts';
 import { linkKindOf } from '../links/link.ts';
@@ -11,6 +10,7 @@ import { type DuplicateRef, isCountedRow, markDuplicates } from './duplicates.ts
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
 import { readAnswerLink, readTaskLink } from './taskLinks.ts';
+import { type Submission, findSubmissions } from './submissions.ts';
 
 /** One student's submission with its verdict, as a row of the results table. */
 export interface GradedRow {
@@ -162,147 +162,4 @@ function findSimilarAnswer(graded: GradedRow, { run }: HomeworkAnswer, task: Hom
   // A task opens paused, so everybody who acts before pressing Play acts at the same time. Links round times to a microsecond.
   const hasChosenTime = studentCommands.some(({ time }) => time - begins.time > 0.001);
   return { same: { as: first.name, times }, mayBeCopied: (times && hasChosenTime) || studentCommands.length >= MIN_ACTIONS_FOR_COPY };
-}
-
-// Parsing submissions as teachers collect them: links in plain text, or a table exported from a course system with a column of links.
-
-/** One student's submission in the pasted text or table, which may be empty or unreadable. */
-export interface Submission {
-  /** The line or row number in the text, starting at 1. */
-  readonly row: number;
-  /** The student's name in the table, or null if the table has none. */
-  readonly name: string | null;
-  /** The answer's link as a URL fragment starting with `#`. Null if the row has no answer link. */
-  readonly link: string | null;
-  /** True if the answer's cell is blank. */
-  readonly empty: boolean;
-}
-
-export interface FoundSubmissions {
-  readonly submissions: readonly Submission[];
-  /** The task links found anywhere in the text. */
-  readonly tasks: readonly string[];
-}
-
-const LINK = /#v\d{1,6}\.([a-z]+)\.[\w-]*/g;
-const WHOLE_NAME = /^(full |student |display |your )?name( of student)?$|^student$|^who$/i;
-const FIRST_NAME = /^(first|given) ?name$/i;
-const LAST_NAME = /^(last|sur|family) ?name$/i;
-/** The number of characters that are examined to guess a table's separator. */
-const SEPARATOR_SAMPLE_CHARS = 100_000;
-
-/** Finds the answer links and task links in any text. Accepts plain lines, and tables separated by commas, semicolons, tabs or pipes. */
-export function findSubmissions(text: string): FoundSubmissions {
-  // Mail programs that scan links rewrite their `#` as `%23`.
-  const plain = text
-    .normalize()
-    .replace(/^\uFEFF/, '')
-    .replaceAll(/%23(?=v\d)/gi, '#');
-  const tasks = linksIn(plain, 't');
-  const rows = parseTable(plain);
-  const column = findLinkColumn(rows);
-  if (column === null) return { submissions: submissionsFromLines(plain), tasks };
-  const head = findHeaderRow(rows, column);
-  const nameIn = nameReader(rows[head] ?? null, rows, column);
-  const handed = rows.flatMap((row, i): Submission[] => {
-    const whole = row.join('\n');
-    const [link = null] = linksIn(row[column] ?? '', 'a').concat(linksIn(whole, 'a'));
-    if (i <= head || /^(?:```\w*)?$/.test(whole.trim()) || (link === null && linksIn(whole, 't').length > 0)) return [];
-    return [{ row: i + 1, name: nameIn(row), link, empty: (row[column] ?? '').trim() === '' }];
-  });
-  return { submissions: handed, tasks };
-}
-
-/** Formats `rows` as CSV. Text that a spreadsheet would interpret as a formula is prefixed with an apostrophe. */
-export function formatCsv(rows: readonly (readonly (string | number | null)[])[]): string {
-  return `${dsvFormat(',').formatRows(rows.map((row) => row.map((cell) => (typeof cell === 'number' ? String(cell) : escapeFormula(cell ?? '')))))}\n`;
-}
-
-function escapeFormula(text: string): string {
-  return /^\s*[=+\-@\t\r]/.test(text) ? `'${text}` : text;
-}
-
-/** Returns the answer links (`a`) or the task links (`t`) in `text`, including those of coding homework. */
-function linksIn(text: string, kind: 'a' | 't'): string[] {
-  return [...text.matchAll(LINK)].flatMap(([link, of]) => (of === kind || of === (kind === 'a' ? 'c' : 'w') ? [link] : []));
-}
-
-/** Splits `text` into cells, using the separator in Excel's `sep=` line, or else the one that occurs in most rows. */
-function parseTable(text: string): string[][] {
-  const named = /^"?sep=([,;\t|])/i.exec(text)?.[1];
-  const tried = ['\t', ';', ',', '|'].map((separator) => {
-    const split = dsvFormat(separator)
-      .parseRows(text.slice(0, SEPARATOR_SAMPLE_CHARS))
-      .filter(({ length }) => length > 1);
-    return { separator, rows: split.length, cells: split.flat().length };
-  });
-  const [best] = tried.sort((a, b) => b.rows - a.rows || b.cells - a.cells);
-  return dsvFormat(named ?? best?.separator ?? ',').parseRows(text);
-}
-
-function widthOf(rows: readonly (readonly string[])[]): number {
-  return rows.reduce((max, { length }) => Math.max(max, length), 0);
-}
-
-/**
- * Returns the index of the header row, or -1 if the table starts with an answer. A title may precede the header, and students
- * without an answer may follow it.
- */
-function findHeaderRow(rows: readonly (readonly string[])[], links: number): number {
-  const above = rows.slice(
-    0,
-    rows.findIndex((row) => linksIn(row.join('\n'), 'a').length > 0),
-  );
-  const isFilled = (row: readonly string[]): boolean =>
-    (row[links] ?? '').trim() !== '' && row.filter((cell) => cell.trim() !== '').length > 1;
-  const hasNames = (row: readonly string[]): boolean =>
-    row.some((cell) => [WHOLE_NAME, FIRST_NAME, LAST_NAME].some((head) => head.test(cell.trim())));
-  return [above.findIndex(hasNames), above.findIndex(isFilled)].find((at) => at >= 0) ?? Math.min(0, above.length - 1);
-}
-
-/** Returns the column with the most answer links, or null if the text is not a table of answers. */
-function findLinkColumn(rows: readonly (readonly string[])[]): number | null {
-  const counts = Array.from({ length: widthOf(rows) }, () => 0);
-  if (counts.length < 2) return null;
-  for (const row of rows)
-    for (const [column, cell] of row.entries()) if (linksIn(cell, 'a').length > 0) counts[column] = (counts[column] ?? 0) + 1;
-  const max = counts.reduce((a, b) => Math.max(a, b));
-  return max === 0 ? null : counts.lastIndexOf(max);
-}
-
-/**
- * Returns a function that reads the student's name from a row. If no header identifies a name column and the table has two
- * columns, the one without the links is used.
- */
-function nameReader(
-  head: readonly string[] | null,
-  rows: readonly (readonly string[])[],
-  links: number,
-): (row: readonly string[]) => string | null {
-  const named = (pattern: RegExp): number => head?.findIndex((cell) => pattern.test(cell.trim())) ?? -1;
-  const whole = named(WHOLE_NAME);
-  const width = widthOf(rows);
-  const columns = whole >= 0 ? [whole] : [named(FIRST_NAME), named(LAST_NAME)].filter((column) => column >= 0);
-  const [only] = columns.length === 0 && width === 2 ? [1 - links] : [];
-  const from = only === undefined ? columns : [only];
-  // A row may consist of its link alone, which must not be taken for a name.
-  return (row) =>
-    from
-      .map((column) => row[column] ?? '')
-      .filter((cell) => linksIn(cell, 'a').length === 0)
-      .join(' ')
-      .trim() || null;
-}
-
-/**
- * Treats each answer link in plain text as a submission. A line with some other link, except a task link, is reported as
- * unreadable. All other lines are ignored.
- */
-function submissionsFromLines(text: string): Submission[] {
-  return text.split(/\r?\n/).flatMap((line, i): Submission[] => {
-    const links = linksIn(line, 'a');
-    if (links.length > 0) return links.map((link) => ({ row: i + 1, name: null, link, empty: false }));
-    const isOther = /https?:\/\/|#v\d/.test(line) && linksIn(line, 't').length === 0;
-    return isOther ? [{ row: i + 1, name: null, link: null, empty: false }] : [];
-  });
 }

@@ -3,7 +3,7 @@ import { assertDefined } from '../../base/assert.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { TestPage } from '../engine/page.testkit.ts';
-import { RunRecorder } from '../page/channel/engineClient.ts';
+import { RunRecorder } from '../page/runRecorder.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
 import { fingerprintRun } from '../links/linkContents.ts';
 import { truncateRunAtCursor, taskToSavedRun } from './taskStart.ts';

@@ -15,7 +15,7 @@ import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
-import type { HomeworkRunInfo } from '../contract/frame.ts';
+import type { HomeworkRunInfo } from '../contract/runStory.ts';
 import { emptyStory } from '../facts/story/emptyStory.ts';
 import { forbiddenCommands, type HomeworkRun, type HomeworkAnswer, type HomeworkTask } from './task.ts';
 

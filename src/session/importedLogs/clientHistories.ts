@@ -2,7 +2,7 @@
 import type { NonLinearizableHistory } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedOperation } from '../../importers/importedTrace.ts';
 import type { LineRef } from '../../importers/references.ts';
-import type { LogImportData } from './logReader.ts';
+import type { LogImportData } from './workerProtocol.ts';
 
 /** A client operation from imported logs, with its index. */
 export interface HistoryOperation extends ImportedOperation {

@@ -1,20 +1,22 @@
-// Runs the import of logs in a Web Worker, and defines the messages between the page and that worker. Each request gets a new
-// worker, which is terminated afterwards.
+// Runs the import of logs in a Web Worker. Each request gets a new worker, which is terminated afterwards.
 //
 // A user's regular expression can take practically forever on a line, and only terminating the worker stops it. So while an
 // expression is in use, the worker reports progress after every block of lines, and a watchdog terminates it after 2 s without a
 // report. A second worker then repeats the unfinished block line by line, to find the line to name in the error.
 
 import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
-import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
-import type { ImportedTrace } from '../../importers/importedTrace.ts';
-import type { ExpressionMatch } from '../../importers/formats/expression.ts';
-import type { DetectedFormat } from '../../importers/sniff.ts';
-import type { LogFormatId } from '../../importers/references.ts';
-import type { TimeAxis } from './axis.ts';
 import type { LogRange, OversizedLogs } from './fileRanges.ts';
 import type { LoggedElectionHistory } from './replay/electionsFromLogs.ts';
 import type { ElectionReplay } from './replay/replayElections.ts';
+import type {
+  LogFormatChoice,
+  LogWorkerRequest,
+  LogImportMessage,
+  ExpressionPreviewMessage,
+  ElectionReplayMessage,
+  ExpressionPreview,
+  LogImportData,
+} from './workerProtocol.ts';
 
 /** The result of reading logs in the worker: the parsed logs, or the reason why they weren't read. */
 export type LogImportResult =
@@ -190,71 +192,4 @@ class Watchdog {
   end(): void {
     clearInterval(this.#timer);
   }
-}
-
-// The messages between the page and the worker.
-
-/** The user's choice of how to parse one file. If it is empty, the format is detected. */
-export interface LogFormatChoice {
-  readonly format?: LogFormatId;
-  /** A regular expression to use instead of a format. */
-  readonly expression?: string;
-}
-
-/** The single request that the page sends to a log worker. */
-export type LogWorkerRequest =
-  /** Import these files, which are sorted by name. */
-  | {
-      readonly kind: 'read';
-      readonly files: readonly File[];
-      readonly choices: readonly LogFormatChoice[];
-      readonly range: LogRange | null;
-    }
-  /** Preview a regular expression on these lines. */
-  | { readonly kind: 'try'; readonly text: Blob; readonly expression: string }
-  /** Replay these elections on simulated nodes. */
-  | { readonly kind: 'follow'; readonly story: LoggedElectionHistory };
-
-/** A message from the log worker while it handles a `read` request. */
-export type LogImportMessage =
-  /** `signs` has the detected format of each file, or null if it is unknown. */
-  | { readonly kind: 'recognised'; readonly signs: readonly (DetectedFormat | null)[] }
-  /** Parsing starts. `parts` has the byte range to be read from each file. */
-  | { readonly kind: 'begins'; readonly parts: readonly { readonly from: number; readonly size: number; readonly firstLine: number }[] }
-  /** This many bytes of the file have been read, up to and including `line`. All earlier files are finished. */
-  | { readonly kind: 'progress'; readonly file: number; readonly bytes: number; readonly line: number }
-  /** The logs are too large, and nothing was read. */
-  | { readonly kind: 'tooMuch'; readonly tooMuch: OversizedLogs }
-  | { readonly kind: 'read'; readonly logs: LogImportData };
-
-/** A message from the log worker while it previews a regular expression. */
-export type ExpressionPreviewMessage =
-  /** `line` is sent before each line is matched, so that the page knows where a slow expression got stuck. */
-  { readonly kind: 'line'; readonly line: number } | { readonly kind: 'tried'; readonly preview: ExpressionPreview };
-
-/** The log worker's reply to a `follow` request. */
-export interface ElectionReplayMessage {
-  readonly followed: ElectionReplay;
-}
-
-/** The result of testing a user's regular expression on some lines. */
-export interface ExpressionPreview {
-  readonly lines: number;
-  /** The number of lines from which the expression extracted an event. */
-  readonly parsedLines: number;
-  /** The first few lines, with the expression's matches in each. */
-  readonly sampleLines: readonly { readonly text: string; readonly matches: readonly ExpressionMatch[] }[];
-}
-
-/** Everything that the worker produces from a set of log files: the trace, the verdicts and the data for displaying them. */
-export interface LogImportData {
-  readonly trace: ImportedTrace;
-  readonly verdicts: readonly CheckVerdict[];
-  /** The detected format of each file. Null if it is unknown. */
-  readonly signs: readonly (DetectedFormat | null)[];
-  /** The bytes that were read from each file. */
-  readonly texts: readonly Uint8Array[];
-  readonly axis: TimeAxis;
-  /** For each event, its node's term after the event, or -1 if that is unknown. */
-  readonly terms: Int32Array;
 }

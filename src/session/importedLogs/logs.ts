@@ -1,17 +1,15 @@
-// Gives the page access to imported logs: the text of each line, its events and violations, and each node's known state at that
-// point. It also has text search, and helpers that shorten lines for display.
+// Gives the page access to imported logs: the text of each line, its events and violations, each node's known state at that
+// point, and text search.
 
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { Resumable } from '../../base/resumable.ts';
 import { linesOfViolation } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../importers/importedTrace.ts';
-import { asName, parseJsonObject } from '../../importers/jsonFields.ts';
 import { type KnownNodeState, NodeStateTracker } from '../../importers/knownState.ts';
 import { lineText } from '../../importers/lines.ts';
 import type { LineRef } from '../../importers/references.ts';
-import { unwrapLine } from '../../importers/wrappers/unwrap.ts';
 import { decodeBytes } from './decodeBytes.ts';
-import type { LogImportData } from './logReader.ts';
+import type { LogImportData } from './workerProtocol.ts';
 
 /** Indexes the result of an import, for navigating between log lines, events and node states. */
 export class ImportedLogs {
@@ -241,38 +239,4 @@ export function* searchLogLines(
     if (searched % LINES_PER_YIELD === 0) yield null;
   }
   return null;
-}
-
-/** Matches the timestamp, level and source at the start of a text line. */
-const PREAMBLE =
-  /^\s*(?:raft|\[)?\d{4}[-/]\d\d[-/]\d\d[ T][\d:.]+(?:Z| ?[+-]\d\d:?\d\d)?\]?\s+(?:[A-Z] \| |[A-Z]+: |\[[A-Z]+\] +)?(?:[a-z][\w./]*: )?/;
-const OMITTED_KEYS = /^@|^(?:level|ts|caller|logger|msg|local-member-id|cluster-id|stream-\w+-type|round-tripper-name|rtt|stacktrace)$/;
-const MAX_SUMMARY_LENGTH = 260;
-
-/**
- * Returns a line's message without its wrapper, timestamp, level and source, shortened if it is long. It is for views that show
- * those details separately.
- */
-export function summarizeLogLine(line: string): string {
-  const { text } = unwrapLine(line);
-  const fields = text.startsWith('{') ? parseJsonObject(text) : null;
-  const message = fields?.['msg'] ?? fields?.['@message'];
-  const rest = Object.entries(fields ?? {}).flatMap(([key, value]) =>
-    OMITTED_KEYS.test(key) ? [] : `${key}=${asName(value) ?? JSON.stringify(value)}`,
-  );
-  const summary = typeof message === 'string' ? [message, ...rest].join(' ') : text.replace(PREAMBLE, '');
-  // Omit the middle, because the error text comes last.
-  return summary.length <= MAX_SUMMARY_LENGTH
-    ? summary
-    : `${summary.slice(0, MAX_SUMMARY_LENGTH / 2)} … ${summary.slice(-MAX_SUMMARY_LENGTH / 2)}`;
-}
-
-/**
- * Reformats a JSON log line as its time, writer and message, because the message would otherwise be far to the right. Other lines
- * are returned unchanged.
- */
-export function compactJsonLogLine(line: string): string {
-  if (!line.includes('{"')) return line;
-  const time = /\d\d:\d\d:\d\d(?:\.\d{3})?/.exec(line)?.[0];
-  return time === undefined ? line : [time, unwrapLine(line).writer, summarizeLogLine(line)].filter((part) => part !== '').join(' ');
 }

@@ -19,7 +19,7 @@ import {
   type SliceableFile,
   type OversizedLogs,
 } from './fileRanges.ts';
-import type { ExpressionPreview, LogFormatChoice } from './logReader.ts';
+import type { ExpressionPreview, LogFormatChoice } from './workerProtocol.ts';
 
 /** A log file whose format, encoding and layout have been detected, but which hasn't been loaded yet. */
 export interface InspectedLogFile extends SeekableLogFile {

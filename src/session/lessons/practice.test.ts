@@ -6,7 +6,8 @@ import type { CommandType } from '../../trace/command.ts';
 import { conditionHolds } from './conditions.ts';
 import { evaluateRevealedRules, keepMomentsThatOccurred, findRemovedEntries } from './lessonAnswers.ts';
 import { simulateLessonActions, simulateLessonSegment } from './lessonRun.ts';
-import { goalPreviews, type GoalPreview, stepUiNeeds, type StepUiNeeds } from './practice.ts';
+import { goalPreviews, type GoalPreview } from './practice.ts';
+import { stepUiNeeds, type StepUiNeeds } from './stepUiNeeds.ts';
 
 const figure8 = courseLessons.find(({ id }) => id === 'figure-8')?.steps ?? [];
 const save = figure8.find((step): step is TaskStep => step.kind === 'do');

@@ -8,7 +8,7 @@ import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.t
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';
 import { currentLeader, displayedTerm } from '../facts/clusterFacts.ts';
-import type { SavedView } from '../page/initialRun.ts';
+import type { SavedView } from '../page/savedView.ts';
 
 /** Why a link cannot be opened. `i18n/en/shareWords.ts` has the message for each reason. */
 export type LinkErrorReason =

@@ -10,7 +10,7 @@ import { RUN_VERSION } from '../../trace/run.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
 import { openScenario } from '../engine/scenarioDocuments.ts';
 import { TestPage } from '../engine/page.testkit.ts';
-import { RunRecorder } from '../page/channel/engineClient.ts';
+import { RunRecorder } from '../page/runRecorder.ts';
 import { firstVisitSetup } from '../page/initialRun.ts';
 import { readRunLink, writeRunLink } from './link.ts';
 import { type LinkContents, fingerprintRun } from './linkContents.ts';

@@ -1,12 +1,8 @@
-// Implements the one-click ways to inject faults: crashing the leader, and switching the autopilot on and off.
+// Implements the one-click fault that crashes the current leader.
 
-import type { VirtualMs } from '../../trace/ids.ts';
 import type { Cluster } from '../contract/cluster.ts';
-import type { Frame } from '../contract/frame.ts';
 import type { Page } from '../contract/page.ts';
-import type { AutopilotPace } from '../contract/pageState.ts';
 import { currentLeader } from '../facts/clusterFacts.ts';
-import type { Autopilot } from './autopilot.ts';
 
 /**
  * Crashes the leader with the highest term in `cluster`. Notifies the user if there is none, or if that node isn't the leader in
@@ -24,38 +20,4 @@ export function crashLeader(page: Page, cluster: Cluster): void {
   if (second === null || cluster === second) return;
   const leader = leaderOf(second);
   if (leader !== crashed) page.notify('info', { kind: 'crashesFollowerInB', crashed, leader });
-}
-
-/** Connects the autopilot to the first cluster: passes it every frame during playback, and issues the commands that it returns. */
-export class AutopilotController {
-  readonly #page: Page;
-  #autopilot: Autopilot | null = null;
-  /** The last frame passed to the autopilot. Store changes that keep the frame, such as a new selection, are ignored. */
-  #lastFrame: Frame | null = null;
-
-  constructor(page: Page) {
-    this.#page = page;
-    page.first.store.subscribe(({ frame }) => {
-      if (this.#autopilot === null || frame === this.#lastFrame || !page.store.getState().playing) return;
-      this.#lastFrame = frame;
-      for (const command of this.#autopilot.commandsFor(frame)) void page.first.command(command);
-    });
-  }
-
-  /**
-   * Sets the autopilot's pace, or switches it off for null. Its seed depends on the event count, so switching it on again later
-   * gives different faults.
-   */
-  setPace(pace: AutopilotPace | null): void {
-    const { setup, frame } = this.#page.first.store.getState();
-    this.#autopilot = null;
-    this.#page.store.setState({ autopilot: pace });
-    if (pace !== null) void this.#start(pace, setup.seed + frame.eventCount, setup.cluster.options.electionTimeoutMs[1]);
-  }
-
-  /** Loads the autopilot's module on demand, and starts it unless the pace has changed meanwhile. */
-  async #start(pace: AutopilotPace, seed: number, longestTimeoutMs: VirtualMs): Promise<void> {
-    const { Autopilot } = await import('./autopilot.ts');
-    if (this.#page.store.getState().autopilot === pace) this.#autopilot = new Autopilot(seed, pace, longestTimeoutMs);
-  }
 }

@@ -1,9 +1,7 @@
 // Implements the page's main cluster, which always exists. Its engine owns the run: all commands go to it, and the second cluster
-// of a comparison only follows. This file also batches commands and supervises that engine.
+// of a comparison only follows.
 
-import type { StoreApi } from 'zustand/vanilla';
 import { formatErrorWithStack } from '../../base/assert.ts';
-import { WATCHDOG_BEAT_MS } from '../../hosts/worker/watchdogTimer.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ClusterState } from '../contract/cluster.ts';
@@ -12,27 +10,25 @@ import type {
   EngineChannel,
   EngineUpdate,
   IssuedCommand,
-  SavedRunCommands,
   SavedRun,
   LostNodeProcess,
   UpdateRequest,
 } from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';
 import type { Page } from '../contract/page.ts';
-import type { PageState } from '../contract/pageState.ts';
 import { changePendingCount } from './busy.ts';
 import {
   CancelledError,
-  createEngineClient,
   type EngineClient,
   type EngineListener,
   EngineFailure,
   EngineClosedError,
   RefusedError,
-  RunRecorder,
 } from './channel/engineClient.ts';
 import type { UserCodeRunsDelegate, UserCodeRuns } from './code/codeRuns.ts';
 import { EngineCluster } from './engineCluster.ts';
+import { CommandQueue } from './commandQueue.ts';
+import { EngineSupervisor } from './engineSupervisor.ts';
 
 /** The callbacks that the first cluster needs from its page, beyond the public `Page` interface. */
 export interface FirstClusterDelegate {
@@ -253,144 +249,4 @@ function showLostProcessNotice(page: Page, { node, reason, wasUp }: LostNodeProc
       },
     },
   );
-}
-
-/** The callbacks through which the command queue sends its batches and reports that it is busy. */
-export interface CommandQueueDelegate {
-  /** Sends commands to the engine in order and returns their results, or an empty list on failure. Never rejects. */
-  send(given: readonly IssuedCommand[]): Promise<readonly (CommandResult | null)[]>;
-  /** Called with 1 when the queue becomes busy, and with -1 once all commands are answered. */
-  busy(change: 1 | -1): void;
-}
-
-interface QueuedCommand {
-  readonly given: IssuedCommand;
-  readonly answer: (result: CommandResult | null) => void;
-}
-
-/**
- * Batches commands that are issued faster than the engine answers. Every answer is rendered, so 1,000 commands sent one by one
- * would cause 1,000 renders.
- */
-class CommandQueue {
-  readonly #delegate: CommandQueueDelegate;
-  #waiting: QueuedCommand[] = [];
-  #batchesInFlight = 0;
-
-  constructor(delegate: CommandQueueDelegate) {
-    this.#delegate = delegate;
-  }
-
-  /** Queues a command. It is sent together with the others that are issued in the same task, or while an earlier batch is in flight. */
-  add(given: IssuedCommand): Promise<CommandResult | null> {
-    return new Promise((answer) => {
-      this.#waiting.push({ given, answer });
-      if (this.#waiting.length > 1 || this.#batchesInFlight > 0) return;
-      this.#delegate.busy(1);
-      queueMicrotask(() => this.flush());
-    });
-  }
-
-  /** Sends the queued commands immediately, so that they reach the engine before any later request. */
-  flush(): void {
-    if (this.#waiting.length === 0) return;
-    const sent = this.#waiting;
-    this.#waiting = [];
-    this.#batchesInFlight += 1;
-    void this.#delegate.send(sent.map(({ given }) => given)).then((results) => {
-      for (const [at, { answer }] of sent.entries()) answer(results[at] ?? null);
-      this.#batchesInFlight -= 1;
-      if (this.#batchesInFlight > 0) return;
-      if (this.#waiting.length > 0) this.flush();
-      else this.#delegate.busy(-1);
-    });
-  }
-}
-
-/**
- * Supervises the first cluster's engine. It records everything needed to reproduce the run, reports when the engine is silent or
- * dead, and can replace it with a new one.
- */
-export class EngineSupervisor {
-  readonly #store: StoreApi<PageState>;
-  #start: () => EngineChannel;
-  readonly #onLongCall: EngineListener['onLongCall'];
-  readonly #onIdleLoss: () => void;
-  readonly #recorder = new RunRecorder();
-  #engine: EngineClient;
-
-  /**
-   * @param onLongCall see `EngineListener`
-   * @param onIdleLoss called when the engine reports that an idle node's process has died
-   */
-  constructor(store: StoreApi<PageState>, start: () => EngineChannel, onLongCall: EngineListener['onLongCall'], onIdleLoss: () => void) {
-    this.#store = store;
-    this.#start = start;
-    this.#onLongCall = onLongCall;
-    this.#onIdleLoss = onIdleLoss;
-    this.#engine = this.createClient(start());
-  }
-
-  get engine(): EngineClient {
-    return this.#engine;
-  }
-
-  /** True if the engine is silent or dead, and the user hasn't yet chosen what to do about it. */
-  get isUnresponsive(): boolean {
-    return this.#store.getState().trouble !== null;
-  }
-
-  /** Records the setup and commands in an update. `branch` is the branch being shown after it. */
-  recordUpdate(update: EngineUpdate, branch: number): void {
-    this.#recorder.recordUpdate(update, branch);
-  }
-
-  /** Records the commands of all branches of a saved run that the engine has just opened. */
-  recordBranches(run: SavedRunCommands): void {
-    this.#recorder.recordBranches(run);
-  }
-
-  /**
-   * Returns the run with all its branches, positioned after the event being shown and at virtual time `now`. Null if no run has
-   * been opened yet.
-   */
-  toSavedRun(shown: Pick<ClusterState, 'frame' | 'story'>, now: VirtualMs): SavedRun | null {
-    return this.#recorder.toSavedRun(shown, now);
-  }
-
-  reportDeath(reason: string): void {
-    // Before the first run is open there is nothing to recover, so the whole page fails.
-    const isUp = this.#store.getState().phase === 'ready';
-    this.#store.setState({ playing: false, ...(isUp ? { trouble: { is: 'died', reason } } : { phase: 'failed', failure: reason }) });
-  }
-
-  /** Terminates the engine, whatever it is doing, and starts a new one without a run. */
-  replace(): void {
-    this.switchTo(this.createClient(this.#start()), this.#start);
-  }
-
-  /**
-   * Terminates the current engine and continues with `engine`. `start` is used for any later replacement, and must start the same
-   * kind of engine.
-   */
-  switchTo(engine: EngineClient, start: () => EngineChannel): void {
-    this.#engine.close();
-    this.#engine = engine;
-    this.#start = start;
-    this.#store.setState({ trouble: null });
-  }
-
-  /** Creates a supervised client for an engine, without making it the current one. */
-  createClient(line: EngineChannel): EngineClient {
-    return createEngineClient(line, {
-      onSilence: (beats) => {
-        this.#store.setState({ trouble: beats === null ? null : { is: 'silent', seconds: (beats * WATCHDOG_BEAT_MS) / 1000 } });
-      },
-      onDeath: (reason) => {
-        this.reportDeath(reason);
-      },
-      onProcessLost: this.#onIdleLoss,
-      onLongCall: this.#onLongCall,
-    });
-  }
 }

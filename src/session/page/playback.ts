@@ -7,7 +7,7 @@
 
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { PlaybackClock } from '../contract/page.ts';
-import { eventDisplayMs } from '../facts/story/storyFacts.ts';
+import { eventDisplayMs } from '../facts/story/playbackSpeed.ts';
 import { type FrameLoop, oncePerFrame, type OncePerFrame } from './frameLoop.ts';
 import { FRAME_INTERVAL_MS, allowsLowFrameRate, ViewUpdateThrottle } from './framePacing.ts';
 

@@ -13,7 +13,7 @@ import type { UserCodeControls } from '../contract/pageCode.ts';
 import type { FailureReason } from '../contract/refusalReason.ts';
 import { canPlay } from '../facts/clusterFacts.ts';
 import { nextStoryStop } from '../facts/story/storyMoments.ts';
-import { defaultPlaybackSpeed } from '../facts/story/storyFacts.ts';
+import { defaultPlaybackSpeed } from '../facts/story/playbackSpeed.ts';
 import type { Page, RunSwitchListener } from '../contract/page.ts';
 import {
   type AutopilotPace,
@@ -24,14 +24,17 @@ import {
   MAX_PLAYBACK_SPEED,
   MIN_PLAYBACK_SPEED,
 } from '../contract/pageState.ts';
-import { CancelledError, errorToFailure, LatestOnlyQueue, LongCallTracker, RefusedError } from './channel/engineClient.ts';
+import { CancelledError, errorToFailure, RefusedError } from './channel/engineClient.ts';
+import { LongCallTracker } from './channel/longCallTracker.ts';
+import { LatestOnlyQueue } from './channel/latestOnlyQueue.ts';
 import { FirstCluster, type FirstClusterDelegate } from './firstCluster.ts';
-import { Comparison, RerunTracker } from './compare/comparison.ts';
+import { Comparison } from './compare/comparison.ts';
+import { RerunTracker } from './compare/rerunTracker.ts';
 import { initialClusterState } from './initialRun.ts';
 import { changePendingCount, whileBusy } from './busy.ts';
 import type { FrameLoop } from './frameLoop.ts';
 import { NoticeManager } from './pageNotices.ts';
-import { AutopilotController } from './faultActions.ts';
+import { AutopilotController } from './autopilotController.ts';
 import { Playback } from './playback.ts';
 import { UndoManager } from './undo.ts';
 

@@ -9,7 +9,7 @@ import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
 import type { Page, RunSwitchListener } from '../contract/page.ts';
-import { type RunWithView, openRunWithView, captureRunWithView } from './initialRun.ts';
+import { type RunWithView, openRunWithView, captureRunWithView } from './savedView.ts';
 
 interface UndoneAction {
   readonly action: UserAction;

@@ -5,7 +5,7 @@
 import type { EngineReply, EngineChannel, EngineRequest, EncodedUpdate } from '../contract/engineProtocol.ts';
 import type { NoticeFact } from '../contract/notice.ts';
 import type { RefusalReason } from '../contract/refusalReason.ts';
-import type { RunStory } from '../contract/frame.ts';
+import type { RunStory } from '../contract/runStory.ts';
 import type { SandboxThreadFactory, SandboxFailure } from './sandboxThread.ts';
 
 /** A channel to an engine in the sandbox. */

@@ -4,11 +4,11 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { readFileText } from '../../session/importedLogs/decodeBytes.ts';
-import { findSubmissions } from '../../session/homework/batch.ts';
+import { findSubmissions } from '../../session/homework/submissions.ts';
 import { isPng, extractRunFromImage } from '../../session/links/runInImage.ts';
 import { whileBusy } from '../../session/page/busy.ts';
 import { SAVED_RUN_PREFIX, parseSavedRun } from '../../session/page/storage/parseSavedRun.ts';
-import { openRunWithView } from '../../session/page/initialRun.ts';
+import { openRunWithView } from '../../session/page/savedView.ts';
 import { openUrlHash } from './address/openAddress.ts';
 import { importLogFiles } from './importedLogs/importLogFiles.ts';
 import { gradePastedAnswers } from './homework/openHomework.ts';

@@ -6,7 +6,7 @@ import { comparisonPresets } from '../../scenarios/comparisons.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { SetupChange } from '../../session/contract/comparison.ts';
-import type { RunStory } from '../../session/contract/frame.ts';
+import type { RunStory } from '../../session/contract/runStory.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { storyPosition } from '../../session/facts/story/storyFacts.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
-import type { RunStory } from '../../session/contract/frame.ts';
+import type { RunStory } from '../../session/contract/runStory.ts';
 import { makeFrame } from '../../session/facts/frame.testkit.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';

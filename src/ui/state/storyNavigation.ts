@@ -3,7 +3,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
-import type { RunStory } from '../../session/contract/frame.ts';
+import type { RunStory } from '../../session/contract/runStory.ts';
 import type { Page } from '../../session/contract/page.ts';
 import { canPlay } from '../../session/facts/clusterFacts.ts';
 import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition } from '../../session/facts/story/storyFacts.ts';

@@ -4,7 +4,7 @@
  */
 import { useEffect, useMemo, useState } from 'react';
 import type { DryRunResult } from '../../session/contract/dryRun.ts';
-import { LatestOnlyQueue } from '../../session/page/channel/engineClient.ts';
+import { LatestOnlyQueue } from '../../session/page/channel/latestOnlyQueue.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import { useCluster, useClusterState, usePageState } from './PageProvider.tsx';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { messageStatus, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
+import { messageStatus, type MessageStatus } from '../../../session/facts/messageStatus.ts';
 import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
 import { exampleFrame, playExampleCluster, type ManualTestCluster } from '../../../session/facts/why/manualCluster.testkit.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';

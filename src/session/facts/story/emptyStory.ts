@@ -3,7 +3,7 @@
  * playback speed.
  */
 import type { StoryMoment } from '../../../trace/scenario.ts';
-import type { RunStory } from '../../contract/frame.ts';
+import type { RunStory } from '../../contract/runStory.ts';
 
 export function emptyStory(name: string, end: StoryMoment, speed: number | null): RunStory {
   return {

@@ -5,7 +5,8 @@ import { createPlaygroundPage } from '../../page/playgroundPage.ts';
 import type { Page } from '../../contract/page.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import { FakeBrowser, waitForEngines } from '../../page/fakeBrowser.testkit.ts';
-import { storyPosition, defaultPlaybackSpeed } from './storyFacts.ts';
+import { storyPosition } from './storyFacts.ts';
+import { defaultPlaybackSpeed } from './playbackSpeed.ts';
 
 let bench: FakeBrowser;
 let page: Page;

@@ -3,7 +3,8 @@
  * must still be hidden.
  */
 import type { StoryMoment, ResolvedStory } from '../../../trace/scenario.ts';
-import type { Frame, RunStory } from '../../contract/frame.ts';
+import type { Frame } from '../../contract/frame.ts';
+import type { RunStory } from '../../contract/runStory.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 import { latestViolation, shouldPauseForViolation } from '../brokenInvariants.ts';
 

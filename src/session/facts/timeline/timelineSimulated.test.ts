@@ -9,7 +9,7 @@ import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.ts';
 import type { NodeFrame } from '../../contract/frame.ts';
-import { leadershipInputOf } from '../../engine/metricsCounter.ts';
+import { leadershipInputOf } from '../../engine/leadershipInput.ts';
 import { NodeChangeTracker, currentNodeStates } from '../../engine/nodeChanges.ts';
 import type { NodeChange } from '../../contract/dryRun.ts';
 import { trimNodeChanges } from '../../contract/runUpdates.ts';

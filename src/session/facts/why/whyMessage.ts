@@ -6,7 +6,7 @@ import type { DryRunResult } from '../../contract/dryRun.ts';
 import type { Frame } from '../../contract/frame.ts';
 import { findNode, termAt } from '../clusterFacts.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';
-import type { MessageStatus } from '../requestAttempts.ts';
+import type { MessageStatus } from '../messageStatus.ts';
 import { makeExplanation, stateChangeChecks, ruleChecksOfDryRun, dryRunRemark } from './whatIf.ts';
 import { findCauseEvent, buildCauseChain, eventLink, messageSentLink, explainEvent } from './causeChain.ts';
 import type { CauseChainLink, Explanation } from './whyQuestions.ts';

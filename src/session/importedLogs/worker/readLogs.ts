@@ -7,7 +7,7 @@ import { checkImportedTrace } from '../../../importers/checks/checkImportedTrace
 import { type ImportProgress, importLogs } from '../../../importers/read.ts';
 import { buildTimeAxis } from '../axis.ts';
 import { decodeBytes } from '../decodeBytes.ts';
-import type { ElectionReplayMessage, LogImportMessage, LogWorkerRequest, ExpressionPreviewMessage } from '../logReader.ts';
+import type { ElectionReplayMessage, LogImportMessage, LogWorkerRequest, ExpressionPreviewMessage } from '../workerProtocol.ts';
 import { inspectLogFile, loadLogSources, runExpressionPreview } from '../sources.ts';
 import { termsAfterEvents } from '../logs.ts';
 

@@ -3,7 +3,7 @@ import type { LongWorkStatus } from '../../contract/pageState.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser } from '../fakeBrowser.testkit.ts';
-import { LatestOnlyQueue } from './engineClient.ts';
+import { LatestOnlyQueue } from './latestOnlyQueue.ts';
 
 function asking() {
   const asked: number[] = [];

@@ -1,32 +1,17 @@
 // The page's client for an engine in a worker. It turns each request into a promise, converts failure replies into errors, and
-// detects an engine that has stopped responding. The file also has helpers that queue requests, track long calls and record the
-// run on the page.
+// detects an engine that has stopped responding.
 
-import type { StoreApi } from 'zustand/vanilla';
 import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
-import type { RecordedCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
-import type { RunSetup } from '../../../trace/run.ts';
 import type { ResolvedStory } from '../../../trace/scenario.ts';
 import type { WorkProgress } from '../../../trace/workProgress.ts';
-import type { ClusterState } from '../../contract/cluster.ts';
 import type { PlayedRun } from '../../contract/comparison.ts';
-import {
-  type EngineChannel,
-  type EngineRequest,
-  type EngineUpdate,
-  type DecodedEngineReply,
-  type SavedBranch,
-  type SavedRunCommands,
-  type SavedRun,
-  EngineUpdateCodec,
-  type UpdateRequest,
-} from '../../contract/engineProtocol.ts';
+import type { EngineChannel, EngineRequest, EngineUpdate, DecodedEngineReply, UpdateRequest } from '../../contract/engineProtocol.ts';
+import { EngineUpdateCodec } from '../../contract/updateCodec.ts';
 import type { DryRunResult } from '../../contract/dryRun.ts';
 import type { InspectionQuery, InspectionResult } from '../../contract/inspection.ts';
 import type { HandlerRunQuery, HandlerRun } from '../../contract/pageCode.ts';
-import type { PageState } from '../../contract/pageState.ts';
 import type { FailureReason, RefusalReason } from '../../contract/refusalReason.ts';
 
 /** Thrown on the page when a request is refused. The run is unchanged. */
@@ -256,115 +241,4 @@ function createWatchdog(line: EngineChannel, events: EngineListener) {
       maxSilentBeats *= 2;
     },
   };
-}
-
-/**
- * Runs one asynchronous request at a time. Of the requests submitted while one is running, only the newest is run next; the
- * others are dropped as outdated.
- */
-export class LatestOnlyQueue<Q, A> {
-  readonly #send: (question: Q) => Promise<A>;
-  readonly #onResult: (question: Q, answer: A) => void;
-  #busy = false;
-  #next: { readonly question: Q } | null = null;
-
-  /** @param onResult called with each result, but not for a request that fails */
-  constructor(send: (question: Q) => Promise<A>, onResult: (question: Q, answer: A) => void = () => undefined) {
-    this.#send = send;
-    this.#onResult = onResult;
-  }
-
-  /** True while a request is running. */
-  get isBusy(): boolean {
-    return this.#busy;
-  }
-
-  /** Drops the waiting request, if there is one. */
-  clear(): void {
-    this.#next = null;
-  }
-
-  /** Runs this request now if the queue is idle. Otherwise it replaces the waiting request. */
-  submit(question: Q): void {
-    this.#next = { question };
-    if (!this.#busy) void this.#drain();
-  }
-
-  async #drain(): Promise<void> {
-    this.#busy = true;
-    while (this.#next !== null) {
-      const { question } = this.#next;
-      this.#next = null;
-      try {
-        this.#onResult(question, await this.#send(question));
-      } catch {
-        // Ignore the failure: the page reports a dead engine by other means.
-      }
-    }
-    this.#busy = false;
-  }
-}
-
-/** Publishes the progress of a long engine call in the page's store, and lets the user cancel it. */
-export class LongCallTracker {
-  readonly #store: StoreApi<PageState>;
-  #call: LongCall | null = null;
-
-  constructor(store: StoreApi<PageState>) {
-    this.#store = store;
-  }
-
-  /** Stores the latest progress of a long call, or clears it for null. */
-  readonly onLongCall = (call: LongCall | null): void => {
-    this.#call = call;
-    this.#store.setState(({ work }) => ({
-      work: call === null ? null : { op: call.op, progress: call.progress, cancelling: work?.cancelling ?? false },
-    }));
-  };
-
-  cancel(): void {
-    this.#call?.cancel();
-    this.#store.setState(({ work }) => ({ work: work === null ? null : { ...work, cancelling: true } }));
-  }
-}
-
-type BranchCommands = Pick<SavedBranch, 'commands' | 'marks'>;
-const NO_COMMANDS: BranchCommands = { commands: [] };
-
-/**
- * Records on the page everything that determines the run (its setup and each branch's commands), so that the run can be saved or
- * restored even if the engine dies.
- */
-export class RunRecorder {
-  #setup: RunSetup | null = null;
-  #title: string | null = null;
-  /** The commands of the branch that was shown last. */
-  #commands: readonly RecordedCommand[] = [];
-  readonly #branches = new Map<number, BranchCommands>();
-
-  /** Records the setup, title and commands in an update. `branch` is the branch being shown after it. */
-  recordUpdate({ setup, title, commands, marks }: EngineUpdate, branch: number): void {
-    if (setup !== undefined) {
-      this.#setup = setup;
-      this.#branches.clear();
-    }
-    if (title !== undefined) this.#title = title;
-    if (commands !== undefined) this.#commands = [...this.#commands.slice(0, commands.kept), ...commands.then];
-    if (commands === undefined && marks === undefined) return;
-    this.#branches.set(branch, { ...this.#branches.get(branch), commands: this.#commands, ...(marks && { marks }) });
-  }
-
-  /** Records the commands of all branches of a run that has just been opened. Updates only cover the branch being shown. */
-  recordBranches({ branches }: SavedRunCommands): void {
-    for (const { id, commands, marks } of branches)
-      this.#branches.set(id, { commands, ...(marks && { marks }), ...this.#branches.get(id) });
-  }
-
-  /** Returns the run with all its branches, positioned after the event being shown. Null if no run has been opened yet. */
-  toSavedRun({ frame, story }: Pick<ClusterState, 'frame' | 'story'>, time: VirtualMs): SavedRun | null {
-    if (this.#setup === null) return null;
-    const { branches, branch, eventCount: events } = frame;
-    const all = branches.map((each) => ({ ...each, ...(this.#branches.get(each.id) ?? NO_COMMANDS) }));
-    return { setup: this.#setup, title: this.#title, story, branches: all, branch, time, events };
-  }
 }

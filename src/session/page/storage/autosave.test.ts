@@ -8,7 +8,8 @@ import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../fakeBrowser.testkit.ts';
 import { Autosaver, type AutosaverDependencies } from './autosave.ts';
 import { MAX_SAVED_RUNS_SIZE, type SavedRunRow } from './savedRunRow.ts';
-import type { SavedRunNotification, RunStorage } from './savedRuns.ts';
+import type { SavedRunNotification } from './tabCoordination.ts';
+import type { RunStorage } from './runStorage.ts';
 
 /** What a browser keeps, whichever of its tabs asks. */
 class Browser {

@@ -12,7 +12,8 @@ import type { FailureReason } from '../../contract/refusalReason.ts';
 import { drawThumbnail, thumbnailSize } from '../../facts/thumbnail.ts';
 import { cursorAxisPosition, recordedEndPosition } from '../../facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';
-import { firstVisitSetup, openRunWithView, captureView } from '../initialRun.ts';
+import { firstVisitSetup } from '../initialRun.ts';
+import { openRunWithView, captureView } from '../savedView.ts';
 import {
   hashRunContents,
   summarizeSavedRun,
@@ -24,16 +25,11 @@ import {
   cursorPositionOf,
   type RunThumbnail,
 } from './savedRunRow.ts';
-import {
-  createIndexedDbStorage,
-  type RunLocker,
-  lockSavedRun,
-  type SavedRunNotification,
-  SavedRuns,
-  type SavedRunsDependencies,
-  tabBroadcast,
-} from './savedRuns.ts';
-import { rememberLastRun, type TextStorage, tabOnlyStorage } from './deviceStorage.ts';
+import { SavedRuns, type SavedRunsDependencies } from './savedRuns.ts';
+import { type RunLocker, lockSavedRun, type SavedRunNotification, tabBroadcast } from './tabCoordination.ts';
+import { createIndexedDbStorage } from './runStorage.ts';
+import { type TextStorage, tabOnlyStorage } from './deviceStorage.ts';
+import { rememberLastRun } from './lastRun.ts';
 
 /** Delay between the last change and the save. */
 const SAVE_DELAY_MS = 300;

@@ -1,7 +1,5 @@
 // Wraps `localStorage` and `sessionStorage` as named text slots that never throw, even in a private window or when storage is
-// full. An embedded page reads and writes nothing. This file also remembers which saved run was open last.
-
-import type { InitialRunSource } from '../initialRun.ts';
+// full. An embedded page reads and writes nothing.
 
 /** One named string in the browser's storage. If storage is unavailable, reads return null and writes return false. */
 export interface TextStorage {
@@ -78,26 +76,3 @@ function tryOr<T>(work: () => T, fallback: T): T {
 
 /** True if this page is embedded in another one, as indicated by `?embed=1` in its URL. */
 export const isEmbedded = typeof location !== 'undefined' && new URLSearchParams(location.search).get('embed') === '1';
-
-/**
- * The id of the saved run that was open last, or empty if that run wasn't worth saving. It is stored here because startup needs
- * it synchronously.
- */
-const lastRunId = inheritedTabStorage('run');
-
-/** Opens the run that was open when the page was last closed, reloaded or crashed. Resolves to false if there is none. */
-export const openLastRun: InitialRunSource = async (page) => {
-  const id = lastRunId.read() ?? '';
-  if (id === '') return false;
-  const { getAutosaver: keepingOf } = await import('./autosave.ts');
-  return keepingOf(page).openLast(id);
-};
-
-/**
- * Remembers the id of the current saved run for the next page load. Pass null if the run isn't worth restoring, such as the
- * untouched default run.
- */
-export function rememberLastRun(id: string | null): void {
-  if (id === null) lastRunId.clear();
-  else lastRunId.write(id);
-}

@@ -27,8 +27,8 @@ import type { Selection } from '../../contract/cluster.ts';
 import type { SetupChange } from '../../contract/comparison.ts';
 import type { RefusalReason } from '../../contract/refusalReason.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../contract/pageState.ts';
-import type { LessonRunInfo, RunStory, HomeworkRunInfo } from '../../contract/frame.ts';
-import type { SavedView, RunWithView } from '../initialRun.ts';
+import type { LessonRunInfo, RunStory, HomeworkRunInfo } from '../../contract/runStory.ts';
+import type { SavedView, RunWithView } from '../savedView.ts';
 import { SAVE_FORMAT_VERSION } from './savedRunRow.ts';
 
 const NON_NEGATIVE_RANGE = { low: 0, high: Number.MAX_SAFE_INTEGER };

@@ -1,11 +1,8 @@
 // Manages the runs that are saved in this browser, which all tabs share: listing, reading, editing, removing and evicting them.
-// This file also has the IndexedDB storage behind the list, and the locks and notifications that coordinate tabs.
 
-import { createStore as createDatabase, get, promisifyRequest, update } from 'idb-keyval';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { RefusalReason } from '../../contract/refusalReason.ts';
-import type { RunWithView } from '../initialRun.ts';
-import { deviceStorage } from './deviceStorage.ts';
+import type { RunWithView } from '../savedView.ts';
 import {
   SAVE_FORMAT_VERSION,
   type SavedRunEdit,
@@ -14,6 +11,8 @@ import {
   selectRowsToEvict,
   type UnreadableRow,
 } from './savedRunRow.ts';
+import type { StoredRow, RunStorage } from './runStorage.ts';
+import type { TabBroadcast } from './tabCoordination.ts';
 
 /** The list of saved runs and the state of their storage, for the UI to display. */
 export interface SavedRunsState {
@@ -163,124 +162,4 @@ export class SavedRuns {
 
 function newestFirst(rows: readonly SavedRunRow[]): SavedRunRow[] {
   return rows.toSorted((a, b) => b.usedAt - a.usedAt);
-}
-
-/** A run's row as it is stored. It is unvalidated, since any version of the page may have written it. */
-export interface StoredRow {
-  readonly id: string;
-  readonly row: unknown;
-}
-
-/**
- * The database of saved runs, each stored as a row of metadata and a text. Every method rejects if the browser denies storage or
- * is out of space.
- */
-export interface RunStorage {
-  rows(): Promise<StoredRow[]>;
-  /** Returns a run's text, or null if it is no longer stored. */
-  text(id: string): Promise<string | null>;
-  /**
-   * Writes a run's row and text. A null `text` leaves the stored text unchanged. The write usually completes even if the page
-   * unloads right after the call.
-   */
-  put(row: StoredRow, text: string | null): Promise<void>;
-  /** Atomically replaces a row with the result of `change`, applied to the latest stored value, which another tab may have written. */
-  change(id: string, change: (row: unknown) => unknown): Promise<void>;
-  remove(ids: readonly string[]): Promise<void>;
-}
-
-/** Returns the `RunStorage` that is backed by this browser's IndexedDB. */
-export function createIndexedDbStorage(): RunStorage {
-  const inStore = createDatabase('raft-playground', 'runs');
-  const change = (work: (store: IDBObjectStore) => void): Promise<void> =>
-    inStore('readwrite', (store) => {
-      work(store);
-      const done = promisifyRequest(store.transaction);
-      // Commit explicitly. An automatic commit waits for the requests' results, which an unloading page never receives.
-      store.transaction.commit();
-      return done;
-    });
-  return {
-    rows: () =>
-      inStore('readonly', async (store) => {
-        const all = IDBKeyRange.bound(['row'], ['row', []]);
-        const [keys, rows] = await Promise.all([promisifyRequest(store.getAllKeys(all)), promisifyRequest<unknown[]>(store.getAll(all))]);
-        return rows.map((row, i) => ({ id: String((keys[i] as (string | number)[])[1]), row }));
-      }),
-    text: async (id) => {
-      const text = await get<unknown>(['text', id], inStore);
-      return text === undefined || typeof text === 'string' ? (text ?? null) : JSON.stringify(text);
-    },
-    put: ({ id, row }, text) =>
-      change((store) => {
-        store.put(row, ['row', id]);
-        if (text !== null) store.put(text, ['text', id]);
-      }),
-    change: (id, make) => update(['row', id], make, inStore),
-    remove: (ids) =>
-      change((store) => {
-        for (const id of ids) for (const part of ['row', 'text']) store.delete([part, id]);
-      }),
-  };
-}
-
-/** How long to wait for a run's lock. After a reload, the previous page may still hold it for a moment. */
-const LOCK_TIMEOUT_MS = 1000;
-
-/**
- * Locks a saved run, so that no other tab writes it until the lock is released or this tab closes. Resolves to the function that
- * releases it, or to null if another tab holds the lock.
- */
-export type RunLocker = (id: string) => Promise<(() => void) | null>;
-
-/** Locks a saved run with the Web Locks API. In a browser without that API it always succeeds. */
-export const lockSavedRun: RunLocker = (id) => {
-  if (!('locks' in navigator)) return Promise.resolve(() => undefined);
-  return new Promise((resolve) => {
-    const held = navigator.locks.request(
-      `raft-playground.run.${id}`,
-      { signal: AbortSignal.timeout(LOCK_TIMEOUT_MS) },
-      () => new Promise<void>((release) => resolve(release)),
-    );
-    held.catch(() => resolve(null));
-  });
-};
-
-/** Tells other tabs that a saved run was renamed or pinned. An empty `change` means that the run was added or removed. */
-export interface SavedRunNotification {
-  readonly id: string;
-  readonly change: SavedRunEdit;
-}
-
-/** Sends and receives notifications about saved runs between this site's tabs. */
-export interface TabBroadcast {
-  publish(notification: SavedRunNotification): void;
-  subscribe(listener: (notification: SavedRunNotification) => void): void;
-}
-
-const broadcastSlot = deviceStorage('kept');
-
-/**
- * Notifies other tabs through `localStorage` events. If that storage is unavailable, they see the changes when they next reload
- * the list.
- */
-export const tabBroadcast: TabBroadcast = {
-  // Add a timestamp, because writing an identical value fires no storage event.
-  publish: (notification) => void broadcastSlot.write(JSON.stringify({ ...notification, at: Date.now() })),
-  subscribe: (listener) =>
-    broadcastSlot.subscribe((text) => {
-      const notification = text === null ? null : parseNotification(text);
-      if (notification !== null) listener(notification);
-    }),
-};
-
-/** Parses a notification from another tab. Null if it has the format of another version of the page. */
-function parseNotification(text: string): SavedRunNotification | null {
-  const { id, change } = JSON.parse(text) as Partial<Record<keyof SavedRunNotification, unknown>>;
-  if (typeof id !== 'string' || typeof change !== 'object' || change === null) return null;
-  const { name, pinned } = change as Partial<Record<keyof SavedRunEdit, unknown>>;
-  return {
-    id,
-    change: { ...(typeof name === 'string' || name === null ? { name } : {}), ...(typeof pinned === 'boolean' ? { pinned } : {}) },
-  };
 }

@@ -8,7 +8,7 @@ import { NodeChangeTracker, currentNodeStates } from '../../../session/engine/no
 import type { NodeChange } from '../../../session/contract/dryRun.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
-import { summarizeTimeline } from '../../../session/facts/timeline/timelineCauses.ts';
+import { summarizeTimeline } from '../../../session/facts/timeline/timelineDescriptions.ts';
 import { committedIndex, currentLeaders, leadershipInFrame, displayedTerm } from '../../../session/facts/clusterFacts.ts';
 import { axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../../session/facts/timeline/timelineBuilder.ts';

@@ -1,6 +1,6 @@
 /** Enumerates all "Why?" explanations that the page can give at one moment of a run. */
 import { dryRunInput } from '../../../session/engine/dryRun.ts';
-import { messageStatus, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
+import { messageStatus, type MessageStatus } from '../../../session/facts/messageStatus.ts';
 import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
 import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';

@@ -3,7 +3,7 @@
 
 import { CircleDot, Ellipsis, PanelBottom, PanelRight, X } from 'lucide-react';
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { StepUiNeeds } from '../../../session/lessons/practice.ts';
+import type { StepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, IconMenu } from '../../components/Controls.tsx';

@@ -3,7 +3,7 @@
  * `GuidedFrame`.
  */
 import type { LessonSidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
-import type { RunStory } from '../../../session/contract/frame.ts';
+import type { RunStory } from '../../../session/contract/runStory.ts';
 import { showsLesson, showsHomework } from '../../../session/facts/story/storyMoments.ts';
 import { lazyComponent } from '../../components/lazyComponent.tsx';
 import { StoryPage } from '../../features/story/StoryPage.tsx';

@@ -3,7 +3,7 @@ import { Play, RotateCcw } from 'lucide-react';
 import { useMemo } from 'react';
 import { nextStoryStop } from '../../../session/facts/story/storyMoments.ts';
 import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
-import { stepUiNeeds } from '../../../session/lessons/practice.ts';
+import { stepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
 import { LessonContent } from '../../features/lesson/LessonPanel.tsx';
 import { type LessonView, useLesson } from '../../features/lesson/useLesson.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';

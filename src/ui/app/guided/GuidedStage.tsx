@@ -5,7 +5,7 @@ import { type ReactNode, useContext, useRef, useState } from 'react';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
 import { findNode } from '../../../session/facts/clusterFacts.ts';
-import { buildDictTable } from '../../../session/facts/logFacts.ts';
+import { buildDictTable } from '../../../session/facts/dictTable.ts';
 import { showsStory } from '../../../session/facts/story/storyMoments.ts';
 import { cursorAxisPosition, recordedEndPosition, axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { StoryMoment } from '../../../trace/scenario.ts';

@@ -5,15 +5,8 @@ import { Copy, Download } from 'lucide-react';
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import { isStaleLeader } from '../../../session/facts/clusterFacts.ts';
-import {
-  type ConsoleLine,
-  type ConsoleLinesByNode,
-  createConsoleReader,
-  type NodeFileName,
-  buildNodeFile,
-  formatNodeFile,
-  type NodeFile,
-} from '../../../session/facts/console/consoleLines.ts';
+import { type ConsoleLine, type ConsoleLinesByNode, createConsoleReader } from '../../../session/facts/console/consoleLines.ts';
+import { type NodeFileName, buildNodeFile, formatNodeFile, type NodeFile } from '../../../session/facts/console/nodeFiles.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';

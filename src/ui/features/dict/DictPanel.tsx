@@ -12,7 +12,7 @@ import {
   buildDictTable,
   type DictTable,
   formatDictValue,
-} from '../../../session/facts/logFacts.ts';
+} from '../../../session/facts/dictTable.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { Animated, type StyleAnimation } from '../../components/Animated.tsx';
 import { NodeName } from '../../components/InlineMarks.tsx';

@@ -33,8 +33,8 @@ export async function downloadResult(
   const name = runFileName(input.question.name, input.question.seed, format).replace('.raft.', format === 'json' ? '.question.' : '.');
   if (format === 'json') return downloadTextFile(`${JSON.stringify(experimentDocument(state), null, 2)}\n`, name, 'application/json');
   if (format === 'csv') {
-    const { formatCsv: tableText } = await import('../../../session/homework/batch.ts');
-    return downloadTextFile(tableText(words.dotTable(plan, columns.flat())), name, 'text/csv');
+    const { formatCsv } = await import('../../../session/homework/submissions.ts');
+    return downloadTextFile(formatCsv(words.dotTable(plan, columns.flat())), name, 'text/csv');
   }
   const canvas = document.createElement('canvas');
   const ctx = canvas.getContext('2d');

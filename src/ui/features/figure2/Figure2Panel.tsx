@@ -16,7 +16,7 @@ import {
 } from '../../../session/facts/ruleFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
-import { LatestOnlyQueue } from '../../../session/page/channel/engineClient.ts';
+import { LatestOnlyQueue } from '../../../session/page/channel/latestOnlyQueue.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { ruleFiredIn, type RuleFiring, decidingRuleOf } from '../../../trace/noteRanking.ts';

@@ -7,7 +7,7 @@ import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { courseParts } from '../../../grader/testList.ts';
-import { formatCsv } from '../../../session/homework/batch.ts';
+import { formatCsv } from '../../../session/homework/submissions.ts';
 import { isCountedRow, markDuplicates } from '../../../session/homework/duplicates.ts';
 import { type CodeAnswerBatch, type CodeAnswerRow, codeBatchTotals } from '../../../session/homework/codeBatch.ts';
 import { INCONCLUSIVE_GRADES, parseSeed } from '../../../session/homework/codeGrade.ts';

@@ -2,7 +2,8 @@
 
 import { Check, X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useMemo, useState } from 'react';
-import { type GradedBatch, type GradedRow, formatCsv, batchTotals } from '../../../session/homework/batch.ts';
+import { type GradedBatch, type GradedRow, batchTotals } from '../../../session/homework/batch.ts';
+import { formatCsv } from '../../../session/homework/submissions.ts';
 import { isCountedRow } from '../../../session/homework/duplicates.ts';
 import { MAX_TASK_START_EVENTS } from '../../../session/homework/taskStart.ts';
 import {

@@ -5,7 +5,8 @@ import { useEffect, useState } from 'react';
 import { EXPRESSION_GROUP_NAMES, validateExpression } from '../../../importers/formats/expression.ts';
 import type { LogFormatId } from '../../../importers/references.ts';
 import { parseLogRange, READING_LIMITS, formatLogTime, type OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
-import { type ExpressionPreview, previewExpression } from '../../../session/importedLogs/logReader.ts';
+import { previewExpression } from '../../../session/importedLogs/logReader.ts';
+import type { ExpressionPreview } from '../../../session/importedLogs/workerProtocol.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import {

@@ -3,7 +3,8 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { Search } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { ImportedMessage } from '../../../importers/importedTrace.ts';
-import { searchLogLines, type ImportedLogs, compactJsonLogLine } from '../../../session/importedLogs/logs.ts';
+import { searchLogLines, type ImportedLogs } from '../../../session/importedLogs/logs.ts';
+import { compactJsonLogLine } from '../../../session/importedLogs/lineSummaries.ts';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { showImportSettings } from '../../state/importedLogs/importLogFiles.ts';
 import {

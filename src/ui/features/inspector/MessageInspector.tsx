@@ -1,7 +1,7 @@
 /** The inspector's view of a message, with buttons to drop, delay, duplicate, deliver or hold it. */
 import { useMemo } from 'react';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { messageStatus, findEnvelope, type MessageStatus } from '../../../session/facts/requestAttempts.ts';
+import { messageStatus, findEnvelope, type MessageStatus } from '../../../session/facts/messageStatus.ts';
 import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId } from '../../../trace/ids.ts';

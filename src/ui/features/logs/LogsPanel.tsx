@@ -1,7 +1,7 @@
 /** The Logs panel: the log matrix with its header, sized to the available space. */
 import { useMemo, useRef, useState, type ReactNode } from 'react';
 import { clusterConfig, voterSetsOf } from '../../../session/facts/members/memberFacts.ts';
-import { tolerableNodeFailures } from '../../../session/facts/logFacts.ts';
+import { tolerableNodeFailures } from '../../../session/facts/faultTolerance.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
 import { GlossaryWord } from '../../components/GlossaryText.tsx';

@@ -6,7 +6,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { bugZoo, findBug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
-import type { RunStory } from '../../../session/contract/frame.ts';
+import type { RunStory } from '../../../session/contract/runStory.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { pointerToSelection } from '../../../session/facts/story/storyPointer.ts';
 import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition, type StoryRow } from '../../../session/facts/story/storyFacts.ts';

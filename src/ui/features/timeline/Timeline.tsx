@@ -5,7 +5,7 @@ import { Minus, Plus } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef } from 'react';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import { isStaleLeader } from '../../../session/facts/clusterFacts.ts';
-import { summarizeTimeline } from '../../../session/facts/timeline/timelineCauses.ts';
+import { summarizeTimeline } from '../../../session/facts/timeline/timelineDescriptions.ts';
 import { cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { Words } from '../../../i18n/catalogue.ts';

@@ -8,7 +8,7 @@
  * pointer, because the engine answers each seek a little later.
  */
 import type { Cluster } from '../../../session/contract/cluster.ts';
-import { tooltipFacts, type TooltipFacts } from '../../../session/facts/timeline/timelineCauses.ts';
+import { tooltipFacts, type TooltipFacts } from '../../../session/facts/timeline/timelineDescriptions.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { axisOf, cursorAxisPosition, recordedEndPosition, axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';

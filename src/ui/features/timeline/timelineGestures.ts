@@ -3,7 +3,7 @@
 
 import { type D3ZoomEvent, select, zoom, type ZoomBehavior } from 'd3';
 import type { Page } from '../../../session/contract/page.ts';
-import type { TimelineHoverTarget } from '../../../session/facts/timeline/timelineCauses.ts';
+import type { TimelineHoverTarget } from '../../../session/facts/timeline/timelineDescriptions.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { layoutStore } from '../../state/layoutStore.ts';

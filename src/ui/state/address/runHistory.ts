@@ -10,7 +10,7 @@
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
-import { type RunWithView, openRunWithView, captureRunWithView } from '../../../session/page/initialRun.ts';
+import { type RunWithView, openRunWithView, captureRunWithView } from '../../../session/page/savedView.ts';
 import { loadWords } from '../language.tsx';
 import { setPresenting, layoutStore } from '../layoutStore.ts';
 import { openDialog, showOverlayPage, uiStore } from '../uiStore.ts';

@@ -6,7 +6,7 @@ import { storyRows } from '../../../session/facts/story/storyFacts.ts';
 import { isPastMoment, hasReachedMoment, isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import { writeRunLink } from '../../../session/links/link.ts';
 import { type LinkContents, fingerprintRun } from '../../../session/links/linkContents.ts';
-import { captureView } from '../../../session/page/initialRun.ts';
+import { captureView } from '../../../session/page/savedView.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import { editorUrlHash, editorStore } from '../editor/editorStore.ts';

@@ -5,7 +5,7 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { Check, Copy, Minus } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { groupChangesByCause, type LeaderChange, type LeaderReport, type LogStatement } from '../../../../importers/why/leaderReport.ts';
-import { summarizeLogLine } from '../../../../session/importedLogs/logs.ts';
+import { summarizeLogLine } from '../../../../session/importedLogs/lineSummaries.ts';
 import { Button } from '../../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../../components/Controls.tsx';
 import { termColorVars } from '../../../components/termColors.ts';

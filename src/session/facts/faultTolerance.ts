@@ -1,0 +1,28 @@
+/** Computes how many more node failures the cluster can tolerate. */
+import type { NodeId } from '../../raft/types.ts';
+import type { Frame } from '../contract/frame.ts';
+import { isLinkCut } from './clusterFacts.ts';
+import { clusterConfig, voterSetsOf } from './members/memberFacts.ts';
+
+/**
+ * Returns how many more nodes may fail, whichever they are, while still leaving a connected majority that can elect a leader and
+ * commit. Learners do not count, and a joint configuration needs both of its majorities (paper §5.1, §6).
+ *
+ * The result is negative if there is no such majority now. It is null if the cut links do not divide the nodes into disjoint
+ * groups, because the answer then depends on which nodes fail.
+ */
+export function tolerableNodeFailures(frame: Frame): number | null {
+  const { config } = clusterConfig(frame);
+  const voters = new Set<NodeId>([...config.voters, ...config.votersOutgoing]);
+  const up = frame.nodes.filter(({ id, status }) => status === 'up' && voters.has(id)).map(({ id }) => id);
+  const reach = up.map((id) => up.filter((other) => other === id || (!isLinkCut(frame, id, other) && !isLinkCut(frame, other, id))));
+  const groups = new Set(reach.map((group) => group.join(' ')));
+  // The groups must be disjoint: all nodes in a group must reach the same nodes.
+  if (reach.some((group) => group.some((id) => reach[up.indexOf(id)]?.join(' ') !== group.join(' ')))) return null;
+  const halves = voterSetsOf(config, frame);
+  const spare = [...groups].map((group) => {
+    const ids = new Set(group.split(' '));
+    return Math.min(...halves.map(({ voters: of, majority }) => of.filter((id) => ids.has(id)).length - majority));
+  });
+  return Math.max(-1, ...spare);
+}

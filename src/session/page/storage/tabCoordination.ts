@@ -1,0 +1,64 @@
+/** Coordinates the browser tabs that share the saved runs, with a lock for each run and notifications about changes. */
+import { deviceStorage } from './deviceStorage.ts';
+import type { SavedRunEdit } from './savedRunRow.ts';
+
+/** How long to wait for a run's lock. After a reload, the previous page may still hold it for a moment. */
+const LOCK_TIMEOUT_MS = 1000;
+
+/**
+ * Locks a saved run, so that no other tab writes it until the lock is released or this tab closes. Resolves to the function that
+ * releases it, or to null if another tab holds the lock.
+ */
+export type RunLocker = (id: string) => Promise<(() => void) | null>;
+
+/** Locks a saved run with the Web Locks API. In a browser without that API it always succeeds. */
+export const lockSavedRun: RunLocker = (id) => {
+  if (!('locks' in navigator)) return Promise.resolve(() => undefined);
+  return new Promise((resolve) => {
+    const held = navigator.locks.request(
+      `raft-playground.run.${id}`,
+      { signal: AbortSignal.timeout(LOCK_TIMEOUT_MS) },
+      () => new Promise<void>((release) => resolve(release)),
+    );
+    held.catch(() => resolve(null));
+  });
+};
+
+/** Tells other tabs that a saved run was renamed or pinned. An empty `change` means that the run was added or removed. */
+export interface SavedRunNotification {
+  readonly id: string;
+  readonly change: SavedRunEdit;
+}
+
+/** Sends and receives notifications about saved runs between this site's tabs. */
+export interface TabBroadcast {
+  publish(notification: SavedRunNotification): void;
+  subscribe(listener: (notification: SavedRunNotification) => void): void;
+}
+
+const broadcastSlot = deviceStorage('kept');
+
+/**
+ * Notifies other tabs through `localStorage` events. If that storage is unavailable, they see the changes when they next reload
+ * the list.
+ */
+export const tabBroadcast: TabBroadcast = {
+  // Add a timestamp, because writing an identical value fires no storage event.
+  publish: (notification) => void broadcastSlot.write(JSON.stringify({ ...notification, at: Date.now() })),
+  subscribe: (listener) =>
+    broadcastSlot.subscribe((text) => {
+      const notification = text === null ? null : parseNotification(text);
+      if (notification !== null) listener(notification);
+    }),
+};
+
+/** Parses a notification from another tab. Null if it has the format of another version of the page. */
+function parseNotification(text: string): SavedRunNotification | null {
+  const { id, change } = JSON.parse(text) as Partial<Record<keyof SavedRunNotification, unknown>>;
+  if (typeof id !== 'string' || typeof change !== 'object' || change === null) return null;
+  const { name, pinned } = change as Partial<Record<keyof SavedRunEdit, unknown>>;
+  return {
+    id,
+    change: { ...(typeof name === 'string' || name === null ? { name } : {}), ...(typeof pinned === 'boolean' ? { pinned } : {}) },
+  };
+}
