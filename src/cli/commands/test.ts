@@ -7,7 +7,7 @@ import { courseParts } from '../../grader/testList.ts';
 import type { RegressionTest } from '../../grader/testVerdict.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
-import { normalizePastedCode } from '../../session/importedLogs/decodeBytes.ts';
+import { normalizePastedCode } from '../../userCode/pastedCode.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';

@@ -17,7 +17,7 @@ import { failureWords } from './failure.ts';
 import { faultWords, invariantWords, knownBugWords } from './faultWords.ts';
 import { buildHeadline } from './headline.ts';
 import { messageWords } from './messageWords.ts';
-import { sectionLabels } from './nouns.ts';
+import { sectionLabels } from './citations.ts';
 import { stageWords } from './stageWords.ts';
 import { storyWords } from './story.ts';
 import { playbackWords } from './transportWords.ts';

@@ -5,7 +5,8 @@
 import { autoClientWords } from './autoClientWords.ts';
 import { compareWords } from './compareWords.ts';
 import { consoleWords, eventListWords } from './consoleWords.ts';
-import { figure2Words, glossaryWords } from './glossary.ts';
+import { glossaryWords } from './glossary.ts';
+import { figure2Words } from './figure2Words.ts';
 import { paletteWords, helpWords } from './helpWords.ts';
 import { memberWords, optionWords, newRunWords } from './runWords.ts';
 import { embedWords, imageExportWords, shareWords } from './shareWords.ts';

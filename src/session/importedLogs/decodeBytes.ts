@@ -1,4 +1,5 @@
-/** Decodes the bytes of users' files to text, and cleans up pasted source code. */
+// Decodes the bytes of users' files to text.
+
 import { type DecodeBytes, detectEncoding } from '../../importers/lines.ts';
 import type { TextEncoding } from '../../importers/importedTrace.ts';
 
@@ -14,16 +15,6 @@ export const decodeBytes: DecodeBytes = (bytes, encoding) =>
 /** Decodes a whole file after detecting its encoding, since spreadsheets and shells don't always save UTF-8. */
 export function decodeFileBytes(bytes: Uint8Array): string {
   return decodeBytes(bytes, detectEncoding(bytes, bytes.length));
-}
-
-/**
- * Cleans up source code from an editor or an AI assistant: removes a byte order mark, converts line breaks to LF, and removes a
- * Markdown fence around the whole text.
- */
-export function normalizePastedCode(given: string): string {
-  const text = given.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
-  const [, , fenced] = /^(`{3,}|~{3,})[^\n]*\n([^]*\n)\1$/.exec(text.trim()) ?? [];
-  return fenced ?? text;
 }
 
 /** Reads a file as text, detecting its encoding. */

@@ -2,25 +2,25 @@
  * The root component. It provides the language and the page to the React tree, keeps the document's theme and title up to date,
  * and shows a skeleton while the engine starts or an error if it fails to.
  */
-import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { Page } from '../../session/contract/page.ts';
-import type { PageState, ThemeChoice } from '../../session/contract/pageState.ts';
+import type { PageState } from '../../session/contract/pageState.ts';
 import { documentTitleFacts } from '../../session/facts/clusterFacts.ts';
 import { mergeTermColorSlots } from '../../session/facts/termColorSlots.ts';
 import { frameLoop } from '../../session/page/frameLoop.ts';
-import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
 import { ForbiddenCommands } from '../components/forbiddenCommands.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { useTermColors } from '../components/termColors.ts';
 import { useWords, WordsProvider } from '../state/language.tsx';
 import { PageProvider, useClusterState, usePage, usePageState, useStateOfCluster } from '../state/PageProvider.tsx';
-import { useMediaQuery, useLayoutState, watchWindowSize } from '../state/layoutStore.ts';
+import { useLayoutState, watchWindowSize } from '../state/layoutStore.ts';
 import { useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary, ErrorPanel } from './ErrorBoundary.tsx';
 import { Shell } from './Shell.tsx';
 import styles from './App.module.css';
+import { useTheme } from './useTheme.ts';
 
 /** Shows the outline of the layout while the workers start, usually for about 100 ms. Its text appears only if starting takes longer. */
 function BootSkeleton() {
@@ -43,29 +43,6 @@ function BootSkeleton() {
 export function isIdle(state: Pick<PageState, 'phase' | 'playing' | 'pending'> & Partial<PageState>): boolean {
   if (state.codeAwaitingConsent) return !state.playing;
   return state.phase !== 'boot' && !state.playing && (state.pending ?? 0) === 0;
-}
-
-// The following hooks and components update the document outside React's tree: theme, term colours, title and the `data-idle` attribute.
-
-function useTheme(): void {
-  const page = usePage();
-  const choice = usePageState((state) => state.theme);
-  const systemIsDark = useMediaQuery('(prefers-color-scheme: dark)');
-  const recalled = useRef(false);
-  useLayoutEffect(() => {
-    // Before the first paint, restore the saved theme. After that, save every change.
-    if (!recalled.current) {
-      recalled.current = true;
-      const remembered = loadTheme();
-      if (choice === 'system' && remembered !== choice) {
-        page.setTheme(remembered);
-        applyTheme(remembered, systemIsDark);
-        return;
-      }
-    }
-    saveTheme(choice);
-    applyTheme(choice, systemIsDark);
-  }, [page, choice, systemIsDark]);
 }
 
 /**
@@ -118,29 +95,6 @@ function IdleAttribute(): null {
     return undefined;
   }, [idle]);
   return null;
-}
-
-/** The theme choice is saved in the browser's storage. */
-const storage = deviceStorage('theme');
-
-/** Returns the saved theme, or `system` if none is saved or storage is unavailable. */
-function loadTheme(): ThemeChoice {
-  const stored = storage.read();
-  return stored === 'light' || stored === 'dark' ? stored : 'system';
-}
-
-function saveTheme(choice: ThemeChoice): void {
-  storage.write(choice);
-}
-
-/** Sets the theme on the document. */
-function applyTheme(choice: ThemeChoice, systemIsDark: boolean): void {
-  const dark = choice === 'dark' || (choice === 'system' && systemIsDark);
-  const page = document.documentElement;
-  page.dataset['theme'] = dark ? 'dark' : 'light';
-  // `theme-color` colours the browser's own toolbars.
-  const colour = getComputedStyle(page).getPropertyValue('--bg');
-  for (const meta of document.querySelectorAll<HTMLMetaElement>('[name=theme-color]')) meta.content = colour;
 }
 
 /** Maximum characters of the engine's error in the summary. The details show all of it. */

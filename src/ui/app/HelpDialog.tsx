@@ -6,7 +6,7 @@ import { Dialog } from '../components/Dialog.tsx';
 import { useOnDemandWords, useNoticeWords, useWords } from '../state/language.tsx';
 import { switchToNewerVersion } from '../state/siteUpdates.ts';
 import { usePage } from '../state/PageProvider.tsx';
-import { showInvitation } from '../state/uiStore.ts';
+import { showInvitation } from '../state/statusLineStore.ts';
 import { type ActionGroup, actions, shortcutLabel } from './actions.ts';
 import styles from './HelpDialog.module.css';
 

@@ -16,7 +16,8 @@ import { addNode, sendCommandAndNotify, stopClients } from '../state/clusterActi
 import { setPresenting } from '../state/layoutStore.ts';
 import { shiftStepUnit, nextSpeed, stepBack, stepForward } from '../state/stepping.ts';
 import { skipToOutcome, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyNavigation.ts';
-import { type DialogName, collapseStatusLine, showInvitation, showOverlayPage, showTab, uiStore } from '../state/uiStore.ts';
+import { type DialogName, showOverlayPage, showTab, uiStore } from '../state/uiStore.ts';
+import { collapseStatusLine, showInvitation } from '../state/statusLineStore.ts';
 import { toggleFullLayout, toggleLogsPanel, toggleTimeline } from './layoutToggles.ts';
 
 /** Returns the selected node, or the node of the selected entry or event. Null if a message, a link or nothing is selected. */

@@ -1,12 +1,10 @@
-// Holds UI state that is never part of a run: the selected tabs, the open dialog, the overlay page and the status line.
+// Holds UI state that is never part of a run: the selected tabs, the open dialog and the overlay page.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClientId } from '../../raft/types.ts';
-import type { Cluster, ClusterState, Selection } from '../../session/contract/cluster.ts';
-import { latestViolation } from '../../session/facts/brokenInvariants.ts';
+import type { Cluster, Selection } from '../../session/contract/cluster.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
-import type { EventId } from '../../trace/ids.ts';
 import { initialHistoryEntry, type OverlayPageName } from './address/historyEntry.ts';
 import { autoOpenCalmPart, isCalmPartShown, showCalmPart } from './calmParts.ts';
 import { layoutStore, setLayoutPreferences } from './layoutStore.ts';
@@ -131,60 +129,4 @@ export function handleTypeAhead({ key, ctrlKey, metaKey }: Pick<KeyboardEvent, '
 /** Shows an overlay page in place of the run, or the run again if `over` is null. Opening a run closes the overlay page automatically. */
 export function showOverlayPage(over: OverlayPageName | null): void {
   uiStore.setState({ overlayPage: over });
-}
-
-/**
- * The state of the status line between the stage and the timeline. The line shows the invitation to get started, a violation, or
- * the latest event.
- */
-interface StatusLineState {
-  /** True while the invitation is offered. */
-  readonly invites: boolean;
-  /** The event of the violation that the user collapsed to one line. */
-  readonly folded: EventId | null;
-}
-
-const invited = deviceStorage('invited');
-
-export const statusLineStore = createStore<StatusLineState>(() => ({ invites: invited.read() === null, folded: null }));
-
-export function useStatusLine<T>(selector: (state: StatusLineState) => T): T {
-  return useStore(statusLineStore, selector);
-}
-
-export type StatusLineKind = 'invitation' | 'violation' | 'happened';
-
-/** Decides what the status line shows for a cluster. A violation appears only while the playhead is at the event in which it was found. */
-export function statusLineKindOf(
-  { frame, derived }: Pick<ClusterState, 'frame' | 'derived'>,
-  { invites, folded }: Pick<StatusLineState, 'invites' | 'folded'>,
-  compared: boolean,
-): StatusLineKind {
-  if (invites && derived === null && !compared) return 'invitation';
-  const event = violationAtPlayhead({ frame });
-  return event !== null && event !== folded ? 'violation' : 'happened';
-}
-
-/** Returns the event at the playhead if it violated a property, or else null. */
-export function violationAtPlayhead({ frame }: Pick<ClusterState, 'frame'>): EventId | null {
-  const event = latestViolation(frame)?.event ?? null;
-  return event === frame.eventCount ? event : null;
-}
-
-export function showInvitation(): void {
-  statusLineStore.setState({ invites: true });
-  showCalmPart('ways');
-}
-
-/** Hides the invitation, and doesn't offer it on later visits from this device. */
-export function dismissInvitation(): void {
-  if (!statusLineStore.getState().invites) return;
-  statusLineStore.setState({ invites: false });
-  invited.write('yes');
-}
-
-/** Shrinks the status line to its normal height, by dismissing the invitation or collapsing the current violation. */
-export function collapseStatusLine(state: Pick<ClusterState, 'frame'>): void {
-  if (statusLineStore.getState().invites) dismissInvitation();
-  else statusLineStore.setState({ folded: violationAtPlayhead(state) });
 }

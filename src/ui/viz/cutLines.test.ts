@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LinkEnd } from '../../trace/command.ts';
 import { boxesOverlap, type Segment } from './geometry.ts';
 import { allLinks, linksCrossedBy, layoutCuts, cutStatesByLink, splitAtOpenLinks } from './cutLines.ts';
-import { CUT_CAPTION_SIZE, placeCutCaptions } from './labels/messageSides.ts';
+import { CUT_CAPTION_SIZE, placeCutCaptions } from './labels/cutCaptions.ts';
 import { occupiedBoxes, layoutStage } from './ring.ts';
 
 const ids = ['S1', 'S2', 'S3', 'S4', 'S5'];

@@ -1,14 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { distance, areaOutside, boxesOverlap, overlapArea } from './geometry.ts';
-import {
-  messageDragOutcome,
-  occupiedBoxes,
-  pointOnTrack,
-  messageProgressAt,
-  layoutStage,
-  trackBetween,
-  waitingMessageProgress,
-} from './ring.ts';
+import { occupiedBoxes, layoutStage } from './ring.ts';
+import { messageDragOutcome, pointOnTrack, messageProgressAt, trackBetween, waitingMessageProgress } from './messageTracks.ts';
 
 const ids = (n: number) => Array.from({ length: n }, (_, i) => `S${i + 1}`);
 

@@ -15,7 +15,7 @@ import {
   traceEvent,
 } from '../../../trace/event.testkit.ts';
 import { plainText } from '../../text.ts';
-import { sectionLabel, sectionLabels } from '../nouns.ts';
+import { sectionLabel, sectionLabels } from '../citations.ts';
 import { describeEventBriefly, listSideEffects, describeEvent } from './describeEvent.ts';
 
 const told = (event: TraceEvent): string => plainText(describeEvent(event));

@@ -22,7 +22,7 @@ import type {
 } from '../../../session/facts/why/whyQuestions.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
 import { describeEventBriefly, mainDecisionOf, listSideEffects, describeEvent, type EventSideEffect } from '../events/describeEvent.ts';
-import { messageNoun } from '../messageWords.ts';
+import { messageNoun, messageWithSender } from '../messageWords.ts';
 import {
   pluralize,
   capitalize,
@@ -39,7 +39,10 @@ import {
   describeTally,
   term,
 } from '../nouns.ts';
-import { type AnswerSentences, eventAnswers, nodeAnswers, type AnswerTable, messageWithSenderName, formatCheckValue } from './whyNodes.ts';
+import { nodeAnswers } from './whyNodes.ts';
+import { eventAnswers } from './whyEvents.ts';
+import type { AnswerSentences, AnswerTable } from './answerTable.ts';
+import { formatCheckValue } from './checkValues.ts';
 
 // Answers about why an entry is committed, isn't committed yet, or never will be.
 
@@ -377,7 +380,7 @@ function describeCauseLink(of: CauseChainLink): RichText {
       return say`${capitalize(messageNoun(message))}, ${node(message.from)} to ${node(message.to)}`;
     }
     case 'arrives':
-      return say`${messageWithSenderName(of.envelope)}${of.brings === undefined ? '' : say` from ${term(of.brings)}`} reaches ${node(of.envelope.message.to)}`;
+      return say`${messageWithSender(of.envelope)}${of.brings === undefined ? '' : say` from ${term(of.brings)}`} reaches ${node(of.envelope.message.to)}`;
     case 'lostOnItsWay':
       return say`It is lost on its way`;
     case 'campaigns':

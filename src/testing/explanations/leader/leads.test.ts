@@ -15,7 +15,7 @@ import { TimelineBuilder } from '../../../session/facts/timeline/timelineBuilder
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.ts';
-import { findLeaderPeriods } from '../../../ui/features/compare/paintCompare.ts';
+import { findLeaderPeriods } from '../../../ui/features/compare/compareLayout.ts';
 import { buildHeadline } from '../../../i18n/en/headline.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { eventsOf, momentsOf } from '../why/moments.ts';

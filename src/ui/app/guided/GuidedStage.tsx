@@ -23,7 +23,8 @@ import { type NodeMenuContext, buildMessageMenu, buildNodeMenu, type StageMenu }
 import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
 import { StepUnitField, StepBackButton, StepForwardButton } from '../../features/transport/PlayButtons.tsx';
 import { MiniTimeline, axisToMiniTimelineX, miniTimelineRange } from '../../features/transport/MiniTimeline.tsx';
-import { BranchMenu, SpeedControl } from '../../features/transport/PlaybackBar.tsx';
+import { BranchMenu } from '../../features/transport/PlaybackBar.tsx';
+import { SpeedControl } from '../../features/transport/SpeedControl.tsx';
 import { usePlayButtonAction } from '../../features/transport/usePlayButtonAction.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';

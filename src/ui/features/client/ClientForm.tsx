@@ -12,16 +12,8 @@ import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { pageTranslation, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import {
-  validateDraft,
-  type DraftOperation,
-  emptyDraft,
-  resetDraftForNewRun,
-  stampWithSession,
-  keyOfCommand,
-  nextSeq,
-  type RequestDraft,
-} from './useClient.ts';
+import { stampWithSession, nextSeq } from './useClient.ts';
+import { validateDraft, type DraftOperation, emptyDraft, resetDraftForNewRun, keyOfCommand, type RequestDraft } from './requestDraft.ts';
 import styles from './ClientBar.module.css';
 
 /** The Raft rule that governs each read mode. */

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { clientWords } from '../../../i18n/en/clientWords.ts';
-import { validateDraft, draftCommand, emptyDraft, resetDraftForNewRun, stampWithSession, keyOfCommand, nextSeq } from './useClient.ts';
+import { stampWithSession, nextSeq } from './useClient.ts';
+import { validateDraft, draftCommand, emptyDraft, resetDraftForNewRun, keyOfCommand } from './requestDraft.ts';
 
 const fate = { id: 1, to: 'S1', submittedAt: 0, status: 'ok', result: null, reason: null, leader: null, resolvedAt: 0 } as const;
 const sent = (seq: number): RequestRecord => ({ ...fate, op: 'propose', command: { set: ['x', '1'], client: 'alice', seq } });

@@ -9,7 +9,8 @@ import { stopClients } from '../../state/clusterActions.ts';
 import { useOnDemandWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { openDialog, useUiState } from '../../state/uiStore.ts';
-import { ClientLanes, windowSpansMs, type WindowSpan } from './ClientLanes.tsx';
+import { ClientLanes } from './ClientLanes.tsx';
+import { windowSpansMs, type WindowSpan } from './laneLayout.ts';
 import styles from './ClientsPanel.module.css';
 
 /** Shows the selected operation: its request, each attempt with the node it went to, and the reply. */

@@ -14,18 +14,8 @@ import { timelineOf } from '../../state/timelineStore.ts';
 import { type MeasuredSize, useElementSize } from '../../state/useElementSize.ts';
 import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { useComparisonLabels } from './ComparePanel.tsx';
-import {
-  pxToAxis,
-  AXIS_HEIGHT,
-  type CompareRow,
-  paintAxis,
-  paintCommands,
-  paintPlayhead,
-  paintRow,
-  rowBoxes,
-  visibleSpan,
-  DEFAULT_WINDOW_MS,
-} from './paintCompare.ts';
+import { type CompareRow, paintAxis, paintCommands, paintPlayhead, paintRow } from './paintCompare.ts';
+import { pxToAxis, AXIS_HEIGHT, rowBoxes, visibleSpan, DEFAULT_WINDOW_MS } from './compareLayout.ts';
 import styles from './CompareTimeline.module.css';
 
 /**

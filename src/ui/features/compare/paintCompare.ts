@@ -1,9 +1,9 @@
-// Lays out and draws the timeline of a comparison on a canvas. Each cluster has one row, which shows its leaders, elections,
-// commits and crashes.
+// Draws the timeline of a comparison on a canvas. Each cluster has one row, which shows its leaders, elections, commits and
+// crashes.
 
-import type { Term } from '../../../raft/types.ts';
-import type { CommandMark, LaneSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
+import type { CommandMark, Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { canvasColorsOf, type CanvasPalette } from '../../viz/canvasPalette.ts';
+import { type AxisSpan, type RowBox, AXIS_HEIGHT, axisToPx, findLeaderPeriods, axisTicks } from './compareLayout.ts';
 
 const BAND_HEIGHT = 16;
 const MIN_TICK_GAP_PX = 84;
@@ -163,99 +163,4 @@ export function paintPlayhead(
   const x = axisToPx(box, span, cursor);
   ctx.fillStyle = palette.foreground;
   ctx.fillRect(x - 0.875, from, 1.75, to - from);
-}
-
-/** The visible range of the timeline's axis. */
-export type AxisSpan = readonly [from: number, to: number];
-
-/** The edges of one cluster's row, in px. */
-export interface RowBox {
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
-}
-
-export const AXIS_HEIGHT = 22;
-const FLAGS_HEIGHT = 18;
-const GAP = 10;
-
-/** Returns the boxes of both rows in an area of the given size, leaving `gutter` px free on the left. */
-export function rowBoxes(width: number, height: number, gutter: number): readonly [RowBox, RowBox] {
-  const usable = height - AXIS_HEIGHT - FLAGS_HEIGHT - GAP;
-  const tall = Math.max(20, usable / 2);
-  const box = (top: number): RowBox => ({ left: gutter, right: width - 16, top, bottom: top + tall });
-  return [box(FLAGS_HEIGHT), box(FLAGS_HEIGHT + tall + GAP)];
-}
-
-/** The amount of virtual time that is visible before zooming. Longer runs are shown in part, with the cursor near the right edge. */
-export const DEFAULT_WINDOW_MS = 3000;
-const LOOKAHEAD_FRACTION = 0.2;
-
-/**
- * Returns the range to show of a run that spans `start` to `end`: all of it if it fits in `windowMs`, or else a window around the
- * cursor.
- */
-export function visibleSpan(start: number, end: number, cursor: number, windowMs: number): AxisSpan {
-  const from = Math.min(start, cursor);
-  const to = Math.max(end, cursor, from + 1);
-  if (to - from <= windowMs) return [from, to];
-  const right = Math.min(to, Math.max(from + windowMs, cursor + LOOKAHEAD_FRACTION * windowMs));
-  return [right - windowMs, right];
-}
-
-export function axisToPx({ left, right }: RowBox, [from, to]: AxisSpan, at: number): number {
-  return left + ((at - from) / (to - from)) * (right - left);
-}
-
-/** Converts an x position in px to a position on the axis, clamped to the visible range. */
-export function pxToAxis({ left, right }: RowBox, [from, to]: AxisSpan, px: number): number {
-  return from + Math.min(1, Math.max(0, (px - left) / (right - left))) * (to - from);
-}
-
-/** A period in which one node is leader and no node has been elected for a later term. */
-export interface LeaderPeriod {
-  readonly name: string;
-  readonly term: Term;
-  readonly from: number;
-  readonly to: number;
-}
-
-/** Returns the leadership periods in chronological order. A stale leader's period ends when the next leader is elected. */
-export function findLeaderPeriods({ segments, lanes }: Timeline, end: number): LeaderPeriod[] {
-  const all = segments.flatMap((segment) => mergeLeaderSegments(segment)).sort((a, b) => a.from - b.from || a.term - b.term);
-  return all.flatMap(({ lane, term, from, to }) => {
-    const next = all.find((other) => other.term > term);
-    const until = Math.min(to ?? end, next?.from ?? Infinity);
-    return until < from ? [] : [{ name: lanes[lane] ?? '', term, from, to: until }];
-  });
-}
-
-type LeaderSpan = Pick<LaneSegment, 'lane' | 'term' | 'from' | 'to'>;
-
-/**
- * Merges a lane's adjacent leader segments of the same term. A freeze, or a partition that blocks commits, splits a segment but
- * doesn't end the leadership.
- */
-function mergeLeaderSegments(segments: readonly LaneSegment[]): LeaderSpan[] {
-  const found: LeaderSpan[] = [];
-  for (const { lane, role, term, from, to } of segments) {
-    if (role !== 'leader') continue;
-    const last = found.at(-1);
-    const continues = last?.term === term && last.to === from;
-    if (continues) found.pop();
-    found.push({ lane, term, from: continues ? last.from : from, to });
-  }
-  return found;
-}
-
-const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000, 300_000, 1_200_000];
-
-/** Returns round axis positions that are at least `minGapPx` apart. */
-export function axisTicks(box: RowBox, span: AxisSpan, minGapPx: number): number[] {
-  const perPx = (span[1] - span[0]) / Math.max(1, box.right - box.left);
-  const step = STEPS.find((each) => each / perPx >= minGapPx) ?? STEPS.at(-1) ?? 1;
-  const first = Math.ceil(span[0] / step) * step;
-  const count = Math.max(0, Math.floor((span[1] - first) / step) + 1);
-  return Array.from({ length: Math.min(200, count) }, (_, i) => first + i * step);
 }

@@ -32,7 +32,7 @@ import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap,
 import { highlightCode, tags } from '@lezer/highlight';
 import { NODE_HANDLERS, type NodeApiMember, NODE_STATE_FIELDS, NODE_API_MEMBERS } from '../../../userCode/sources/nodeInterface.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
-import { normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
+import { normalizePastedCode } from '../../../userCode/pastedCode.ts';
 import { lineMarksExtension } from './editorMarks.ts';
 
 type EditorWords = WordsOf<'editor'>;

@@ -19,7 +19,8 @@ import { changedLineNumbers } from '../../../base/lineDiff.ts';
 import { runningSourceOf, useEditorSyncState } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { hasValuesToShow, LineValues, DiagnosticNote } from './LineValues.tsx';
+import { hasValuesToShow, LineValues } from './LineValues.tsx';
+import { DiagnosticNote } from './DiagnosticNote.tsx';
 import {
   mainLineOf,
   type ChosenIterations,

@@ -11,10 +11,13 @@ import { useImportedLogWords } from '../../state/language.tsx';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { chevronPath } from '../../viz/glyphPaths.ts';
 import { NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
-import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/labelSolver.ts';
+import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/textWidth.ts';
 import type { Point } from '../../viz/geometry.ts';
-import { type PlacedNode, pointOnTrack, layoutStage, type StageGeometry, trackBetween } from '../../viz/ring.ts';
-import { messageIconKindOf, ImportedRoleIcon, useStateAtSelectedLine, useNodeNames } from './EventMark.tsx';
+import { type PlacedNode, layoutStage, type StageGeometry } from '../../viz/ring.ts';
+import { pointOnTrack, trackBetween } from '../../viz/messageTracks.ts';
+import { messageIconKindOf, ImportedRoleIcon } from './EventMark.tsx';
+import { useNodeNames } from './useNodeNames.ts';
+import { useStateAtSelectedLine } from './useSelectedLine.ts';
 import styles from './ClusterAtLine.module.css';
 
 /** Describes the event on the selected line, or the last event before it. */

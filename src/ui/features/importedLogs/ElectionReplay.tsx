@@ -19,7 +19,7 @@ import {
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useLayoutName } from '../../state/layoutStore.ts';
-import { LogLineLink } from './EventMark.tsx';
+import { LogLineLink } from './LogLineLink.tsx';
 import styles from './ElectionReplay.module.css';
 
 /** Returns the replay details if the current run is a replay of the open logs, and null otherwise. */

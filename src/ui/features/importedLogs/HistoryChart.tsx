@@ -16,7 +16,7 @@ import { selectLogLine, useImportedLogsState } from '../../state/importedLogs/im
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { chevronPath } from '../../viz/glyphPaths.ts';
-import { truncateToWidth } from '../../viz/labels/labelSolver.ts';
+import { truncateToWidth } from '../../viz/labels/textWidth.ts';
 import styles from './HistoryChart.module.css';
 
 const AXIS_HEIGHT = 30;

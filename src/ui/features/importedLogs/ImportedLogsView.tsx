@@ -25,12 +25,15 @@ import {
 } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useLayoutName } from '../../state/layoutStore.ts';
-import { LogLineLink, ImportedRoleIcon, useStateAtSelectedLine, useNodeNames, useSelectedTime } from './EventMark.tsx';
+import { ImportedRoleIcon } from './EventMark.tsx';
+import { LogLineLink } from './LogLineLink.tsx';
+import { useNodeNames } from './useNodeNames.ts';
+import { useStateAtSelectedLine, useSelectedTime } from './useSelectedLine.ts';
 import { HistoryChartSection, LinearizabilityResult, ClientHistoryView, useSelectedHistory } from './ClientHistoryView.tsx';
 import { LogTimeline } from './LogTimeline.tsx';
 import { LeaderReportView, EvidenceLines } from './leader/LeaderReportView.tsx';
 import { EventHeadline, InferredRaftLogs, ClusterAtLine } from './ClusterAtLine.tsx';
-import { formatLogTime } from './paintLogTimeline.ts';
+import { formatLogTime } from './logTimelineGeometry.ts';
 import { ReplayElectionsButton } from './ElectionReplay.tsx';
 import { LogTextPanel } from './LogTextPanel.tsx';
 import styles from './ImportedLogsView.module.css';

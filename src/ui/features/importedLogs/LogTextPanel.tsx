@@ -16,7 +16,9 @@ import {
   useOpenLogs,
 } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
-import { EventIcon, LogLineLink, useNodeNames } from './EventMark.tsx';
+import { EventIcon } from './EventMark.tsx';
+import { LogLineLink } from './LogLineLink.tsx';
+import { useNodeNames } from './useNodeNames.ts';
 import styles from './LogTextPanel.module.css';
 
 const LINE_PX = 23;

@@ -7,7 +7,10 @@ import { pointerPositionIn } from '../../state/highlights.ts';
 import { pixelRatio } from '../../state/layoutStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
-import { ImportedRoleIcon, useStateAtSelectedLine, useNodeNames, useSelectedTime } from './EventMark.tsx';
+import { ImportedRoleIcon } from './EventMark.tsx';
+import { useNodeNames } from './useNodeNames.ts';
+import { useStateAtSelectedLine, useSelectedTime } from './useSelectedLine.ts';
+import { paintLogTimeline } from './paintLogTimeline.ts';
 import {
   xToAxis,
   type AxisRange,
@@ -15,12 +18,11 @@ import {
   clampRange,
   type LogTimelineScene,
   logTimelineLayout,
-  paintLogTimeline,
   scrollRangeTo,
   rowY,
   fullAxisRange,
   zoomRange,
-} from './paintLogTimeline.ts';
+} from './logTimelineGeometry.ts';
 import styles from './LogTimeline.module.css';
 
 const ZOOM_STEP = 1.5;

@@ -1,12 +1,11 @@
-// Renders the result of a lesson's prediction question, and the radio group that is used for multiple-choice answers.
+// Renders the result of a lesson's prediction question.
 
-import { type ReactNode, useId, useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { correctAnswerOf, feedbackForAnswer, type LessonAnswer, isSameAnswer } from '../../../session/lessons/lessonAnswers.ts';
 import type { LessonWords } from '../../../i18n/catalogue.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import stepBodyStyles from './StepBody.module.css';
-import styles from './PredictionOutcome.module.css';
 
 interface PredictionOutcomeProps {
   readonly asked: PredictStep;
@@ -66,41 +65,4 @@ function formatAnswer(answer: LessonAnswer, { asks }: PredictStep, words: Lesson
     return { mark: words.letter(answer.option), text: (asks.by === 'choice' ? asks.options[answer.option]?.text : null) ?? '' };
   if (answer.by === 'node') return { mark: answer.node ?? words.nobody, text: '' };
   return { mark: asks.by === 'drawing' ? words.log(answer.numbers) : words.numbers(answer.numbers), text: '' };
-}
-
-/** One option of a multiple-choice question. */
-export interface AnswerOptionRow {
-  /** The letter or number shown before the option. */
-  readonly mark: string;
-  readonly text: string;
-}
-
-interface AnswerOptionsProps {
-  /** The id of the element that contains the question. */
-  readonly label: string;
-  readonly options: readonly AnswerOptionRow[];
-  readonly chosen: number | null;
-  readonly onChoose: (option: number) => void;
-  readonly small?: boolean;
-}
-
-/**
- * Renders the options of a multiple-choice question as radio buttons. The lesson panel also selects one when its letter or number
- * is pressed.
- */
-export function AnswerOptions({ label, options, chosen, onChoose, small = false }: AnswerOptionsProps) {
-  const name = useId();
-  return (
-    <div role="radiogroup" aria-labelledby={label} className={styles.options} data-small={small || undefined}>
-      {options.map(({ mark, text }, i) => (
-        <label key={mark} className={styles.option}>
-          <input type="radio" name={name} className={styles.radio} checked={chosen === i} onChange={() => onChoose(i)} data-option />
-          <span className={styles.mark} aria-hidden>
-            {mark}
-          </span>
-          <span>{text}</span>
-        </label>
-      ))}
-    </div>
-  );
 }

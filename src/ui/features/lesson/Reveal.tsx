@@ -28,7 +28,8 @@ import {
 } from '../../state/lessons/lessonNavigation.ts';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { timelineOf, useTimelineState } from '../../state/timelineStore.ts';
-import { AnswerOptions, PredictionOutcome } from './PredictionOutcome.tsx';
+import { PredictionOutcome } from './PredictionOutcome.tsx';
+import { AnswerOptions } from './AnswerOptions.tsx';
 import type { LessonView } from './useLesson.ts';
 import styles from './Reveal.module.css';
 import body from './StepBody.module.css';

@@ -14,8 +14,9 @@ import {
   clientMessageTrack,
   clientToNodeSegment,
 } from '../../viz/labels/clientPlaces.ts';
-import { LOST_MESSAGE_PROGRESS, type PlacedNode, messageSpeedOn, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
-import { truncateText } from './Clients.tsx';
+import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
+import { LOST_MESSAGE_PROGRESS, messageSpeedOn, messageProgressAt } from '../../viz/messageTracks.ts';
+import { truncateText } from './requestLabels.ts';
 import styles from './AutoClientsLayer.module.css';
 
 export interface AutoClientMarkProps {

@@ -1,4 +1,4 @@
-// Draws the trails behind messages on the stage, and the crosses that mark where messages were lost.
+// Finds the messages that were lost recently, and draws the crosses that mark where they were lost.
 
 import { memo, useRef } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -9,60 +9,10 @@ import { termColorVars } from '../../components/termColors.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
 import { chevronAheadPath, crossPath, messageGlyphRadius } from '../../viz/glyphPaths.ts';
-import { LOST_MESSAGE_PROGRESS, pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/ring.ts';
-import { type LinkTrack, linkTrackOf, type LinkTracks } from './Links.tsx';
+import { LOST_MESSAGE_PROGRESS, messageProgressAt, type MessageTrack } from '../../viz/messageTracks.ts';
 import { MessageGlyph, positionOnTrack } from './MessageMark.tsx';
 import styles from './Message.module.css';
-
-/** Moves the end of a trail to `progress`, a fraction of the track. */
-function placeTrail(trail: SVGLineElement | null, track: MessageTrack, progress: number): void {
-  const { x, y } = pointOnTrack(track, Math.max(0, progress));
-  trail?.setAttribute('x2', x.toFixed(2));
-  trail?.setAttribute('y2', y.toFixed(2));
-}
-
-interface TrailGroup {
-  readonly way: LinkTrack;
-  readonly term: number;
-  readonly messages: Envelope[];
-}
-
-/**
- * Groups messages into trails, the lines drawn behind them. Messages with the same sender, receiver and term would draw over each
- * other, so they share one trail.
- */
-export function groupIntoTrails(messages: readonly Envelope[], tracks: LinkTracks): ReadonlyMap<string, TrailGroup> {
-  const trails = new Map<string, TrailGroup>();
-  for (const envelope of messages) {
-    const { message } = envelope;
-    const way = linkTrackOf(tracks, message);
-    if (way === null) continue;
-    const term = senderTerm(message);
-    const key = `${message.from}\n${message.to}\n${term}`;
-    const trail = trails.get(key);
-    if (trail === undefined) trails.set(key, { way, term, messages: [envelope] });
-    else trail.messages.push(envelope);
-  }
-  return trails;
-}
-
-/** Returns where a trail ends, as a fraction of its track: just behind the message that has travelled furthest. */
-export function trailEnd({ way, messages }: TrailGroup, stationary: ReadonlyMap<number, number>, now: VirtualMs): number {
-  return Math.max(
-    ...messages.map(
-      (envelope) =>
-        (stationary.get(envelope.id) ?? messageProgressAt(envelope, now)) - (messageGlyphRadius(envelope.message) + 3) / way.track.length,
-    ),
-  );
-}
-
-/** Draws the line behind a group of messages, and extends it as the playback clock advances. */
-export function MessageTrail({ trail, stationary }: { trail: TrailGroup; stationary: ReadonlyMap<number, number> }) {
-  const line = useRef<SVGLineElement>(null);
-  const { track } = trail.way;
-  useClockAnimation((now) => placeTrail(line.current, track, trailEnd(trail, stationary, now)));
-  return <line ref={line} x1={track.a.x} y1={track.a.y} className={styles.trail} style={termColorVars(trail.term)} />;
-}
+import { placeTrail } from './MessageTrail.tsx';
 
 /** Draws a message that never arrives. It travels to the point where it is lost, and then turns into a cross that fades out. */
 export const LostMessageMark = memo(

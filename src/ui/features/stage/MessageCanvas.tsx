@@ -6,9 +6,10 @@ import { termColors } from '../../components/termColors.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { pixelRatio } from '../../state/layoutStore.ts';
 import { onThemeChange } from '../../viz/canvasPalette.ts';
-import { pointOnTrack, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
-import { linkTrackOf, type LinkTracks } from './Links.tsx';
-import { trailEnd, groupIntoTrails } from './LostMessageMark.tsx';
+import type { StageGeometry } from '../../viz/ring.ts';
+import { pointOnTrack, messageProgressAt } from '../../viz/messageTracks.ts';
+import { linkTrackOf, type LinkTracks } from './linkTracks.ts';
+import { trailEnd, groupIntoTrails } from './MessageTrail.tsx';
 import { MessageSpriteCache, MAX_SPRITE_RADIUS } from './messageSprites.ts';
 import styles from './MessageCanvas.module.css';
 

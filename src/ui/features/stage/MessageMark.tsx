@@ -13,10 +13,10 @@ import { useWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
 import { chevronAheadPath, glyphBadgeNumber, heldMessageRingPath, messageGlyphRadius, entrySquaresOf } from '../../viz/glyphPaths.ts';
 import { chooseMessageLabelSides, messageLabelOffset } from '../../viz/labels/messageSides.ts';
-import { estimateTextWidth } from '../../viz/labels/labelSolver.ts';
+import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
 import type { Box } from '../../viz/geometry.ts';
-import { pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/ring.ts';
-import { linkTrackOf, type LinkTracks } from './Links.tsx';
+import { pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/messageTracks.ts';
+import { linkTrackOf, type LinkTracks } from './linkTracks.ts';
 import styles from './Message.module.css';
 
 /** Draws a message's symbol, including its entries or its snapshot index. Entries have the colours of their own terms. */

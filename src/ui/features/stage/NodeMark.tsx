@@ -13,9 +13,9 @@ import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { checkMarkPath, crossPath, pauseIconPath, powerIconPath } from '../../viz/glyphPaths.ts';
 import { type NodeLabelPlacement, NODE_NAME_FONT, type LabelRowCount, COMPACT_NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
-import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/labelSolver.ts';
+import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/textWidth.ts';
 import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
-import { fineHatchFill, hatchFill } from './Links.tsx';
+import { fineHatchFill, hatchFill } from './HatchPatterns.tsx';
 import styles from './NodeMark.module.css';
 
 /** Draws a node's shape, plus what is known only in a simulated run: its election timer and whether it is frozen. */

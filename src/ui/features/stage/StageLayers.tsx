@@ -22,9 +22,11 @@ import {
 } from '../../viz/glyphPaths.ts';
 import { type Box, boxesOverlap, type Point } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
-import { ManualClientMark, type StageLabelLayout } from './Clients.tsx';
-import { linkTrackOf, type LinkTracks } from './Links.tsx';
-import { LostMessageMark, type LostMessage, MessageTrail, groupIntoTrails } from './LostMessageMark.tsx';
+import { ManualClientMark } from './Clients.tsx';
+import type { StageLabelLayout } from './useStageLabelLayout.ts';
+import { linkTrackOf, type LinkTracks } from './linkTracks.ts';
+import { LostMessageMark, type LostMessage } from './LostMessageMark.tsx';
+import { MessageTrail, groupIntoTrails } from './MessageTrail.tsx';
 import { MessageMark, useMessageLabelSides } from './MessageMark.tsx';
 import { NodeMark } from './NodeMark.tsx';
 import styles from './StageLayers.module.css';

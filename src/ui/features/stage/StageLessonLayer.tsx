@@ -6,7 +6,8 @@ import { useLessonWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import { boxAround, type Box, boxesOverlap, type Segment } from '../../viz/geometry.ts';
 import { leaderNotchesPath } from '../../viz/glyphPaths.ts';
-import { type LabelCandidate, placementCost, estimateTextWidth } from '../../viz/labels/labelSolver.ts';
+import { type LabelCandidate, placementCost } from '../../viz/labels/labelSolver.ts';
+import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
 import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
 import styles from './LessonLayer.module.css';
 

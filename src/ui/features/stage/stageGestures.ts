@@ -12,7 +12,7 @@ import type { StageTool } from '../../../session/contract/pageState.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId, VirtualMs } from '../../../trace/ids.ts';
 import { distance, type Point, type Segment } from '../../viz/geometry.ts';
-import { messageDragOutcome, type MessageDragOutcome, type MessageTrack } from '../../viz/ring.ts';
+import { messageDragOutcome, type MessageDragOutcome, type MessageTrack } from '../../viz/messageTracks.ts';
 
 const LONG_PRESS_MS = 500;
 const DRAG_THRESHOLD_PX = 5;

@@ -12,9 +12,10 @@ import { pointerPositionIn } from '../../state/highlights.ts';
 import { skipToOutcome } from '../../state/storyNavigation.ts';
 import { bothDirections, linksCrossedBy, type CutState, type NodePair } from '../../viz/cutLines.ts';
 import { findNearestWithin, type Point } from '../../viz/geometry.ts';
-import { pointOnTrack, messageProgressAt, type StageGeometry } from '../../viz/ring.ts';
+import type { StageGeometry } from '../../viz/ring.ts';
+import { pointOnTrack, messageProgressAt } from '../../viz/messageTracks.ts';
 import type { useCutLines } from './CutLines.tsx';
-import { linkTrackOf, type LinkTracks } from './Links.tsx';
+import { linkTrackOf, type LinkTracks } from './linkTracks.ts';
 import type { StageMenu } from './menus.ts';
 import type { StageGestureDelegate, MessageDrag, CutLineDrag, StageTarget } from './stageGestures.ts';
 

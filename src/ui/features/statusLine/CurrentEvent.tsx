@@ -19,7 +19,8 @@ import { useAllWords, useWords } from '../../state/language.tsx';
 import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
 import { compareWithoutBugs, rerunWithoutBugs } from '../../state/builtInRuns.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { showTab, violationAtPlayhead } from '../../state/uiStore.ts';
+import { showTab } from '../../state/uiStore.ts';
+import { violationAtPlayhead } from '../../state/statusLineStore.ts';
 import styles from './StatusLine.module.css';
 
 /** How long playback must run without an event before skipping is offered, in real ms. */

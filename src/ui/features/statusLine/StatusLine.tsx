@@ -10,7 +10,7 @@ import { LoadingFallback, lazyComponent } from '../../components/lazyComponent.t
 import { useWords } from '../../state/language.tsx';
 import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { dismissInvitation, statusLineKindOf, type StatusLineKind, useStatusLine } from '../../state/uiStore.ts';
+import { dismissInvitation, statusLineKindOf, type StatusLineKind, useStatusLine } from '../../state/statusLineStore.ts';
 import { diamondPath } from '../../viz/glyphPaths.ts';
 import styles from './StatusLine.module.css';
 

@@ -19,7 +19,8 @@ import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
 import { type LaneLayout, layoutLanes } from '../../viz/lanePainting.ts';
 import { paintTimeline } from './paintTimeline.ts';
 import { TimelineController } from './timelineController.ts';
-import { TimelineSceneBuilder, visibleTimelineRanges, type TimelineView, createTimelineView } from './timelineScene.ts';
+import { TimelineSceneBuilder } from './timelineScene.ts';
+import { visibleTimelineRanges, type TimelineView, createTimelineView } from './timelineView.ts';
 import styles from './Timeline.module.css';
 
 /** Renders each node's name and current role icon at the left end of its lane. */

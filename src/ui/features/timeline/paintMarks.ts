@@ -13,16 +13,8 @@ import {
   paintViolation,
   ELECTION_MARK_OFFSET,
 } from '../../viz/lanePainting.ts';
-import {
-  truncateFlagLabel,
-  isInView,
-  FLAG_LABEL_GAP,
-  laneY,
-  type PlacedFlag,
-  type TimelinePaintContext,
-  type TimelineScene,
-  violationPosition,
-} from './timelineScene.ts';
+import { isInView, laneY, type TimelinePaintContext, type TimelineScene, violationPosition } from './timelineScene.ts';
+import { truncateFlagLabel, FLAG_LABEL_GAP, type PlacedFlag } from './timelineLabels.ts';
 
 const COMMIT_GAP = 3;
 

@@ -18,8 +18,10 @@ import { pixelRatio } from '../../state/layoutStore.ts';
 import { type TimelineMarkKind, setVisibleMarkKinds, timelineStore } from '../../state/timelineStore.ts';
 import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { type LaneLayout, playheadLabelSpan } from '../../viz/lanePainting.ts';
-import { attachTimelineGestures, playheadKeyAction, type TimelineGestures, hitTest } from './timelineGestures.ts';
+import { attachTimelineGestures, playheadKeyAction, type TimelineGestures } from './timelineGestures.ts';
+import { hitTest } from './hitTest.ts';
 import { paintTimeline, playheadOf } from './paintTimeline.ts';
+import { TimelineSceneBuilder, type TimelineScene } from './timelineScene.ts';
 import {
   clampView,
   viewForRange,
@@ -28,15 +30,13 @@ import {
   panToCursor,
   revealCursor,
   scaleLimits,
-  TimelineSceneBuilder,
   visibleTimelineRanges,
   scaleToFitStory,
-  type TimelineScene,
   type TimelineView,
   defaultTimelineScale,
   createTimelineView,
   zoomView,
-} from './timelineScene.ts';
+} from './timelineView.ts';
 
 /** The DOM elements that `TimelineController` draws on and listens to. */
 export interface TimelineElements {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { playheadKeyAction, distanceToSegment } from './timelineGestures.ts';
+import { playheadKeyAction } from './timelineGestures.ts';
+import { distanceToSegment } from './hitTest.ts';
 
 test('the distance of a point from a stretch ends at its ends', () => {
   expect(distanceToSegment(5, 3, 0, 0, 10, 0)).toBe(3);

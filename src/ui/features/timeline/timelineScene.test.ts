@@ -1,19 +1,18 @@
 import { describe, expect, it, test } from 'vitest';
 import type { CommandMark } from '../../../session/facts/timeline/timelineData.ts';
 import { layoutLanes } from '../../viz/lanePainting.ts';
+import { truncateFlagLabel, placeFlags } from './timelineLabels.ts';
 import {
   clampView,
-  truncateFlagLabel,
   viewForRange,
   followPlayhead,
   initialView,
-  placeFlags,
   revealCursor,
   scaleLimits,
   defaultTimelineScale,
   createTimelineView,
   zoomView,
-} from './timelineScene.ts';
+} from './timelineView.ts';
 
 const flag = (at: number): CommandMark => ({
   at,

@@ -2,14 +2,8 @@ import { expect, test } from 'vitest';
 import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { playbackWords } from '../../../i18n/en/transportWords.ts';
-import {
-  branchMenuEntries,
-  speedPresets,
-  SPEED_SLIDER_MAX,
-  SPEED_SLIDER_MIN,
-  speedToSliderPosition,
-  sliderPositionToSpeed,
-} from './PlaybackBar.tsx';
+import { branchMenuEntries } from './PlaybackBar.tsx';
+import { speedPresets, SPEED_SLIDER_MAX, SPEED_SLIDER_MIN, speedToSliderPosition, sliderPositionToSpeed } from './SpeedControl.tsx';
 
 const branch = (id: number, begunBy: BranchInfo['begunBy'], partedAt: number, endTime: number): BranchInfo => ({
   id,

@@ -1,18 +1,16 @@
 // The playback bar, in its desktop and phone forms, with the clock, the speed control and the menu of branches.
 
 import { ChevronsRight, GitBranch } from 'lucide-react';
-import { type ReactNode, useRef } from 'react';
-import { formatMsAsSeconds, roundToSignificantDigits } from '../../../base/numberFormat.ts';
+import { useRef } from 'react';
+import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
 import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../../session/contract/pageState.ts';
 import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { Words } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { TimelineLegend, MessageFilterControl } from '../../components/TimelineLegend.tsx';
-import { Menu, Popover } from '../../components/Menu.tsx';
+import { Menu } from '../../components/Menu.tsx';
 import type { MenuAction } from '../../components/menuEntry.ts';
-import { Slider } from '../../components/Slider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -20,6 +18,7 @@ import { StepUnitField, StepUnitControl, PlayButtons } from './PlayButtons.tsx';
 import { MiniTimeline } from './MiniTimeline.tsx';
 import styles from './PlaybackBar.module.css';
 import mobileTransportStyles from './MobileTransport.module.css';
+import { SpeedControl } from './SpeedControl.tsx';
 
 /** Renders a button that jumps to the newest moment of the run. It appears only while playback is paused in the past. */
 export function BackToNowButton() {
@@ -113,72 +112,6 @@ function widthOf(text: string): string {
   return `${text.length * 0.99}ch`;
 }
 
-/**
- * Renders a button that shows the playback speed and opens a popover with a slider and presets. `more` is extra content for the
- * popover. With `inWords`, the button is plain text such as "full speed".
- */
-export function SpeedControl({ more, inWords = false }: { more?: ReactNode; inWords?: boolean }) {
-  const page = usePage();
-  const words = useWords().transport;
-  const speed = usePageState((state) => state.speed);
-  const reached = usePageState((state) => state.reachedSpeed ?? null);
-  const { slower } = useWords().moments;
-  const [low, high] = useClusterState((state) => state.frame.network.latencyMs);
-  const latency = (low + high) / 2;
-  return (
-    <Popover
-      label={words.speed}
-      side="top"
-      align="start"
-      trigger={
-        <button
-          type="button"
-          className={styles.button}
-          data-words={inWords || undefined}
-          aria-label={words.speedLabel(speed)}
-          title={reached === null ? words.speedTitle : slower.long(words.speedText(reached))}
-        >
-          {inWords ? words.speedWords(speed) : words.speedText(speed)}
-          {reached !== null && <span className={styles.reached}> {slower.short(words.speedText(reached))}</span>}
-        </button>
-      }
-    >
-      <div className={styles.panel}>
-        <Slider
-          label={words.speed}
-          min={SPEED_SLIDER_MIN}
-          max={SPEED_SLIDER_MAX}
-          value={speedToSliderPosition(speed)}
-          format={(at) => words.speedSentence(sliderPositionToSpeed(at), latency)}
-          onChange={(at) => page.setSpeed(sliderPositionToSpeed(at))}
-        />
-        <div className={styles.ends} aria-hidden>
-          <span>{words.speedText(sliderPositionToSpeed(SPEED_SLIDER_MIN))}</span>
-          <span>{words.fastest}</span>
-        </div>
-        <p className={styles.sentence}>
-          {words.speedSentence(speed, latency)}
-          {reached !== null && ` ${slower.long(words.speedText(reached))}`}
-        </p>
-        <div className={styles.presets}>
-          {speedPresets.map((preset) => (
-            <button
-              key={preset}
-              type="button"
-              aria-pressed={preset === speed}
-              aria-label={words.speedSpoken(preset)}
-              onClick={() => page.setSpeed(preset)}
-            >
-              {words.speedText(preset)}
-            </button>
-          ))}
-        </div>
-        {more}
-      </div>
-    </Popover>
-  );
-}
-
 /** Renders the playback bar above the timeline: buttons, clock, step unit, speed, branches, message filter and legend. */
 export function PlaybackBar() {
   return (
@@ -248,27 +181,4 @@ function switchTo(page: Page, branch: BranchInfo): void {
       },
     },
   );
-}
-
-/** The speed slider is logarithmic, with this many steps for each factor of ten. */
-const STEPS_PER_DECADE = 20;
-export const SPEED_SLIDER_MIN = Math.round(Math.log10(MIN_PLAYBACK_SPEED) * STEPS_PER_DECADE);
-/** The speed slider's last position, which means "as fast as possible". It is set a little apart from 100×. */
-export const SPEED_SLIDER_MAX = Math.round(Math.log10(MAX_PLAYBACK_SPEED) * STEPS_PER_DECADE) + 3;
-
-/** The playback speeds that have their own buttons, as ratios of virtual time to real time. */
-export const speedPresets: readonly number[] = [1 / 1000, 1 / 100, 1 / 20, 1 / 10, 1 / 2, 1, 10, 100, Infinity];
-
-/** Converts a playback speed to a position on the logarithmic speed slider. */
-export function speedToSliderPosition(speed: number): number {
-  if (speed === Infinity) return SPEED_SLIDER_MAX;
-  const at = Math.round(Math.log10(speed) * STEPS_PER_DECADE);
-  return Math.min(SPEED_SLIDER_MAX - 3, Math.max(SPEED_SLIDER_MIN, at));
-}
-
-/** Converts a position on the speed slider to a playback speed, rounded to two significant digits. The last positions give Infinity. */
-export function sliderPositionToSpeed(slider: number): number {
-  if (slider > SPEED_SLIDER_MAX - 2) return Infinity;
-  const speed = 10 ** (Math.min(slider, SPEED_SLIDER_MAX - 3) / STEPS_PER_DECADE);
-  return speed < 1 ? 1 / roundToSignificantDigits(1 / speed) : roundToSignificantDigits(speed);
 }

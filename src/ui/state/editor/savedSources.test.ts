@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SharedTextStorage } from '../../../session/page/storage/deviceStorage.ts';
-import { normalizePastedCode } from '../../../session/importedLogs/decodeBytes.ts';
+import { normalizePastedCode } from '../../../userCode/pastedCode.ts';
 import { SavedSource } from './savedSources.ts';
 import { changedLineNumbers } from '../../../base/lineDiff.ts';
 

@@ -12,7 +12,8 @@ import {
   overlapArea,
   shortenSegment,
 } from '../geometry.ts';
-import { type PlacedNode, occupiedBoxes, type StageGeometry, type MessageTrack } from '../ring.ts';
+import { type PlacedNode, occupiedBoxes, type StageGeometry } from '../ring.ts';
+import type { MessageTrack } from '../messageTracks.ts';
 import type { TextAnchor } from './nodeLabels.ts';
 import { type LabelCandidate, placementCost, type LabelObstacles } from './labelSolver.ts';
 

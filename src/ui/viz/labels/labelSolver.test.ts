@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { boxesOverlap } from '../geometry.ts';
-import { pointOnTrack, trackBetween } from '../ring.ts';
+import { pointOnTrack, trackBetween } from '../messageTracks.ts';
 import { chooseMessageLabelSides, messageLabelOffset, type LabelledMessage } from './messageSides.ts';
-import { type LabelCandidate, truncateMiddleToWidth, type LabelObstacles, solveLabelPlacement, estimateTextWidth } from './labelSolver.ts';
+import { type LabelCandidate, type LabelObstacles, solveLabelPlacement } from './labelSolver.ts';
+import { truncateMiddleToWidth, estimateTextWidth } from './textWidth.ts';
 
 const spot = (left: number, top: number, dislike = 0): LabelCandidate => ({
   penalty: dislike,

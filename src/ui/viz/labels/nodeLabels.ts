@@ -1,7 +1,8 @@
 /** Positions each node's label on the stage, outside the ring where possible and clear of other nodes and labels. */
 import type { NodeId } from '../../../raft/types.ts';
 import { boxAround, type Box, areaOutside, boxesOverlap, type Point, type Segment, overlapArea } from '../geometry.ts';
-import { type LabelCandidate, solveLabelPlacement, estimateTextWidth } from './labelSolver.ts';
+import { type LabelCandidate, solveLabelPlacement } from './labelSolver.ts';
+import { estimateTextWidth } from './textWidth.ts';
 
 /** The horizontal alignment of text, as in SVG's `text-anchor`. */
 export type TextAnchor = 'start' | 'middle' | 'end';

@@ -21,8 +21,9 @@ import {
 } from '../../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../../state/language.tsx';
 import { useLayoutName } from '../../../state/layoutStore.ts';
-import { EventIcon, useNodeNames } from '../EventMark.tsx';
-import { formatLogTime } from '../paintLogTimeline.ts';
+import { EventIcon } from '../EventMark.tsx';
+import { useNodeNames } from '../useNodeNames.ts';
+import { formatLogTime } from '../logTimelineGeometry.ts';
 import { LogTextPanel } from '../LogTextPanel.tsx';
 import styles from './LeaderReportView.module.css';
 

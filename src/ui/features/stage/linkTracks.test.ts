@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { appendEntries, testEnvelope } from '../../../trace/event.testkit.ts';
 import { layoutStage } from '../../viz/ring.ts';
-import { linkTrackOf, buildLinkTracks, placeStationaryMessages } from './Links.tsx';
+import { linkTrackOf, buildLinkTracks, placeStationaryMessages } from './linkTracks.ts';
 
 const ways = buildLinkTracks(layoutStage(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5']));
 const message = (id: number, deliverAt: number | null, to = 'S2') => testEnvelope(appendEntries({ from: 'S3', to }), { id, deliverAt });

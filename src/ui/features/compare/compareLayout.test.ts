@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LaneSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
-import { pxToAxis, axisToPx, findLeaderPeriods, rowBoxes, visibleSpan, axisTicks } from './paintCompare.ts';
+import { pxToAxis, axisToPx, findLeaderPeriods, rowBoxes, visibleSpan, axisTicks } from './compareLayout.ts';
 
 const leads = (lane: number, term: number, from: number, to: number | null): LaneSegment => ({
   lane,

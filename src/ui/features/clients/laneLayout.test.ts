@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '../../../trace/client.ts';
 import { operationLabels } from '../../../i18n/en/operationWords.ts';
-import { axisTicks, findNearestBar, layOutBars, pickFittingLabel, timeToX } from './ClientLanes.tsx';
+import { axisTicks, findNearestBar, layOutBars, pickFittingLabel, timeToX } from './laneLayout.ts';
 
 const operation = (number: number, begunAt: number, endedAt: number | null): ClientOperation => ({
   client: 'c1',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type ClientActor, defaultClient } from '../../../trace/client.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
-import { validateClientForm, defaultClientForm, nextClientName } from './AddClientDialog.tsx';
+import { validateClientForm, defaultClientForm, nextClientName } from './clientForm.ts';
 
 const client = (id: string, phase: ClientActor['phase'] = 'thinks'): ClientActor => ({
   id,

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ChapterSpan } from '../../../session/facts/story/chapterSpans.ts';
 import { layoutLanes } from '../../viz/lanePainting.ts';
-import { CHAPTER_DISC_SIZE, initialView, placeChapters, scaleToFitStory } from './timelineScene.ts';
+import { CHAPTER_DISC_SIZE, placeChapters } from './timelineLabels.ts';
+import { initialView, scaleToFitStory } from './timelineView.ts';
 
 const layout = layoutLanes(1064, 184, 5, true);
 const chapter = (letter: string, from: number, to: number): ChapterSpan => ({

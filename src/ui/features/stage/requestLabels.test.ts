@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { makeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { truncateText, recentManualRequests } from './Clients.tsx';
+import { truncateText, recentManualRequests } from './requestLabels.ts';
 
 it('clips by letters, not in the middle of one', () => {
   expect(truncateText('set a key=of some length', 13)).toBe('set a key=of…');

@@ -1,0 +1,25 @@
+// Defines what the tables of the Why panel's questions and answers have in common.
+
+import type { WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
+import type { RichText } from '../../text.ts';
+
+/** Formats an absolute virtual time: `12.480 s`. Unlike a countdown, it stays correct during playback. */
+/** The wording of one explanation: the question, its answer, and optional further remarks. */
+export interface AnswerSentences {
+  readonly question: RichText;
+  readonly answer: RichText;
+  readonly remark?: RichText;
+  /**
+   * A conclusion that is valid only if the run follows the paper's rules. If the run may not (a bug, user code or a violation), a
+   * warning is shown instead. Set it to an empty text to get that warning when the answer itself depends on the rules.
+   */
+  readonly promise?: RichText;
+}
+
+/** A table with a sentence builder for each kind of question in `M`. A missing kind is a compile error. */
+export type AnswerTable<M extends Partial<WhyQuestions>> = {
+  readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>) => AnswerSentences;
+};
+
+/** The remark that follows a statement about a node's disk if an enabled bug loses that data. */
+export const DISK_LOST_BY_BUG = 'But with this bug it finds nothing there when it restarts.';

@@ -1,0 +1,154 @@
+/** Computes the geometry of the timeline of imported logs: its rows, visible range and ticks, and the event under the pointer. */
+import { scaleUtc, ticks } from 'd3';
+import type { ProcessLifetime } from '../../../importers/importedTrace.ts';
+import { clockKindOf } from '../../../importers/timestamps.ts';
+import type { ImportedLogs } from '../../../session/importedLogs/logs.ts';
+import type { LeaderChangeSelection } from '../../state/importedLogs/importedLogsStore.ts';
+import { type LaneLayout, layoutLanes } from '../../viz/lanePainting.ts';
+
+/** The visible range of the timeline's axis. */
+export interface AxisRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Everything needed to draw the timeline of imported logs once. */
+export interface LogTimelineScene {
+  readonly logs: ImportedLogs;
+  /** The indexes of one cluster's lanes, from top to bottom. */
+  readonly lanes: readonly number[];
+  readonly view: AxisRange;
+  readonly layout: LaneLayout;
+  readonly names: readonly string[];
+  /** The leader report whose leaderless periods are marked, if any. */
+  readonly answer: LeaderChangeSelection | null;
+  /** The timestamp of the selected line, or null if unknown. */
+  readonly time: number | null;
+  /** The index of the last event at or before the selected line, or -1 if there is none. */
+  readonly moment: number;
+}
+
+/** Returns the main timeline's layout, with a wider left margin for long node names. */
+export function logTimelineLayout(width: number, height: number, names: readonly string[]): LaneLayout {
+  const longest = names.reduce((max, name) => Math.max(max, name.length), 0);
+  return { ...layoutLanes(width, height, Math.max(1, names.length)), left: Math.max(84, Math.min(width / 5, 44 + 7.5 * longest)) };
+}
+
+/** Returns the y position of the centre of the lane in row `row`, in px. */
+export function rowY({ layout }: LogTimelineScene, row: number): number {
+  return layout.lanes[row] ?? -100;
+}
+
+export function axisToX({ view, layout: { left, right } }: LogTimelineScene, at: number): number {
+  return left + ((at - view.from) / (view.to - view.from)) * (right - left);
+}
+
+/** Converts an x position in px to a position on the timeline's axis. */
+export function xToAxis({ view, layout: { left, right } }: LogTimelineScene, x: number): number {
+  return view.from + ((x - left) / (right - left)) * (view.to - view.from);
+}
+
+/** Returns the axis position at which a process lifetime ends. That is its last log line, whether or not Raft wrote it. */
+export function lifetimeEndOf(logs: ImportedLogs, { until }: ProcessLifetime): number {
+  const { axis } = logs.read;
+  const last = axis.at[logs.momentAt(until)] ?? 0;
+  return axis.of === 'time' && until.time !== null ? Math.max(last, until.time) : last;
+}
+
+/** Returns the axis range that covers all events of the given lanes, with a small margin. */
+export function fullAxisRange(logs: ImportedLogs, lanes: readonly number[]): AxisRange {
+  const { axis, trace } = logs.read;
+  const lives = lanes.flatMap((lane) => trace.lanes[lane]?.lives ?? []);
+  // The cause of a lost leader can be logged before Raft's first line.
+  const report = axis.of === 'time' ? trace.why.find(({ cluster }) => cluster === trace.lanes[lanes[0] ?? 0]?.cluster) : undefined;
+  const causes = report?.changes[0]?.went.filter(({ kind }) => kind !== 'led') ?? report?.closeCalls ?? [];
+  const from = lives.reduce((min, life) => Math.min(min, axis.at[life.from] ?? 0), causes[0]?.at ?? Infinity);
+  const to = lives.reduce((max, life) => Math.max(max, lifetimeEndOf(logs, life)), -Infinity);
+  if (!Number.isFinite(from) || !Number.isFinite(to)) return { from: 0, to: 1 };
+  const margin = Math.max(axis.of === 'time' ? 1 : 2, to - from) * 0.02;
+  return { from: from - margin, to: to + margin };
+}
+
+/** Zooms a view around the axis position `at`, which stays in place. A `factor` above 1 zooms in. */
+export function zoomRange({ from, to }: AxisRange, factor: number, at: number, whole: AxisRange): AxisRange {
+  const min = (whole.to - whole.from) / 1e6;
+  const span = Math.min(whole.to - whole.from, Math.max(min, (to - from) / factor));
+  const start = at - ((at - from) / (to - from)) * span;
+  return clampRange({ from: start, to: start + span }, whole);
+}
+
+/** Shifts a view so that it lies within `whole`. */
+export function clampRange({ from, to }: AxisRange, whole: AxisRange): AxisRange {
+  const move = Math.max(0, whole.from - from) - Math.max(0, to - whole.to);
+  return { from: from + move, to: to + move };
+}
+
+/** Returns the view unchanged if it contains the axis position `at`, and otherwise centres it there. */
+export function scrollRangeTo(view: AxisRange, at: number, whole: AxisRange): AxisRange {
+  if (at >= view.from && at <= view.to) return view;
+  const half = (view.to - view.from) / 2;
+  return clampRange({ from: at - half, to: at + half }, whole);
+}
+
+/** Returns the index of the event nearest to a pointer, on the nearest lane. Null if none is within 40 px. */
+export function findEventNear(scene: LogTimelineScene, x: number, y: number): number | null {
+  const { logs, lanes } = scene;
+  const row = lanes.reduce((best, _, i) => (Math.abs(rowY(scene, i) - y) < Math.abs(rowY(scene, best) - y) ? i : best), 0);
+  let found: number | null = null;
+  let nearest = 40;
+  logs.read.trace.events.forEach(({ lane }, i) => {
+    const away = Math.abs(axisToX(scene, logs.read.axis.at[i] ?? 0) - x);
+    if (lane !== lanes[row] || away >= nearest) return;
+    found = i;
+    nearest = away;
+  });
+  return found;
+}
+
+/** A labelled position on the timeline's axis. */
+export interface AxisTick {
+  readonly at: number;
+  /** The full time, or only the part that differs from the previous tick. */
+  readonly label: string;
+  readonly isStrong: boolean;
+}
+
+const SECOND = 1000;
+const MINUTE = 60 * SECOND;
+
+export function logAxisTicks(logs: ImportedLogs, { from, to }: AxisRange, count: number): AxisTick[] {
+  const { axis } = logs.read;
+  if (axis.of === 'order')
+    return ticks(from, to, count)
+      .filter((at) => Number.isInteger(at) && at >= 0)
+      .map((at) => ({ at, label: `#${at + 1}`, isStrong: false }));
+  if (!isDated(logs)) {
+    const places = ticks(from, to, count).filter((at) => at >= 0);
+    const withMillis = (places[1] ?? 0) - (places[0] ?? 0) < SECOND;
+    return places.map((at) => ({ at, label: formatLogTime(logs, at, withMillis), isStrong: false }));
+  }
+  const scale = scaleUtc([from, to], [0, 1]);
+  const near = scale.ticks(2 * count);
+  // Rounding can produce far more ticks than requested, and their labels would then touch.
+  const places = (near.length > 1.75 * count ? scale.ticks(count) : near).map(Number);
+  const step = (places[1] ?? 0) - (places[0] ?? 0);
+  if (step >= MINUTE || step < SECOND)
+    return places.filter((_, i) => i % 2 === 0).map((at) => ({ at, label: formatLogTime(logs, at, step < SECOND), isStrong: false }));
+  return places.map((at) => {
+    const isStrong = at % (5 * step) === 0;
+    return { at, label: formatLogTime(logs, at, false).slice(isStrong ? 0 : 6), isStrong };
+  });
+}
+
+/**
+ * Formats a timestamp as a time of day (`17:44:34`), or as seconds since the start if the logs have no wall clock. `withMillis`
+ * adds milliseconds.
+ */
+export function formatLogTime(logs: ImportedLogs, ms: number, withMillis: boolean): string {
+  if (isDated(logs) || clockKindOf(ms) !== 'run') return new Date(ms).toISOString().slice(11, withMillis ? 23 : 19);
+  return `${(ms / SECOND).toFixed(withMillis ? 3 : 0)} s`;
+}
+
+function isDated({ read }: ImportedLogs): boolean {
+  return read.trace.files.some(({ clock }) => clock !== null && clock !== 'run');
+}

@@ -1,0 +1,39 @@
+/** Provides hooks for the time and the cluster's state at the selected line of the imported logs. */
+import { useMemo } from 'react';
+import type { KnownNodeState } from '../../../importers/knownState.ts';
+import { useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
+
+/** The state of an imported cluster at the selected log line. */
+export interface StateAtLine {
+  /** The index of the last event at or before the selected line, in the merged order of all files. -1 if there is none. */
+  readonly event: number;
+  /** The known state of each lane's node at that point. */
+  readonly known: readonly KnownNodeState[];
+  /** The indexes of the lanes in the cluster that the selected line belongs to. */
+  readonly lanes: readonly number[];
+  readonly cluster: number;
+}
+
+/** Returns the cluster's state as far as the logs reveal it at the selected line. */
+export function useStateAtSelectedLine(): StateAtLine {
+  const logs = useOpenLogs();
+  const place = useImportedLogsState((state) => state.selectedLine);
+  const event = logs.momentAt(place);
+  return useMemo(() => {
+    const { lanes } = logs.read.trace;
+    const cluster = lanes[logs.event(event)?.lane ?? 0]?.cluster ?? 0;
+    return { event, known: logs.knownAt(event), lanes: lanes.flatMap((lane, i) => (lane.cluster === cluster ? [i] : [])), cluster };
+  }, [logs, event]);
+}
+
+/**
+ * Returns the selected line's timestamp if the line is a Raft event or is evidence for the selected statement. Otherwise returns
+ * that of the last event before it. Null if unknown.
+ */
+export function useSelectedTime(): number | null {
+  const logs = useOpenLogs();
+  return useImportedLogsState(({ selectedLine, leaderSelection }) => {
+    const behind = leaderSelection?.sentence?.lines.find(({ file, line }) => file === selectedLine.file && line === selectedLine.line);
+    return (logs.eventAt(selectedLine) === null ? behind?.at : undefined) ?? logs.event(logs.momentAt(selectedLine))?.time ?? null;
+  });
+}

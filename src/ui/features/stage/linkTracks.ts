@@ -1,0 +1,57 @@
+/** Builds the message tracks of all links on the stage, and places the messages that aren't moving on them. */
+import type { NodeId } from '../../../raft/types.ts';
+import type { Envelope } from '../../../trace/event.ts';
+import { linkKey } from '../../viz/cutLines.ts';
+import type { StageGeometry } from '../../viz/ring.ts';
+import { type MessageTrack, trackBetween, waitingMessageProgress } from '../../viz/messageTracks.ts';
+
+/** The path that messages follow in one direction of a link. */
+export interface LinkTrack {
+  readonly track: MessageTrack;
+  /** The side of the track that faces out of the ring: 1 is to the right of the direction of travel, -1 to the left. */
+  readonly outward: 1 | -1;
+}
+
+export type LinkTracks = ReadonlyMap<string, LinkTrack>;
+
+/** Computes a track for each direction of each link, keyed by `from-to`. */
+export function buildLinkTracks({ nodes, disc, centre }: StageGeometry): LinkTracks {
+  const tracks = new Map<string, LinkTrack>();
+  for (const from of nodes) {
+    for (const to of nodes) {
+      if (from === to) continue;
+      const track = trackBetween(from, to, disc + 14);
+      const mx = (track.a.x + track.b.x) / 2 - centre.x;
+      const my = (track.a.y + track.b.y) / 2 - centre.y;
+      const dx = track.b.x - track.a.x;
+      const dy = track.b.y - track.a.y;
+      tracks.set(linkKey(from.id, to.id), { track, outward: -dy * mx + dx * my >= 0 ? 1 : -1 });
+    }
+  }
+  return tracks;
+}
+
+/** Returns the track from a message's sender to its receiver, or null if either isn't on the stage. */
+export function linkTrackOf(tracks: LinkTracks, { from, to }: { readonly from: NodeId; readonly to: NodeId }): LinkTrack | null {
+  return tracks.get(linkKey(from, to)) ?? null;
+}
+
+/**
+ * Returns the fixed positions of the messages that have no arrival time, by message id, as fractions of their tracks. They queue
+ * up around the middle of the track. With `all`, every message gets a fixed position, for reduced motion.
+ */
+export function placeStationaryMessages(messages: readonly Envelope[], tracks: LinkTracks, all: boolean): ReadonlyMap<number, number> {
+  const byTrack = new Map<string, Envelope[]>();
+  for (const envelope of messages) {
+    if (!all && envelope.deliverAt !== null) continue;
+    const key = linkKey(envelope.message.from, envelope.message.to);
+    byTrack.set(key, [...(byTrack.get(key) ?? []), envelope]);
+  }
+  const places = new Map<number, number>();
+  for (const [key, waiting] of byTrack) {
+    const length = tracks.get(key)?.track.length ?? 1;
+    // The oldest message is nearest to its receiver.
+    waiting.forEach(({ id }, i) => places.set(id, waitingMessageProgress(waiting.length - 1 - i, waiting.length, length)));
+  }
+  return places;
+}

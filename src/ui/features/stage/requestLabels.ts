@@ -1,0 +1,76 @@
+/** Chooses which of the user's own requests are shown on the stage, and builds their labels. */
+import type { NodeId, RequestId } from '../../../raft/types.ts';
+import type { Frame } from '../../../session/contract/frame.ts';
+import { automaticRequestIds } from '../../../session/contract/clientOperations.ts';
+import type { RequestRecord } from '../../../trace/event.ts';
+import type { Words } from '../../../i18n/catalogue.ts';
+import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
+
+/** The label for one manually sent request on the stage: its command and outcome, shortened to fit. */
+export interface RequestLabel {
+  readonly id: RequestId;
+  readonly command: string;
+  /** The unshortened command, for the tooltip. */
+  readonly fullCommand: string;
+  readonly outcome: string;
+  readonly status: RequestRecord['status'];
+}
+
+const COMMAND_FONT = { size: 12, data: true, strong: true } as const;
+const OUTCOME_FONT = { size: 11 } as const;
+/** Label widths are rounded up to a multiple of this, so that a client's icon doesn't move whenever its text changes. */
+const WIDTH_STEP = 30;
+const MIN_WIDTH = 90;
+
+/** Returns a width in px that fits all of these labels. */
+export function requestLabelsWidth(lines: readonly RequestLabel[]): number {
+  const widest = Math.max(
+    ...lines.map((line) => Math.max(estimateTextWidth(line.command, COMMAND_FONT), estimateTextWidth(line.outcome, OUTCOME_FONT))),
+  );
+  return Math.max(MIN_WIDTH, Math.ceil(widest / WIDTH_STEP) * WIDTH_STEP);
+}
+
+/** Shortens a text to at most `maxLength` characters, ending in an ellipsis if anything was cut. */
+export function truncateText(text: string, maxLength: number): string {
+  const letters = Array.from(text);
+  return letters.length <= maxLength ? text : `${letters.slice(0, maxLength - 1).join('')}…`;
+}
+
+const MAX_COMMAND_CHARS = 13;
+/** The most characters to show of a value that was read, since it is only part of the outcome's text. */
+const MAX_VALUE_CHARS = 7;
+const MAX_OUTCOME_CHARS = 22;
+
+/** Builds the label of one request. `calm` selects the simpler wording of the calm page. */
+export function requestLabel(request: RequestRecord, words: Words['stage']['request'], calm: boolean): RequestLabel {
+  const fullCommand = words.asked(request);
+  const outcome = truncateText(
+    words.outcome(request, (value) => truncateText(value, MAX_VALUE_CHARS), calm),
+    MAX_OUTCOME_CHARS,
+  );
+  return { id: request.id, command: truncateText(fullCommand, MAX_COMMAND_CHARS), fullCommand, outcome, status: request.status };
+}
+
+/** The most requests to show per node. */
+const MAX_REQUESTS_PER_NODE = 3;
+const RESOLVED_VISIBLE_MS = 300;
+
+/**
+ * Returns the manual requests to show at each node, oldest first: up to three that are pending or were resolved in the last 300
+ * virtual ms. Requests of automatic clients are left out, because they are shown at those clients.
+ */
+export function recentManualRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
+  const { requests, time } = frame;
+  const automaticRequests = automaticRequestIds(frame.operations);
+  const byNode = new Map<NodeId, RequestRecord[]>();
+  for (let i = requests.length - 1; i >= 0; i -= 1) {
+    const request = requests[i];
+    if (request === undefined || automaticRequests.has(request.id)) continue;
+    if (request.resolvedAt !== null && time - request.resolvedAt > RESOLVED_VISIBLE_MS) continue;
+    const newest = byNode.get(request.to) ?? [];
+    if (newest.length >= MAX_REQUESTS_PER_NODE) continue;
+    newest.unshift(request);
+    byNode.set(request.to, newest);
+  }
+  return byNode;
+}
