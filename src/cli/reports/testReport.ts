@@ -9,6 +9,7 @@ import { writeRunLink } from '../../session/links/link.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { graderWords } from '../../i18n/en/graderWords.ts';
 import { plainText } from '../../i18n/text.ts';
+import { singleBranch } from '../../session/contract/singleBranch.ts';
 import { LAUNCH_COMMAND, shellQuoted } from '../io/invocation.ts';
 import { createStyle } from '../io/style.ts';
 
@@ -43,8 +44,8 @@ const LINK_MAX = 8000;
 function linkOf(verdict: TestVerdict, finding: TestFinding): string | null {
   const { run, title, endTime, endEvents } = runUpTo(finding, graderWords.titleOf(verdict));
   const { commands, version: _version, ...setup } = run;
-  const branches = [{ id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime, endEvents, commands }];
-  const savedRun = { setup, title, story: null, branches, branch: 0, time: endTime, events: endEvents };
+  const branches = singleBranch({ endTime, endEvents, commands });
+  const savedRun = { setup, title, story: null, ...branches, time: endTime, events: endEvents };
   const link = writeRunLink({ run: savedRun, made: { core: RUN_VERSION, seen: null }, view: null, told: null });
   return link.length > LINK_MAX ? null : link;
 }

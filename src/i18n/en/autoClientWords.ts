@@ -5,6 +5,7 @@
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { RequestAttempt } from '../../session/facts/requestAttempts.ts';
 import type { ClientOperation, ClientSettings } from '../../trace/client.ts';
+import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import { operationLabels, formatOperation } from './operationWords.ts';
 import { countWithNoun, formatMs } from './nouns.ts';
 import { plainText } from '../text.ts';
@@ -98,13 +99,10 @@ function summarizeOperation({ begunAt, endedAt, outcome, attempts, requests }: C
   const arrived = `${requests.length === 1 ? 'one request' : `${requests.length} requests`} reached a node`;
   const asked = nodes.length === 0 ? '' : `, ${nodes.join(', ')} asked`;
   const attemptSummary = `${tries}${asked}, ${arrived}`;
-  if (endedAt === null) return `Since ${seconds(begunAt)}, not answered yet: ${attemptSummary}. It may or may not have taken effect.`;
-  const took = `${seconds(begunAt)} to ${seconds(endedAt)}, ${formatMs(endedAt - begunAt)}`;
+  if (endedAt === null)
+    return `Since ${formatMsAsSeconds(begunAt)} s, not answered yet: ${attemptSummary}. It may or may not have taken effect.`;
+  const took = `${formatMsAsSeconds(begunAt)} s to ${formatMsAsSeconds(endedAt)} s, ${formatMs(endedAt - begunAt)}`;
   return outcome === 'ok'
     ? `Done, ${took}: ${attemptSummary}.`
     : `Given up, ${took}: ${attemptSummary}. The client never learned whether it took effect.`;
-}
-
-function seconds(time: number): string {
-  return `${(time / 1000).toFixed(3)} s`;
 }

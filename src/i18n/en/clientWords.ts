@@ -7,6 +7,7 @@ import type { PredictedClientReply } from '../../session/facts/requestAttempts.t
 import type { ClientOperation } from '../../trace/client.ts';
 import type { DictRefusal } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
+import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import { plainText } from '../text.ts';
 import { formatCommand, formatMembers } from './commandWords.ts';
 import { truncateText, formatMs, readModeWord } from './nouns.ts';
@@ -142,7 +143,7 @@ export const clientWords = {
   byHand: 'Requests sent by hand',
   show: 'Show the recent requests',
   recent: 'Recent requests, newest first',
-  whereAndWhen: (node: NodeId, at: number) => `to ${node} at ${(at / 1000).toFixed(3)} s`,
+  whereAndWhen: (node: NodeId, at: number) => `to ${node} at ${formatMsAsSeconds(at)} s`,
   follow: { label: 'Follow the redirect', detail: 'If a node refuses and names the leader, the client asks the leader.' },
   ask: (node: NodeId) => `Ask ${node}`,
   retry: 'Retry',

@@ -9,7 +9,7 @@ import { type DuplicateRef, isCountedRow } from '../../session/homework/duplicat
 import type { StudentActionKind, TaskGoal } from '../../session/homework/task.ts';
 import type { GoalProgress, TaskProgress, TaskVerdict } from '../../session/homework/gradeRunAnswer.ts';
 import { plainText, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
-import { truncateText, countWithNoun, entry, spellNumber, node, term } from './nouns.ts';
+import { truncateText, countWithNoun, entry, spellNumber, node, term, capitalize } from './nouns.ts';
 import { describeLinkError } from './shareWords.ts';
 
 const actionNames: Readonly<Record<StudentActionKind, string>> = {
@@ -44,7 +44,6 @@ function goal(of: TaskGoal): RichText {
 }
 
 const firstUnmetGoal = ({ goals: all }: TaskProgress): GoalProgress | undefined => all.find(({ holds }) => !holds);
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 /** Truncates a student's name for use in a sentence. */
 const shortName = (name: string): string => truncateText(name, 40);
 
@@ -245,7 +244,7 @@ export const homeworkWords = {
     const about = plainText(sentenceFor(verdictNotes, verdict));
     if (verdict.kind === 'passed')
       return `Passed with ${countWithNoun(verdict.actions, 'action')}, ${formatMsAsSeconds(verdict.ms)} s after the start.`;
-    return verdict.kind === 'notYet' ? `Not yet. ${capital(about)}.` : `This doesn’t count: ${about}.`;
+    return verdict.kind === 'notYet' ? `Not yet. ${capitalize(about)}.` : `This doesn’t count: ${about}.`;
   },
   noTask: 'The task in this link can’t be started. Ask your teacher for the link again.',
 };

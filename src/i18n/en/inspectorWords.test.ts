@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../session/facts/frame.testkit.ts';
 import { makeProgress } from '../../session/facts/why/manualCluster.testkit.ts';
-import { formatRoundAcks, formatThousands, formatLogInMemory, formatLogOnDisk, nodeTitle, formatTimeUntil } from './inspectorWords.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
+import { formatRoundAcks, formatLogInMemory, formatLogOnDisk, nodeTitle, formatTimeUntil } from './inspectorWords.ts';
 
 describe('the inspector’s words', () => {
   it('part a log at what is durable', () => {
@@ -43,5 +44,5 @@ it('counts who has confirmed a read, in each half', () => {
   });
   expect(formatRoundAcks(leader, 7)).toMatchInlineSnapshot(`"2 of 2 and 1 of 2"`);
   expect(formatRoundAcks(leader, 8)).toMatchInlineSnapshot(`"1 of 2 and 1 of 2"`);
-  expect(formatThousands(1234567)).toBe('1,234,567');
+  expect(formatWithCommas(1234567)).toBe('1,234,567');
 });

@@ -8,16 +8,12 @@ import { isStaleLeader, lastLogIndex } from '../../session/facts/clusterFacts.ts
 import { voterSetsOf } from '../../session/facts/members/memberFacts.ts';
 import type { Slowness } from '../../trace/command.ts';
 import type { MessageId } from '../../trace/ids.ts';
+import { formatMsAsSeconds, formatWithCommas } from '../../base/numberFormat.ts';
 import { formatCommand, formatMsRange } from './commandWords.ts';
 import { describeSlowness } from './events/commandEvents.ts';
 import { configLabel, countWithNoun, formatIndexRange, formatCountdown, readModeWord } from './nouns.ts';
 
 // Formatting of nodes and times for the inspector.
-
-/** Formats virtual time as seconds with three decimals: `12.480`. */
-function seconds(time: number): string {
-  return (time / 1000).toFixed(3);
-}
 
 /** Formats the virtual time left until `at`, for a countdown that is redrawn every frame: `in 42 ms` or `now`. */
 export function formatTimeUntil(at: number, now: number): string {
@@ -67,14 +63,9 @@ export function formatRoundAcks(node: NodeFrame, round: number): string {
     .join(' and ');
 }
 
-/** Formats an integer with thousands separators, independently of the locale: `10,240`. */
-export function formatThousands(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
-}
-
 export const inspectorWords = {
   close: 'Close',
-  seconds,
+  seconds: (time: number) => formatMsAsSeconds(time),
   until: formatTimeUntil,
   expected: 'Expected: ',
   howItCame: 'How it came about',
@@ -83,7 +74,7 @@ export const inspectorWords = {
   /** Screen reader prefixes for a checked rule, by the part that the rule played in the decision. */
   rules: { decides: 'This rule decides. ', passes: '', moot: 'Not reached. ', fact: '' },
   latest: {
-    kicker: (time: number) => `Latest decision, at ${seconds(time)} s`,
+    kicker: (time: number) => `Latest decision, at ${formatMsAsSeconds(time)} s`,
     none: {
       kicker: 'Why?',
       title: 'Nothing has been decided yet',
@@ -91,7 +82,7 @@ export const inspectorWords = {
     },
   },
   event: {
-    kicker: (id: number, time: number, happened: boolean) => `Event ${id} at ${seconds(time)} s${happened ? '' : ', not yet'}`,
+    kicker: (id: number, time: number, happened: boolean) => `Event ${id} at ${formatMsAsSeconds(time)} s${happened ? '' : ', not yet'}`,
     gone: (id: number) => ({
       kicker: `Event ${id}`,
       title: 'Out of reach',
@@ -154,15 +145,15 @@ export const inspectorWords = {
       text: 'This message is too far from the moment on screen. Go closer to it on the timeline.',
     }),
     way: (from: NodeId, to: NodeId, copy: boolean) => `Message ${from} → ${to}${copy ? ' (a duplicate)' : ''}`,
-    leaves: (way: string, at: number) => `${way}, leaves at ${seconds(at)}`,
+    leaves: (way: string, at: number) => `${way}, leaves at ${formatMsAsSeconds(at)}`,
     waits: (way: string) => `${way}, waits to be delivered`,
     arrives: (way: string, left: string) => `${way}, arrives ${left}`,
     inInbox: (way: string, to: NodeId) => `${way}, waits in ${to}’s inbox`,
-    arrived: (way: string, at: number) => `${way}, arrived at ${seconds(at)}`,
+    arrived: (way: string, at: number) => `${way}, arrived at ${formatMsAsSeconds(at)}`,
     lost: 'lost',
     dropped: 'dropped',
-    at: (time: number) => ` at ${seconds(time)}`,
-    asOfNow: (then: number) => `This shows both nodes as they are now, not as they were at ${seconds(then)}.`,
+    at: (time: number) => ` at ${formatMsAsSeconds(time)}`,
+    asOfNow: (then: number) => `This shows both nodes as they are now, not as they were at ${formatMsAsSeconds(then)}.`,
     goThen: 'Go to that moment',
     fields: 'Fields',
     drop: 'Drop',
@@ -307,7 +298,7 @@ export const inspectorWords = {
     lastEntryHint: 'lastIncludedIndex and lastIncludedTerm',
     indexAndTerm: (index: LogIndex) => `${index}, term `,
     size: 'size',
-    characters: (count: number) => `${formatThousands(count)} ${count === 1 ? 'character' : 'characters'}`,
+    characters: (count: number) => `${formatWithCommas(count)} ${count === 1 ? 'character' : 'characters'}`,
     onDisk: 'on disk',
     durable: (yes: boolean) => (yes ? 'yes' : 'not yet'),
     holds: 'holds',
@@ -318,7 +309,7 @@ export const inspectorWords = {
     from: (leader: NodeId) => `from ${leader}`,
     received: 'received',
     receivedHint: 'The chunks are only in memory. After a crash the node needs them all again',
-    bytes: (bytes: number, total: number | null) => `${formatThousands(bytes)}${total === null ? '' : ` of ${formatThousands(total)}`}`,
+    bytes: (bytes: number, total: number | null) => `${formatWithCommas(bytes)}${total === null ? '' : ` of ${formatWithCommas(total)}`}`,
     receivedLabel: 'Received',
   },
 };

@@ -10,6 +10,8 @@ import type { Resumable } from '../../base/resumable.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { RefusalReason } from '../contract/refusalReason.ts';
 
+/** The number of events that long work simulates between two chances to pause. An event takes a few microseconds. */
+export const EVENTS_PER_YIELD = 64;
 /** Maximum time to compute before yielding to the event loop. */
 const TIME_SLICE_MS = 50;
 /** Calls that finish within this time report no progress. */

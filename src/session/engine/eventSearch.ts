@@ -22,9 +22,7 @@ import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { BranchHistory } from './history.ts';
 import { simulationProgress } from './replay.ts';
-
-/** Number of events to simulate between two chances to pause. */
-const EVENTS_PER_YIELD = 64;
+import { EVENTS_PER_YIELD } from './cancellableWork.ts';
 
 /** The state from which a search starts simulating. */
 interface SearchStart {

@@ -20,6 +20,7 @@ import type { UserCodeRequestHandler } from './requestHandler.ts';
 import type { BranchHistory } from './history.ts';
 import { remakeWithNewCode } from './remake.ts';
 import { simulationProgress } from './replay.ts';
+import { EVENTS_PER_YIELD } from './cancellableWork.ts';
 
 /** Returns the handler for the two requests that execute user code: remaking a run with new code, and tracing one of its handlers. */
 export function createUserCodeHandler(engine: Engine): UserCodeRequestHandler {
@@ -34,7 +35,6 @@ export function createUserCodeHandler(engine: Engine): UserCodeRequestHandler {
 const MAX_SEARCH_EVENTS = 10_000;
 /** How many events to look back for the step that created a message, which may have waited for a disk write before it was sent. */
 const MAX_DISK_WAIT_EVENTS = 1000;
-const EVENTS_PER_YIELD = 64;
 
 function* traceHandler(history: BranchHistory, of: HandlerRunQuery): Resumable<WorkProgress, HandlerRun | null> {
   const event = 'event' in of ? of.event : yield* findCreatingEvent(history, of.message);

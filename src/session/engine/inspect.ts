@@ -23,6 +23,7 @@ import type {
 import type { Engine } from './engine.ts';
 import { createInlineWorld } from './inlineWorld.ts';
 import { simulationProgress } from './replay.ts';
+import { EVENTS_PER_YIELD } from './cancellableWork.ts';
 
 type ResumableWork<T> = Resumable<WorkProgress, T>;
 
@@ -124,8 +125,6 @@ function* auditScenario(engine: Engine, document: string, wording: ReasonFormatt
 function copyFromStart({ simulation, history }: Engine): ScenarioWorld {
   return createInlineWorld(simulation.setup, { commands: history.commands });
 }
-
-const EVENTS_PER_YIELD = 64;
 
 function* playTo(world: ScenarioWorld, event: EventId): ResumableWork<void> {
   const { simulation } = world;

@@ -17,6 +17,7 @@ import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
 import { MetricsCounter } from './metricsCounter.ts';
 import type { Checkpoint, BranchHistory } from './history.ts';
 import { NodeChangeTracker, currentNodeStates } from './nodeChanges.ts';
+import { EVENTS_PER_YIELD } from './cancellableWork.ts';
 
 /** A monitored simulation of a past moment, with its nodes on this thread. */
 export interface Replay extends MonitoredSimulation {
@@ -151,9 +152,6 @@ export function takeCheckpoint({ simulation, checker, tally }: MonitoredSimulati
     marker: history.endEvents === simulation.eventCount ? history.marker.clone() : null,
   });
 }
-
-/** Number of events to simulate between two chances to pause. An event takes a few microseconds. */
-const EVENTS_PER_YIELD = 64;
 
 /**
  * The point at which a replay stops: after a total of `events` events or at virtual time `time`, whichever comes first. Infinity

@@ -5,6 +5,7 @@
 import type { Term } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { LaneSegment, Timeline, TimelineMessage } from './timeline/timelineData.ts';
+import { LOST_MESSAGE_FRACTION } from './timeline/timelineCauses.ts';
 
 /** The layers of a run's thumbnail, from bottom to top. Each node role has its own layer, and each layer has one line width and opacity. */
 export const thumbnailLayers = [
@@ -92,7 +93,7 @@ function drawMessage(
 ): void {
   const { category, term, from, fromLane, toLane, share, end } = message;
   const to = message.to ?? last;
-  const way = end === 'lost' ? 0.55 : share;
+  const way = end === 'lost' ? LOST_MESSAGE_FRACTION : share;
   const [x0, y0] = [x(from), y(fromLane)];
   const dx = Math.round((x(to) - x0) * way);
   const dy = Math.round((y(toLane) - y0) * way);

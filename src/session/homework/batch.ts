@@ -11,6 +11,7 @@ import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './gradeRunAns
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
 import { readAnswerLink, readTaskLink } from './taskLinks.ts';
 import { type Submission, findSubmissions } from './submissions.ts';
+import { mostCommonTask } from './mostCommonTask.ts';
 
 /** One student's submission with its verdict, as a row of the results table. */
 export interface GradedRow {
@@ -59,7 +60,13 @@ export function* gradeBatch(
   const { submissions, tasks } = findSubmissions(text);
   const read = submissions.map(parseSubmission);
   const answers = read.flatMap(({ answer }) => (answer === null ? [] : [answer]));
-  const task = given ?? firstReadableTask(tasks) ?? mostCommonTask(answers.map((answer) => answer.task));
+  const task =
+    given ??
+    firstReadableTask(tasks) ??
+    mostCommonTask(
+      answers.map((answer) => answer.task),
+      taskIdentityKey,
+    );
   const rows: GradedRow[] = [];
   const before = new Map<string, GradedRow>();
   for (const each of read) {
@@ -124,15 +131,6 @@ function firstReadableTask(links: readonly string[]): HomeworkTask | null {
     }
   }
   return null;
-}
-
-function mostCommonTask(tasks: readonly HomeworkTask[]): HomeworkTask | null {
-  const alike = new Map<string, HomeworkTask[]>();
-  for (const task of tasks) {
-    const key = taskIdentityKey(task);
-    if (alike.get(key)?.push(task) === undefined) alike.set(key, [task]);
-  }
-  return [...alike.values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? null;
 }
 
 /** Returns the name of another student whose seed this answer uses, or null. */

@@ -9,6 +9,7 @@ import { normalizeStudentName } from './taskStart.ts';
 import { type CodeGrade, type GradingConditions, INCONCLUSIVE_GRADES } from './codeGrade.ts';
 import { type CodeAnswer, type CodeTask, readCodeAnswerLink, readCodeTaskLink } from './codeHomework.ts';
 import { type DuplicateRef, isCountedRow } from './duplicates.ts';
+import { mostCommonTask } from './mostCommonTask.ts';
 
 /** One student's code submission with its grade, as a row of the results table. */
 export interface CodeAnswerRow {
@@ -60,7 +61,13 @@ export function parseCodeBatch(text: string, given: CodeTask | null): CodeAnswer
   if (given === null && linked.length === 0 && (tasks.length > 0 || !isMostlyCode)) return null;
   if (submissions.length === 0) return null;
   const rows = submissions.map(parseSubmission);
-  const task = given ?? linked[0] ?? mostCommonTask(rows.flatMap(({ answer }) => (answer === null ? [] : [answer.task])));
+  const task =
+    given ??
+    linked[0] ??
+    mostCommonTask(
+      rows.flatMap(({ answer }) => (answer === null ? [] : [answer.task])),
+      taskKey,
+    );
   if (task === null) return null;
   const first = new Map<string, string | null>([[stripCommentsAndSpace(referenceSourceOfPart(task.stage)), null]]);
   const compared = (row: CodeAnswerRow): CodeAnswerRow => {
@@ -121,8 +128,3 @@ function catchLinkError<T>(read: () => T, otherwise: (error: LinkError) => T): T
 }
 
 const taskKey = ({ title, text, stage }: CodeTask): string => JSON.stringify([title, text, stage]);
-
-function mostCommonTask(tasks: readonly CodeTask[]): CodeTask | null {
-  const count = (task: CodeTask): number => tasks.filter((other) => taskKey(other) === taskKey(task)).length;
-  return [...new Map(tasks.map((task) => [taskKey(task), task])).values()].sort((a, b) => count(b) - count(a))[0] ?? null;
-}

@@ -17,6 +17,7 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { HomeworkRunInfo } from '../contract/runStory.ts';
 import { emptyStory } from '../facts/story/emptyStory.ts';
+import { singleBranch } from '../contract/singleBranch.ts';
 import { forbiddenCommands, type HomeworkRun, type HomeworkAnswer, type HomeworkTask } from './task.ts';
 
 /** The run up to the moment at which a student takes over. */
@@ -147,12 +148,11 @@ export function taskToSavedRun(task: HomeworkTask, link: string, name: string | 
   const begins = taskStartForStudent(name === null ? { ...task, ownSeeds: false } : task, name ?? '');
   if (begins === null) return null;
   const { setup, commands, time, events } = begins;
-  const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: time, endEvents: events, commands };
+  const branches = singleBranch({ endTime: time, endEvents: events, commands });
   return {
     ...homeworkStory(task, begins, { link, name, answer: null, forbidden: forbiddenCommands(task) }),
     setup,
-    branches: [branch],
-    branch: 0,
+    ...branches,
     time,
     events,
   };
@@ -182,14 +182,6 @@ export function truncateRunAtCursor({ run, made }: HomeworkRun, commands: number
     run.branches.find(({ id }) => id === run.branch),
     'the branch on show',
   );
-  const branch = {
-    id: 0,
-    partedAt: 0,
-    partedAfter: 0,
-    begunBy: null,
-    endTime: time,
-    endEvents: events,
-    commands: shown.commands.slice(0, commands),
-  };
-  return { run: { ...run, story: null, branches: [branch], branch: 0 }, made };
+  const branches = singleBranch({ endTime: time, endEvents: events, commands: shown.commands.slice(0, commands) });
+  return { run: { ...run, story: null, ...branches }, made };
 }

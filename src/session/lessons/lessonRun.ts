@@ -13,6 +13,8 @@ import type { SavedRun } from '../contract/engineProtocol.ts';
 import { createInlineWorld } from '../engine/inlineWorld.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import { emptyStory } from '../facts/story/emptyStory.ts';
+import { singleBranch } from '../contract/singleBranch.ts';
+import { roundSpeed } from '../facts/story/playbackSpeed.ts';
 import type { ConditionContext } from './conditions.ts';
 
 /** A simulated part of a lesson's run: its events, the state at its end, and all commands needed to replay it. */
@@ -121,8 +123,7 @@ export function lessonStepToSavedRun({ lesson: { id, name, steps }, at, segment,
     setup: step.run.setup,
     title: name,
     story: { ...emptyStory(name, { event: to, time }, speed), lesson: { id, step: at, asks: shown === 'asks', ...outcome, begins } },
-    branches: [{ id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: time, endEvents: to, commands }],
-    branch: 0,
+    ...singleBranch({ endTime: time, endEvents: to, commands }),
     time: ended ? time : begins.time,
     events: ended ? to : from,
   };
@@ -133,7 +134,5 @@ export function lessonStepToSavedRun({ lesson: { id, name, steps }, at, segment,
  * duration.
  */
 function speedFor(segmentMs: VirtualMs, watchedMs: number): number | null {
-  if (segmentMs <= 0) return null;
-  const speed = segmentMs / watchedMs;
-  return speed < 1 ? 1 / Number((1 / speed).toPrecision(1)) : Number(speed.toPrecision(1));
+  return segmentMs <= 0 ? null : roundSpeed(segmentMs / watchedMs);
 }

@@ -2,6 +2,7 @@
 import type { FuzzCounterexample } from '../../fuzzer/fuzzTypes.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
+import { singleBranch } from '../contract/singleBranch.ts';
 import { writeRunLink } from './link.ts';
 
 /** Builds the counterexample's run, with the cursor at the event in which it fails. */
@@ -9,8 +10,8 @@ export function counterexampleToSavedRun(
   { run: { commands, version: _version, ...setup }, event, time }: FuzzCounterexample,
   title: string,
 ): SavedRun {
-  const branch = { id: 0, partedAt: 0, partedAfter: 0, endTime: time, endEvents: event, begunBy: null, commands };
-  return { setup, title, story: null, branches: [branch], branch: 0, time, events: event };
+  const branches = singleBranch({ endTime: time, endEvents: event, commands });
+  return { setup, title, story: null, ...branches, time, events: event };
 }
 
 /** Returns a share link to the counterexample, as a URL fragment starting with `#`. */

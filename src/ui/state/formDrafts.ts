@@ -12,9 +12,23 @@ export interface RangeInput {
   readonly high: string;
 }
 
+/** Converts a numeric range to the text of its two fields. */
+export function toRangeInput([low, high]: readonly [number, number]): RangeInput {
+  return { low: String(low), high: String(high) };
+}
+
 export interface FormFieldError<F extends string = string> {
   readonly field: F;
   readonly text: string;
+}
+
+/** Picks the errors and warnings about one field from those of the whole form. */
+export function messagesForField<F extends string>(
+  { errors, warnings }: Readonly<Record<'errors' | 'warnings', readonly FormFieldError<F>[]>>,
+  field: NoInfer<F>,
+) {
+  const isAboutField = (message: FormFieldError<F>): boolean => message.field === field;
+  return { errors: errors.filter(isAboutField), warnings: warnings.filter(isAboutField) };
 }
 
 export interface NumberBounds {

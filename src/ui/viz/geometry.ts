@@ -124,3 +124,8 @@ export function findNearestWithin<K>(point: Point, items: Iterable<readonly [K, 
   }
   return best;
 }
+
+/** Rounds a coordinate to two decimals, which keeps SVG text short. */
+export function roundCoordinate(value: number): number {
+  return Math.round(value * 100) / 100;
+}

@@ -4,6 +4,7 @@
 import type { Message } from '../../raft/messages.ts';
 import type { Entry, Term } from '../../raft/types.ts';
 import { type LegendMark, messageKind, type MessageKind } from '../../session/facts/messageKind.ts';
+import { roundCoordinate } from './geometry.ts';
 
 /** Returns the path of a diamond whose corners are `radius` px from its centre. */
 export function diamondPath(radius: number): string {
@@ -52,7 +53,8 @@ export const chevronPath = 'M0 -4.4L4.6 0L0 4.4';
 export function chevronAheadPath(ahead: number, angle: number): string {
   const cos = Math.cos((angle * Math.PI) / 180);
   const sin = Math.sin((angle * Math.PI) / 180);
-  const at = (along: number, across: number) => `${round(along * cos - across * sin)} ${round(along * sin + across * cos)}`;
+  const at = (along: number, across: number) =>
+    `${roundCoordinate(along * cos - across * sin)} ${roundCoordinate(along * sin + across * cos)}`;
   return `M${at(ahead, -4.4)}L${at(ahead + 4.6, 0)}L${at(ahead, 4.4)}`;
 }
 
@@ -78,7 +80,7 @@ export function leaderNotchesPath(ring: number): string {
       const angle = (degrees * Math.PI) / 180;
       const from = ring + 1;
       const to = ring + (degrees === 0 ? 9 : 7.5);
-      const at = (r: number) => `${round(r * Math.sin(angle))} ${round(-r * Math.cos(angle))}`;
+      const at = (r: number) => `${roundCoordinate(r * Math.sin(angle))} ${roundCoordinate(-r * Math.cos(angle))}`;
       return `M${at(from)}L${at(to)}`;
     })
     .join('');
@@ -89,14 +91,10 @@ export function leaderNotchesPath(ring: number): string {
  * for the node's number.
  */
 export function crashCrossPath(disc: number): string {
-  const far = round(disc * Math.SQRT1_2);
-  const near = round(disc * 0.4);
+  const far = roundCoordinate(disc * Math.SQRT1_2);
+  const near = roundCoordinate(disc * 0.4);
   const arm = (sx: number, sy: number) => `M${sx * far} ${sy * far}L${sx * near} ${sy * near}`;
   return arm(-1, -1) + arm(1, -1) + arm(-1, 1) + arm(1, 1);
-}
-
-function round(value: number): number {
-  return Math.round(value * 100) / 100;
 }
 
 /**

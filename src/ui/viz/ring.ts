@@ -12,6 +12,7 @@ import {
   type LabelRowCount,
   COMPACT_NODE_NAME_FONT,
   TYPICAL_LABEL_WIDTH,
+  NARROW_STAGE_WIDTH,
 } from './labels/nodeLabels.ts';
 import { estimateTextWidth } from './labels/textWidth.ts';
 import { boxAround, type Box, distance, type Point } from './geometry.ts';
@@ -41,7 +42,6 @@ export interface StageGeometry {
 
 const BASE_SIZE = 520;
 const MAX_SCALE = 2;
-const NARROW_WIDTH = 460;
 
 /**
  * Lays out the nodes `ids` in an area of the given size in px, with the most detailed labels that fit. `showLogs` adds a row of
@@ -89,7 +89,7 @@ function layoutRing(
   { rows, widest: maxNameWidth }: LabelDetail,
 ): { readonly geometry: StageGeometry; readonly clear: boolean } {
   const { width, height } = area;
-  const narrow = width < NARROW_WIDTH;
+  const narrow = width < NARROW_STAGE_WIDTH;
   const angles = ids.map((_, i) => (2 * Math.PI * i) / ids.length);
   const lowest = Math.max(...angles.map((angle) => -Math.cos(angle)), -1);
   const widest = Math.max(...angles.map((angle) => Math.abs(Math.sin(angle))), 0.3);

@@ -2,7 +2,7 @@
  * Implements the canvas drawing API by recording SVG elements, so that code written for a canvas can also export a vector
  * picture. Only rectangular clips, full circles and uniform scaling are supported.
  */
-import type { Box } from './geometry.ts';
+import { type Box, roundCoordinate } from './geometry.ts';
 import type { DrawingContext } from './canvasPalette.ts';
 
 /** One SVG element recorded by an `SvgContext`. */
@@ -178,7 +178,7 @@ export class SvgContext implements DrawingContext, DrawingStyle {
     if (name === 'path' ? attributes['d'] === '' : text === '') return;
     this.drawn.push({
       name,
-      attributes: this.globalAlpha === 1 ? attributes : { ...attributes, opacity: rounded(this.globalAlpha) },
+      attributes: this.globalAlpha === 1 ? attributes : { ...attributes, opacity: roundCoordinate(this.globalAlpha) },
       text,
       clip: this.#clip,
     });
@@ -190,7 +190,9 @@ export class SvgContext implements DrawingContext, DrawingStyle {
 
   #strokeAttributes(): RecordedSvgElement['attributes'] {
     const dash =
-      this.#dash.length === 0 ? {} : { 'stroke-dasharray': this.#dash.join(' '), 'stroke-dashoffset': rounded(this.lineDashOffset) };
+      this.#dash.length === 0
+        ? {}
+        : { 'stroke-dasharray': this.#dash.join(' '), 'stroke-dashoffset': roundCoordinate(this.lineDashOffset) };
     return { stroke: this.strokeStyle, 'stroke-width': this.#scaled(this.lineWidth), 'stroke-linejoin': this.lineJoin, ...dash };
   }
 
@@ -198,8 +200,8 @@ export class SvgContext implements DrawingContext, DrawingStyle {
     const [, weight = '400', size = '10', family = ''] = FONT_PATTERN.exec(this.font) ?? [];
     const down = this.textBaseline === 'middle' ? MIDDLE_TO_BASELINE_EM * Number(size) : 0;
     return {
-      x: rounded(this.#x(x)),
-      y: rounded(this.#y(y + down)),
+      x: roundCoordinate(this.#x(x)),
+      y: roundCoordinate(this.#y(y + down)),
       'font-family': family,
       'font-size': size,
       'font-weight': weight,
@@ -220,14 +222,10 @@ export class SvgContext implements DrawingContext, DrawingStyle {
   }
 
   #point(x: number, y: number): string {
-    return `${rounded(this.#x(x))} ${rounded(this.#y(y))}`;
+    return `${roundCoordinate(this.#x(x))} ${roundCoordinate(this.#y(y))}`;
   }
 
   #scaled(length: number): number {
-    return rounded(length * this.#scale);
+    return roundCoordinate(length * this.#scale);
   }
-}
-
-function rounded(value: number): number {
-  return Math.round(value * 100) / 100;
 }

@@ -1,5 +1,6 @@
 /** Creates DOM elements for exported SVG files, sanitising their text so that the file is always well-formed XML. */
 import { replaceInvalidXmlChars } from '../../base/xmlText.ts';
+import { roundCoordinate } from './geometry.ts';
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
@@ -10,7 +11,7 @@ export type SvgAttributes = Readonly<Record<string, string | number | null>>;
 export function createSvgElement(name: string, attributes: SvgAttributes = {}, text = ''): SVGElement {
   const element = document.createElementNS(SVG_NAMESPACE, name);
   for (const [key, value] of Object.entries(attributes)) {
-    if (value !== null) element.setAttribute(key, typeof value === 'number' ? String(Math.round(value * 100) / 100) : value);
+    if (value !== null) element.setAttribute(key, typeof value === 'number' ? String(roundCoordinate(value)) : value);
   }
   if (text !== '') element.textContent = replaceInvalidXmlChars(text);
   return element;

@@ -19,9 +19,13 @@ const EVENT_DISPLAY_MS = { min: 200, max: 2000 };
 export function defaultPlaybackSpeed({ cluster, network }: RunSetup): number {
   if (network.mode === 'manual') return MANUAL_MODE_SPEED;
   const [low, high] = cluster.options.electionTimeoutMs;
-  const speed = (low + high) / 2 / REAL_MS_PER_ELECTION_TIMEOUT;
-  const round = speed < 1 ? 1 / Number((1 / speed).toPrecision(1)) : Number(speed.toPrecision(1));
-  return Math.min(MAX_PLAYBACK_SPEED, Math.max(MIN_PLAYBACK_SPEED, round));
+  const speed = roundSpeed((low + high) / 2 / REAL_MS_PER_ELECTION_TIMEOUT);
+  return Math.min(MAX_PLAYBACK_SPEED, Math.max(MIN_PLAYBACK_SPEED, speed));
+}
+
+/** Rounds a playback speed to one significant digit. Below 1, its reciprocal is rounded instead: 0.056 becomes 1/20. */
+export function roundSpeed(speed: number): number {
+  return speed < 1 ? 1 / Number((1 / speed).toPrecision(1)) : Number(speed.toPrecision(1));
 }
 
 /** Returns how many real ms each event is displayed at this speed in manual mode, where virtual time does not advance. */

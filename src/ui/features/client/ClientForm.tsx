@@ -2,11 +2,12 @@
 
 import { UserRound } from 'lucide-react';
 import { type FormEvent, type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
-import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
+import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { ClientId, ClientRequest, NodeId, ReadMode } from '../../../raft/types.ts';
 import { entryAt, currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { showsLesson } from '../../../session/facts/story/storyMoments.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
+import { ruleByReadMode } from '../../../session/facts/readModeRules.ts';
 import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { Popover } from '../../components/Menu.tsx';
@@ -15,14 +16,6 @@ import { useCluster, useClusterState, usePage, usePageState } from '../../state/
 import { stampWithSession, nextSeq } from './useClient.ts';
 import { validateDraft, type DraftOperation, emptyDraft, resetDraftForNewRun, keyOfCommand, type RequestDraft } from './requestDraft.ts';
 import styles from './ClientBar.module.css';
-
-/** The Raft rule that governs each read mode. */
-const ruleByReadMode: Record<ReadMode, RuleId> = {
-  log: 'leaderAppends',
-  readIndex: 'confirmsLeadership',
-  lease: 'leaseMs',
-  local: 'readsLocally',
-};
 
 /** Lets the user choose the read mode, which decides how (and whether) a read is linearizable (thesis §6.4). */
 function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode: ReadMode) => void }) {

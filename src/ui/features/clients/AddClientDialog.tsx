@@ -2,7 +2,8 @@
 // §6.3).
 
 import { type FormEvent, useState } from 'react';
-import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
+import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
+import { ruleByReadMode } from '../../../session/facts/readModeRules.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -12,29 +13,17 @@ import { pageTranslation, useOnDemandWords, useWords } from '../../state/languag
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
 import styles from './AddClientDialog.module.css';
-import { type ClientFormValues, type ClientField, type ClientFormValidation, defaultClientForm, validateClientForm } from './clientForm.ts';
+import { messagesForField } from '../../state/formDrafts.ts';
+import { type ClientFormValues, type ClientFormValidation, defaultClientForm, validateClientForm } from './clientForm.ts';
 
 const workloads: readonly ClientFormValues['does'][] = ['append', 'set', 'mixed'];
-
-/** The Raft rule that governs each read mode. Null for a client that never reads. */
-const ruleByReadMode: Record<ClientFormValues['reads'], RuleId | null> = {
-  never: null,
-  log: 'leaderAppends',
-  readIndex: 'confirmsLeadership',
-  lease: 'leaseMs',
-  local: 'readsLocally',
-};
+const readChoices = ['never', ...Object.keys(ruleByReadMode)] as readonly ClientFormValues['reads'][];
 
 interface ClientFormPartProps {
   form: ClientFormValues;
   checked: ClientFormValidation;
   change: (is: Partial<ClientFormValues>) => void;
 }
-
-const remarksOn = ({ errors, warnings }: ClientFormValidation, field: ClientField): ValidationMessages => ({
-  errors: errors.filter((remark) => remark.field === field),
-  warnings: warnings.filter((remark) => remark.field === field),
-});
 
 /** Lets the user configure an automatic client (its workload and its timing) and start it. */
 export function AddClientDialog({ onClose }: { onClose: () => void }) {
@@ -85,7 +74,7 @@ function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
   const words = useOnDemandWords().clients.form;
   return (
     <div className={styles.part}>
-      <TextField {...words.name} value={form.name} remarks={remarksOn(checked, 'name')} onChange={(name) => change({ name })} />
+      <TextField {...words.name} value={form.name} remarks={messagesForField(checked, 'name')} onChange={(name) => change({ name })} />
       <div>
         <div className={styles.row}>
           <span>{words.writes}</span>
@@ -98,14 +87,14 @@ function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
         </div>
         <p className={styles.sentence}>{words.does[form.does].sentence}</p>
       </div>
-      <TextField {...words.key} value={form.key} remarks={remarksOn(checked, 'key')} onChange={(key) => change({ key })} />
+      <TextField {...words.key} value={form.key} remarks={messagesForField(checked, 'key')} onChange={(key) => change({ key })} />
       <div>
         <div className={styles.row}>
           <span>{words.reads}</span>
           <SegmentedControl
             label={words.reads}
             value={form.reads}
-            options={(Object.keys(ruleByReadMode) as ClientFormValues['reads'][]).map((value) => ({ value, label: words.readings[value] }))}
+            options={readChoices.map((value) => ({ value, label: words.readings[value] }))}
             onChange={(reads) => change({ reads })}
           />
         </div>
@@ -127,7 +116,7 @@ function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
 
 function ReadModeDescription({ reads }: { reads: ClientFormValues['reads'] }) {
   const words = useOnDemandWords().clients.form;
-  const id = ruleByReadMode[reads];
+  const id = reads === 'never' ? null : ruleByReadMode[reads];
   if (id === null) return <p className={styles.sentence}>{words.onlyWrites}</p>;
   const rule = ruleDescriptions[id];
   return (
@@ -146,24 +135,30 @@ function TimingFields({ form, checked, change }: ClientFormPartProps) {
         {...words.think}
         unit="ms"
         value={form.think}
-        remarks={remarksOn(checked, 'think')}
+        remarks={messagesForField(checked, 'think')}
         onChange={(think) => change({ think })}
       />
       <NumberField
         {...words.timeout}
         unit="ms"
         value={form.timeout}
-        remarks={remarksOn(checked, 'timeout')}
+        remarks={messagesForField(checked, 'timeout')}
         onChange={(timeout) => change({ timeout })}
       />
       <RangeField
         {...words.latency}
         unit="ms"
         value={form.latency}
-        remarks={remarksOn(checked, 'latency')}
+        remarks={messagesForField(checked, 'latency')}
         onChange={(latency) => change({ latency })}
       />
-      <NumberField {...words.loss} unit="%" value={form.loss} remarks={remarksOn(checked, 'loss')} onChange={(loss) => change({ loss })} />
+      <NumberField
+        {...words.loss}
+        unit="%"
+        value={form.loss}
+        remarks={messagesForField(checked, 'loss')}
+        onChange={(loss) => change({ loss })}
+      />
     </div>
   );
 }

@@ -5,7 +5,7 @@ import { clientTakesTime } from '../../../simulation/clients.ts';
 import { type ClientSettings, defaultClient } from '../../../trace/client.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { OnDemandWords, Words } from '../../../i18n/catalogue.ts';
-import { type FormFieldError, FormValidator, type NumberBounds, type RangeInput } from '../../state/formDrafts.ts';
+import { type FormFieldError, FormValidator, type NumberBounds, type RangeInput, toRangeInput } from '../../state/formDrafts.ts';
 
 /** The fields of the Add client form as typed, before validation. Numbers are kept as strings. */
 export interface ClientFormValues {
@@ -35,7 +35,6 @@ export interface ClientFormValidation {
 
 const MS_BOUNDS: NumberBounds = { low: 0, high: 60_000, whole: false, unit: ' ms' };
 const MAX_KEY_LENGTH = 256;
-const range = ([low, high]: readonly [number, number]): RangeInput => ({ low: String(low), high: String(high) });
 
 /** Returns the form with default values and an unused client name. */
 export function defaultClientForm(frame: Pick<Frame, 'clients'>): ClientFormValues {
@@ -46,8 +45,8 @@ export function defaultClientForm(frame: Pick<Frame, 'clients'>): ClientFormValu
     key,
     reads: reads ?? 'never',
     session,
-    think: range(thinkMs),
-    latency: range(latencyMs),
+    think: toRangeInput(thinkMs),
+    latency: toRangeInput(latencyMs),
     timeout: String(timeoutMs),
     loss: String(loss * 100),
   };

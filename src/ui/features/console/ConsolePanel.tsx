@@ -11,7 +11,7 @@ import type { VirtualMs } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { copyToClipboard } from '../../state/files.ts';
+import { copyToClipboard, downloadTextFile } from '../../state/files.ts';
 import { useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useMediaQuery } from '../../state/layoutStore.ts';
@@ -240,18 +240,9 @@ function FileActions({ file }: { file: NodeFile }) {
       <Button look="quiet" icon={<Copy size={13} aria-hidden />} onClick={() => void copy()}>
         {ui.copy}
       </Button>
-      <Button look="quiet" icon={<Download size={13} aria-hidden />} onClick={() => download(file.fileName, text)}>
+      <Button look="quiet" icon={<Download size={13} aria-hidden />} onClick={() => downloadTextFile(text, file.fileName, 'text/plain')}>
         {ui.download}
       </Button>
     </>
   );
-}
-
-function download(fileName: string, text: string): void {
-  const url = URL.createObjectURL(new Blob([text], { type: 'text/plain' }));
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = fileName;
-  link.click();
-  URL.revokeObjectURL(url);
 }

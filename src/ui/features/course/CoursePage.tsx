@@ -26,6 +26,7 @@ import { useRulesSeen } from '../../state/rulesSeen.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import { clearExerciseProgress, useExerciseProgress } from '../../state/editor/exercises.ts';
 import styles from './CoursePage.module.css';
+import { downloadTextFile } from '../../state/files.ts';
 import { JumpToWriteRaftButton, WriteRaftSection } from './WriteRaftSection.tsx';
 
 /** The boxes of the paper's Figure 2 as this page groups them. The rules for all node roles form one group. */
@@ -313,15 +314,8 @@ function moveRow(event: KeyboardEvent<HTMLElement>): void {
   rows[at + step]?.focus();
 }
 
-// Downloads the saved progress as a JSON file.
-
+/** Downloads the saved progress as a JSON file. */
 function downloadProgress(progress: CourseProgress, written: readonly string[]): void {
-  const url = URL.createObjectURL(
-    new Blob([`${JSON.stringify({ lessons: progress, ...(written.length > 0 && { written }) }, null, 2)}\n`], { type: 'application/json' }),
-  );
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = 'raft-course.json';
-  link.click();
-  URL.revokeObjectURL(url);
+  const json = JSON.stringify({ lessons: progress, ...(written.length > 0 && { written }) }, null, 2);
+  downloadTextFile(`${json}\n`, 'raft-course.json', 'application/json');
 }

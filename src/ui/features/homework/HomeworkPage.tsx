@@ -24,7 +24,7 @@ import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx'
 import { LinkField } from '../../components/LinkField.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { gradeAnswersFile } from '../../state/openFiles.ts';
-import { downloadTextFile } from '../../state/files.ts';
+import { downloadTextFile, chooseFiles } from '../../state/files.ts';
 import {
   pastedAnswersStore,
   startTaskDraft,
@@ -380,15 +380,10 @@ function PasteAnswersForm({ isNone }: { isNone: boolean }) {
   const { answers: words } = useHomeworkWords();
   const [text, setText] = useState(() => pastedAnswersStore.getState().text);
   const id = useId();
-  const open = (): void => {
-    const input = document.createElement('input');
-    input.type = 'file';
-    input.addEventListener('change', () => {
-      const file = input.files?.[0];
+  const open = (): void =>
+    chooseFiles(([file]) => {
       if (file !== undefined) void gradeAnswersFile(file);
-    });
-    input.click();
-  };
+    }, false);
   return (
     <form
       className={styles.paste}

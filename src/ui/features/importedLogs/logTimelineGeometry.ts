@@ -39,6 +39,7 @@ export function rowY({ layout }: LogTimelineScene, row: number): number {
   return layout.lanes[row] ?? -100;
 }
 
+/** Converts a position on the axis to an x coordinate in px. */
 export function axisToX({ view, layout: { left, right } }: LogTimelineScene, at: number): number {
   return left + ((at - view.from) / (view.to - view.from)) * (right - left);
 }

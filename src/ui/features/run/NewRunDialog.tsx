@@ -10,19 +10,12 @@ import { getAutosaver } from '../../../session/page/storage/autosave.ts';
 import { TopBarPopover } from '../../components/AnchoredPopover.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
-import {
-  ChoiceField,
-  FieldNote,
-  NumberField,
-  ClusterOptionField,
-  RangeField,
-  type ValidationMessages,
-  Switch,
-} from '../../components/Field.tsx';
+import { ChoiceField, FieldNote, NumberField, ClusterOptionField, RangeField, Switch } from '../../components/Field.tsx';
 import { pageTranslation, useOnDemandWords, useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { layoutStore } from '../../state/layoutStore.ts';
 import { showTab } from '../../state/uiStore.ts';
+import { messagesForField } from '../../state/formDrafts.ts';
 import {
   countChangedSettings,
   type RunFormValidation,
@@ -30,7 +23,6 @@ import {
   findMatchingPreset,
   timingPresets,
   type RunFormSource,
-  type RunField,
   type RunForm,
   validateRunForm,
 } from './runForm.ts';
@@ -42,11 +34,6 @@ export interface RunFormPartProps {
   checked: RunFormValidation;
   change: (is: Partial<RunForm>) => void;
 }
-
-const remarksOn = ({ errors, warnings }: RunFormValidation, field: RunField): ValidationMessages => ({
-  errors: errors.filter((remark) => remark.field === field),
-  warnings: warnings.filter((remark) => remark.field === field),
-});
 
 /** Returns a random seed. The seed is recorded with the run, so the run stays reproducible. */
 function randomSeed(): string {
@@ -60,7 +47,7 @@ function SeedPart({ form, checked, change }: RunFormPartProps) {
       <NumberField
         {...fields.seed}
         value={form.seed}
-        remarks={remarksOn(checked, 'seed')}
+        remarks={messagesForField(checked, 'seed')}
         onChange={(seed) => change({ seed })}
         extra={
           <IconButton label={anotherSeed} onClick={() => change({ seed: randomSeed() })}>
@@ -92,28 +79,28 @@ function TimingPart({ form, checked, change }: RunFormPartProps) {
         {...words.fields.election}
         unit="ms"
         value={form.election}
-        remarks={remarksOn(checked, 'election')}
+        remarks={messagesForField(checked, 'election')}
         onChange={(election) => change({ election })}
       />
       <NumberField
         {...words.fields.heartbeat}
         unit="ms"
         value={form.heartbeat}
-        remarks={remarksOn(checked, 'heartbeat')}
+        remarks={messagesForField(checked, 'heartbeat')}
         onChange={(heartbeat) => change({ heartbeat })}
       />
       <RangeField
         {...words.fields.latency}
         unit="ms"
         value={form.latency}
-        remarks={remarksOn(checked, 'latency')}
+        remarks={messagesForField(checked, 'latency')}
         onChange={(latency) => change({ latency })}
       />
       <RangeField
         {...words.fields.fsync}
         unit="ms"
         value={form.fsync}
-        remarks={remarksOn(checked, 'fsync')}
+        remarks={messagesForField(checked, 'fsync')}
         onChange={(fsync) => change({ fsync })}
       />
     </section>
@@ -130,14 +117,14 @@ function NetworkPart({ form, checked, change }: RunFormPartProps) {
         {...words.fields.loss}
         unit="%"
         value={form.loss}
-        remarks={remarksOn(checked, 'loss')}
+        remarks={messagesForField(checked, 'loss')}
         onChange={(loss) => change({ loss })}
       />
       <NumberField
         {...words.fields.duplicate}
         unit="%"
         value={form.duplicate}
-        remarks={remarksOn(checked, 'duplicate')}
+        remarks={messagesForField(checked, 'duplicate')}
         onChange={(duplicate) => change({ duplicate })}
       />
       <Switch
@@ -190,7 +177,7 @@ function RaftPart({ form, checked, change }: RunFormPartProps) {
           key={entry.key}
           entry={entry}
           value={form.options[entry.key]}
-          errors={remarksOn(checked, entry.key).errors}
+          errors={messagesForField(checked, entry.key).errors}
           onChange={(value) => change({ options: { ...form.options, [entry.key]: value } })}
         />
       ))}

@@ -13,6 +13,7 @@ import {
   type OptionKey,
   draftToOptions,
   type RangeInput,
+  toRangeInput,
 } from '../../state/formDrafts.ts';
 
 /** The timing fields that a preset sets together, all in ms. */
@@ -40,7 +41,6 @@ export interface RunForm extends TimingFields {
 
 export type RunField = Exclude<keyof RunForm, 'options' | 'bugs'> | OptionKey;
 
-const range = ([low, high]: readonly [number, number]): RangeInput => ({ low: String(low), high: String(high) });
 const percent = (probability: number): string => String(Math.round(probability * 10_000) / 100);
 
 /** The source of the form's initial values: the page's default run, which follows the paper, or the current run (`'present'`). */
@@ -57,10 +57,10 @@ export function formOfSetup({ seed, cluster, network, disk }: RunSetup): RunForm
   return {
     size: String(Math.min(9, cluster.nodes.length)),
     seed: String(seed),
-    election: range(options.electionTimeoutMs),
+    election: toRangeInput(options.electionTimeoutMs),
     heartbeat: String(options.heartbeatMs),
-    latency: range(network.latencyMs),
-    fsync: range(disk.fsyncMs),
+    latency: toRangeInput(network.latencyMs),
+    fsync: toRangeInput(disk.fsyncMs),
     loss: percent(network.loss),
     duplicate: percent(network.duplicate),
     reorder: network.reorder,

@@ -9,6 +9,8 @@ import { type LinkContents, fingerprintRun } from '../../../session/links/linkCo
 import { captureView } from '../../../session/page/savedView.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
+import { assertDefined } from '../../../base/assert.ts';
+import { singleBranch } from '../../../session/contract/singleBranch.ts';
 import { editorUrlHash, editorStore } from '../editor/editorStore.ts';
 import { parseBuiltInRunKey, type BuiltInRunId } from '../builtInRuns.ts';
 import { openBuiltInStoryKey } from '../storyNavigation.ts';
@@ -122,11 +124,12 @@ export function linkContentsOf(page: Page, { branches, moment, view }: ShareLink
   const run = page.toSavedRun();
   if (run === null) throw new Error('a run is on show');
   const { frame, events, story } = page.first.store.getState();
-  const alone = run.branches
-    .filter(({ id }) => id === run.branch)
-    .map((branch) => ({ ...branch, id: 0, partedAt: 0, partedAfter: 0, begunBy: null }));
+  const shown = assertDefined(
+    run.branches.find(({ id }) => id === run.branch),
+    'the current branch',
+  );
   return {
-    run: { ...run, story: null, ...(branches ? {} : { branches: alone, branch: 0 }), ...(moment ? {} : { events: 0, time: 0 }) },
+    run: { ...run, story: null, ...(branches ? {} : singleBranch(shown)), ...(moment ? {} : { events: 0, time: 0 }) },
     made: { core: RUN_VERSION, seen: moment ? fingerprintRun(frame, events) : null },
     view: view ? { ...captureView(page), panel: currentSidePanel() } : null,
     told: openBuiltInStoryKey({ story }),

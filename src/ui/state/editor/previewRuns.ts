@@ -10,6 +10,7 @@ import { defaultClient } from '../../../trace/client.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { type ClusterCode, type Run, RUN_VERSION } from '../../../trace/run.ts';
+import { singleBranch } from '../../../session/contract/singleBranch.ts';
 import { loadWords } from '../language.tsx';
 
 export interface PreviewRun {
@@ -49,9 +50,9 @@ export async function showPreviewRun(page: Page, { title, run, event, events = e
   const { version: _version, commands: all, ...setup } = run;
   const commands = all.filter(({ afterEvents }) => afterEvents < events);
   if (isOwn && setup.cluster.code !== undefined) trustCode(setup.cluster.code.text);
-  const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: 0, endEvents: events, commands };
+  const branches = singleBranch({ endTime: 0, endEvents: events, commands });
   const story = { ...emptyStory(title, { event, time: 0 }, isSpecTestRun(run) ? SPEC_TEST_SPEED : null), passing: true as const };
-  const opened = page.openSavedRun({ setup, title, story, branches: [branch], branch: 0, time: 0, events: event });
+  const opened = page.openSavedRun({ setup, title, story, ...branches, time: 0, events: event });
   opening.add(opened);
   const failure = await opened.finally(() => opening.delete(opened));
   if (failure === null) {

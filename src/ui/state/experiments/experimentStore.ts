@@ -30,6 +30,7 @@ import {
 import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
 import { ExperimentRunner, TrialRunLoader } from '../../../session/experiments/trialWorkers.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
+import { singleBranch } from '../../../session/contract/singleBranch.ts';
 import { addressBar } from '../address/runHistory.ts';
 import { loadWords } from '../language.tsx';
 import { timelineStore } from '../timelineStore.ts';
@@ -234,8 +235,8 @@ function timelineRangeOf({ spans, endTime, run }: ReplayableTrial): readonly [nu
 }
 
 function toSavedRun({ run: { version: _version, commands, ...setup }, endTime, endEvents }: ReplayableTrial, title: string): SavedRun {
-  const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime, endEvents, commands };
-  return { setup, title, story: null, branches: [branch], branch: 0, time: endTime, events: endEvents };
+  const branches = singleBranch({ endTime, endEvents, commands });
+  return { setup, title, story: null, ...branches, time: endTime, events: endEvents };
 }
 
 async function openRun(page: Page, run: SavedRun): Promise<boolean> {

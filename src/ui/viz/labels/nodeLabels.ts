@@ -56,7 +56,8 @@ const GAP_BELOW = 14;
 const GAP_BESIDE = 14;
 /** The margin from the edge of the stage: on a normal stage, and on a phone. */
 const EDGE_MARGINS = [14, 6] as const;
-const PHONE_WIDTH = 460;
+/** A stage narrower than this many px is laid out for a phone. */
+export const NARROW_STAGE_WIDTH = 460;
 const MAX_EXTRA_WIDTH = 30;
 /** With more nodes than this, links are everywhere, so labels no longer try to avoid them. */
 const MAX_NODES_AVOIDING_LINKS = 12;
@@ -110,7 +111,7 @@ function labelCandidates({ id, x, y, angle }: RingNode, { disc, rows, widest, wi
     rows === 1
       ? estimateTextWidth(id, COMPACT_NODE_NAME_FONT) + 4
       : Math.max(TYPICAL_LABEL_WIDTH, estimateTextWidth(id, NODE_NAME_FONT) + 6);
-  const edge = EDGE_MARGINS[width < PHONE_WIDTH ? 1 : 0];
+  const edge = EDGE_MARGINS[width < NARROW_STAGE_WIDTH ? 1 : 0];
   const size = { wide: Math.min(wide, widest, width - 2 * edge), high: LABEL_HEIGHTS[rows], edge, width };
   const side = Math.sin(angle);
   const up = Math.cos(angle) > -0.05;

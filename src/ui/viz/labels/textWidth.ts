@@ -23,7 +23,7 @@ export interface FontSpec {
 export function estimateTextWidth(text: string, { size, strong = false, data = false }: FontSpec): number {
   const ems = data
     ? text.length * MONOSPACE_WIDTH_EM
-    : [...text].reduce((sum, letter) => sum + letterWidth(letter), 0) * (strong ? BOLD_FACTOR : 1);
+    : Array.from(text).reduce((sum, letter) => sum + letterWidth(letter), 0) * (strong ? BOLD_FACTOR : 1);
   return ems * size;
 }
 
@@ -36,7 +36,7 @@ function letterWidth(letter: string): number {
 /** Truncates `text` with an ellipsis at the end, so that it fits into `width` px. */
 export function truncateToWidth(text: string, width: number, font: FontSpec): string {
   if (estimateTextWidth(text, font) <= width) return text;
-  const letters = [...text];
+  const letters = Array.from(text);
   while (letters.length > 1 && estimateTextWidth(`${letters.join('')}…`, font) > width) letters.pop();
   return `${letters.join('').trimEnd()}…`;
 }
@@ -44,7 +44,7 @@ export function truncateToWidth(text: string, width: number, font: FontSpec): st
 /** Truncates a name with an ellipsis in the middle, so that it fits into `width` px. Related names usually differ at their ends. */
 export function truncateMiddleToWidth(name: string, width: number, font: FontSpec): string {
   if (estimateTextWidth(name, font) <= width) return name;
-  const letters = [...name];
+  const letters = Array.from(name);
   for (let kept = letters.length - 1; kept > 2; kept -= 1) {
     const short = `${letters.slice(0, Math.floor(kept / 2)).join('')}…${letters.slice(-Math.ceil(kept / 2)).join('')}`;
     if (estimateTextWidth(short, font) <= width) return short;
