@@ -66,7 +66,8 @@ function createTextStorage(getStorage: () => Storage, key: string): TextStorage 
   };
 }
 
-function tryOr<T>(work: () => T, fallback: T): T {
+/** Calls a function that uses storage or stored data, and returns the fallback if it throws. */
+export function tryOr<T>(work: () => T, fallback: T): T {
   try {
     return work();
   } catch {

@@ -1,5 +1,5 @@
 /** Coordinates the browser tabs that share the saved runs, with a lock for each run and notifications about changes. */
-import { deviceStorage } from './deviceStorage.ts';
+import { deviceStorage, tryOr } from './deviceStorage.ts';
 import type { SavedRunEdit } from './savedRunRow.ts';
 
 /** How long to wait for a run's lock. After a reload, the previous page may still hold it for a moment. */
@@ -52,9 +52,10 @@ export const tabBroadcast: TabBroadcast = {
     }),
 };
 
-/** Parses a notification from another tab. Null if it has the format of another version of the page. */
+/** Parses a notification from another tab. Null if it is malformed, or has the format of another version of the page. */
 function parseNotification(text: string): SavedRunNotification | null {
-  const { id, change } = JSON.parse(text) as Partial<Record<keyof SavedRunNotification, unknown>>;
+  const parsed = tryOr<unknown>(() => JSON.parse(text), null);
+  const { id, change } = (parsed ?? {}) as Partial<Record<keyof SavedRunNotification, unknown>>;
   if (typeof id !== 'string' || typeof change !== 'object' || change === null) return null;
   const { name, pinned } = change as Partial<Record<keyof SavedRunEdit, unknown>>;
   return {
