@@ -1,6 +1,6 @@
 // Renders a lesson step that asks the user to predict what happens. The answer is an option, a node, some numbers or a drawn log.
 
-import { type ReactNode, useEffect, useId, useState } from 'react';
+import { type ReactNode, useEffect, useId } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { highestTerm, currentLeader, findNode } from '../../../session/facts/clusterFacts.ts';
@@ -16,32 +16,7 @@ import { AnswerOptions } from './AnswerOptions.tsx';
 import type { LessonView } from './useLesson.ts';
 import styles from './Prediction.module.css';
 import stepBodyStyles from './StepBody.module.css';
-
-interface NumbersProps {
-  readonly labels: readonly string[];
-  readonly numbers: readonly number[] | null;
-  readonly onChange: (numbers: readonly number[]) => void;
-}
-
-/** Renders one small field per number. Reports an answer once all fields are filled in. */
-function NumberInputs({ labels, numbers, onChange }: NumbersProps) {
-  const [typed, setTyped] = useState(() => labels.map((_, i) => String(numbers?.[i] ?? '')));
-  const type = (at: number, text: string): void => {
-    const next = typed.map((each, i) => (i === at ? text.replace(/\D/g, '').slice(0, 4) : each));
-    setTyped(next);
-    if (next.every((each) => each !== '')) onChange(next.map(Number));
-  };
-  return (
-    <div className={styles.numbers}>
-      {labels.map((label, i) => (
-        <label key={label} className={styles.number}>
-          <span>{label}</span>
-          <input inputMode="numeric" autoComplete="off" value={typed[i]} onChange={({ target }) => type(i, target.value)} />
-        </label>
-      ))}
-    </div>
-  );
-}
+import { NumberInputs } from './NumberInputs.tsx';
 
 /** Renders the terms of a predicted log as a row of dashed cells. `next` adds an empty cell for the next entry. */
 function Cells({ terms, next = false }: { terms: readonly number[]; next?: boolean }) {
@@ -141,7 +116,7 @@ export function PredictionStepView({ view: { lesson, at }, step }: { view: Lesso
   const { answer } = useLessonAttempt(lesson.id, at);
   const phase = useQuestionPhase(lesson.id, at);
   const heading = useId();
-  const answered = (given: LessonAnswer): void => updateLessonAttempt(lesson.id, at, { answer: given });
+  const answered = (given: LessonAnswer | null): void => updateLessonAttempt(lesson.id, at, { answer: given });
   if (phase !== 'asks') return <PredictionOutcome asked={step} answer={answer} plays={phase === 'plays'} />;
   return (
     <>
@@ -163,7 +138,7 @@ interface AnswerInputProps {
   readonly answer: LessonAnswer | null;
   /** The id of the question's heading element. */
   readonly heading: string;
-  readonly onAnswer: (answer: LessonAnswer) => void;
+  readonly onAnswer: (answer: LessonAnswer | null) => void;
 }
 
 function AnswerInput({ step: { asks, run }, answer, heading, onAnswer }: AnswerInputProps): ReactNode {
@@ -193,7 +168,7 @@ function AnswerInput({ step: { asks, run }, answer, heading, onAnswer }: AnswerI
         <NumberInputs
           labels={asks.numbers.map(({ label }) => label)}
           numbers={numbers}
-          onChange={(given) => onAnswer({ by: 'numbers', numbers: given })}
+          onChange={(given) => onAnswer(given === null ? null : { by: 'numbers', numbers: given })}
         />
       );
     case 'drawing':
