@@ -103,7 +103,7 @@ export function ClientsPanel({ manualRequests }: { manualRequests: ReactNode }) 
           {words.add}
         </Button>
         {acting && (
-          <Button look="quiet" onClick={() => stopClients(page, cluster)}>
+          <Button look="quiet" gives="stopClient" onClick={() => stopClients(page, cluster)}>
             {words.stopAll}
           </Button>
         )}

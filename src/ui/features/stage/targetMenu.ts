@@ -56,6 +56,7 @@ function menuFor(
       const isActive = frame.clients.some(({ id, phase }) => id === target.client && phase !== 'stopped');
       const stop = {
         label: menu.stop,
+        gives: 'stopClient' as const,
         disabledReason: isActive ? null : reasons.stopped,
         run: () => void cluster.command({ type: 'stopClient', client: target.client }),
       };
@@ -80,6 +81,7 @@ function menuFor(
         entries: [
           {
             label: menu.healThese,
+            gives: 'heal',
             run: () => {
               const keys = new Set(cuts.picture.lines[target.line]?.crosses);
               const links = cuts.links.filter(({ key }) => keys.has(key) && cuts.cut.has(key)).flatMap(({ a, b }) => bothDirections(a, b));
