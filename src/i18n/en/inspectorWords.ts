@@ -267,6 +267,8 @@ export const inspectorWords = {
     loyalHint: 'A node that has just heard a leader ignores vote requests, so a removed node can’t disturb it (P6, T4.2.3)',
     ignored: (left: string) => `ignored, ends ${left}`,
     lookedAt: 'looked at',
+    leaderHeard: 'leader heard',
+    msAgo: (ms: number) => `${ms} ms ago`,
     keepsLeader: 'ignored',
     keepsLeaderHint: 'With HashiCorp timers, a follower ignores vote requests until its own timer has given up its leader',
     handedOver: (target: NodeId) => `to ${target}`,

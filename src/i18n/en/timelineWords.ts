@@ -26,6 +26,8 @@ export const timelineWords = {
   /** Labels the election timer that will fire first. */
   firstTimer: (node: NodeId, at: number) => `${node}’s timer is first, at ${formatTimelinePosition('time', at)}`,
   flag,
+  /** Labels a period of leadership on the timeline of a comparison. */
+  leads: (node: NodeId, term: number) => `${node} leads term ${term}`,
   /** Describes what the selected message leads to: the event that handles it, or its arrival if `event` is null. */
   ahead: (event: TraceEvent | null, receiver: NodeId) =>
     event === null ? `arrives at ${receiver}` : plainText(describeEventBriefly(event)),

@@ -116,8 +116,8 @@ function paint(
   ctx.clearRect(0, 0, box.width, box.height);
   if (timed) paintAxis(ctx, palette, a, box.height);
   paintCommands(ctx, palette, a, timed ? b.box.bottom : a.box.bottom, words.timeline.flag);
-  paintRow(ctx, palette, a);
-  paintRow(ctx, palette, b);
+  paintRow(ctx, palette, a, words.timeline.leads);
+  paintRow(ctx, palette, b, words.timeline.leads);
   paintPlayhead(ctx, palette, a, 2, timed ? box.height - AXIS_HEIGHT + 4 : a.box.bottom);
   if (!timed) paintPlayhead(ctx, palette, b, b.box.top, b.box.bottom);
 }

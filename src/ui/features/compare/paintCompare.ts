@@ -18,15 +18,18 @@ export interface CompareRow {
   readonly end: number;
 }
 
+/** Returns the full label of a leadership band, which is used if it fits. */
+type LeaderLabel = (node: string, term: number) => string;
+
 /** Draws one cluster's row: leadership bands, and marks for elections, commits and crashes. */
-export function paintRow(ctx: CanvasRenderingContext2D, palette: CanvasPalette, row: CompareRow): void {
+export function paintRow(ctx: CanvasRenderingContext2D, palette: CanvasPalette, row: CompareRow, leads: LeaderLabel): void {
   const { box, span, cursor } = row;
   ctx.save();
   ctx.beginPath();
   // Widen the clip so that a mark at the very start isn't cut off.
   ctx.rect(box.left - 6, 0, box.right - box.left + 12, box.bottom + 2);
   ctx.clip();
-  paintLeaderPeriods(ctx, palette, row);
+  paintLeaderPeriods(ctx, palette, row, leads);
   paintMarks(ctx, palette, row);
   // Fade the part of the run that lies after the cursor.
   const px = axisToPx(box, span, cursor);
@@ -40,7 +43,12 @@ function bandTop({ top, bottom }: RowBox): number {
   return Math.round((top + bottom) / 2 - BAND_HEIGHT / 2 + 3);
 }
 
-function paintLeaderPeriods(ctx: CanvasRenderingContext2D, palette: CanvasPalette, { timeline, box, span, end }: CompareRow): void {
+function paintLeaderPeriods(
+  ctx: CanvasRenderingContext2D,
+  palette: CanvasPalette,
+  { timeline, box, span, end }: CompareRow,
+  leads: LeaderLabel,
+): void {
   const y = bandTop(box);
   const last = axisToPx(box, span, Math.min(end, span[1]));
   ctx.fillStyle = palette.subtle;
@@ -57,7 +65,7 @@ function paintLeaderPeriods(ctx: CanvasRenderingContext2D, palette: CanvasPalett
     const seen = Math.max(x, box.left);
     const maxWidth = Math.min(x + width, box.right) - seen;
     ctx.font = `600 11px ${palette.fontUi}`;
-    const label = [`${name} leads term ${term}`, `${name} · ${term}`, name].find((text) => ctx.measureText(text).width + 10 < maxWidth);
+    const label = [leads(name, term), `${name} · ${term}`, name].find((text) => ctx.measureText(text).width + 10 < maxWidth);
     if (label === undefined) continue;
     ctx.fillStyle = paint.on;
     ctx.fillText(label, seen + 5, y + BAND_HEIGHT / 2 + 0.5);

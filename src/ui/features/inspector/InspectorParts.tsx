@@ -131,8 +131,8 @@ export function Countdown({ at, format = (left) => left }: { at: VirtualMs; form
 }
 
 /** Renders the number of virtual milliseconds from `since` to the playhead, updated live. */
-export function ElapsedMs({ since }: { since: number }) {
-  return <PlayheadText text={(now) => String(Math.max(0, Math.round(now - since)))} />;
+export function ElapsedMs({ since, format = String }: { since: number; format?: (ms: number) => string }) {
+  return <PlayheadText text={(now) => format(Math.max(0, Math.round(now - since)))} />;
 }
 
 /** Renders a text that depends on the playhead's time. The playback clock writes it straight to the DOM, without a React render. */

@@ -80,14 +80,7 @@ function followerRows(words: Duties, node: NodeFrame, time: VirtualMs, ignoreVot
   const { leaderHeardAt, transfer } = node;
   const rows: FactRow[] = [];
   if (leaderHeardAt !== null)
-    rows.push({
-      label: 'leader heard',
-      values: [
-        <span key="h">
-          <ElapsedMs since={leaderHeardAt} /> ms ago
-        </span>,
-      ],
-    });
+    rows.push({ label: words.leaderHeard, values: [<ElapsedMs key="h" since={leaderHeardAt} format={words.msAgo} />] });
   if (node.timerRunsFreely && node.leaderId !== null && node.electionAt !== null) {
     rows.push({ label: words.voteRequests, hint: words.keepsLeaderHint, values: [words.keepsLeader] });
   } else if (leaderHeardAt !== null && ignoreVotesMs !== null) {
