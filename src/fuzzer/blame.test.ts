@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CodeTrace, CodeTracePoint } from '../trace/userCodeReport.ts';
-import { findFaultyChange, lineOfDivergence, lineOfKeyMoment, lineOfVolatileField } from './blame.ts';
-import type { Divergence, StepAspect } from './fuzzTypes.ts';
+import { findFaultyEditLine, lineOfDivergence, lineOfKeyMoment, lineOfVolatileField } from './blame.ts';
+import type { DivergenceFromPaper, ComparedStepOutput } from './fuzzTypes.ts';
 
 describe('findFaultyChange', () => {
   const CORRECT = 'a b c d e f g h';
@@ -9,7 +9,7 @@ describe('findFaultyChange', () => {
 
   /** Blames `code`, written with one word per line. A source counts as correct if it contains the lines `required`. */
   function blame(code: string, required: string, suspect: number | null = null, correct = [CORRECT]) {
-    return findFaultyChange(sourceOf(code), correct.map(sourceOf), (source) => source.includes(sourceOf(required)), suspect);
+    return findFaultyEditLine(sourceOf(code), correct.map(sourceOf), (source) => source.includes(sourceOf(required)), suspect);
   }
 
   it.each([
@@ -60,7 +60,7 @@ const set = (line: number, field: string, to = '2'): CodeTracePoint => ({
   to: { text: to },
 });
 const returned = (line: number): CodeTracePoint => ({ line, round: 0, kind: 'returned', value });
-const divergenceIn = (aspect: StepAspect): Divergence => ({ aspect, is: 1, paper: 2 });
+const divergenceIn = (aspect: ComparedStepOutput): DivergenceFromPaper => ({ aspect, is: 1, paper: 2 });
 
 function traceOf(...marks: CodeTracePoint[]): CodeTrace {
   const handlers = marks.flatMap((mark) => (mark.kind === 'called' ? [mark.name] : []));

@@ -11,11 +11,11 @@ import { diffLines, type LineChange } from '../base/lineDiff.ts';
 import type { CodeTracePoint, CodeTrace } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
-import type { Divergence, BlamedLine, SavedCounterexample, StepAspect } from './fuzzTypes.ts';
+import type { DivergenceFromPaper, BlamedSourceLine, SavedCounterexample, ComparedStepOutput } from './fuzzTypes.ts';
 import { replayCounterexample } from './replayCounterexample.ts';
 
 /** The tools that the fuzzer needs to blame a failure on a line of user code. */
-export interface BlameContext {
+export interface LineBlameTools {
   /** Returns the trace of the user code that ran during one event of a run. */
   readonly trace: (run: Run, event: EventId) => CodeTrace | null;
   /** Sources with no known bugs, from which the user's code may have been derived. */
@@ -34,12 +34,12 @@ const MAX_SOURCE_LINES = 1500;
  * Blames the one change in `code`, relative to a correct source, whose reversal makes the saved counterexample pass. Null if
  * there is no such change.
  */
-export function blameByReverting(
+export function blameLineByReverting(
   saved: SavedCounterexample,
   code: ClusterCode,
   correctSources: readonly string[],
-): Omit<BlamedLine, 'effectLine'> | null {
-  return findFaultyChange(code.text, correctSources, (source) => replayCounterexample(saved, { ...code, text: source }).harm === null);
+): Omit<BlamedSourceLine, 'effectLine'> | null {
+  return findFaultyEditLine(code.text, correctSources, (source) => replayCounterexample(saved, { ...code, text: source }).harm === null);
 }
 
 /**
@@ -47,12 +47,12 @@ export function blameByReverting(
  * `isCorrect` true. Null if there is no such change. If the change spans several lines, returns `suspect` if it is among them,
  * otherwise the first.
  */
-export function findFaultyChange(
+export function findFaultyEditLine(
   code: string,
   correctSources: readonly string[],
   isCorrect: (source: string) => boolean,
   suspect: number | null = null,
-): Omit<BlamedLine, 'effectLine'> | null {
+): Omit<BlamedSourceLine, 'effectLine'> | null {
   const lines = code.split('\n');
   if (lines.length > MAX_SOURCE_LINES) return null;
   const [changes = []] = correctSources
@@ -84,7 +84,7 @@ function stripCommentsAndSpace(line: string): string {
   return line.replace(/\/\/.*|^\s*\/?\*.*/, '').replace(/\s+/g, '');
 }
 
-const fieldOfAspect: Readonly<Partial<Record<StepAspect, string>>> = {
+const fieldOfAspect: Readonly<Partial<Record<ComparedStepOutput, string>>> = {
   term: 'currentTerm',
   vote: 'votedFor',
   grants: 'votedFor',
@@ -97,7 +97,7 @@ const fieldOfAspect: Readonly<Partial<Record<StepAspect, string>>> = {
 };
 
 /** Returns the trace point at which the user code wrote the state that `aspect` describes, during one step. Undefined if it didn't. */
-function findWriter({ marks }: CodeTrace, aspect: StepAspect): CodeTracePoint | undefined {
+function findWriter({ marks }: CodeTrace, aspect: ComparedStepOutput): CodeTracePoint | undefined {
   if (aspect === 'timer') return marks.findLast((mark) => mark.kind === 'did' && mark.what === 'resetElectionTimer');
   if (aspect === 'acknowledges' || aspect === 'claims') return marks.find(({ kind }) => kind === 'sent');
   return marks.findLast(
@@ -109,7 +109,7 @@ function findWriter({ marks }: CodeTrace, aspect: StepAspect): CodeTracePoint | 
  * Returns the line of user code to show for a key moment other than the mistake itself: the line that raised an error, else the
  * line that wrote the state that `divergence` concerns, else the line that made the step's decision. Null if there is none.
  */
-export function lineOfKeyMoment(trace: CodeTrace, divergence: Divergence | null): number | null {
+export function lineOfKeyMoment(trace: CodeTrace, divergence: DivergenceFromPaper | null): number | null {
   const { marks, decided, slip } = trace;
   if (slip !== null) return slip.line;
   const written = divergence === null ? undefined : findWriter(trace, divergence.aspect);
@@ -120,10 +120,10 @@ export function lineOfKeyMoment(trace: CodeTrace, divergence: Divergence | null)
  * The condition that the paper checks in a step where user code diverged from it, such as the message's term or whether a log is
  * up to date.
  */
-export type ReferenceCheck = 'term' | 'votedFor' | 'granted' | 'role' | 'logs' | 'entryTerm' | 'count';
+export type PaperConditionKind = 'term' | 'votedFor' | 'granted' | 'role' | 'logs' | 'entryTerm' | 'count';
 
 /** Patterns that match how each check is usually written in user code. */
-const checkPatterns: Readonly<Record<ReferenceCheck, RegExp>> = {
+const checkPatterns: Readonly<Record<PaperConditionKind, RegExp>> = {
   term: /^(?!.*(last|prev|log)).*currentTerm/is,
   votedFor: /voted/i,
   granted: /grant/i,
@@ -140,8 +140,8 @@ const checkPatterns: Readonly<Record<ReferenceCheck, RegExp>> = {
  */
 export function lineOfDivergence(
   trace: CodeTrace,
-  { aspect }: Divergence,
-  referenceCheck: ReferenceCheck | null,
+  { aspect }: DivergenceFromPaper,
+  referenceCheck: PaperConditionKind | null,
   isLaterTerm: boolean,
 ): number | null {
   const { marks, handlers } = trace;
@@ -160,7 +160,7 @@ export function lineOfDivergence(
  * Returns the line (from 1) that declares the field for `aspect` in `volatileState`, for blaming a field that should have
  * survived a crash. Null if it isn't declared there.
  */
-export function lineOfVolatileField(source: string, aspect: StepAspect): number | null {
+export function lineOfVolatileField(source: string, aspect: ComparedStepOutput): number | null {
   const lines = source.split('\n');
   const from = lines.findIndex((line) => line.includes('volatileState'));
   const at = lines.findIndex((line, i) => from >= 0 && i >= from && new RegExp(`^\\s*${fieldOfAspect[aspect]}\\s*:`).test(line));

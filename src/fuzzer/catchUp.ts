@@ -13,9 +13,9 @@ import type { RunSetup } from '../trace/run.ts';
 import { newestLeader } from './converge.ts';
 import { repairAllFaults } from './repair.ts';
 import type { CatchUpGoal } from './fuzzTypes.ts';
-import { randomSetup } from './randomSetup.ts';
+import { randomRunSetup } from './randomSetup.ts';
 import { chance, pick } from '../base/random.ts';
-import { randomCommandMix, runSwarm } from './swarm.ts';
+import { randomSwarmCommandMix, runSwarmFuzzing } from './swarm.ts';
 import { randomIntBetween } from '../base/random.ts';
 import { FaultScriptDriver } from './faultScriptDriver.ts';
 import type { CheckedRun } from './checkedRun.ts';
@@ -41,7 +41,7 @@ export type CatchUpVerdict = 'caughtUp' | 'behind' | 'undecided';
  * Repairs the cluster, applies the network conditions in `goal`, and keeps writing until every member has caught up. Reports a
  * failure to `run` if a member doesn't catch up in time.
  */
-export function requireCatchUp(run: CheckedRun, goal: CatchUpGoal): CatchUpVerdict {
+export function requireFollowersCatchUp(run: CheckedRun, goal: CatchUpGoal): CatchUpVerdict {
   if (run.options.safetyOnly === true) return 'undecided';
   run.beginLivenessCheck(goal);
   repairForCatchUp(run, goal);
@@ -148,11 +148,14 @@ const STREAM = 0x6c6f_6164;
  * Generates and executes the run for `seed` in the `load` arm: a node falls behind a compacted log and must catch up while writes
  * continue. `start` creates the run from the generated setup.
  */
-export function runLoadArm(seed: number, start: (generated: RunSetup) => CheckedRun): { run: CheckedRun; verdict: CatchUpVerdict } {
+export function runWriteLoadStrategy(
+  seed: number,
+  start: (generated: RunSetup) => CheckedRun,
+): { run: CheckedRun; verdict: CatchUpVerdict } {
   const prng = createPrng(seed, STREAM);
   const run = start(loadSetup(prng, seed));
   if (chance(prng, 0.3)) {
-    runSwarm(run, prng, randomCommandMix(prng), randomIntBetween(prng, 30, 200));
+    runSwarmFuzzing(run, prng, randomSwarmCommandMix(prng), randomIntBetween(prng, 30, 200));
     repairAllFaults(run);
   }
   const driver = new FaultScriptDriver(run, prng);
@@ -170,12 +173,12 @@ export function runLoadArm(seed: number, start: (generated: RunSetup) => Checked
     duplicate: pick(prng, [0, 0, 0.1]),
   };
   if (chance(prng, 0.3)) interruptTransfer(driver, goal);
-  return { run, verdict: run.finding === null ? requireCatchUp(run, goal) : 'undecided' };
+  return { run, verdict: run.finding === null ? requireFollowersCatchUp(run, goal) : 'undecided' };
 }
 
 /** Returns a random cluster that takes snapshots, with a network and disks that are fast enough to elect a leader. */
 function loadSetup(prng: Prng, seed: number): RunSetup {
-  const { cluster, network } = randomSetup(prng, seed, [3, 3, 3, 4, 5]);
+  const { cluster, network } = randomRunSetup(prng, seed, [3, 3, 3, 4, 5]);
   const [timeoutMs] = cluster.options.electionTimeoutMs;
   const options = {
     ...cluster.options,

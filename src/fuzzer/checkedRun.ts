@@ -13,8 +13,8 @@ import type { TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { RunSetup } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
-import { compareStepsWithFigure2, compareStepsWithCore, compareRulesWithPaper } from './divergence.ts';
-import { type Divergence, type LivenessGoal, type FailureKind, violatedPropertyName } from './fuzzTypes.ts';
+import { compareStepsWithFigure2, compareStepsWithCore, watchRulesForDivergence } from './divergence.ts';
+import { type DivergenceFromPaper, type LivenessGoal, type FailureKind, violatedPropertyName } from './fuzzTypes.ts';
 
 /**
  * A failure together with the event and the virtual time at which it was detected. `property` names the violated property, and
@@ -88,11 +88,11 @@ export class CheckedRun {
   /** The events in which a node decided differently from the paper. */
   readonly divergentEvents: EventId[] = [];
   /** The details of those divergences by event, where they are known. */
-  readonly divergences = new Map<EventId, Divergence>();
+  readonly divergences = new Map<EventId, DivergenceFromPaper>();
   /** The start of the most recent liveness check. Null if there hasn't been one. */
   waiting: LivenessCheckStart | null = null;
   readonly #harness: SimulationHarness;
-  #pendingDivergence: Divergence | boolean = false;
+  #pendingDivergence: DivergenceFromPaper | boolean = false;
 
   constructor(setup: RunSetup, rules: Rules, commands: readonly RecordedCommand[] = [], options: CheckedRunOptions = {}) {
     const { code } = setup.cluster;
@@ -120,10 +120,10 @@ export class CheckedRun {
   #createProgram({ cluster }: RunSetup): NodeProgram {
     const { code } = cluster;
     const { compareSteps } = this.options;
-    const onDivergence = (divergence: Divergence): void => void (this.#pendingDivergence = divergence);
+    const onDivergence = (divergence: DivergenceFromPaper): void => void (this.#pendingDivergence = divergence);
     if (code === undefined) {
       if (compareSteps === null || this.isReference) return new BuiltInRaftProgram(this.rules);
-      const program = new BuiltInRaftProgram(compareRulesWithPaper(this.rules, () => (this.#pendingDivergence ||= true)));
+      const program = new BuiltInRaftProgram(watchRulesForDivergence(this.rules, () => (this.#pendingDivergence ||= true)));
       return compareSteps === true ? compareStepsWithCore(program, onDivergence) : program;
     }
     const program = createNodeProgram(cluster);

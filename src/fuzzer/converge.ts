@@ -6,7 +6,7 @@ import type { ObservedMemory } from '../checking/logView.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { LogIndex, NodeId } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
-import type { ClusterLag, NodeStatePart } from './fuzzTypes.ts';
+import type { NonConvergenceReason, UnconvergedStatePart } from './fuzzTypes.ts';
 import type { CheckedRun } from './checkedRun.ts';
 import { checkRequests } from './checkRequests.ts';
 
@@ -109,7 +109,7 @@ function settlesWithoutWrites(run: CheckedRun): boolean {
  * Returns the first way in which a node lags behind the leader, counting only what can be fixed without a new command. Entries
  * from earlier terms may need one before they can be committed (paper §5.4.2). Null if no node lags.
  */
-function findLagWithoutWrites(run: CheckedRun): ClusterLag | null {
+function findLagWithoutWrites(run: CheckedRun): NonConvergenceReason | null {
   const leader = newestLeader(run)?.node ?? null;
   if (leader === null) return { kind: 'leaderless' };
   const last = lastIndex(leader.log);
@@ -181,7 +181,7 @@ export function newestLeader(run: CheckedRun): ObservedNode | null {
  * Returns whether `node` follows `leader`. For user code only the terms are compared, because it may store the leader's id under
  * any name, or not at all.
  */
-export function followsLeader(run: Pick<CheckedRun, 'runsUserCode'>, node: ObservedMemory | null, leader: ObservedMemory): boolean {
+export function isFollowerOf(run: Pick<CheckedRun, 'runsUserCode'>, node: ObservedMemory | null, leader: ObservedMemory): boolean {
   return node?.currentTerm === leader.currentTerm && (run.runsUserCode || node.leaderId === leader.id);
 }
 
@@ -189,7 +189,7 @@ export function followsLeader(run: Pick<CheckedRun, 'runsUserCode'>, node: Obser
  * Returns the first reason why the members aren't yet identical, with everything committed, applied and on disk. Null if they
  * have converged.
  */
-function findLag(run: CheckedRun): ClusterLag | null {
+function findLag(run: CheckedRun): NonConvergenceReason | null {
   const { observed } = run.simulation;
   const first = newestLeader(run)?.node ?? null;
   if (first === null) return { kind: 'leaderless' };
@@ -201,7 +201,7 @@ function findLag(run: CheckedRun): ClusterLag | null {
     const last = node.log.snapshotIndex + node.log.entries.length;
     if (node.commitIndex !== last) return { kind: 'uncommitted', node: id, index: node.commitIndex, last };
     if (node.lastApplied !== last) return { kind: 'unapplied', node: id, index: node.lastApplied, last };
-    if (!followsLeader(run, node, first)) {
+    if (!isFollowerOf(run, node, first)) {
       return { kind: 'astray', node: id, leader: first.id };
     }
     // User code that persists its state explicitly only needs to have saved what it has promised.
@@ -209,7 +209,7 @@ function findLag(run: CheckedRun): ClusterLag | null {
       return { kind: 'unsaved', node: id };
     }
     if (node === first) continue;
-    const differs = (part: NodeStatePart): ClusterLag => ({ kind: 'differs', node: id, leader: first.id, part });
+    const differs = (part: UnconvergedStatePart): NonConvergenceReason => ({ kind: 'differs', node: id, leader: first.id, part });
     const from = Math.max(node.log.snapshotIndex, first.log.snapshotIndex);
     if (serializeEntriesAfter(node, from) !== serializeEntriesAfter(first, from)) return differs('log');
     if (JSON.stringify(node.config) !== JSON.stringify(first.config)) return differs('members');

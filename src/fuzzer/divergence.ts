@@ -15,7 +15,7 @@ import { step } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
-import type { Divergence, StepAspect } from './fuzzTypes.ts';
+import type { DivergenceFromPaper, ComparedStepOutput } from './fuzzTypes.ts';
 
 type AnyRule = (...facts: readonly unknown[]) => unknown;
 
@@ -23,7 +23,7 @@ type AnyRule = (...facts: readonly unknown[]) => unknown;
  * Wraps `rules` so that `onDivergence` is called whenever a rule returns something different from the paper's rule. This is much
  * cheaper than running each step twice.
  */
-export function compareRulesWithPaper(rules: Rules, onDivergence: () => void): Rules {
+export function watchRulesForDivergence(rules: Rules, onDivergence: () => void): Rules {
   const compared: Record<string, AnyRule> = {};
   for (const name of Object.keys(paperRules) as (keyof Rules)[]) {
     if (rules[name] !== paperRules[name]) compared[name] = compareRule(rules[name] as AnyRule, paperRules[name] as AnyRule, onDivergence);
@@ -41,13 +41,13 @@ function compareRule(wrong: AnyRule, right: AnyRule, onDivergence: () => void): 
 }
 
 /** The observable outcome of one step. On the reference's side, an aspect is absent if the paper leaves it open. */
-type StepResult = Partial<Record<StepAspect, Divergence['is'] | undefined>>;
+type StepResult = Partial<Record<ComparedStepOutput, DivergenceFromPaper['is'] | undefined>>;
 
 /**
  * The order in which aspects are compared, with causes before effects: a wrong term also makes the vote wrong, but not the other
  * way round.
  */
-const ASPECTS: readonly StepAspect[] = [
+const ASPECTS: readonly ComparedStepOutput[] = [
   'term',
   'claims',
   'grants',
@@ -66,7 +66,7 @@ const ASPECTS: readonly StepAspect[] = [
   'timer',
 ];
 
-function firstDivergence(actual: StepResult, paper: StepResult): Divergence | null {
+function firstDivergence(actual: StepResult, paper: StepResult): DivergenceFromPaper | null {
   for (const aspect of ASPECTS) {
     const [userSide, paperSide] = [actual[aspect], paper[aspect]];
     if (userSide !== undefined && paperSide !== undefined && userSide !== paperSide) return { aspect, is: userSide, paper: paperSide };
@@ -105,7 +105,7 @@ function resultOf(node: RaftNode, input: NodeInput, outcome: Outcome, deadlineBe
  * Wraps a node program so that each step is also run with the paper's rules, on a copy of the node, and calls `onDivergence` with
  * the first difference. Meant for the built-in Raft with a replaced rule.
  */
-export function compareStepsWithCore(program: NodeProgram, onDivergence: (divergence: Divergence) => void): NodeProgram {
+export function compareStepsWithCore(program: NodeProgram, onDivergence: (divergence: DivergenceFromPaper) => void): NodeProgram {
   const fullResultOf = (node: RaftNode, input: NodeInput, outcome: Outcome, deadline: number | null): StepResult => ({
     ...resultOf(node, input, outcome, deadline),
     writes: outcome.persist.map(({ hardState }) => `${hardState?.currentTerm} ${hardState?.votedFor}`).join(),
@@ -147,7 +147,7 @@ function paperStep(node: RaftNode, input: NodeInput): Outcome | null {
 export function compareStepsWithFigure2(
   program: NodeProgram,
   userSide: readonly NodeId[] | undefined,
-  onDivergence: (divergence: Divergence) => void,
+  onDivergence: (divergence: DivergenceFromPaper) => void,
 ): NodeProgram {
   const ballots = new Map<NodeId, VoteTally>();
   return {

@@ -13,27 +13,35 @@ import { setupToDocument } from '../scenarios/export/writeRun.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { ClusterCode, RunSetup } from '../trace/run.ts';
 import {
-  blameByReverting,
-  type BlameContext,
+  blameLineByReverting,
+  type LineBlameTools,
   lineOfVolatileField,
   lineOfDivergence,
   lineOfKeyMoment,
-  type ReferenceCheck,
+  type PaperConditionKind,
 } from './blame.ts';
-import type { Divergence, BlamedLine, KeyMoment, FailureKind, FuzzCounterexample, SavedCounterexample, StepAspect } from './fuzzTypes.ts';
+import type {
+  DivergenceFromPaper,
+  BlamedSourceLine,
+  CounterexampleKeyEvent,
+  FailureKind,
+  FuzzCounterexample,
+  SavedCounterexample,
+  ComparedStepOutput,
+} from './fuzzTypes.ts';
 import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
-import { playSavedSteps, replayAsCheckedRun } from './replayCounterexample.ts';
+import { playCounterexampleSteps, replayCounterexampleToRun } from './replayCounterexample.ts';
 import { createReproductionRun } from './shrink.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
-type NodeValues = Partial<Record<StepAspect, Divergence['is']>>;
+type NodeValues = Partial<Record<ComparedStepOutput, DivergenceFromPaper['is']>>;
 
 /** An event with its node's state after it (`is`) and before it (`was`). A node that is down keeps its last known values. */
 interface RecordedEvent {
   readonly event: TraceEvent;
   readonly is: NodeValues;
   readonly was: NodeValues;
-  readonly divergence: Divergence | null;
+  readonly divergence: DivergenceFromPaper | null;
 }
 
 /**
@@ -45,25 +53,25 @@ export function* explainCounterexample(
   setup: RunSetup,
   steps: Omit<SavedCounterexample, 'property'>,
   expected: FailureKind,
-  blameContext?: BlameContext,
+  blameContext?: LineBlameTools,
 ): Resumable<null, Omit<FuzzCounterexample, 'origin'>> {
   const checkedRun = createReproductionRun(target, setup, expected, { compareSteps: true });
   const recorded = recordEvents(checkedRun);
-  const { finding, simulation, ignoredFailures, divergentEvents } = playSavedSteps(steps, checkedRun);
+  const { finding, simulation, ignoredFailures, divergentEvents } = playCounterexampleSteps(steps, checkedRun);
   const { property, harm, event, time } = assertDefined(finding, 'the harm of a find');
   const fullRun = simulation.toRun();
   const run = { ...fullRun, commands: fullRun.commands.filter(({ afterEvents }) => afterEvents < event) };
   const saved = { ...steps, property };
   const { code } = setup.cluster;
   yield null;
-  const changed = code === undefined || blameContext === undefined ? null : blameByReverting(saved, code, blameContext.correctSources);
+  const changed = code === undefined || blameContext === undefined ? null : blameLineByReverting(saved, code, blameContext.correctSources);
   const ranThere = ({ event: { id } }: RecordedEvent): boolean =>
     blameContext?.trace(run, id)?.lines.some(({ line }) => line === changed?.line) === true;
   yield null;
   const upTo = recorded.slice(0, event);
   const mistake =
     findMistake(upTo, harm, changed === null ? null : ranThere) ?? upTo[(divergentEvents[0] ?? ignoredFailures[0]?.event ?? 0) - 1] ?? null;
-  const lineIn = ({ event: { id, command }, divergence, part }: Omit<KeyMoment, 'line'>): number | null => {
+  const lineIn = ({ event: { id, command }, divergence, part }: Omit<CounterexampleKeyEvent, 'line'>): number | null => {
     if (code === undefined || blameContext === undefined) return null;
     if (divergence !== null && command?.type === 'restart') return changed?.line ?? lineOfVolatileField(code.text, divergence.aspect);
     const trace = blameContext.trace(run, id);
@@ -89,9 +97,9 @@ export function* explainCounterexample(
 export function* recheckCounterexample(
   { kept, origin }: Pick<FuzzCounterexample, 'kept' | 'origin'>,
   code: ClusterCode,
-  blameContext: BlameContext,
+  blameContext: LineBlameTools,
 ): Resumable<null, FuzzCounterexample | 'unknown' | null> {
-  const { finding, simulation, isUndecided } = replayAsCheckedRun(kept, code);
+  const { finding, simulation, isUndecided } = replayCounterexampleToRun(kept, code);
   if (finding === null) return isUndecided ? 'unknown' : null;
   if (finding.harm.kind === 'overlong') return 'unknown';
   const { setup } = simulation;
@@ -116,7 +124,7 @@ function* findSimilarBug(
       compareSteps: true,
     });
     const recorded = recordEvents(run);
-    const { finding } = playSavedSteps(saved, run);
+    const { finding } = playCounterexampleSteps(saved, run);
     const first = recorded.find((each) => each.divergence !== null && !isConservative(each.divergence));
     const isSame =
       first?.event.node === node && first.event.kind === kind && JSON.stringify(first.divergence) === JSON.stringify(divergence);
@@ -125,7 +133,11 @@ function* findSimilarBug(
   return null;
 }
 
-function blameOf(changed: Omit<BlamedLine, 'effectLine'> | null, moments: readonly KeyMoment[], failure: FailureKind): BlamedLine | null {
+function blameOf(
+  changed: Omit<BlamedSourceLine, 'effectLine'> | null,
+  moments: readonly CounterexampleKeyEvent[],
+  failure: FailureKind,
+): BlamedSourceLine | null {
   const last = moments.at(-1)?.line ?? null;
   // Unless a node threw an error or diverged from the paper, any line would be a guess.
   const traced = failure.kind === 'stopped' ? last : (moments.find(({ divergence }) => divergence !== null)?.line ?? null);
@@ -137,7 +149,7 @@ function blameOf(changed: Omit<BlamedLine, 'effectLine'> | null, moments: readon
  * Returns the condition that the paper checks in the diverging step and the user code presumably got wrong. Null if no check is
  * involved and the code only wrote a different value.
  */
-function referenceCheckOf({ event, was, divergence }: RecordedEvent, failure: FailureKind): ReferenceCheck | null {
+function referenceCheckOf({ event, was, divergence }: RecordedEvent, failure: FailureKind): PaperConditionKind | null {
   const message = event.message?.message;
   if (divergence === null || divergence.aspect === 'claims') return null;
   if (message === undefined) return event.command?.type === 'propose' ? 'role' : divergence.is === 'leader' ? 'count' : null;
@@ -178,7 +190,7 @@ function recordEvents({ simulation, divergences }: CheckedRun): RecordedEvent[] 
  * Returns the term, vote or log that a node lost across a restart, as a divergence. Only meaningful if no disk write was in
  * progress when the node crashed.
  */
-function stateLostInCrash(was: NodeValues, is: NodeValues): Divergence | null {
+function stateLostInCrash(was: NodeValues, is: NodeValues): DivergenceFromPaper | null {
   const aspect = (['term', 'vote', 'lastIndex'] as const).find((each) => was[each] !== undefined && was[each] !== is[each]);
   return aspect === undefined ? null : { aspect, is: is[aspect] ?? null, paper: was[aspect] ?? null };
 }
@@ -187,7 +199,7 @@ function stateLostInCrash(was: NodeValues, is: NodeValues): Divergence | null {
  * Returns whether a divergence can only delay progress and not break safety: the node commits or applies later than the paper,
  * refuses something, or handles its timer differently.
  */
-function isConservative({ aspect, is, paper }: Divergence): boolean {
+function isConservative({ aspect, is, paper }: DivergenceFromPaper): boolean {
   if (aspect === 'commitIndex' || aspect === 'lastApplied') return Number(is) < Number(paper);
   return aspect === 'timer' || ((aspect === 'grants' || aspect === 'accepts') && is === false);
 }
@@ -216,13 +228,17 @@ function happensAtOneEvent(failure: FailureKind): boolean {
   return failure.kind === 'violated' || failure.kind === 'stopped';
 }
 
-function keyMomentsOf(recorded: readonly RecordedEvent[], failure: FailureKind, mistake: RecordedEvent | null): Omit<KeyMoment, 'line'>[] {
+function keyMomentsOf(
+  recorded: readonly RecordedEvent[],
+  failure: FailureKind,
+  mistake: RecordedEvent | null,
+): Omit<CounterexampleKeyEvent, 'line'>[] {
   const end = happensAtOneEvent(failure) ? recorded.at(-1) : undefined;
   const first = mistake ?? end;
   if (first === undefined) return [];
   const effect = end && mistake ? findEffect(recorded, mistake, end) : undefined;
   const brokenPromise = end && findBrokenPromise(recorded, failure, first);
-  const parts = new Map<RecordedEvent | undefined, KeyMoment['part']>();
+  const parts = new Map<RecordedEvent | undefined, CounterexampleKeyEvent['part']>();
   parts.set(brokenPromise, (brokenPromise?.event.id ?? 0) < first.event.id ? 'before' : 'effect');
   parts.set(effect, 'effect').set(end, 'harm');
   if (mistake !== null) parts.set(mistake, 'mistake');
@@ -256,8 +272,8 @@ function findBrokenPromise(
   failure: FailureKind,
   { event: { id, node }, divergence }: RecordedEvent,
 ): RecordedEvent | undefined {
-  const changes = (aspect: StepAspect): RecordedEvent[] => recorded.filter(({ is, was }) => is[aspect] !== was[aspect]);
-  const own = (aspect: StepAspect): RecordedEvent | undefined =>
+  const changes = (aspect: ComparedStepOutput): RecordedEvent[] => recorded.filter(({ is, was }) => is[aspect] !== was[aspect]);
+  const own = (aspect: ComparedStepOutput): RecordedEvent | undefined =>
     changes(aspect).findLast(({ event }) => event.node === node && event.id < id);
   const violation = failure.kind === 'violated' ? failure.violation : null;
   if (divergence?.aspect === 'vote' || violation?.property === 'One Vote') return own('vote');

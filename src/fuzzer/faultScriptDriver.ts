@@ -7,9 +7,9 @@ import type { Message } from '../raft/messages.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { Envelope, ObservedNode } from '../trace/event.ts';
-import { followsLeader } from './converge.ts';
+import { isFollowerOf } from './converge.ts';
 import { chance, pick, shuffledCopy } from '../base/random.ts';
-import { claimedLeaders, sendLinearizableRead, writeAndWait } from './staleReads.ts';
+import { nodesClaimingLeadership, sendLinearizableRead, proposeWriteAndWait } from './staleReads.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
 /** The default limit for waiting on a condition, in maximum election timeouts. */
@@ -68,12 +68,12 @@ export class FaultScriptDriver {
 
   #findLeader(except: readonly NodeId[]): NodeId | null {
     const { simulation } = this.run;
-    const found = claimedLeaders(simulation).find((id) => {
+    const found = nodesClaimingLeadership(simulation).find((id) => {
       const leader = this.node(id);
       const voters = leader?.config.voters ?? [];
       return (
         !except.includes(id) &&
-        voters.filter((voter) => leader !== null && followsLeader(this.run, this.node(voter), leader)).length > voters.length / 2
+        voters.filter((voter) => leader !== null && isFollowerOf(this.run, this.node(voter), leader)).length > voters.length / 2
       );
     });
     return found ?? null;
@@ -107,7 +107,7 @@ export class FaultScriptDriver {
   }
 
   write(to: NodeId): boolean {
-    return writeAndWait(this.run, to);
+    return proposeWriteAndWait(this.run, to);
   }
 
   read(from: NodeId): void {

@@ -8,7 +8,7 @@ import type { NodeId } from '../raft/types.ts';
 import type { Envelope } from '../trace/event.ts';
 import { usesLeaseReads } from './randomSetup.ts';
 import { chance, pick } from '../base/random.ts';
-import { claimedLeaders } from './staleReads.ts';
+import { nodesClaimingLeadership } from './staleReads.ts';
 import type { FaultScriptDriver } from './faultScriptDriver.ts';
 
 /** A scripted sequence of faults and requests, for a cluster whose current leader is `leader`. */
@@ -331,7 +331,7 @@ function powerCut(driver: FaultScriptDriver, leader: NodeId): void {
  * A fault script that forces other nodes to start elections while `leader` may still serve reads from its lease. One of them may
  * not have heard from the leader for a whole lease (dissertation §6.4.1).
  */
-export function electDuringLease(driver: FaultScriptDriver, leader: NodeId): void {
+export function forceElectionDuringLease(driver: FaultScriptDriver, leader: NodeId): void {
   driver.inject({ type: 'network', link: null, settings: { latencyMs: [0, driver.minTimeout / 50], loss: 0 } });
   driver.write(leader);
   driver.inject({ type: 'cut', links: [{ from: leader, to: driver.randomNode(leader) }] });
@@ -340,7 +340,7 @@ export function electDuringLease(driver: FaultScriptDriver, leader: NodeId): voi
   for (let left = 3; left > 0; left -= 1) {
     driver.campaign(driver.randomNode(leader));
     driver.wait(0, driver.minTimeout / 10);
-    const [next] = claimedLeaders(driver.run.simulation);
+    const [next] = nodesClaimingLeadership(driver.run.simulation);
     if (next !== undefined && next !== leader && driver.write(next)) driver.read(leader);
   }
   if (chance(driver.prng, 0.5)) driver.heal();

@@ -8,16 +8,16 @@ import type { Rules } from '../raft/rules.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/ids.ts';
 import type { Run, RunSetup } from '../trace/run.ts';
-import { runLoadArm } from './catchUp.ts';
+import { runWriteLoadStrategy } from './catchUp.ts';
 import { requireConvergence } from './converge.ts';
 import { repairAllFaults } from './repair.ts';
 import { requireLeaderInRandomMajority } from './liveness.ts';
-import { randomFault, randomRequest, randomSlowness } from './randomCommand.ts';
-import { randomSetup } from './randomSetup.ts';
+import { randomFault, randomClientRequest, randomSlowNodeCommand } from './randomCommand.ts';
+import { randomRunSetup } from './randomSetup.ts';
 import { chance, pick } from '../base/random.ts';
-import { reportedBugSetup, reportedBugScripts } from './reportedBugScripts.ts';
-import { electDuringLease, faultScripts } from './faultScripts.ts';
-import { SMALL_CLUSTER_SIZES, randomCommandMix, runSwarm } from './swarm.ts';
+import { realWorldBugSetup, realWorldBugScripts } from './reportedBugScripts.ts';
+import { forceElectionDuringLease, faultScripts } from './faultScripts.ts';
+import { SMALL_CLUSTER_SIZES, randomSwarmCommandMix, runSwarmFuzzing } from './swarm.ts';
 import { randomIntBetween } from '../base/random.ts';
 import { FaultScriptDriver } from './faultScriptDriver.ts';
 import { type DetectedFailure, type CheckedRunOptions, type LivenessCheckStart, CheckedRun } from './checkedRun.ts';
@@ -36,8 +36,8 @@ import { type DetectedFailure, type CheckedRunOptions, type LivenessCheckStart, 
  * - `hashicorp`: the seed's own arm, with the option `hashicorpTimers`. No seed selects this arm by itself, so it doesn't change
  *   any seed's run.
  */
-export const FUZZ_ARMS = ['broad', 'swarm', 'liveness', 'stories', 'hands', 'slow', 'reported', 'load', 'hashicorp'] as const;
-export type FuzzArm = (typeof FUZZ_ARMS)[number];
+export const FUZZ_STRATEGIES = ['broad', 'swarm', 'liveness', 'stories', 'hands', 'slow', 'reported', 'load', 'hashicorp'] as const;
+export type FuzzStrategy = (typeof FUZZ_STRATEGIES)[number];
 
 export interface FuzzRunOptions extends CheckedRunOptions {
   readonly rules?: Rules;
@@ -46,7 +46,7 @@ export interface FuzzRunOptions extends CheckedRunOptions {
   /** The maximum number of events in the fault phase of a run in the `broad` arm. */
   readonly events?: number;
   /** Forces this arm instead of the one that the seed selects. */
-  readonly arm?: FuzzArm | null;
+  readonly arm?: FuzzStrategy | null;
   /** Converts the randomly generated setup into the one that the run uses. */
   readonly adaptSetup?: (generated: RunSetup) => RunSetup;
   /** Called with the simulation before the random part of the run begins, to add event listeners. */
@@ -55,7 +55,7 @@ export interface FuzzRunOptions extends CheckedRunOptions {
 
 export interface FuzzRunResult {
   readonly seed: number;
-  readonly arm: FuzzArm;
+  readonly arm: FuzzStrategy;
   readonly events: number;
   /** The first failure. Null if the run passed. */
   readonly finding: DetectedFailure | null;
@@ -83,7 +83,7 @@ const STREAM = {
   again: 100,
 };
 /** An arm's probability is proportional to how often it appears in this list. */
-const WEIGHTED_ARMS: readonly FuzzArm[] = [
+const WEIGHTED_ARMS: readonly FuzzStrategy[] = [
   'broad',
   'swarm',
   'swarm',
@@ -107,9 +107,9 @@ const MAX_BRANCHES = 3;
  * Executes the fuzz run for `seed` and returns its first failure, if any. If a faulty rule diverged from the paper but nothing
  * failed, tries up to three more runs that branch off at a divergence.
  */
-export function fuzzSeed(seed: number, options: FuzzRunOptions = {}): FuzzRunResult {
-  const arm = options.arm ?? armForSeed(seed);
-  let run = runArm(seed, arm, options);
+export function fuzzOneSeed(seed: number, options: FuzzRunOptions = {}): FuzzRunResult {
+  const arm = options.arm ?? fuzzStrategyForSeed(seed);
+  let run = runFuzzStrategy(seed, arm, options);
   let events = run.simulation.eventCount;
   const first = run;
   for (let branch = 0; branch < MAX_BRANCHES && run.finding === null && first.divergentEvents.length > 0; branch += 1) {
@@ -127,7 +127,7 @@ export function fuzzSeed(seed: number, options: FuzzRunOptions = {}): FuzzRunRes
   };
 }
 
-export function armForSeed(seed: number): FuzzArm {
+export function fuzzStrategyForSeed(seed: number): FuzzStrategy {
   if (chance(createPrng(seed, STREAM.isSlow), SLOW_SHARE)) return 'slow';
   if (chance(createPrng(seed, STREAM.isReported), REPORTED_SHARE)) return 'reported';
   return chance(createPrng(seed, STREAM.isLoad), LOAD_SHARE) ? 'load' : pick(createPrng(seed, STREAM.arm), WEIGHTED_ARMS);
@@ -135,39 +135,45 @@ export function armForSeed(seed: number): FuzzArm {
 
 function runReportedBugArm(seed: number, options: FuzzRunOptions): CheckedRun {
   const prng = createPrng(seed, STREAM.reported);
-  const script = pick(prng, reportedBugScripts);
-  const driver = new FaultScriptDriver(startRun(reportedBugSetup(prng, seed, script), options), prng);
+  const script = pick(prng, realWorldBugScripts);
+  const driver = new FaultScriptDriver(startRun(realWorldBugSetup(prng, seed, script), options), prng);
   const leader = driver.waitForLeader();
   if (leader !== null && driver.ids.length >= 3) script.run(driver, leader);
   return driver.run;
 }
 
 /** Generates and executes the run for `seed` in the given arm, including its final liveness check if it has one. */
-export function runArm(seed: number, arm: FuzzArm, options: FuzzRunOptions): CheckedRun {
+export function runFuzzStrategy(seed: number, arm: FuzzStrategy, options: FuzzRunOptions): CheckedRun {
   if (arm === 'hashicorp') {
     const { bugs = [], adaptSetup } = options;
     const withTimers = ({ cluster, ...generated }: RunSetup): RunSetup => {
       const setup = { ...generated, cluster: { ...cluster, bugs, options: { ...cluster.options, hashicorpTimers: true } } };
       return adaptSetup?.(setup) ?? setup;
     };
-    return runArm(seed, armForSeed(seed), { ...options, adaptSetup: withTimers });
+    return runFuzzStrategy(seed, fuzzStrategyForSeed(seed), { ...options, adaptSetup: withTimers });
   }
   if (arm === 'reported') return runReportedBugArm(seed, options);
-  if (arm === 'load') return runLoadArm(seed, (generated) => startRun(generated, options)).run;
+  if (arm === 'load') return runWriteLoadStrategy(seed, (generated) => startRun(generated, options)).run;
   if (arm === 'broad') {
-    const run = runBroadFaults(seed, options);
+    const run = runMixedFaults(seed, options);
     if (run.finding === null) repairAndConverge(run);
     return run;
   }
   if (arm === 'hands' || arm === 'slow') {
-    const run = (arm === 'slow' ? runSlowNodeFaults : runManualFaults)(seed, options);
+    const run = (arm === 'slow' ? runSlowNodeFaults : runManualTimingFaults)(seed, options);
     endWithLivenessCheck(run, createPrng(seed, STREAM.handsEnd), 0.4);
     return run;
   }
   const prng = createPrng(seed, arm === 'stories' ? STREAM.stories : STREAM.swarm);
-  const run = startRun(arm === 'stories' ? scriptSetup(prng, seed) : randomSetup(prng, seed, SMALL_CLUSTER_SIZES), options);
+  const run = startRun(arm === 'stories' ? scriptSetup(prng, seed) : randomRunSetup(prng, seed, SMALL_CLUSTER_SIZES), options);
   if (arm === 'stories') runFaultScripts(run, prng, 2, 9);
-  else runSwarm(run, prng, randomCommandMix(prng), arm === 'swarm' ? randomIntBetween(prng, 150, 600) : randomIntBetween(prng, 60, 260));
+  else
+    runSwarmFuzzing(
+      run,
+      prng,
+      randomSwarmCommandMix(prng),
+      arm === 'swarm' ? randomIntBetween(prng, 150, 600) : randomIntBetween(prng, 60, 260),
+    );
   endWithLivenessCheck(run, prng, arm === 'liveness' ? 1 : 0.4);
   return run;
 }
@@ -176,15 +182,15 @@ export function runArm(seed: number, arm: FuzzArm, options: FuzzRunOptions): Che
  * Executes the fault phase of the run for `seed` in the `hands` arm, which triggers timers, disk writes and inboxes manually. The
  * faults are left unrepaired.
  */
-export function runManualFaults(seed: number, options: FuzzRunOptions): CheckedRun {
+export function runManualTimingFaults(seed: number, options: FuzzRunOptions): CheckedRun {
   const prng = createPrng(seed, STREAM.hands);
   const run = startRun(scriptSetup(prng, seed), options);
   const driver = new FaultScriptDriver(run, prng);
-  const mix = { ...randomCommandMix(prng), manualCommands: pick(prng, [0.05, 0.2, 0.4]) };
+  const mix = { ...randomSwarmCommandMix(prng), manualCommands: pick(prng, [0.05, 0.2, 0.4]) };
   for (let left = 3; left > 0 && run.finding === null; left -= 1) {
     const leader = chance(prng, 0.5) ? driver.waitForLeader() : null;
-    if (leader !== null && driver.ids.length > 1) electDuringLease(driver, leader);
-    runSwarm(run, prng, mix, randomIntBetween(prng, 50, 300));
+    if (leader !== null && driver.ids.length > 1) forceElectionDuringLease(driver, leader);
+    runSwarmFuzzing(run, prng, mix, randomIntBetween(prng, 50, 300));
   }
   return run;
 }
@@ -196,10 +202,10 @@ export function runManualFaults(seed: number, options: FuzzRunOptions): CheckedR
 export function runSlowNodeFaults(seed: number, options: FuzzRunOptions): CheckedRun {
   const prng = createPrng(seed, STREAM.slow);
   const run = startRun(scriptSetup(prng, seed), options);
-  const mix = randomCommandMix(prng);
+  const mix = randomSwarmCommandMix(prng);
   for (let left = 6; left > 0 && run.finding === null; left -= 1) {
-    run.injectFault(randomSlowness(prng, run.simulation));
-    runSwarm(run, prng, mix, randomIntBetween(prng, 10, 200));
+    run.injectFault(randomSlowNodeCommand(prng, run.simulation));
+    runSwarmFuzzing(run, prng, mix, randomIntBetween(prng, 10, 200));
   }
   return run;
 }
@@ -223,21 +229,21 @@ function repairAndConverge(run: CheckedRun): void {
 function branchAtDivergence(before: CheckedRun, prng: Prng, options: FuzzRunOptions): CheckedRun {
   const [first = 0] = before.divergentEvents;
   const from = chance(prng, 0.5) ? first : pick(prng, before.divergentEvents);
-  return branchRun(before.simulation.toRun(), from, prng, { ...options, rules: before.rules });
+  return fuzzFromRunPrefix(before.simulation.toRun(), from, prng, { ...options, rules: before.rules });
 }
 
 /**
  * Replays the run `before` up to event `from`, then continues it with new random choices: random commands, or fault scripts if
  * `useScripts` is true.
  */
-export function branchRun(before: Run, from: EventId, prng: Prng, options: FuzzRunOptions, useScripts = false): CheckedRun {
+export function fuzzFromRunPrefix(before: Run, from: EventId, prng: Prng, options: FuzzRunOptions, useScripts = false): CheckedRun {
   const { commands, version: _version, ...setup } = before;
   const given = commands.filter(({ afterEvents }) => afterEvents < from);
   const run = new CheckedRun(setup, options.rules ?? rulesWithBugs(setup.cluster.bugs), given, options);
   while (run.simulation.eventCount < from && run.finding === null) if (!run.step(Infinity)) break;
   options.watch?.(run.simulation);
   if (useScripts) runFaultScripts(run, prng, 1, 2);
-  else runSwarm(run, prng, randomCommandMix(prng), randomIntBetween(prng, 0, 150));
+  else runSwarmFuzzing(run, prng, randomSwarmCommandMix(prng), randomIntBetween(prng, 0, 150));
   endWithLivenessCheck(run, prng, 0.5);
   return run;
 }
@@ -253,17 +259,17 @@ function startRun(generated: RunSetup, options: FuzzRunOptions): CheckedRun {
  * Executes the fault phase of the run for `seed` in the `broad` arm, which mixes all kinds of faults and requests. The faults are
  * left unrepaired.
  */
-export function runBroadFaults(seed: number, options: FuzzRunOptions = {}): CheckedRun {
+export function runMixedFaults(seed: number, options: FuzzRunOptions = {}): CheckedRun {
   const { events = 1500 } = options;
   const prng = createPrng(seed, STREAM.broad);
-  const run = startRun(randomSetup(prng, seed), options);
+  const run = startRun(randomRunSetup(prng, seed), options);
   // Vary the fault rate, from nearly quiet runs to runs full of faults.
   const faults = pick(prng, [0.005, 0.02, 0.05, 0.15]);
   const proposals = pick(prng, [0.01, 0.05, 0.2]);
   const end = events / 2 + nextIntBelow(prng, events / 2);
   while (run.simulation.eventCount < end && run.finding === null) {
     if (chance(prng, faults)) run.injectFault(randomFault(prng, run.simulation));
-    else if (chance(prng, proposals)) run.injectFault(randomRequest(prng, run.simulation));
+    else if (chance(prng, proposals)) run.injectFault(randomClientRequest(prng, run.simulation));
     else if (!run.step(Infinity)) run.injectFault(randomFault(prng, run.simulation));
   }
   return run;
@@ -276,7 +282,7 @@ export function runBroadFaults(seed: number, options: FuzzRunOptions = {}): Chec
  * a leader to start from.
  */
 function scriptSetup(prng: Prng, seed: number): RunSetup {
-  const setup = randomSetup(prng, seed, [3, 3, 4, 5, 5]);
+  const setup = randomRunSetup(prng, seed, [3, 3, 4, 5, 5]);
   const { options } = setup.cluster;
   const [low] = options.electionTimeoutMs;
   return {
@@ -316,11 +322,11 @@ function scriptSetup(prng: Prng, seed: number): RunSetup {
  */
 function runFaultScripts(run: CheckedRun, prng: Prng, minScripts: number, maxScripts: number): void {
   const driver = new FaultScriptDriver(run, prng);
-  const mix = randomCommandMix(prng);
+  const mix = randomSwarmCommandMix(prng);
   for (let left = randomIntBetween(prng, minScripts, maxScripts); left > 0 && run.finding === null; left -= 1) {
     const leader = driver.waitForLeader();
     if (leader !== null && driver.ids.length >= 3) pick(prng, faultScripts)(driver, leader);
-    if (chance(prng, 0.2)) runSwarm(run, prng, mix, randomIntBetween(prng, 5, 40));
+    if (chance(prng, 0.2)) runSwarmFuzzing(run, prng, mix, randomIntBetween(prng, 5, 40));
     if (run.finding === null && chance(prng, 0.5)) requireLeaderInRandomMajority(run, prng);
     if (run.finding === null && chance(prng, 0.7)) repairAllFaults(run);
   }

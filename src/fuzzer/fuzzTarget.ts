@@ -142,7 +142,7 @@ function supportsSnapshots({ text }: ClusterCode): boolean {
 }
 
 /** Creates a run with the same setup in which every node is the built-in Raft with the paper's rules, without user code or bugs. */
-export function createReferenceRun(setup: RunSetup): CheckedRun {
+export function createCorrectRaftRun(setup: RunSetup): CheckedRun {
   const { code: _code, ...cluster } = setup.cluster;
   return new CheckedRun({ ...setup, cluster: { ...cluster, bugs: [] } }, paperRules, [], { skipNeedlessRepairs: true });
 }

@@ -50,7 +50,7 @@ export interface FuzzBudget {
  * The strategies (arms) among which the fuzzer divides its budget. `again` branches off from a promising moment of an earlier
  * run; `FUZZ_ARMS` describes the others.
  */
-export type ScheduledArm = 'stories' | 'again' | 'swarm' | 'liveness' | 'hands' | 'broad' | 'slow' | 'reported';
+export type BudgetedFuzzStrategy = 'stories' | 'again' | 'swarm' | 'liveness' | 'hands' | 'broad' | 'slow' | 'reported';
 
 /** Counts the runs of a fuzz test, to judge how much it means that no counterexample was found. */
 export interface FuzzRunCounts {
@@ -61,9 +61,9 @@ export interface FuzzRunCounts {
   readonly unreproduced: number;
 }
 
-export const ZERO_RUN_COUNTS: FuzzRunCounts = { runs: 0, incomplete: 0, unreproduced: 0 };
+export const ZERO_FUZZ_RUN_COUNTS: FuzzRunCounts = { runs: 0, incomplete: 0, unreproduced: 0 };
 
-export function addRunCounts(a: FuzzRunCounts, b: FuzzRunCounts): FuzzRunCounts {
+export function sumFuzzRunCounts(a: FuzzRunCounts, b: FuzzRunCounts): FuzzRunCounts {
   return { runs: a.runs + b.runs, incomplete: a.incomplete + b.incomplete, unreproduced: a.unreproduced + b.unreproduced };
 }
 
@@ -71,7 +71,7 @@ export function addRunCounts(a: FuzzRunCounts, b: FuzzRunCounts): FuzzRunCounts 
  * Returns whether a fuzz test without a counterexample may be reported as passed: no run failed, and more than half of the runs
  * were checked to their end.
  */
-export function isConclusive({ runs, incomplete, unreproduced }: FuzzRunCounts): boolean {
+export function isFuzzPassConclusive({ runs, incomplete, unreproduced }: FuzzRunCounts): boolean {
   return unreproduced === 0 && incomplete < runs / 2;
 }
 
@@ -84,7 +84,12 @@ export interface FuzzProgress extends FuzzRunCounts {
   readonly phase: 'searching' | 'shrinking' | 'polishing' | 'done';
   readonly events: number;
   /** Statistics for each arm. `departed` counts the runs in which a node diverged from the paper. */
-  readonly arms: readonly { readonly arm: ScheduledArm; readonly runs: number; readonly events: number; readonly departed: number }[];
+  readonly arms: readonly {
+    readonly arm: BudgetedFuzzStrategy;
+    readonly runs: number;
+    readonly events: number;
+    readonly departed: number;
+  }[];
   /** The best counterexample so far, already shrunk. Null if none has been found. */
   readonly counterexample: FuzzCounterexample | null;
 }
@@ -135,9 +140,9 @@ export interface FuzzCounterexample {
   /** The form in which the counterexample is saved and replayed with other code. */
   readonly kept: SavedCounterexample;
   /** Up to three events that explain the failure, oldest first. */
-  readonly moments: readonly KeyMoment[];
+  readonly moments: readonly CounterexampleKeyEvent[];
   /** The line of user code that is responsible. Null if there is no user code or no line can be named. */
-  readonly blame: BlamedLine | null;
+  readonly blame: BlamedSourceLine | null;
   /** The name of a known bug that fails in the same way as the user's code in these steps. Null if there is none. */
   readonly similarBug: string | null;
   /** The random run that was shrunk to this one: its number within the fuzz test, and its number of events up to the failure. */
@@ -145,14 +150,14 @@ export interface FuzzCounterexample {
 }
 
 /** One of the few events that explain a counterexample to the user. */
-export interface KeyMoment {
+export interface CounterexampleKeyEvent {
   readonly event: TraceEvent;
   /**
    * The event's role. `mistake`: a node diverges from the paper. `before` and `effect`: an earlier or later event that makes the
    * mistake matter. `harm`: the failure itself.
    */
   readonly part: 'before' | 'mistake' | 'effect' | 'harm';
-  readonly divergence: Divergence | null;
+  readonly divergence: DivergenceFromPaper | null;
   /** The line of user code that made the decision in this event, from 1. Null if it is unknown. */
   readonly line: number | null;
 }
@@ -165,7 +170,7 @@ export interface KeyMoment {
  * - `timer`: whether the election timer was reset.
  * - `writes`, `replies`, `sends`: the output to the disk, to clients and to other nodes.
  */
-export type StepAspect =
+export type ComparedStepOutput =
   | 'term'
   | 'claims'
   | 'grants'
@@ -187,14 +192,14 @@ export type StepAspect =
  * The first aspect in which a node's step differs from what the paper prescribes. `is` holds the node's value and `paper` the
  * expected one.
  */
-export interface Divergence {
-  readonly aspect: StepAspect;
+export interface DivergenceFromPaper {
+  readonly aspect: ComparedStepOutput;
   readonly is: string | number | boolean | null;
   readonly paper: string | number | boolean | null;
 }
 
 /** The line of user code (from 1) that is held responsible for a counterexample. */
-export interface BlamedLine {
+export interface BlamedSourceLine {
   readonly line: number;
   /**
    * How the line was identified.
@@ -220,7 +225,7 @@ export type FailureKind =
   /** No leader was elected in time. `core` is the isolated majority that should have elected one, or null if all faults were repaired. */
   | { readonly kind: 'noLeader'; readonly core: readonly NodeId[] | null; readonly timeouts: number }
   | { readonly kind: 'noCommit'; readonly core: readonly NodeId[] }
-  | { readonly kind: 'unequal'; readonly lag: ClusterLag }
+  | { readonly kind: 'unequal'; readonly lag: NonConvergenceReason }
   /** After this many `writes` under one leader, `node` is still far behind, or still hasn't been promoted to voter. */
   | {
       readonly kind: 'neverCatchesUp';
@@ -236,14 +241,14 @@ export type FailureKind =
   | { readonly kind: 'wrongResult'; readonly request: RequestId; readonly told: string; readonly right: string };
 
 /** The reason why a cluster still hasn't converged long after all faults were repaired. */
-export type ClusterLag =
+export type NonConvergenceReason =
   | { readonly kind: 'leaderless' }
   | { readonly kind: 'joint' | 'down' | 'unsaved'; readonly node: NodeId }
   | { readonly kind: 'uncommitted' | 'unapplied'; readonly node: NodeId; readonly index: LogIndex; readonly last: LogIndex }
   | { readonly kind: 'astray'; readonly node: NodeId; readonly leader: NodeId }
-  | { readonly kind: 'differs'; readonly node: NodeId; readonly leader: NodeId; readonly part: NodeStatePart };
+  | { readonly kind: 'differs'; readonly node: NodeId; readonly leader: NodeId; readonly part: UnconvergedStatePart };
 
-export type NodeStatePart = 'log' | 'members' | 'sessions' | 'data';
+export type UnconvergedStatePart = 'log' | 'members' | 'sessions' | 'data';
 
 /**
  * Returns the name of the property that a failure violates. The name is shown to the user, and used to decide whether two

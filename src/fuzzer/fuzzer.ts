@@ -24,10 +24,10 @@ import type { Resumable } from '../base/resumable.ts';
 import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
 import type { EventId } from '../trace/ids.ts';
 import { defaultRaftOptions, type RunSetup } from '../trace/run.ts';
-import type { BlameContext } from './blame.ts';
+import type { LineBlameTools } from './blame.ts';
 import { explainCounterexample } from './explainCounterexample.ts';
-import { runArm, type FuzzRunOptions, branchRun } from './fuzzRun.ts';
-import { ArmScheduler, Corpus, StateCoverage } from './guidance.ts';
+import { runFuzzStrategy, type FuzzRunOptions, fuzzFromRunPrefix } from './fuzzRun.ts';
+import { FuzzStrategyBandit, Corpus, StateCoverage } from './guidance.ts';
 import {
   type FailureKind,
   DEFAULT_FUZZ_EVENT_BUDGET,
@@ -37,9 +37,9 @@ import {
   type FuzzTargetSpec,
 } from './fuzzTypes.ts';
 import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
-import { severityOf, MAX_SEVERITY } from './severity.ts';
+import { fuzzFailureSeverity, MAX_FAILURE_SEVERITY } from './severity.ts';
 import { chance, pick } from '../base/random.ts';
-import { toSavedSteps } from './replayCounterexample.ts';
+import { toCounterexampleSteps } from './replayCounterexample.ts';
 import { shrinkFailedRun } from './shrink.ts';
 import type { FailedRun } from './shrinkCandidate.ts';
 import type { DetectedFailure } from './checkedRun.ts';
@@ -65,7 +65,7 @@ export function* runFuzzer(
   spec: FuzzTargetSpec,
   seed: number,
   budget: FuzzBudget = {},
-  blameContext?: BlameContext,
+  blameContext?: LineBlameTools,
 ): Resumable<FuzzProgress, FuzzProgress> {
   const { runs, events, polish } = { ...DEFAULT_BUDGET, ...(budget.runs !== undefined && { events: Infinity }), ...budget };
   const search = new FuzzSearch(createFuzzTarget(spec), createPrng(seed, STREAM), blameContext);
@@ -96,7 +96,7 @@ interface NumberedFailedRun extends FailedRun {
 }
 
 function isMorePromising(one: DetectedFailure, other: DetectedFailure): boolean {
-  return (severityOf(one.harm) - severityOf(other.harm) || other.event - one.event) > 0;
+  return (fuzzFailureSeverity(one.harm) - fuzzFailureSeverity(other.harm) || other.event - one.event) > 0;
 }
 
 function stepCount({ scenario }: FuzzCounterexample): number {
@@ -106,7 +106,7 @@ function stepCount({ scenario }: FuzzCounterexample): number {
 function isBetter(one: FuzzCounterexample, other: FuzzCounterexample): boolean {
   const nodes = ({ run }: FuzzCounterexample): number => run.cluster.nodes.length;
   return (
-    (severityOf(one.harm) - severityOf(other.harm) ||
+    (fuzzFailureSeverity(one.harm) - fuzzFailureSeverity(other.harm) ||
       stepCount(other) - stepCount(one) ||
       nodes(other) - nodes(one) ||
       other.event - one.event) > 0
@@ -129,8 +129,8 @@ class FuzzSearch {
   #unreproduced = 0;
   readonly #target: FuzzTarget;
   readonly #prng: Prng;
-  readonly #blameContext: BlameContext | undefined;
-  readonly #scheduler = new ArmScheduler();
+  readonly #blameContext: LineBlameTools | undefined;
+  readonly #scheduler = new FuzzStrategyBandit();
   readonly #corpus = new Corpus();
   readonly #coverage = new StateCoverage();
   readonly #ignoredCounts = new Map<string, number>();
@@ -140,7 +140,7 @@ class FuzzSearch {
    */
   #hasDiverged = false;
 
-  constructor(target: FuzzTarget, prng: Prng, blameContext: BlameContext | undefined) {
+  constructor(target: FuzzTarget, prng: Prng, blameContext: LineBlameTools | undefined) {
     this.#target = target;
     this.#prng = prng;
     this.#blameContext = blameContext;
@@ -162,8 +162,8 @@ class FuzzSearch {
     const entry = arm === 'again' ? this.#corpus.take(prng) : null;
     const run =
       entry === null
-        ? runArm(1 + nextIntBelow(prng, 999_999_999), arm === 'again' ? 'swarm' : arm, options)
-        : branchRun(entry.run, entry.event, prng, options, chance(prng, 0.25));
+        ? runFuzzStrategy(1 + nextIntBelow(prng, 999_999_999), arm === 'again' ? 'swarm' : arm, options)
+        : fuzzFromRunPrefix(entry.run, entry.event, prng, options, chance(prng, 0.25));
     const { simulation, finding } = run;
     const isAfterBranch = (event: number): boolean => event > (entry?.event ?? 0);
     const divergentEvents = run.divergentEvents.filter(isAfterBranch);
@@ -190,8 +190,8 @@ class FuzzSearch {
     this.runs += 1;
     if (!failed && (finding !== null || run.isUndecided)) this.#incomplete += 1;
     this.events += events;
-    const minSeverity = this.counterexample === null ? 0 : severityOf(this.counterexample.harm);
-    return failed && severityOf(finding.harm) >= minSeverity
+    const minSeverity = this.counterexample === null ? 0 : fuzzFailureSeverity(this.counterexample.harm);
+    return failed && fuzzFailureSeverity(finding.harm) >= minSeverity
       ? { run: simulation.toRun(), finding, waiting: run.waiting, number: this.runs }
       : null;
   }
@@ -210,15 +210,15 @@ class FuzzSearch {
 
   #runOptions(): FuzzRunOptions {
     const { rules, adaptSetup, mapFault, isFailure, safetyOnly, hasFixedSetup } = this.#target;
-    const knownSeverity = this.counterexample === null ? 0 : severityOf(this.counterexample.harm);
+    const knownSeverity = this.counterexample === null ? 0 : fuzzFailureSeverity(this.counterexample.harm);
     // After a mild counterexample, most runs continue past mild failures to see whether they lead to a severe one.
-    const minSeverity = knownSeverity > 0 && (knownSeverity === MAX_SEVERITY || chance(this.#prng, 0.7)) ? MAX_SEVERITY : 0;
+    const minSeverity = knownSeverity > 0 && (knownSeverity === MAX_FAILURE_SEVERITY || chance(this.#prng, 0.7)) ? MAX_FAILURE_SEVERITY : 0;
     return {
       rules,
       adaptSetup:
         this.counterexample === null || hasFixedSetup ? adaptSetup : (generated) => adaptSetup(withDefaultSnapshotChunks(generated)),
       mapFault,
-      isFailure: (failure: FailureKind) => isFailure(failure) && severityOf(failure) >= minSeverity,
+      isFailure: (failure: FailureKind) => isFailure(failure) && fuzzFailureSeverity(failure) >= minSeverity,
       skipNeedlessRepairs: true,
       safetyOnly: safetyOnly || knownSeverity > 0,
       maxEvents: knownSeverity > 0 ? MAX_POLISH_RUN_EVENTS : MAX_RUN_EVENTS,
@@ -231,7 +231,7 @@ class FuzzSearch {
     const { finding, number } = failedRun;
     const target = this.#target;
     const candidate = yield* this.#withProgress(shrinkFailedRun(target, failedRun));
-    const saved = candidate && (yield* this.#withProgress(toSavedSteps(target, candidate, finding.harm)));
+    const saved = candidate && (yield* this.#withProgress(toCounterexampleSteps(target, candidate, finding.harm)));
     if (candidate === null || saved === null) {
       this.#unreproduced += 1;
       return;

@@ -8,11 +8,11 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/ids.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import type { Run } from '../trace/run.ts';
-import type { ScheduledArm, FuzzProgress } from './fuzzTypes.ts';
+import type { BudgetedFuzzStrategy, FuzzProgress } from './fuzzTypes.ts';
 import { chance, pick } from '../base/random.ts';
 
 /** The relative share of events that each arm gets before rewards are taken into account. */
-const BASE_SHARES: Readonly<Record<ScheduledArm, number>> = {
+const BASE_SHARES: Readonly<Record<BudgetedFuzzStrategy, number>> = {
   stories: 5,
   again: 4,
   swarm: 2,
@@ -24,7 +24,7 @@ const BASE_SHARES: Readonly<Record<ScheduledArm, number>> = {
 };
 
 interface ArmRecord {
-  readonly arm: ScheduledArm;
+  readonly arm: BudgetedFuzzStrategy;
   runs: number;
   events: number;
   departed: number;
@@ -35,8 +35,8 @@ interface ArmRecord {
  * A multi-armed bandit that divides the fuzzer's events among its strategies (arms). An arm that earns rewards gets up to three
  * times its base share. No arm gets less than half of its share, because rewards only hint at where the bug is.
  */
-export class ArmScheduler {
-  readonly #arms: ArmRecord[] = (Object.keys(BASE_SHARES) as ScheduledArm[]).map((arm) => ({
+export class FuzzStrategyBandit {
+  readonly #arms: ArmRecord[] = (Object.keys(BASE_SHARES) as BudgetedFuzzStrategy[]).map((arm) => ({
     arm,
     runs: 0,
     events: 0,
@@ -45,7 +45,7 @@ export class ArmScheduler {
   }));
 
   /** Returns the arm that is furthest behind its share. The `again` arm is considered only if `canBranch` is true. */
-  next(canBranch: boolean): ScheduledArm {
+  next(canBranch: boolean): BudgetedFuzzStrategy {
     const sum = (of: 'events' | 'reward'): number => this.#arms.reduce((all, each) => all + each[of], 1);
     const meanRewardPerEvent = sum('reward') / sum('events');
     const load = ({ arm, events, reward }: ArmRecord): number =>
@@ -54,7 +54,7 @@ export class ArmScheduler {
     return open.reduce((best, each) => (load(each) < load(best) ? each : best)).arm;
   }
 
-  recordRun(arm: ScheduledArm, events: number, departed: boolean, reward: number): void {
+  recordRun(arm: BudgetedFuzzStrategy, events: number, departed: boolean, reward: number): void {
     for (const record of this.#arms.filter((each) => each.arm === arm)) {
       record.runs += 1;
       record.events += events;

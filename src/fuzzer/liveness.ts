@@ -13,7 +13,7 @@ import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';
 import type { ObservedNode } from '../trace/event.ts';
-import { followsLeader } from './converge.ts';
+import { isFollowerOf } from './converge.ts';
 import { isNetworkReliable, speedUpNetworkAndDisks, stopClients } from './repair.ts';
 import { chance, pick, shuffledCopy } from '../base/random.ts';
 import type { CheckedRun } from './checkedRun.ts';
@@ -192,7 +192,7 @@ function hasLeaderWithQuorum(run: Pick<CheckedRun, 'simulation' | 'runsUserCode'
   const { observed } = run.simulation;
   return observed.some(({ id, node }) => {
     if (node?.role !== 'leader' || !majority.includes(id)) return false;
-    const followers = observed.filter((o) => majority.includes(o.id) && followsLeader(run, o.node, node));
+    const followers = observed.filter((o) => majority.includes(o.id) && isFollowerOf(run, o.node, node));
     return hasQuorum(
       node,
       followers.map((o) => o.id),

@@ -122,7 +122,7 @@ const MAX_NODES = 9;
  * Returns a random request, usually addressed to a leader: a write, a read, a leadership transfer or a membership change. May
  * also add a node, or start or stop a client.
  */
-export function randomRequest(prng: Prng, simulation: Simulation): RunCommand {
+export function randomClientRequest(prng: Prng, simulation: Simulation): RunCommand {
   const to = randomRecipient(prng, simulation);
   const draw = nextIntBelow(prng, 100);
   if (draw < 45) return { type: 'propose', to, command: randomDictCommand(prng, simulation, to) };
@@ -231,7 +231,7 @@ function randomChange(prng: Prng, simulation: Simulation, via: NodeId): RunComma
  * Returns a random command that takes manual control of something that normally happens by itself: firing a timer early, holding
  * or completing a disk write, or processing a node's inbox out of order. The command may not be applicable in the current state.
  */
-export function randomManualCommand(prng: Prng, simulation: Simulation): RunCommand {
+export function randomManualTimingCommand(prng: Prng, simulation: Simulation): RunCommand {
   const { observed } = simulation;
   const paused = observed.filter(({ status }) => status === 'paused');
   const writing = observed.filter(({ id }) => simulation.pendingWorkOf(id).writes.length > 0);
@@ -264,7 +264,7 @@ export function randomManualCommand(prng: Prng, simulation: Simulation): RunComm
  * Returns a command that makes a random node slow, by some mix of a slow disk, pauses and a busy machine. Writes and pauses take
  * up to twice the minimum election timeout.
  */
-export function randomSlowness(prng: Prng, simulation: Simulation): RunCommand {
+export function randomSlowNodeCommand(prng: Prng, simulation: Simulation): RunCommand {
   const [low] = simulation.setup.cluster.options.electionTimeoutMs;
   const upTo = (): number => low * pick(prng, [0.1, 0.5, 2]);
   const settings = {

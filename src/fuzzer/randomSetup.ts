@@ -56,7 +56,7 @@ export function usesLeaseReads({ cluster }: RunSetup): boolean {
  * Returns a random cluster, network and disk for the run with `seed`. `prng` should be freshly seeded, so that the setup depends
  * only on the seed.
  */
-export function randomSetup(prng: Prng, seed: number, sizes: readonly number[] = ANY_SIZE): RunSetup {
+export function randomRunSetup(prng: Prng, seed: number, sizes: readonly number[] = ANY_SIZE): RunSetup {
   const faultRates = [0, 0, 0.02, 0.1, 0.3];
   return {
     seed,

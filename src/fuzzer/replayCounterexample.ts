@@ -12,11 +12,11 @@ import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import type { FailureKind, SavedCounterexample } from './fuzzTypes.ts';
 import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
 import { isSameFailure, createReproductionRun } from './shrink.ts';
-import { checkLivenessGoal, playCandidate, type ShrinkCandidate } from './shrinkCandidate.ts';
+import { checkLivenessGoal, playShrinkCandidate, type ShrinkCandidate } from './shrinkCandidate.ts';
 import { CheckedRun, MAX_REPLAY_EVENTS } from './checkedRun.ts';
 
 /** The outcome of replaying a saved counterexample. */
-export interface ReplayResult {
+export interface CounterexampleReplayResult {
   /**
    * The failure that the replay shows: one of the original property if that still fails, otherwise the first other one. Null if
    * the replay passes.
@@ -31,8 +31,8 @@ export interface ReplayResult {
 }
 
 /** Replays a saved counterexample with the user code `code`. Without `code`, uses the built-in Raft with the counterexample's own bugs. */
-export function replayCounterexample(saved: SavedCounterexample, code?: ClusterCode): ReplayResult {
-  const { finding, simulation, isUndecided } = replayAsCheckedRun(saved, code);
+export function replayCounterexample(saved: SavedCounterexample, code?: ClusterCode): CounterexampleReplayResult {
+  const { finding, simulation, isUndecided } = replayCounterexampleToRun(saved, code);
   return {
     harm: finding?.harm ?? null,
     isUndecided,
@@ -46,12 +46,12 @@ export function replayCounterexample(saved: SavedCounterexample, code?: ClusterC
  * Replays a saved counterexample like `replayCounterexample`, but returns the `CheckedRun` itself. If another property fails
  * first, replays once more to see whether the original one fails later.
  */
-export function replayAsCheckedRun(saved: SavedCounterexample, code?: ClusterCode): CheckedRun {
+export function replayCounterexampleToRun(saved: SavedCounterexample, code?: ClusterCode): CheckedRun {
   const { setup } = scenarioOf(saved.scenario);
   const target = createFuzzTarget({ setup, ...(code && { code }) });
   const cluster = { ...setup.cluster, ...(code && { code }) };
   const replayWith = (isFailure: FuzzTarget['isFailure']): CheckedRun =>
-    playSavedSteps(
+    playCounterexampleSteps(
       saved,
       new CheckedRun({ ...setup, cluster }, target.rules, [], {
         isFailure,
@@ -74,7 +74,7 @@ function scenarioOf(document: ScenarioDocument): Scenario {
  * Plays the steps of a saved counterexample on a fresh `run` until the first failure. If there is none, checks the
  * counterexample's liveness goal. Returns `run`.
  */
-export function playSavedSteps({ scenario, wait }: Omit<SavedCounterexample, 'property'>, run: CheckedRun): CheckedRun {
+export function playCounterexampleSteps({ scenario, wait }: Omit<SavedCounterexample, 'property'>, run: CheckedRun): CheckedRun {
   const steps = runScenarioResumable(scenarioOf(scenario), run.world, kindOnlyFormatter);
   while (steps.next().done !== true && run.finding === null && run.simulation.eventCount < MAX_REPLAY_EVENTS);
   const events = run.simulation.eventCount;
@@ -87,18 +87,18 @@ export function playSavedSteps({ scenario, wait }: Omit<SavedCounterexample, 'pr
  * Converts a shrunk candidate into the steps of a saved counterexample, as few as still reproduce the failure `expected`. Null if
  * the failure doesn't occur when the candidate is played as a scenario.
  */
-export function* toSavedSteps(
+export function* toCounterexampleSteps(
   target: FuzzTarget,
   candidate: ShrinkCandidate,
   expected: FailureKind,
 ): Resumable<null, Omit<SavedCounterexample, 'property'> | null> {
   const { wait, setup } = candidate;
   const run = createReproductionRun(target, setup, expected);
-  playCandidate(run, { ...candidate, wait: null });
+  playShrinkCandidate(run, { ...candidate, wait: null });
   const exported = captureRunForExport(run.simulation, null);
   /** Returns the event at which a scenario shows the expected failure, or Infinity if it doesn't. */
   const failureEventOf = (scenario: ScenarioDocument): number => {
-    const { finding } = playSavedSteps({ scenario, wait }, createReproductionRun(target, setup, expected));
+    const { finding } = playCounterexampleSteps({ scenario, wait }, createReproductionRun(target, setup, expected));
     return finding !== null && isSameFailure(finding.harm, expected) ? finding.event : Infinity;
   };
   const makeWorld = (start: RunSetup, commands: Run['commands']): CheckedRun['world'] =>

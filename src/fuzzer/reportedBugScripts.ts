@@ -11,7 +11,7 @@ import { chance, pick } from '../base/random.ts';
 import type { FaultScript } from './faultScripts.ts';
 import type { FaultScriptDriver } from './faultScriptDriver.ts';
 
-export interface ReportedBugScript {
+export interface RealWorldBugScript {
   readonly sizes: readonly number[];
   readonly options: Partial<RaftOptions>;
   /** If true, the last node starts outside the configuration. */
@@ -19,7 +19,7 @@ export interface ReportedBugScript {
   readonly run: FaultScript;
 }
 
-export function reportedBugSetup(prng: Prng, seed: number, { sizes, options, hasOutsider = false }: ReportedBugScript): RunSetup {
+export function realWorldBugSetup(prng: Prng, seed: number, { sizes, options, hasOutsider = false }: RealWorldBugScript): RunSetup {
   const cluster = freshCluster(pick(prng, sizes), { membership: pick(prng, ['joint', 'single'] as const), ...options });
   const voters = hasOutsider ? cluster.voters.slice(0, -1) : cluster.voters;
   return { seed, cluster: { ...cluster, voters }, network: defaultNetwork, disk: defaultDisk };
@@ -100,7 +100,7 @@ function absentVoter(driver: FaultScriptDriver, leader: NodeId): void {
   requireLeaderInMajority(driver.run, majority);
 }
 
-export const reportedBugScripts: readonly ReportedBugScript[] = [
+export const realWorldBugScripts: readonly RealWorldBugScript[] = [
   { sizes: [3, 4, 5], options: {}, run: changeMissedBeforeSnapshot },
   { sizes: [3], options: {}, run: leaderRemovesItself },
   { sizes: [3], options: { preVote: true }, run: outdatedVoterNeeded },

@@ -38,7 +38,7 @@ const SEVERE_PROPERTIES = new Set([
   'Linearizability',
 ]);
 
-export const MAX_SEVERITY = 2;
+export const MAX_FAILURE_SEVERITY = 2;
 
 /**
  * Ranks a failure from 0 to 2.
@@ -46,12 +46,12 @@ export const MAX_SEVERITY = 2;
  * - 1: another invariant is violated, or a node throws an error.
  * - 0: the cluster makes no progress.
  */
-export function severityOf(failure: FailureKind): number {
+export function fuzzFailureSeverity(failure: FailureKind): number {
   if (failure.kind === 'stopped') return 1;
-  if (failure.kind === 'misled' || failure.kind === 'wrongResult') return MAX_SEVERITY;
+  if (failure.kind === 'misled' || failure.kind === 'wrongResult') return MAX_FAILURE_SEVERITY;
   if (failure.kind !== 'violated') return 0;
   const { property, detail } = failure.violation;
   // A leader without a majority is bad because a second leader can follow. Rank it lower, so that the fuzzer looks for the run
   // that shows both.
-  return SEVERE_PROPERTIES.has(property) && detail.kind !== 'electedWithoutQuorum' ? MAX_SEVERITY : 1;
+  return SEVERE_PROPERTIES.has(property) && detail.kind !== 'electedWithoutQuorum' ? MAX_FAILURE_SEVERITY : 1;
 }

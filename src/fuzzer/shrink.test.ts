@@ -5,10 +5,10 @@ import { paperRules } from '../raft/rules.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
 import { CheckedRun } from './checkedRun.ts';
 import { requireConvergence } from './converge.ts';
-import { createFuzzTarget, createReferenceRun, type FuzzTarget } from './fuzzTarget.ts';
+import { createFuzzTarget, createCorrectRaftRun, type FuzzTarget } from './fuzzTarget.ts';
 import type { FailureKind } from './fuzzTypes.ts';
 import { createReproductionRun, isSameFailure, shrinkFailedRun } from './shrink.ts';
-import { type FailedRun, playCandidate, type ShrinkCandidate } from './shrinkCandidate.ts';
+import { type FailedRun, playShrinkCandidate, type ShrinkCandidate } from './shrinkCandidate.ts';
 
 const setupOf = (size: number): RunSetup => ({ seed: 1, cluster: freshCluster(size), network: defaultNetwork, disk: defaultDisk });
 
@@ -45,7 +45,7 @@ describe('shrinking a safety failure', () => {
 
   function reproduces(candidate: ShrinkCandidate): boolean {
     const run = createReproductionRun(target, candidate.setup, failed.finding.harm);
-    playCandidate(run, candidate);
+    playShrinkCandidate(run, candidate);
     return run.finding !== null && isSameFailure(run.finding.harm, failed.finding.harm);
   }
 
@@ -64,8 +64,8 @@ describe('shrinking a safety failure', () => {
   });
 
   it('gives a run that the paper’s rules pass', () => {
-    const reference = createReferenceRun(smallest.setup);
-    playCandidate(reference, smallest);
+    const reference = createCorrectRaftRun(smallest.setup);
+    playShrinkCandidate(reference, smallest);
     expect(reference.finding).toBeNull();
   });
 

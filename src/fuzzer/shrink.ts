@@ -20,20 +20,26 @@
 import type { Resumable } from '../base/resumable.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { type FailureKind, violatedPropertyName } from './fuzzTypes.ts';
-import { createReferenceRun, type FuzzTarget } from './fuzzTarget.ts';
-import { severityOf, MAX_SEVERITY } from './severity.ts';
+import { createCorrectRaftRun, type FuzzTarget } from './fuzzTarget.ts';
+import { fuzzFailureSeverity, MAX_FAILURE_SEVERITY } from './severity.ts';
 import {
-  reduceClusterSize,
-  simplifyStartState,
-  simplifyMoves,
-  resetOptionsToDefaults,
-  replacePrefixWithStartState,
-  makeDisksInstant,
-  simplifyTimes,
-  type Simplifier,
-  removeRoutineMoves,
+  shrinkClusterSize,
+  shrinkInitialState,
+  shrinkEachMove,
+  shrinkToDefaultOptions,
+  shrinkPrefixIntoSetup,
+  shrinkToInstantDisks,
+  shrinkMoveDelays,
+  type ShrinkPass,
+  shrinkByDroppingRoutine,
 } from './simplifiers.ts';
-import { type FailedRun, playCandidate, timedCandidate, type ShrinkCandidate, manualCandidates } from './shrinkCandidate.ts';
+import {
+  type FailedRun,
+  playShrinkCandidate,
+  toTimedShrinkCandidate,
+  type ShrinkCandidate,
+  toManualShrinkCandidates,
+} from './shrinkCandidate.ts';
 import { type CheckedRunOptions, CheckedRun, MAX_REPLAY_EVENTS } from './checkedRun.ts';
 
 /** Starting a run costs about as much as this many events, and is charged to the budget accordingly. */
@@ -46,7 +52,7 @@ const EVENTS_PER_YIELD = 2000;
 
 /** Returns whether two failures violate the same property with the same severity. */
 export function isSameFailure(failure: FailureKind, expected: FailureKind): boolean {
-  return violatedPropertyName(failure) === violatedPropertyName(expected) && severityOf(failure) === severityOf(expected);
+  return violatedPropertyName(failure) === violatedPropertyName(expected) && fuzzFailureSeverity(failure) === fuzzFailureSeverity(expected);
 }
 
 /**
@@ -60,7 +66,7 @@ export function createReproductionRun(
   options: CheckedRunOptions = {},
 ): CheckedRun {
   const isFailure = (failure: FailureKind): boolean =>
-    target.isFailure(failure) && (severityOf(expected) < MAX_SEVERITY || isSameFailure(failure, expected));
+    target.isFailure(failure) && (fuzzFailureSeverity(expected) < MAX_FAILURE_SEVERITY || isSameFailure(failure, expected));
   return new CheckedRun(setup, target.rules, [], {
     isFailure,
     skipNeedlessRepairs: true,
@@ -77,20 +83,23 @@ export function createReproductionRun(
  */
 export function* shrinkFailedRun(target: FuzzTarget, failed: FailedRun): Resumable<number, ShrinkCandidate | null> {
   const { finding } = failed;
-  const timed = timedCandidate(failed);
+  const timed = toTimedShrinkCandidate(failed);
   const shrinker = new Shrinker(target, timed, finding.harm, SHRINK_EVENT_BUDGET * (timed.wait === null ? 1 : LIVENESS_BUDGET_FACTOR));
-  const starts = timed.wait === null && finding.event > 0 ? [...manualCandidates(failed, target.rules), timed] : [timed];
+  const starts = timed.wait === null && finding.event > 0 ? [...toManualShrinkCandidates(failed, target.rules), timed] : [timed];
   if (!(yield* shrinker.acceptFirstFailing(starts, true))) return null;
-  const setupSimplifiers = target.hasFixedSetup ? [] : [resetOptionsToDefaults, reduceClusterSize];
-  const prepared: Simplifier = (candidate) => replacePrefixWithStartState(candidate, shrinker.createRun(candidate));
-  const routine: Simplifier = (candidate) => removeRoutineMoves(candidate, shrinker.createRun(candidate));
+  const setupSimplifiers = target.hasFixedSetup ? [] : [shrinkToDefaultOptions, shrinkClusterSize];
+  const prepared: ShrinkPass = (candidate) => shrinkPrefixIntoSetup(candidate, shrinker.createRun(candidate));
+  const routine: ShrinkPass = (candidate) => shrinkByDroppingRoutine(candidate, shrinker.createRun(candidate));
   // Apply the cheap simplifiers that remove the most first, so that the many replays of `removeMoves` are short.
-  yield* shrinker.simplify([routine, makeDisksInstant, prepared], 1);
-  yield* shrinker.simplify([simplifyTimes, ...setupSimplifiers], 1);
+  yield* shrinker.simplify([routine, shrinkToInstantDisks, prepared], 1);
+  yield* shrinker.simplify([shrinkMoveDelays, ...setupSimplifiers], 1);
   for (let before = ''; before !== shrinker.bestKey && shrinker.hasBudget;) {
     before = shrinker.bestKey;
     yield* shrinker.removeMoves();
-    yield* shrinker.simplify([makeDisksInstant, prepared, ...setupSimplifiers, simplifyTimes, simplifyStartState, simplifyMoves], Infinity);
+    yield* shrinker.simplify(
+      [shrinkToInstantDisks, prepared, ...setupSimplifiers, shrinkMoveDelays, shrinkInitialState, shrinkEachMove],
+      Infinity,
+    );
   }
   yield shrinker.takeUnreportedEvents();
   return shrinker.best;
@@ -135,7 +144,7 @@ class Shrinker {
   }
 
   /** Applies each simplifier in turn, until it offers no failing candidate or has succeeded `times` times. */
-  *simplify(simplifiers: readonly Simplifier[], times: number): Resumable<number, void> {
+  *simplify(simplifiers: readonly ShrinkPass[], times: number): Resumable<number, void> {
     for (const simplifier of simplifiers) {
       for (let left = times; left > 0 && (yield* this.acceptFirstFailing(simplifier(this.best)));) left -= 1;
     }
@@ -170,7 +179,7 @@ class Shrinker {
 
   #tryAccept(candidate: ShrinkCandidate): boolean {
     const run = this.createRun(candidate);
-    const moves = playCandidate(run, candidate);
+    const moves = playShrinkCandidate(run, candidate);
     const { finding, ignoredFailures } = run;
     // Reject a start state that already violates an invariant (at event 0), because it proves nothing about the nodes.
     if (finding === null || (ignoredFailures[0] ?? finding).event === 0 || !isSameFailure(finding.harm, this.#expected)) return false;
@@ -183,8 +192,8 @@ class Shrinker {
     const { setup, wait } = candidate;
     // Starting from empty logs, the paper's rules are safe whatever happens, so no replay is needed.
     if (wait === null && setup.cluster.nodes.every(({ term }) => term === 0)) return true;
-    const reference = createReferenceRun(setup);
-    playCandidate(reference, candidate);
+    const reference = createCorrectRaftRun(setup);
+    playShrinkCandidate(reference, candidate);
     this.#spent += RUN_START_COST + reference.simulation.eventCount;
     return reference.finding === null;
   }

@@ -15,14 +15,14 @@ import type { RunCommand } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { defaultDisk, defaultNetwork, type Run, type RunSetup } from '../trace/run.ts';
-import { requireCatchUp } from './catchUp.ts';
+import { requireFollowersCatchUp } from './catchUp.ts';
 import { requireConvergence } from './converge.ts';
 import { repairAllFaults } from './repair.ts';
 import type { LivenessGoal } from './fuzzTypes.ts';
 import { requireLeaderInMajority } from './liveness.ts';
 import { type DetectedFailure, type LivenessCheckStart, CheckedRun } from './checkedRun.ts';
 
-export type ShrinkMove =
+export type ShrinkCandidateMove =
   /** Applies a command. In a timed run, `afterEvents` fixes its position among the events of the same instant. */
   | { readonly at: VirtualMs; readonly command: RunCommand; readonly afterEvents?: EventId }
   /** Delivers the message in flight that is most similar to `message`. If `again` is true, a copy stays in flight. */
@@ -31,7 +31,7 @@ export type ShrinkMove =
 /** A version of a failing run that the shrinker can simplify and replay. */
 export interface ShrinkCandidate {
   readonly setup: RunSetup;
-  readonly moves: readonly ShrinkMove[];
+  readonly moves: readonly ShrinkCandidateMove[];
   /** The time up to which a timed run continues, before its liveness check begins or it ends. */
   readonly until: VirtualMs;
   /** The liveness goal to check after the moves. Null if the moves themselves show the failure. */
@@ -46,7 +46,11 @@ export interface FailedRun {
 }
 
 /** Converts a failed run into a candidate that keeps its timed network and applies its commands at their original times. */
-export function timedCandidate({ run: { commands: all, version: _version, ...setup }, finding, waiting }: FailedRun): ShrinkCandidate {
+export function toTimedShrinkCandidate({
+  run: { commands: all, version: _version, ...setup },
+  finding,
+  waiting,
+}: FailedRun): ShrinkCandidate {
   const mark = finding.harm.kind === 'violated' || finding.harm.kind === 'stopped' ? null : waiting;
   const commands = all.slice(0, mark?.commands);
   const moves = commands.filter(({ afterEvents }) => afterEvents < finding.event).map(({ time, ...rest }) => ({ at: time, ...rest }));
@@ -57,7 +61,7 @@ export function timedCandidate({ run: { commands: all, version: _version, ...set
  * Converts a failed run into two candidates with a manual network and manual disks, in which every delivery, timeout and disk
  * write is an explicit move. The first has only the events that caused the failure. The second has all events up to the failure.
  */
-export function manualCandidates({ run, finding: { event, harm } }: FailedRun, rules: Rules): ShrinkCandidate[] {
+export function toManualShrinkCandidates({ run, finding: { event, harm } }: FailedRun, rules: Rules): ShrinkCandidate[] {
   const { commands, version: _version, ...setup } = run;
   const happenings = recordEvents(new CheckedRun(setup, rules, commands, { compareSteps: null }).world, event);
   const named = harm.kind === 'violated' ? harm.violation.nodes : [];
@@ -73,7 +77,7 @@ export function manualCandidates({ run, finding: { event, harm } }: FailedRun, r
     const originOf = ({ id }: Envelope): number => origins.get(id) ?? id;
     for (const each of part)
       if (each.event.kind === 'deliver' && each.event.message !== null) lastOf.set(originOf(each.event.message), each);
-    const moves = part.flatMap((each): ShrinkMove[] => {
+    const moves = part.flatMap((each): ShrinkCandidateMove[] => {
       const { kind, message, time: at } = each.event;
       if (kind === 'deliver' && message !== null) return [{ at, message: message.message, again: lastOf.get(originOf(message)) !== each }];
       const command = commandFor(each);
@@ -111,7 +115,7 @@ function commandFor(happening: RecordedEvent): RunCommand | null {
  * Plays `candidate` on `run`, which must be a fresh run of its setup, until the first failure. Returns the moves that could be
  * applied, updated to what actually happened. `afterMove` is called after each of them.
  */
-export function playCandidate(run: CheckedRun, candidate: ShrinkCandidate, afterMove?: () => void): ShrinkMove[] {
+export function playShrinkCandidate(run: CheckedRun, candidate: ShrinkCandidate, afterMove?: () => void): ShrinkCandidateMove[] {
   const applied =
     candidate.setup.network.mode === 'manual' ? playManual(run, candidate.moves, afterMove) : playTimed(run, candidate, afterMove);
   if (candidate.wait !== null && run.finding === null) checkLivenessGoal(run, candidate.wait);
@@ -121,7 +125,7 @@ export function playCandidate(run: CheckedRun, candidate: ShrinkCandidate, after
 /** Continues `run` until it reaches the liveness goal, and reports a failure to `run` if it doesn't. */
 export function checkLivenessGoal(run: CheckedRun, goal: LivenessGoal): void {
   if (goal.for === 'leader') return requireLeaderInMajority(run, goal.core);
-  if (goal.for === 'catchUp') return void requireCatchUp(run, goal);
+  if (goal.for === 'catchUp') return void requireFollowersCatchUp(run, goal);
   repairAllFaults(run);
   requireConvergence(run);
 }
@@ -130,9 +134,9 @@ export function checkLivenessGoal(run: CheckedRun, goal: LivenessGoal): void {
  * Applies each command at its time. Among events of the same instant, keeps the command as close to its original position as the
  * removed moves allow.
  */
-function playTimed(run: CheckedRun, { moves, until }: ShrinkCandidate, afterMove?: () => void): ShrinkMove[] {
+function playTimed(run: CheckedRun, { moves, until }: ShrinkCandidate, afterMove?: () => void): ShrinkCandidateMove[] {
   const { simulation } = run;
-  const applied: ShrinkMove[] = [];
+  const applied: ShrinkCandidateMove[] = [];
   let shift = 0;
   for (const move of moves) {
     if (!('command' in move)) continue;
@@ -153,9 +157,9 @@ function playTimed(run: CheckedRun, { moves, until }: ShrinkCandidate, afterMove
   return applied;
 }
 
-function playManual(run: CheckedRun, moves: readonly ShrinkMove[], afterMove?: () => void): ShrinkMove[] {
+function playManual(run: CheckedRun, moves: readonly ShrinkCandidateMove[], afterMove?: () => void): ShrinkCandidateMove[] {
   const { simulation } = run;
-  const applied: ShrinkMove[] = [];
+  const applied: ShrinkCandidateMove[] = [];
   const inFlight: Envelope[] = [];
   simulation.onEvent(({ sent, removed }) => {
     if (removed.length === 0) inFlight.push(...sent);

@@ -7,14 +7,14 @@ import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { Entry, NodeId, RaftOptions } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
 import { defaultDisk, defaultNetwork, defaultRaftOptions, freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
-import { playCandidate, type ShrinkCandidate, type ShrinkMove } from './shrinkCandidate.ts';
+import { playShrinkCandidate, type ShrinkCandidate, type ShrinkCandidateMove } from './shrinkCandidate.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
 /** Proposes simpler variants of a shrink candidate, the most aggressive first. */
-export type Simplifier = (candidate: ShrinkCandidate) => Iterable<ShrinkCandidate>;
+export type ShrinkPass = (candidate: ShrinkCandidate) => Iterable<ShrinkCandidate>;
 
 const isManual = ({ setup }: ShrinkCandidate): boolean => setup.network.mode === 'manual';
-const typeOf = (move: ShrinkMove): RunCommand['type'] => ('command' in move ? move.command.type : 'deliver');
+const typeOf = (move: ShrinkCandidateMove): RunCommand['type'] => ('command' in move ? move.command.type : 'deliver');
 
 function withCluster(candidate: ShrinkCandidate, change: Partial<RunSetup['cluster']>): ShrinkCandidate {
   return { ...candidate, setup: { ...candidate.setup, cluster: { ...candidate.setup.cluster, ...change } } };
@@ -24,7 +24,7 @@ function withCluster(candidate: ShrinkCandidate, change: Partial<RunSetup['clust
  * Proposes keeping only the moves that change a node's state, and the moves that send the messages that those deliver. This
  * removes the heartbeats that make up most of a long run. `run` must be a fresh run of the candidate's setup.
  */
-export function* removeRoutineMoves(candidate: ShrinkCandidate, run: CheckedRun): Iterable<ShrinkCandidate> {
+export function* shrinkByDroppingRoutine(candidate: ShrinkCandidate, run: CheckedRun): Iterable<ShrinkCandidate> {
   if (!isManual(candidate) || candidate.moves.length < 20) return;
   const moveOf: number[] = [];
   const senderOf = new Map<number, number>();
@@ -41,11 +41,11 @@ export function* removeRoutineMoves(candidate: ShrinkCandidate, run: CheckedRun)
     if (state !== states.get(at) || persist.length + replies.length > 0) needed.add(movesApplied);
     states.set(at, state);
   });
-  const moves = playCandidate(run, candidate, () => (movesApplied += 1));
+  const moves = playShrinkCandidate(run, candidate, () => (movesApplied += 1));
   // A lease or a read may depend on the last heartbeats although they change no visible state, so also try keeping the last 30 moves.
   for (const tail of [1, 30]) {
     for (let at = moves.length - 1; at >= 0; at -= 1) {
-      const isRoutine = ['deliver', 'heartbeat'].includes(typeOf(moves[at] as ShrinkMove));
+      const isRoutine = ['deliver', 'heartbeat'].includes(typeOf(moves[at] as ShrinkCandidateMove));
       if (!isRoutine || at >= moves.length - tail) needed.add(at);
       if (needed.has(at)) needed.add(senderOf.get(at) ?? at);
     }
@@ -57,19 +57,19 @@ export function* removeRoutineMoves(candidate: ShrinkCandidate, run: CheckedRun)
  * Proposes making every disk write durable immediately, which removes the `write` moves. Then proposes the same for all but one
  * section of the run.
  */
-export function* makeDisksInstant(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
+export function* shrinkToInstantDisks(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   if (!isManual(candidate) || candidate.setup.disk.mode !== 'manual') return;
   const setup = { ...candidate.setup, disk: defaultDisk };
-  const withoutWrites = (moves: readonly ShrinkMove[]): ShrinkMove[] => moves.filter((move) => typeOf(move) !== 'write');
+  const withoutWrites = (moves: readonly ShrinkCandidateMove[]): ShrinkCandidateMove[] => moves.filter((move) => typeOf(move) !== 'write');
   const { moves } = candidate;
   yield { ...candidate, setup, moves: withoutWrites(moves) };
   if (moves.length > 60) return;
   for (let from = moves.length - 1; from > 0; from -= 1) {
-    const slow: ShrinkMove = { at: moves[from]?.at ?? 0, command: { type: 'disk', settings: { ...defaultDisk, mode: 'manual' } } };
+    const slow: ShrinkCandidateMove = { at: moves[from]?.at ?? 0, command: { type: 'disk', settings: { ...defaultDisk, mode: 'manual' } } };
     const [before, rest] = [withoutWrites(moves.slice(0, from)), moves.slice(from)];
     if (from - before.length < 2) return;
     const crash = rest.findIndex((move) => typeOf(move) === 'crash') + 1;
-    const quick: ShrinkMove = { at: rest[crash - 1]?.at ?? 0, command: { type: 'disk', settings: defaultDisk } };
+    const quick: ShrinkCandidateMove = { at: rest[crash - 1]?.at ?? 0, command: { type: 'disk', settings: defaultDisk } };
     if (crash > 0)
       yield { ...candidate, setup, moves: [...before, slow, ...rest.slice(0, crash), quick, ...withoutWrites(rest.slice(crash))] };
     yield { ...candidate, setup, moves: [...before, slow, ...rest] };
@@ -80,7 +80,7 @@ export function* makeDisksInstant(candidate: ShrinkCandidate): Iterable<ShrinkCa
  * Proposes resetting the Raft options, the membership, the network and the disk to their defaults. For a user's complete Raft,
  * the defaults are limited to what Figure 2 covers.
  */
-export function* resetOptionsToDefaults(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
+export function* shrinkToDefaultOptions(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const { setup } = candidate;
   const { options, code } = setup.cluster;
   const isCompleteUserRaft = code !== undefined && code.rule === undefined;
@@ -118,7 +118,7 @@ function scaleTimes(candidate: ShrinkCandidate, factor: number): ShrinkCandidate
  * Proposes simpler timing: all moves at time 0, no delay between two consecutive moves, or a delay that is a round number of
  * milliseconds.
  */
-export function* simplifyTimes(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
+export function* shrinkMoveDelays(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const times = [...new Set([0, ...candidate.moves.map(({ at }) => at), ...(isManual(candidate) ? [] : [candidate.until])])];
   const mapped = (to: (at: number) => number): ShrinkCandidate => ({
     ...candidate,
@@ -144,8 +144,8 @@ export function* simplifyTimes(candidate: ShrinkCandidate): Iterable<ShrinkCandi
  * Proposes simplifying one move at a time: a message is delivered without a duplicate, a proposal becomes a plain write of `x`,
  * or a `timer` command becomes `campaign`.
  */
-export function* simplifyMoves(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
-  const replaced = (at: number, move: ShrinkMove): ShrinkCandidate => ({ ...candidate, moves: candidate.moves.with(at, move) });
+export function* shrinkEachMove(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
+  const replaced = (at: number, move: ShrinkCandidateMove): ShrinkCandidate => ({ ...candidate, moves: candidate.moves.with(at, move) });
   let writes = candidate.setup.cluster.nodes.reduce((max, { log }) => Math.max(max, log.length), 0);
   for (const [at, move] of candidate.moves.entries()) {
     if ('message' in move) {
@@ -165,7 +165,7 @@ export function* simplifyMoves(candidate: ShrinkCandidate): Iterable<ShrinkCandi
  * Proposes removing two nodes (it takes two to be sure of a smaller majority) or one, starting with the least involved. The last
  * nodes are renamed to fill the gaps.
  */
-export function* reduceClusterSize(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
+export function* shrinkClusterSize(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const { nodes, code } = candidate.setup.cluster;
   const mentionCount = (id: NodeId): number => JSON.stringify(candidate.moves).split(`"${id}"`).length;
   const removable = nodes.map(({ id }) => id).filter((id) => code?.nodes?.includes(id) !== true);
@@ -222,7 +222,7 @@ const MAX_PREPARED_LOG_LENGTH = 100;
  * latest moment first. Uses only moments before any violation, so that no start state already contains the failure. `run` must be
  * a fresh run of the candidate's setup.
  */
-export function* replacePrefixWithStartState(candidate: ShrinkCandidate, run: CheckedRun): Iterable<ShrinkCandidate> {
+export function* shrinkPrefixIntoSetup(candidate: ShrinkCandidate, run: CheckedRun): Iterable<ShrinkCandidate> {
   const starts: (ShrinkCandidate | null)[] = [];
   const logs = new UncompactedLogs();
   const { simulation } = run;
@@ -238,7 +238,7 @@ export function* replacePrefixWithStartState(candidate: ShrinkCandidate, run: Ch
   };
   simulation.onEvent(({ persist }) => persist.length > 0 && logs.record(run));
   let movesApplied = 0;
-  playCandidate(run, { ...candidate, wait: null }, () => {
+  playShrinkCandidate(run, { ...candidate, wait: null }, () => {
     movesApplied += 1;
     const next = candidate.moves[movesApplied];
     // A start state can't name a leader, so the remaining moves must begin with an election.
@@ -268,7 +268,7 @@ function withReelection(start: ShrinkCandidate | null, { simulation }: CheckedRu
   const { id, currentTerm: term, config, log, options } = leader;
   if (options.preVote) return [];
   const voters = simulation.observed.filter((each) => each.id !== id && each.node?.currentTerm === term && config.voters.includes(each.id));
-  const election = voters.slice(0, Math.floor(config.voters.length / 2)).flatMap(({ id: voter }): ShrinkMove[] => [
+  const election = voters.slice(0, Math.floor(config.voters.length / 2)).flatMap(({ id: voter }): ShrinkCandidateMove[] => [
     {
       at: 0,
       again: false,
@@ -333,7 +333,7 @@ class UncompactedLogs {
 }
 
 /** Proposes simpler versions of a prepared start state: entries removed from every log, lower terms, and plain commands. */
-export function* simplifyStartState(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
+export function* shrinkInitialState(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const { nodes } = candidate.setup.cluster;
   const changed = (change: (node: PreparedNode) => PreparedNode): ShrinkCandidate => withCluster(candidate, { nodes: nodes.map(change) });
   const longest = Math.max(...nodes.map(({ log }) => log.length));
@@ -372,7 +372,7 @@ function withoutIndexes(candidate: ShrinkCandidate, after: number, last: number)
     log: node.log.toSpliced(after, last - after).map((entry, i) => ({ ...entry, index: i + 1 })),
     commitIndex: lower(node.commitIndex),
   }));
-  const moves = candidate.moves.map((move): ShrinkMove => {
+  const moves = candidate.moves.map((move): ShrinkCandidateMove => {
     if ('message' in move) {
       const { message } = move;
       return 'prevLogIndex' in message ? { ...move, message: { ...message, prevLogIndex: lower(message.prevLogIndex) } } : move;

@@ -13,7 +13,7 @@ const KEY = 'x';
 const MAX_EVENTS_PER_WRITE = 60;
 
 /** Returns the nodes that believe they are the leader, highest term first. */
-export function claimedLeaders({ observed }: Simulation): NodeId[] {
+export function nodesClaimingLeadership({ observed }: Simulation): NodeId[] {
   const leaders = observed.flatMap(({ node }) => (node?.role === 'leader' ? [node] : []));
   return leaders.sort((a, b) => b.currentTerm - a.currentTerm).map(({ id }) => id);
 }
@@ -22,15 +22,15 @@ export function claimedLeaders({ observed }: Simulation): NodeId[] {
  * Tries to provoke a stale read if several nodes believe they are the leader. Writes a new value through the newest one and, once
  * the write gets OK, reads it from the others.
  */
-export function probeStaleLeaders(run: CheckedRun, prng: Prng): void {
+export function provokeStaleLeaderRead(run: CheckedRun, prng: Prng): void {
   const { simulation } = run;
-  const [newest, ...staleLeaders] = claimedLeaders(simulation);
+  const [newest, ...staleLeaders] = nodesClaimingLeadership(simulation);
   if (newest === undefined || staleLeaders.length === 0) return;
-  if (writeAndWait(run, newest)) for (const rival of staleLeaders) sendLinearizableRead(run, prng, rival);
+  if (proposeWriteAndWait(run, newest)) for (const rival of staleLeaders) sendLinearizableRead(run, prng, rival);
 }
 
 /** Proposes a new value to node `to` and runs a few events. Returns whether the write got OK in that time. */
-export function writeAndWait(run: CheckedRun, to: NodeId): boolean {
+export function proposeWriteAndWait(run: CheckedRun, to: NodeId): boolean {
   const { simulation } = run;
   run.injectFault({ type: 'propose', to, command: { set: [KEY, `v${simulation.requests.length + 1}`] } });
   const request = simulation.requests.at(-1)?.id ?? 0;

@@ -4,10 +4,10 @@
  */
 import type { Prng } from '../base/prng.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
-import { randomManualCommand, randomFault, randomRequest } from './randomCommand.ts';
+import { randomManualTimingCommand, randomFault, randomClientRequest } from './randomCommand.ts';
 import { chance, pick } from '../base/random.ts';
 import type { CheckedRun } from './checkedRun.ts';
-import { probeStaleLeaders } from './staleReads.ts';
+import { provokeStaleLeaderRead } from './staleReads.ts';
 
 export const SMALL_CLUSTER_SIZES: readonly number[] = [3, 3, 3, 3, 4, 5];
 
@@ -57,7 +57,7 @@ const OPTIONAL_COMMANDS = (Object.keys(swarmCommandPolicy) as CommandType[]).fil
 const MAX_DRAWS = 20;
 
 /** The commands that one swarm run may use. The numbers are the probabilities of each kind of action per step. */
-export interface CommandMix {
+export interface SwarmCommandMix {
   /** The command types that this run leaves out. */
   readonly excludedCommands: ReadonlySet<CommandType>;
   readonly faults: number;
@@ -69,7 +69,7 @@ export interface CommandMix {
 }
 
 /** Returns a random mix that leaves out each optional command type with probability ½. Repairs are never left out. */
-export function randomCommandMix(prng: Prng): CommandMix {
+export function randomSwarmCommandMix(prng: Prng): SwarmCommandMix {
   return {
     excludedCommands: new Set(OPTIONAL_COMMANDS.filter(() => chance(prng, 0.5))),
     faults: pick(prng, [0.02, 0.1, 0.25]),
@@ -80,7 +80,7 @@ export function randomCommandMix(prng: Prng): CommandMix {
 }
 
 /** Continues `run` for about `events` more events, or until it fails, injecting random commands from `mix`. */
-export function runSwarm(run: CheckedRun, prng: Prng, mix: CommandMix, events: number): void {
+export function runSwarmFuzzing(run: CheckedRun, prng: Prng, mix: SwarmCommandMix, events: number): void {
   const { simulation } = run;
   const { faults, requests, staleLeaderProbes, manualCommands } = mix;
   const end = simulation.eventCount + events;
@@ -92,9 +92,9 @@ export function runSwarm(run: CheckedRun, prng: Prng, mix: CommandMix, events: n
   };
   while (simulation.eventCount < end && run.finding === null) {
     if (chance(prng, faults)) draw(randomFault);
-    else if (chance(prng, requests)) draw(randomRequest);
-    else if (manualCommands > 0 && chance(prng, manualCommands)) draw(randomManualCommand);
-    else if (staleLeaderProbes > 0 && chance(prng, staleLeaderProbes)) probeStaleLeaders(run, prng);
+    else if (chance(prng, requests)) draw(randomClientRequest);
+    else if (manualCommands > 0 && chance(prng, manualCommands)) draw(randomManualTimingCommand);
+    else if (staleLeaderProbes > 0 && chance(prng, staleLeaderProbes)) provokeStaleLeaderRead(run, prng);
     else if (!run.step(Infinity)) run.injectFault(randomFault(prng, simulation));
   }
 }

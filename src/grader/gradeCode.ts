@@ -5,9 +5,9 @@
  */
 import type { Resumable } from '../base/resumable.ts';
 import { createNodeProgram } from '../hosts/nodeProgram.ts';
-import { type BlameContext, findFaultyChange } from '../fuzzer/blame.ts';
+import { type LineBlameTools, findFaultyEditLine } from '../fuzzer/blame.ts';
 import { runFuzzer } from '../fuzzer/fuzzer.ts';
-import { type FailureKind, type FuzzRunCounts, isConclusive } from '../fuzzer/fuzzTypes.ts';
+import { type FailureKind, type FuzzRunCounts, isFuzzPassConclusive } from '../fuzzer/fuzzTypes.ts';
 import { replayCounterexample } from '../fuzzer/replayCounterexample.ts';
 import { loadRaftCached } from '../userCode/raftModule.ts';
 import { checkUserCode } from '../userCode/userCodeProgram.ts';
@@ -45,7 +45,7 @@ export interface UserCodeInspector {
   /** Returns whether the code persists fields of its own, which the prepared disks of spec tests lack. */
   keepsMore?(source: string): boolean;
   /** The means to trace the code and blame a line. Null if that is impossible, as for an external program. */
-  readonly lens: BlameContext | null;
+  readonly lens: LineBlameTools | null;
 }
 
 /** Fields that a prepared disk either has, or that correctly start out empty. */
@@ -206,7 +206,7 @@ class CodeGrader {
       const traced = blameLineInTrace(mismatch, lens.trace(run, event), text);
       const passes = (other: string): boolean => passesSpecCase(test, scene, this.#compile({ ...code, text: other }));
       return (
-        findFaultyChange(text, lens.correctSources, passes, traced)?.line ??
+        findFaultyEditLine(text, lens.correctSources, passes, traced)?.line ??
         findFaultyFunctionLine(text, lens.correctSources, passes, traced)
       );
     }
@@ -214,7 +214,7 @@ class CodeGrader {
     const isExplained = this.verdicts.some((each) => each.status === 'failed' && isSpecTest(each.test));
     if (isExplained) return null;
     const referenceSources = lens.correctSources.map(stripCommentsAndSpace);
-    const changed = findFaultyChange(text, lens.correctSources, (other) => referenceSources.includes(stripCommentsAndSpace(other)));
+    const changed = findFaultyEditLine(text, lens.correctSources, (other) => referenceSources.includes(stripCommentsAndSpace(other)));
     return changed?.line ?? (node === null || event > MAX_TRACED_EVENT ? null : blameLineInTrace(mismatch, lens.trace(run, event), text));
   }
 
@@ -300,7 +300,7 @@ class CodeGrader {
     const { runs, incomplete, unreproduced, counterexample } = next.value;
     this.randomRuns = runs;
     this.#checkedRuns = runs - incomplete;
-    if (counterexample === null && !isConclusive(next.value))
+    if (counterexample === null && !isFuzzPassConclusive(next.value))
       return inconclusiveVerdict('randomFaults', { runs, incomplete, unreproduced }, code);
     return verdictOf(
       'randomFaults',

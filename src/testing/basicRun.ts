@@ -5,8 +5,8 @@
 import { createPrng } from '../base/prng.ts';
 import { pick } from '../base/random.ts';
 import { CheckedRun, type CheckedRunOptions } from '../fuzzer/checkedRun.ts';
-import { randomSetup } from '../fuzzer/randomSetup.ts';
-import { type CommandMix, runSwarm } from '../fuzzer/swarm.ts';
+import { randomRunSetup } from '../fuzzer/randomSetup.ts';
+import { type SwarmCommandMix, runSwarmFuzzing } from '../fuzzer/swarm.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { CommandType } from '../trace/command.ts';
 import { freshCluster, type PreparedNode } from '../trace/run.ts';
@@ -31,19 +31,19 @@ const EXCLUDED_COMMANDS = new Set<CommandType>(['read', 'transfer', 'change', 'a
 /** Creates the run for `seed`, at time 0. */
 export function startBasicRun(seed: number, { rules, nodes, size = nodes?.length, ...options }: BasicRunOptions = {}): BasicRun {
   const prng = createPrng(seed);
-  const generated = randomSetup(prng, seed, size === undefined ? [2, 3, 4, 5] : [size]);
+  const generated = randomRunSetup(prng, seed, size === undefined ? [2, 3, 4, 5] : [size]);
   const { electionTimeoutMs, heartbeatMs, noOpOnElection, fastBacktracking, maxEntriesPerAppend, maxInflightAppends } =
     generated.cluster.options;
   const basicOptions = { electionTimeoutMs, heartbeatMs, noOpOnElection, fastBacktracking, maxEntriesPerAppend, maxInflightAppends };
   const cluster = freshCluster(generated.cluster.nodes.length, basicOptions);
   const setup = { ...generated, cluster: { ...cluster, nodes: nodes ?? cluster.nodes } };
   const run = new CheckedRun(setup, { ...paperRules, ...rules }, [], { ...options, compareSteps: null });
-  const mix: CommandMix = {
+  const mix: SwarmCommandMix = {
     excludedCommands: EXCLUDED_COMMANDS,
     faults: pick(prng, [0.02, 0.05, 0.15]),
     requests: 0.05,
     staleLeaderProbes: 0,
     manualCommands: 0,
   };
-  return { run, advance: (events) => runSwarm(run, prng, mix, events) };
+  return { run, advance: (events) => runSwarmFuzzing(run, prng, mix, events) };
 }

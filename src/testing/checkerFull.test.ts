@@ -4,7 +4,7 @@
  * full comparison must find no more than the incremental one.
  */
 import { describe, expect, it } from 'vitest';
-import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
+import { runMixedFaults } from '../fuzzer/fuzzRun.ts';
 import type { Checker } from '../checking/checker.ts';
 import { attachChecker } from '../hosts/inline/harness.ts';
 import { sweep } from './sweep.ts';
@@ -17,7 +17,7 @@ describe('the paper’s rules with everything on', () => {
   it.each(batches)(`break nothing, however thoroughly one looks: seeds from %i, ${SEEDS_PER_TEST} of them`, (first) => {
     for (let seed = first; seed < first + SEEDS_PER_TEST; seed += 1) {
       let thorough: Checker | null = null;
-      const run = runBroadFaults(seed, {
+      const run = runMixedFaults(seed, {
         events: 700,
         watch: (simulation) => {
           thorough = attachChecker(simulation, { thorough: true });

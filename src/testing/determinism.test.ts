@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow, nextDurationMs } from '../base/prng.ts';
-import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
+import { runMixedFaults } from '../fuzzer/fuzzRun.ts';
 import {
   startInlineRun,
   applyCommandNow,
@@ -35,7 +35,7 @@ interface Recorded {
 function record(seed: number, events = 500): Recorded {
   const hash = createTraceHash();
   const watch = (simulation: Simulation): void => simulation.onEvent((event) => hashEvent(hash, event));
-  const { simulation } = runBroadFaults(seed, { events, watch });
+  const { simulation } = runMixedFaults(seed, { events, watch });
   return { run: simulation.toRun(), events: simulation.eventCount, trace: traceDigest(hash), end: simulation.checkpoint() };
 }
 

@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { rulesWithBugs } from '../bugs/registry.ts';
-import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
+import { runMixedFaults } from '../fuzzer/fuzzRun.ts';
 import { startInlineRun, type InlineHost } from '../hosts/inline/inlineHost.ts';
 import { dryRunEvent } from '../hosts/inline/dryRunEvent.ts';
 import { dryRunStep, type StepDryRun } from '../raft/dryRun.ts';
@@ -47,7 +47,7 @@ function supposed(event: TraceEvent, waited: ReadonlySet<MessageId>): Hypothetic
 function compare(seed: number, bugs: readonly string[], told: Told): string | null {
   const events: TraceEvent[] = [];
   const first = createTraceHash();
-  const { simulation: before } = runBroadFaults(seed, {
+  const { simulation: before } = runMixedFaults(seed, {
     bugs,
     events: EVENTS,
     watch: (simulation) =>

@@ -3,7 +3,7 @@
  * (hostContract.ts), and in a real browser for the worker host.
  */
 import { createPrng, nextIntBelow } from '../base/prng.ts';
-import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
+import { fuzzOneSeed } from '../fuzzer/fuzzRun.ts';
 import { bootNodes, driveUntil } from '../hosts/drive.ts';
 import { NodeFailure, type NodeHost, type ProcessLost } from '../hosts/host.ts';
 import { startInlineRun, runToEventCount, runOneEvent } from '../hosts/inline/inlineHost.ts';
@@ -229,7 +229,7 @@ const checks: Record<string, (host: NodeHost, makeHost: HostFactory) => Promise<
 
   'every outcome and the memory after every step are the core’s, through crashes and restarts': async (_host, makeHost) => {
     for (const seed of RUN_SEEDS) {
-      const { run } = fuzzSeed(seed, { arm: 'broad', events: 400 });
+      const { run } = fuzzOneSeed(seed, { arm: 'broad', events: 400 });
       await withHost(makeHost, async (host) => {
         const compared = new ComparingHost(host);
         await traceOn(compared, run, 700);
@@ -239,7 +239,7 @@ const checks: Record<string, (host: NodeHost, makeHost: HostFactory) => Promise<
   },
 
   'so are they where a leader keeps its log for a follower, and takes snapshots short of lastApplied': async (_host, makeHost) => {
-    const { run, events } = fuzzSeed(17, { arm: 'load' });
+    const { run, events } = fuzzOneSeed(17, { arm: 'load' });
     await withHost(makeHost, async (host) => {
       await traceOn(new ComparingHost(host), run, events);
     });
@@ -247,7 +247,7 @@ const checks: Record<string, (host: NodeHost, makeHost: HostFactory) => Promise<
 
   'the same run gives the same trace as on this thread': async (_host, makeHost) => {
     for (const seed of RUN_SEEDS) {
-      const { run } = fuzzSeed(seed, { arm: 'broad', events: 400 });
+      const { run } = fuzzOneSeed(seed, { arm: 'broad', events: 400 });
       await withHost(makeHost, async (host) => {
         assertEqual(await traceOn(host, run, 700), inlineTrace(run, 700), `trace of seed ${seed}`);
       });

@@ -3,7 +3,7 @@
  * `--arm broad` for the seeds in the list.
  */
 import { expect, test } from 'vitest';
-import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
+import { fuzzOneSeed } from '../fuzzer/fuzzRun.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
@@ -18,13 +18,13 @@ test.each([
   [2960, 'the same, with a slow disk'],
   [8586, 'Truncation Safety held an earlier leader to what was committed after it'],
 ])('seed %i: %s', (seed) => {
-  const { finding, events } = fuzzSeed(seed, { arm: 'broad' });
+  const { finding, events } = fuzzOneSeed(seed, { arm: 'broad' });
   expect(finding).toBeNull();
   expect(events).toBeLessThan(150_000);
 });
 
 test('seed 102639: the core was chosen before a process that goes on had handled the change of members in its inbox', () => {
-  const { finding, run } = fuzzSeed(102639, { arm: 'stories' });
+  const { finding, run } = fuzzOneSeed(102639, { arm: 'stories' });
   expect(run.commands.some(({ command }) => command.type === 'change')).toBe(true);
   expect(finding).toBeNull();
 });
@@ -121,7 +121,7 @@ test('a read through the log whose leader stops leading was told to be of unknow
 });
 
 test('seed 917 with HashiCorp’s timers: a learner whose timer still runs looks at the last contact too', () => {
-  expect(fuzzSeed(917, { arm: 'hashicorp' }).finding).toBeNull();
+  expect(fuzzOneSeed(917, { arm: 'hashicorp' }).finding).toBeNull();
 });
 
 /** Runs a document. Gives its false expectations, and how many snapshots C installed. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow } from '../base/prng.ts';
-import { runBroadFaults } from '../fuzzer/fuzzRun.ts';
+import { runMixedFaults } from '../fuzzer/fuzzRun.ts';
 import { randomFault } from '../fuzzer/randomCommand.ts';
 import { compareSchedule } from '../cli/fuzz/schedules.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
@@ -40,7 +40,7 @@ function troubledRun(seed: number): ExportedRun & { readonly hash: string } {
 function fuzzedRun(seed: number): ExportedRun & { readonly hash: string } {
   const hash = createTraceHash();
   const watch = (simulation: Simulation): void => simulation.onEvent((event) => hashEvent(hash, event));
-  const { simulation } = runBroadFaults(seed, { events: 600, watch });
+  const { simulation } = runMixedFaults(seed, { events: 600, watch });
   return { ...captureRunForExport(simulation, null), hash: traceDigest(hash) };
 }
 
@@ -64,7 +64,7 @@ describe('an exported run', () => {
   );
 
   it.each(sweep([9], [3, 4, 9]))('makes the same trace again in manual mode with times of its own (seed %i)', (seed) => {
-    const { simulation } = runBroadFaults(seed, { events: 300 });
+    const { simulation } = runMixedFaults(seed, { events: 300 });
     const { schedule, simulation: byHand } = compareSchedule(simulation.toRun(), simulation.eventCount);
     expect(schedule.timed).toBe(true);
     const hash = createTraceHash();

@@ -6,7 +6,7 @@ import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createNodeProcess } from '../hosts/worker/nodeProcess.ts';
 import type { PortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
-import { fuzzSeed } from '../fuzzer/fuzzRun.ts';
+import { fuzzOneSeed } from '../fuzzer/fuzzRun.ts';
 import { createUserCodeProgram } from '../userCode/userCodeProgram.ts';
 import { editReferenceRaft, applyEdits } from '../userCode/code.testkit.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../userCode/sources/variants.ts';
@@ -36,7 +36,7 @@ const SEEDS = sweep([1], [1, 2]);
 
 /** Random trouble, which goes on past whatever breaks. In its middle the code is changed. */
 function troubled(code: ClusterCode, seed: number): { run: Run; events: number } {
-  const { run, events } = fuzzSeed(seed, {
+  const { run, events } = fuzzOneSeed(seed, {
     arm: 'broad',
     events: EVENTS,
     safetyOnly: true,

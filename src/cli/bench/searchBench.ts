@@ -4,9 +4,9 @@ import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
 import { createLinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
-import { fuzzSeed } from '../../fuzzer/fuzzRun.ts';
-import { randomSetup } from '../../fuzzer/randomSetup.ts';
-import { SMALL_CLUSTER_SIZES, randomCommandMix, runSwarm } from '../../fuzzer/swarm.ts';
+import { fuzzOneSeed } from '../../fuzzer/fuzzRun.ts';
+import { randomRunSetup } from '../../fuzzer/randomSetup.ts';
+import { SMALL_CLUSTER_SIZES, randomSwarmCommandMix, runSwarmFuzzing } from '../../fuzzer/swarm.ts';
 import { randomIntBetween } from '../../base/random.ts';
 import { CheckedRun } from '../../fuzzer/checkedRun.ts';
 import { exploreCore, testedBounds } from '../../model/exploration.ts';
@@ -39,7 +39,7 @@ export function benchFuzz(firstSeed: number, runs: number): FuzzBenchResult {
   const began = performance.now();
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
-    const result = fuzzSeed(seed, { arm: 'broad' });
+    const result = fuzzOneSeed(seed, { arm: 'broad' });
     if (result.finding !== null) throw new Error(`seed ${seed}, while measuring: ${result.finding.property}`);
     events += result.events;
   }
@@ -60,8 +60,8 @@ export function benchShortRuns(firstSeed: number, runs: number): ShortRunBenchRe
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
     const prng = createPrng(seed, 2);
-    const run = new CheckedRun(randomSetup(prng, seed, SMALL_CLUSTER_SIZES), rulesWithBugs([]));
-    runSwarm(run, prng, randomCommandMix(prng), randomIntBetween(prng, 150, 300));
+    const run = new CheckedRun(randomRunSetup(prng, seed, SMALL_CLUSTER_SIZES), rulesWithBugs([]));
+    runSwarmFuzzing(run, prng, randomSwarmCommandMix(prng), randomIntBetween(prng, 150, 300));
     if (run.finding !== null) throw new Error(`seed ${seed}, while measuring: ${run.finding.property}`);
     events += run.simulation.eventCount;
   }

@@ -1,7 +1,7 @@
 /** `raft-playground fuzz`: random runs with every invariant checked after every event. Each failure comes with a command that reproduces it. */
 import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fuzzSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
+import { fuzzOneSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { englishWords } from '../../i18n/en/en.ts';
 import { describeFailure } from '../../i18n/en/fuzzWords.ts';
@@ -62,7 +62,7 @@ function fuzzSeeds(settings: FuzzSettings, terminal: Terminal): number {
   for (const seed of seedsIn(settings)) {
     if (tally.failures >= MAX_FAILURES) break;
     const arm = settings.arm ?? (bugs.length === 0 && seed % HASHICORP_EVERY === 0 ? 'hashicorp' : null);
-    const result = cones === null ? fuzzSeed(seed, { bugs, events, arm }) : fuzzSchedules(seed, { bugs, events, arm }, cones);
+    const result = cones === null ? fuzzOneSeed(seed, { bugs, events, arm }) : fuzzSchedules(seed, { bugs, events, arm }, cones);
     tally.add(result);
     reportFailure(result, settings, terminal);
     terminal.progress(`seed ${seed}: ${totals()}`, LOG_PROGRESS_MS);

@@ -9,7 +9,7 @@ import {
   FAULT_CATEGORIES,
   type FuzzCounterexample,
   type FuzzTargetSpec,
-  isConclusive,
+  isFuzzPassConclusive,
 } from '../../fuzzer/fuzzTypes.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { fuzzWords } from '../../i18n/en/fuzzWords.ts';
@@ -142,7 +142,7 @@ function huntSeeds(
       : fuzzWords.noFind(totals),
   );
   if (isZoo) return EXIT.failed;
-  return isConclusive(totals) ? EXIT.ok : EXIT.undecided;
+  return isFuzzPassConclusive(totals) ? EXIT.ok : EXIT.undecided;
 }
 
 function progressLine(seed: number, { phase, runs, events }: FuzzProgress): string {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
-import { fuzzSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
+import { fuzzOneSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { runScenario } from '../../scenarios/runner.ts';
@@ -11,7 +11,7 @@ const bugs = ['votes-blindly'];
 
 function firstFailure(): FuzzRunResult {
   for (let seed = 1; seed <= 300; seed += 1) {
-    const result = fuzzSeed(seed, { bugs, arm: 'swarm' });
+    const result = fuzzOneSeed(seed, { bugs, arm: 'swarm' });
     if (result.finding !== null) return result;
   }
   throw new Error('No seed shows the bug.');

@@ -4,7 +4,7 @@ import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.t
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { createFuzzTarget } from '../../fuzzer/fuzzTarget.ts';
 import { createReproductionRun, shrinkFailedRun } from '../../fuzzer/shrink.ts';
-import { playCandidate } from '../../fuzzer/shrinkCandidate.ts';
+import { playShrinkCandidate } from '../../fuzzer/shrinkCandidate.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
 import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { EventId } from '../../trace/ids.ts';
@@ -28,7 +28,7 @@ export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): R
   const candidate = runToCompletion(shrinkFailedRun(target, { ...result, finding }));
   if (candidate === null) return null;
   const small = createReproductionRun(target, candidate.setup, finding.harm);
-  playCandidate(small, candidate);
+  playShrinkCandidate(small, candidate);
   return (
     small.finding && { run: small.simulation.toRun(), event: small.finding.event, detail: plainText(describeFailure(small.finding.harm)) }
   );

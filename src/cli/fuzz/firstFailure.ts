@@ -1,6 +1,6 @@
 /** Measures how many seeds the fuzzer needs to find a bug. */
 import { bugZoo } from '../../bugs/zoo.ts';
-import { fuzzSeed, type FuzzRunOptions, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
+import { fuzzOneSeed, type FuzzRunOptions, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import type { Terminal } from '../io/terminal.ts';
 
 export interface FuzzFailure extends FuzzRunResult {
@@ -21,7 +21,7 @@ export function findFirstFailure(first: number, maxSeeds: number, options: FuzzR
   const began = performance.now();
   let events = 0;
   for (let seeds = 1; seeds <= maxSeeds; seeds += 1) {
-    const result = fuzzSeed(first + seeds - 1, options);
+    const result = fuzzOneSeed(first + seeds - 1, options);
     events += result.events;
     const { finding } = result;
     if (finding !== null) return { seeds, events, ms: performance.now() - began, found: { ...result, finding } };

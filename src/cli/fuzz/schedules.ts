@@ -18,7 +18,7 @@ import type { DetectedFailure } from '../../fuzzer/checkedRun.ts';
 import { describeFailure } from '../../i18n/en/fuzzWords.ts';
 import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { plainText } from '../../i18n/text.ts';
-import { runManualFaults, runSlowNodeFaults, type FuzzRunOptions, type FuzzRunResult, runBroadFaults } from '../../fuzzer/fuzzRun.ts';
+import { runManualTimingFaults, runSlowNodeFaults, type FuzzRunOptions, type FuzzRunResult, runMixedFaults } from '../../fuzzer/fuzzRun.ts';
 
 const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
 
@@ -42,10 +42,9 @@ export interface ScheduleComparison {
  */
 export function fuzzSchedules(seed: number, options: FuzzRunOptions, cones: number): ScheduleFuzzResult {
   const arm = options.arm ?? (seed % 5 === 0 ? 'slow' : seed % 2 === 0 ? 'hands' : 'broad');
-  const { simulation, finding, isUndecided } = (arm === 'hands' ? runManualFaults : arm === 'slow' ? runSlowNodeFaults : runBroadFaults)(
-    seed,
-    options,
-  );
+  const { simulation, finding, isUndecided } = (
+    arm === 'hands' ? runManualTimingFaults : arm === 'slow' ? runSlowNodeFaults : runMixedFaults
+  )(seed, options);
   const { eventCount } = simulation;
   const run = simulation.toRun();
   const prng = createPrng(seed, 0x636f_6e65);

@@ -1,5 +1,5 @@
 /** Declares the options of the command `fuzz`, and converts them to its settings. */
-import { type FuzzArm, FUZZ_ARMS } from '../../fuzzer/fuzzRun.ts';
+import { type FuzzStrategy, FUZZ_STRATEGIES } from '../../fuzzer/fuzzRun.ts';
 import type { ParsedArguments } from '../parser/options.ts';
 import { ArgumentError } from '../parser/usageError.ts';
 import { integer, integerRange, oneOf } from '../parser/values.ts';
@@ -11,7 +11,7 @@ export const FUZZ_OPTIONS = {
   ...SEED_OPTIONS,
   arm: {
     value: 'NAME',
-    parse: oneOf(FUZZ_ARMS),
+    parse: oneOf(FUZZ_STRATEGIES),
     help:
       'Use one strategy for every seed: broad (long runs, all faults), swarm (short runs, some kinds of fault left out), liveness (a bare ' +
       'majority must elect a leader), stories (fault scripts that known bugs need), hands (manual elections, writes and deliveries), slow ' +
@@ -37,7 +37,7 @@ export const FUZZ_OPTIONS = {
 export interface FuzzSettings extends SeedRange {
   readonly events: number;
   /** The strategy for all seeds, or null to let each seed choose one. */
-  readonly arm: FuzzArm | null;
+  readonly arm: FuzzStrategy | null;
   /** The value of `--zoo`, if given. */
   readonly zoo: number | null;
   readonly bugs: readonly string[];

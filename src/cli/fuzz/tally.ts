@@ -1,6 +1,6 @@
 /** Counts the fuzzer's runs and failures, and derives the summary line and the exit code. */
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
-import { isConclusive } from '../../fuzzer/fuzzTypes.ts';
+import { isFuzzPassConclusive } from '../../fuzzer/fuzzTypes.ts';
 
 export class FuzzTally {
   failures = 0;
@@ -24,6 +24,6 @@ export class FuzzTally {
   /** The exit code: 1 if a run failed, 3 if none failed but too few were checked in full, and otherwise 0. */
   get exitCode(): number {
     if (this.failures > 0) return 1;
-    return isConclusive({ runs: this.#runs, incomplete: this.#undecided, unreproduced: 0 }) ? 0 : 3;
+    return isFuzzPassConclusive({ runs: this.#runs, incomplete: this.#undecided, unreproduced: 0 }) ? 0 : 3;
   }
 }

@@ -5,7 +5,7 @@
 import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/resumable.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
-import { type FailureKind, isConclusive } from '../../fuzzer/fuzzTypes.ts';
+import { type FailureKind, isFuzzPassConclusive } from '../../fuzzer/fuzzTypes.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { checkUserCode, loadUserRule } from '../../userCode/userCodeProgram.ts';
 import { paperRules } from '../../raft/rules.ts';
@@ -106,7 +106,7 @@ export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Res
       yield isUpdateDue ? { is: 'wrong', table, scene, fuzzProgress: { runs, isOver: false } } : null;
     }
     const { runs, incomplete, counterexample } = next.value;
-    const fuzzProgress = { runs: runs - incomplete, isOver: true, isInconclusive: !isConclusive(next.value) };
+    const fuzzProgress = { runs: runs - incomplete, isOver: true, isInconclusive: !isFuzzPassConclusive(next.value) };
     if (counterexample === null) return { is: 'wrong', table, scene, fuzzProgress };
     const found: RuleExampleRun = {
       name: null,

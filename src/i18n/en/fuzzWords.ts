@@ -4,17 +4,17 @@
  */
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import {
-  type ClusterLag,
-  type Divergence,
-  type KeyMoment,
+  type NonConvergenceReason,
+  type DivergenceFromPaper,
+  type CounterexampleKeyEvent,
   type FailureKind,
-  type ScheduledArm,
+  type BudgetedFuzzStrategy,
   type FuzzRunCounts,
   type FaultCategory,
   type FuzzCounterexample,
-  isConclusive,
-  type NodeStatePart,
-  type StepAspect,
+  isFuzzPassConclusive,
+  type UnconvergedStatePart,
+  type ComparedStepOutput,
 } from '../../fuzzer/fuzzTypes.ts';
 import { mainNoteOf } from '../../trace/noteRanking.ts';
 import type { Violation } from '../../trace/verdict.ts';
@@ -24,14 +24,14 @@ import { pluralize, countWithNoun, entry, node, nodes, term } from './nouns.ts';
 import { formatDiagnostic } from './diagnostics.ts';
 import { describeViolation } from './violations.ts';
 
-const parts: Readonly<Record<NodeStatePart, string>> = {
+const parts: Readonly<Record<UnconvergedStatePart, string>> = {
   log: 'log',
   members: 'list of members',
   sessions: 'table of sessions',
   data: 'data',
 };
 
-function lagText(lag: ClusterLag): RichText {
+function lagText(lag: NonConvergenceReason): RichText {
   switch (lag.kind) {
     case 'leaderless':
       return say`the latest term still has no leader`;
@@ -127,17 +127,17 @@ const failureTitles: SentenceTable<FailureKind> = {
   wrongResult: () => say`A client got a wrong answer`,
 };
 
-const valueOf = (value: Divergence['is']): string => (value === null ? 'empty' : String(value));
+const valueOf = (value: DivergenceFromPaper['is']): string => (value === null ? 'empty' : String(value));
 const differs =
   (name: string) =>
-  (who: TextArgument, { is, paper }: Divergence): RichText =>
+  (who: TextArgument, { is, paper }: DivergenceFromPaper): RichText =>
     say`${who}’s ${name} is ${valueOf(is)} now. By the paper it’s ${valueOf(paper)}.`;
 const would =
   (yes: string, no: string) =>
-  (who: TextArgument, { paper }: Divergence): RichText =>
+  (who: TextArgument, { paper }: DivergenceFromPaper): RichText =>
     say`By the paper, ${who} ${paper === true ? yes : no} here.`;
 
-const divergenceSentences: Readonly<Record<StepAspect, (who: TextArgument, departure: Divergence) => RichText>> = {
+const divergenceSentences: Readonly<Record<ComparedStepOutput, (who: TextArgument, departure: DivergenceFromPaper) => RichText>> = {
   term: differs('currentTerm'),
   claims: (who, { is, paper }) => say`${who} says that its log ends with ${valueOf(is)}, but it ends with ${valueOf(paper)}.`,
   grants: would('gives its vote', 'refuses its vote'),
@@ -160,7 +160,7 @@ const divergenceSentences: Readonly<Record<StepAspect, (who: TextArgument, depar
 /** Describes a key moment of a counterexample. The title says what happened, and the detail says why it matters. */
 function moment(
   { harm, event: last }: FuzzCounterexample,
-  { event, divergence }: KeyMoment,
+  { event, divergence }: CounterexampleKeyEvent,
 ): { readonly title: RichText; readonly detail: RichText } {
   // For a manually triggered step, describe what the node did instead of the command that triggered it.
   const note = event.kind === 'command' ? mainNoteOf(event) : null;
@@ -189,7 +189,7 @@ const steps = ({ scenario }: FuzzCounterexample): string => countWithNoun(scenar
 export function describeNoCounterexample(evidence: FuzzRunCounts): string {
   const { runs: all, incomplete, unreproduced } = evidence;
   if (unreproduced > 0) return `No verdict: ${runs(unreproduced)} went wrong, but not again as a scenario.`;
-  if (!isConclusive(evidence)) return `No verdict: ${runs(incomplete)} of ${formatWithCommas(all)} couldn’t be checked to the end.`;
+  if (!isFuzzPassConclusive(evidence)) return `No verdict: ${runs(incomplete)} of ${formatWithCommas(all)} couldn’t be checked to the end.`;
   return `Nothing wrong: ${runs(all - incomplete)}.${incomplete === 0 ? '' : ` ${formatWithCommas(incomplete)} more couldn’t be checked to the end.`}`;
 }
 
@@ -198,7 +198,7 @@ function cancelled(evidence: FuzzRunCounts, isShrinking: boolean): string {
   const head = `Cancelled after ${runs(evidence.runs)}.`;
   if (isShrinking) return `${head} The last one broke, and wasn’t made short yet.`;
   if (evidence.runs === 0) return head;
-  return `${head} ${isConclusive(evidence) ? 'Nothing had broken.' : describeNoCounterexample(evidence)}`;
+  return `${head} ${isFuzzPassConclusive(evidence) ? 'Nothing had broken.' : describeNoCounterexample(evidence)}`;
 }
 
 export const fuzzWords = {
@@ -217,7 +217,7 @@ export const fuzzWords = {
     line: (line: number) => `Line ${line}`,
     /** Labels for the role of each key moment, shown beside the moments' numbers above the code. */
     parts: { before: 'before', mistake: 'the mistake', effect: 'what it led to', harm: 'the harm' } satisfies Record<
-      KeyMoment['part'],
+      CounterexampleKeyEvent['part'],
       string
     >,
     ran: 'The lines that did it',
@@ -249,7 +249,7 @@ export const fuzzWords = {
     close: 'Close',
     waits: 'Random runs will try your code in the background',
     status: (evidence: FuzzRunCounts) =>
-      isConclusive(evidence)
+      isFuzzPassConclusive(evidence)
         ? `${runs(evidence.runs - evidence.incomplete)} in the background: nothing broken`
         : describeNoCounterexample(evidence),
     shrinks: 'A run in the background broke something. Making it short …',
@@ -318,7 +318,7 @@ export const fuzzWords = {
       broad: ['Everything', 'long runs, up to seven nodes'],
       slow: ['Slow nodes', 'stalls and slow disks'],
       reported: ['Reports', 'what mistakes of real systems needed'],
-    } satisfies Record<ScheduledArm, readonly [name: string, does: string]>,
+    } satisfies Record<BudgetedFuzzStrategy, readonly [name: string, does: string]>,
     command: 'The same hunt on the command line',
   },
 };

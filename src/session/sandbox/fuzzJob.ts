@@ -1,6 +1,6 @@
 /** Defines the sandbox jobs that fuzz user code and that recheck a counterexample after the code has changed. */
 import type { Resumable } from '../../base/resumable.ts';
-import type { BlameContext } from '../../fuzzer/blame.ts';
+import type { LineBlameTools } from '../../fuzzer/blame.ts';
 import { recheckCounterexample } from '../../fuzzer/explainCounterexample.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import type { FuzzBudget, FuzzCounterexample, FuzzProgress, FuzzTargetSpec } from '../../fuzzer/fuzzTypes.ts';
@@ -12,7 +12,7 @@ import type { ClusterCode } from '../../trace/run.ts';
  * Returns what the fuzzer needs to blame a line of user code: a tracer, and correct sources to compare with. `clean` is an
  * earlier version of the user's source in which the fuzzer found nothing.
  */
-export function createBlameContext(clean: string | null = null): BlameContext {
+export function createBlameContext(clean: string | null = null): LineBlameTools {
   return {
     trace: traceUserCodeAt,
     correctSources: [...(clean === null ? [] : [clean]), ...REFERENCE_SOURCES],

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { findFirstFailure } from '../../cli/fuzz/firstFailure.ts';
-import { runLoadArm } from '../../fuzzer/catchUp.ts';
-import { armForSeed, fuzzSeed } from '../../fuzzer/fuzzRun.ts';
+import { runWriteLoadStrategy } from '../../fuzzer/catchUp.ts';
+import { fuzzStrategyForSeed, fuzzOneSeed } from '../../fuzzer/fuzzRun.ts';
 import { createFuzzTarget } from '../../fuzzer/fuzzTarget.ts';
 import { shrinkFailedRun } from '../../fuzzer/shrink.ts';
 import { CheckedRun } from '../../fuzzer/checkedRun.ts';
@@ -19,9 +19,9 @@ const PROPERTY = 'Followers catch up under load';
 
 describe('a leader that compacts away what follows the snapshot it has just sent', () => {
   it('is found by the seeds that `npm run fuzz` runs by default, and the same seed is clean with the right rule', () => {
-    const seeds = Array.from({ length: 200 }, (_, i) => i + 1).filter((seed) => armForSeed(seed) === 'load');
-    const seed = seeds.find((each) => fuzzSeed(each, { rules }).finding?.property === PROPERTY) ?? expect.fail('not found');
-    expect(fuzzSeed(seed).finding).toBeNull();
+    const seeds = Array.from({ length: 200 }, (_, i) => i + 1).filter((seed) => fuzzStrategyForSeed(seed) === 'load');
+    const seed = seeds.find((each) => fuzzOneSeed(each, { rules }).finding?.property === PROPERTY) ?? expect.fail('not found');
+    expect(fuzzOneSeed(seed).finding).toBeNull();
   });
 
   fullOnly(it)('is found within ten seeds of the load arm, in a run that can be shrunk', () => {
@@ -37,7 +37,7 @@ it('with the right rules the runs end with a verdict, and many of them need the 
   let needed = 0;
   for (let seed = 101; seed <= sweep(105, 140); seed += 1) {
     let isKept = false;
-    const { verdict } = runLoadArm(seed, (drawn) => {
+    const { verdict } = runWriteLoadStrategy(seed, (drawn) => {
       const run = new CheckedRun(drawn, paperRules);
       run.simulation.onEvent(({ notes }) => void (isKept ||= notes.some(({ what }) => what === 'logKept')));
       return run;

@@ -14,7 +14,7 @@ import { huntCommand } from '../../cli/commands/hunt.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { recheckCounterexample } from '../../fuzzer/explainCounterexample.ts';
-import { fuzzSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
+import { fuzzOneSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
 import * as replayFind from '../../fuzzer/replayCounterexample.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
@@ -53,7 +53,7 @@ it('hunt has no verdict when linearizability is undecided', async () => {
 });
 
 it('hunt has no verdict when a run failed and its scenario does not', async () => {
-  vi.spyOn(replayFind, 'toSavedSteps').mockImplementation(function* () {
+  vi.spyOn(replayFind, 'toCounterexampleSteps').mockImplementation(function* () {
     yield null;
     return null;
   });
@@ -100,7 +100,7 @@ it.each([
 it('fuzz has no verdict when linearizability is undecided', () => {
   const tallyOfOne = (): FuzzTally => {
     const tally = new FuzzTally();
-    tally.add(fuzzSeed(1, { arm: 'swarm' }));
+    tally.add(fuzzOneSeed(1, { arm: 'swarm' }));
     return tally;
   };
   expect(tallyOfOne().exitCode).toBe(0);
@@ -111,7 +111,7 @@ it('fuzz has no verdict when linearizability is undecided', () => {
 
 it('fuzz --schedules fails when the run breaks a property with no bug asked for', () => {
   const bugs = ['half-is-enough'];
-  const seed = [1, 2, 3, 4, 5, 6, 7, 8].find((each) => fuzzSeed(each, { bugs, arm: 'broad' }).finding?.harm.kind === 'violated') ?? 0;
+  const seed = [1, 2, 3, 4, 5, 6, 7, 8].find((each) => fuzzOneSeed(each, { bugs, arm: 'broad' }).finding?.harm.kind === 'violated') ?? 0;
   const brokenCore: FuzzRunOptions = {
     rules: rulesWithBugs(bugs),
     adaptSetup: (drawn) => ({ ...drawn, cluster: { ...drawn.cluster, bugs } }),

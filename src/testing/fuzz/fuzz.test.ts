@@ -3,7 +3,7 @@
  * seeds and events, so it is the same on every machine. `npm run fuzz` runs the same check for longer.
  */
 import { describe, expect, it } from 'vitest';
-import { armForSeed, FUZZ_ARMS, fuzzSeed, runBroadFaults, type FuzzArm } from '../../fuzzer/fuzzRun.ts';
+import { fuzzStrategyForSeed, FUZZ_STRATEGIES, fuzzOneSeed, runMixedFaults, type FuzzStrategy } from '../../fuzzer/fuzzRun.ts';
 import { DEFAULT_MAX_RUN_EVENTS } from '../../fuzzer/checkedRun.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { CommandType } from '../../trace/command.ts';
@@ -11,7 +11,7 @@ import { replayRun } from '../replayRun.ts';
 import { fullOnly, sweep } from '../sweep.ts';
 
 const SEEDS_PER_TEST = sweep(4, 100);
-const TESTS: Record<FuzzArm, number> = {
+const TESTS: Record<FuzzStrategy, number> = {
   broad: 8,
   swarm: 5,
   liveness: 5,
@@ -24,12 +24,12 @@ const TESTS: Record<FuzzArm, number> = {
 };
 
 describe('random runs hold every invariant, elect a leader where that is possible, and become equal', () => {
-  const batches = FUZZ_ARMS.flatMap((arm) =>
+  const batches = FUZZ_STRATEGIES.flatMap((arm) =>
     Array.from({ length: sweep(1, TESTS[arm]) }, (_, i) => [arm, 1 + i * SEEDS_PER_TEST] as const),
   );
   it.each(batches)(`%s: seeds from %i, ${SEEDS_PER_TEST} of them`, (arm, first) => {
     for (let seed = first; seed < first + SEEDS_PER_TEST; seed += 1) {
-      const { finding } = fuzzSeed(seed, { arm, events: 900 });
+      const { finding } = fuzzOneSeed(seed, { arm, events: 900 });
       expect(finding, `npm run fuzz -- --arm ${arm} --seed ${seed} --events 900`).toBeNull();
     }
   });
@@ -37,25 +37,26 @@ describe('random runs hold every invariant, elect a leader where that is possibl
 
 describe('the random runs', () => {
   it('are the same for the same seed', () => {
-    for (const arm of FUZZ_ARMS)
-      for (const seed of sweep([1], [1, 2, 3])) expect(fuzzSeed(seed, { arm, events: 300 })).toEqual(fuzzSeed(seed, { arm, events: 300 }));
+    for (const arm of FUZZ_STRATEGIES)
+      for (const seed of sweep([1], [1, 2, 3]))
+        expect(fuzzOneSeed(seed, { arm, events: 300 })).toEqual(fuzzOneSeed(seed, { arm, events: 300 }));
   });
 
   it('are the same with the same bug, those that go on from where it mattered too', () => {
     const bugs = ['drops-stale-pre-votes'];
-    for (let seed = 1; seed <= sweep(4, 20); seed += 1) expect(fuzzSeed(seed, { bugs })).toEqual(fuzzSeed(seed, { bugs }));
+    for (let seed = 1; seed <= sweep(4, 20); seed += 1) expect(fuzzOneSeed(seed, { bugs })).toEqual(fuzzOneSeed(seed, { bugs }));
   });
 
   it('share the arms out by seed, each in every shard', () => {
     for (const shard of [0, 1, 2, 3]) {
       const seeds = Array.from({ length: 120 }, (_, i) => 4 * i + shard);
-      expect(new Set(seeds.map(armForSeed))).toEqual(new Set(FUZZ_ARMS.filter((arm) => arm !== 'hashicorp')));
+      expect(new Set(seeds.map(fuzzStrategyForSeed))).toEqual(new Set(FUZZ_STRATEGIES.filter((arm) => arm !== 'hashicorp')));
     }
   });
 
   it('end, and say so, when they go on for longer than any run should', () => {
-    for (const arm of FUZZ_ARMS) {
-      const { finding, events } = fuzzSeed(3, { arm, maxEvents: 100 });
+    for (const arm of FUZZ_STRATEGIES) {
+      const { finding, events } = fuzzOneSeed(3, { arm, maxEvents: 100 });
       expect([arm, finding?.property]).toEqual([arm, 'A run ends']);
       // Commands are events too, and may come after the last that was allowed.
       expect(events).toBeLessThan(150);
@@ -67,7 +68,7 @@ describe('the random runs', () => {
     const commands = new Set<CommandType>();
     const seen = new Set<string>();
     for (let seed = 1; seed <= 200; seed += 1) {
-      const { simulation } = runBroadFaults(seed, { events: 800 });
+      const { simulation } = runMixedFaults(seed, { events: 800 });
       for (const { command } of simulation.toRun().commands) commands.add(command.type);
       const { cluster, network } = simulation.setup;
       seen.add(`${cluster.nodes.length} nodes`).add(network.reorder ? 'reorder' : 'fifo');

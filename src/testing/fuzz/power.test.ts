@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
-import { fuzzSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
+import { fuzzOneSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
 import { findFirstFailure, type FuzzFailure } from '../../cli/fuzz/firstFailure.ts';
 import type { Rules } from '../../raft/rules.ts';
 import { brokenRulesFor } from '../brokenVariants.ts';
@@ -25,8 +25,8 @@ describe('every bug of the zoo is found from seed 1 on, and the seed that finds 
   )('%s: %s', (name, breaks) => {
     const { seed, arm, finding } = firstFinding({ bugs: [name] });
     if (breaks === 'Liveness') expect(['Liveness', 'A leader emerges', 'All become equal']).toContain(finding.property);
-    expect(fuzzSeed(seed, { bugs: [name] })).toMatchObject({ arm, finding });
-    expect(fuzzSeed(seed)).toMatchObject({ arm, finding: null });
+    expect(fuzzOneSeed(seed, { bugs: [name] })).toMatchObject({ arm, finding });
+    expect(fuzzOneSeed(seed)).toMatchObject({ arm, finding: null });
   });
 });
 
@@ -40,14 +40,14 @@ fullOnly(describe)('so is what was once seen by tests of the core alone', () => 
   it.each(cases)('%s: %s: %s', (rule, does, property) => {
     const { seed, finding } = firstFinding({ rules: brokenRulesFor(rule, does) });
     expect(finding.property).toBe(property);
-    expect(fuzzSeed(seed).finding).toBeNull();
+    expect(fuzzOneSeed(seed).finding).toBeNull();
   });
 });
 
 describe('a majority without a leader', () => {
   it('is nobody’s fault where the paper’s rules have none either, or the mistake has no part in it', () => {
     for (let seed = 1; seed <= sweep(10, 200); seed += 1) {
-      const { finding } = fuzzSeed(seed, { bugs: ['lease-without-drift'], arm: 'liveness' });
+      const { finding } = fuzzOneSeed(seed, { bugs: ['lease-without-drift'], arm: 'liveness' });
       expect([null, 'Linearizability'], `seed ${seed}`).toContain(finding?.property ?? null);
     }
   });

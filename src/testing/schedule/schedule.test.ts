@@ -3,7 +3,7 @@
  * every feature and fault. `npm run fuzz -- --schedules 3` runs the same check for longer.
  */
 import { describe, expect, it } from 'vitest';
-import { runManualFaults, runBroadFaults } from '../../fuzzer/fuzzRun.ts';
+import { runManualTimingFaults, runMixedFaults } from '../../fuzzer/fuzzRun.ts';
 import { compareCone, compareSchedule, fuzzSchedules } from '../../cli/fuzz/schedules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';
@@ -79,14 +79,14 @@ describe('a schedule', () => {
   });
 
   it('takes a request out of the middle of an inbox, past notices of writes (seed 2156)', () => {
-    const { simulation } = runBroadFaults(2156, { events: 500 });
+    const { simulation } = runMixedFaults(2156, { events: 500 });
     const { differences, schedule } = compareSchedule(simulation.toRun(), simulation.eventCount);
     expect(differences).toEqual([]);
     expect(schedule.document.steps).toContainEqual({ take: 'S1', nth: 5 });
   });
 
   it('has times where a snapshot waits for a follower that was silent for too long (seed 624, by hand)', () => {
-    const { simulation } = runManualFaults(624, { events: 700 });
+    const { simulation } = runManualTimingFaults(624, { events: 700 });
     const { differences, schedule } = compareCone(simulation.toRun(), 166);
     expect([differences, schedule.timed]).toEqual([[], true]);
   });
@@ -120,7 +120,7 @@ describe('a schedule', () => {
   it.each(sampleOf(['forgets-its-vote', 'truncates-always', 'half-is-enough', 'counts-stale-votes', 'changes-members-too-early'], 1))(
     'violates what the run violates, at the same event, with %s',
     (bug) => {
-      const found = SEEDS.map((seed) => runBroadFaults(seed, { bugs: [bug], events: 500 })).filter(({ finding }) => finding !== null);
+      const found = SEEDS.map((seed) => runMixedFaults(seed, { bugs: [bug], events: 500 })).filter(({ finding }) => finding !== null);
       expect(found.length).toBeGreaterThan(0);
       for (const { simulation, finding } of found.slice(0, sweep(1, 4))) {
         const run = simulation.toRun();
@@ -132,7 +132,7 @@ describe('a schedule', () => {
   );
 
   it.each(sweep([1], [1, 2, 6, 14]))('has a trace that holds when it is checked from outside (seed %i)', (seed) => {
-    const { simulation } = runBroadFaults(seed, { events: 400 });
+    const { simulation } = runMixedFaults(seed, { events: 400 });
     const { document } = compareSchedule(simulation.toRun(), simulation.eventCount).schedule;
     expect(checkTrace(scenarioTrace(formatScenario(document)))).toEqual([]);
   });

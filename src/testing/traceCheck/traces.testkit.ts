@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createPrng } from '../../base/prng.ts';
-import { randomFault, randomRequest } from '../../fuzzer/randomCommand.ts';
-import { randomSetup } from '../../fuzzer/randomSetup.ts';
+import { randomFault, randomClientRequest } from '../../fuzzer/randomCommand.ts';
+import { randomRunSetup } from '../../fuzzer/randomSetup.ts';
 import { chance, pick } from '../../base/random.ts';
 import { openTrace, TraceLineBuilder } from '../../cli/io/traceFile.ts';
 import { startInlineRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
@@ -45,7 +45,7 @@ export interface RandomTraceOptions {
 /** Returns the full trace of a run with the fuzzer's random faults and requests. No invariant checker is attached. */
 export function randomTrace({ seed, events, rules = {}, nodes }: RandomTraceOptions): string {
   const prng = createPrng(seed, 0x7472);
-  const setup = randomSetup(prng, seed);
+  const setup = randomRunSetup(prng, seed);
   const { cluster } = setup;
   const start = nodes === undefined ? cluster : { ...cluster, nodes, voters: nodes.map(({ id }) => id), learners: [] };
   const { simulation, host } = startInlineRun({ ...setup, cluster: start }, [], { ...paperRules, ...rules });
@@ -59,7 +59,7 @@ export function randomTrace({ seed, events, rules = {}, nodes }: RandomTraceOpti
   const requests = pick(prng, [0.05, 0.2]);
   while (simulation.eventCount < events) {
     if (chance(prng, faults)) attempt(randomFault(prng, simulation));
-    else if (chance(prng, requests)) attempt(randomRequest(prng, simulation));
+    else if (chance(prng, requests)) attempt(randomClientRequest(prng, simulation));
     else if (!runOneEvent(simulation, host, Infinity)) attempt(randomFault(prng, simulation));
   }
   return text.join('\n');

@@ -5,7 +5,7 @@
 import { ChevronDown, Play } from 'lucide-react';
 import { use } from 'react';
 import { findBug } from '../../../bugs/zoo.ts';
-import type { KeyMoment, FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
+import type { CounterexampleKeyEvent, FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
 import { formatScenario } from '../../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../../session/driving/playwrightExport.ts';
 import { counterexampleToLink } from '../../../session/links/counterexampleLink.ts';
@@ -56,7 +56,7 @@ export function KeyMomentList({ counterexample }: { counterexample: FuzzCountere
   const at = useClusterState(({ frame }) =>
     isStaged ? counterexample.moments.find(({ event }) => event.id === frame.eventCount) : undefined,
   );
-  const go = async (moment: KeyMoment): Promise<void> => {
+  const go = async (moment: CounterexampleKeyEvent): Promise<void> => {
     if (!(await show())) return;
     page.pause();
     page.first.seekEvent(moment.event.id);

@@ -11,8 +11,8 @@ import {
   FAULT_CATEGORIES,
   type FuzzCounterexample,
   type FuzzProgress,
-  isConclusive,
-  ZERO_RUN_COUNTS,
+  isFuzzPassConclusive,
+  ZERO_FUZZ_RUN_COUNTS,
 } from '../../../fuzzer/fuzzTypes.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
@@ -126,7 +126,7 @@ function FuzzTestView({ test }: { test: FuzzTestState }) {
   const { choice, progress, end, seed } = test;
   const page = usePage();
   const counterexample = progress?.counterexample ?? null;
-  const runCounts = progress ?? ZERO_RUN_COUNTS;
+  const runCounts = progress ?? ZERO_FUZZ_RUN_COUNTS;
   const ended = end && {
     done: all.noFind(runCounts),
     cancelled: words.cancelled(runCounts, progress?.phase === 'shrinking'),
@@ -137,7 +137,7 @@ function FuzzTestView({ test }: { test: FuzzTestState }) {
   const progressText = progress?.phase === 'shrinking' ? words.phases.shrinking : words.share(share);
   const sentence = counterexample === null ? (ended?.[end?.is ?? 'done'] ?? progressText) : plainText(all.title(counterexample));
   const isStale = useIsResultStale(test);
-  const isClean = counterexample === null && end?.is === 'done' && isConclusive(runCounts) && !isStale;
+  const isClean = counterexample === null && end?.is === 'done' && isFuzzPassConclusive(runCounts) && !isStale;
   const restart = (): void => {
     const { staged, previousRun } = fuzzStore.getState();
     void startFuzzTest(choice, (staged && previousRun?.setup) ?? page.first.store.getState().setup);

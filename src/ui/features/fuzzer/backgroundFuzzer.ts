@@ -9,8 +9,8 @@ import {
   type FuzzRunCounts,
   type FuzzCounterexample,
   type FuzzProgress,
-  ZERO_RUN_COUNTS,
-  addRunCounts,
+  ZERO_FUZZ_RUN_COUNTS,
+  sumFuzzRunCounts,
 } from '../../../fuzzer/fuzzTypes.ts';
 import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
@@ -44,7 +44,7 @@ interface BackgroundFuzzState extends ResultForSource {
 const initialState: BackgroundFuzzState = {
   text: null,
   phase: 'waiting',
-  runCounts: ZERO_RUN_COUNTS,
+  runCounts: ZERO_FUZZ_RUN_COUNTS,
   counterexample: null,
   stillFails: false,
   fixed: null,
@@ -65,7 +65,7 @@ class BackgroundFuzzer {
   #round = 0;
   #rounds = 0;
   /** The totals of the rounds that have finished. */
-  #runCounts = ZERO_RUN_COUNTS;
+  #runCounts = ZERO_FUZZ_RUN_COUNTS;
   #controller = new AbortController();
 
   constructor() {
@@ -87,12 +87,12 @@ class BackgroundFuzzer {
       backgroundFuzzStore.setState(initialState);
     }
     this.#code = code;
-    [this.#round, this.#rounds, this.#runCounts] = [0, isUnchanged ? 1 : ROUNDS, ZERO_RUN_COUNTS];
+    [this.#round, this.#rounds, this.#runCounts] = [0, isUnchanged ? 1 : ROUNDS, ZERO_FUZZ_RUN_COUNTS];
     backgroundFuzzStore.setState(({ text, counterexample, fixed }) => {
-      if (code === null || code.text === text) return { phase: 'waiting', runCounts: ZERO_RUN_COUNTS };
+      if (code === null || code.text === text) return { phase: 'waiting', runCounts: ZERO_FUZZ_RUN_COUNTS };
       return (counterexample ?? fixed) === null
-        ? { text: code.text, phase: 'waiting', runCounts: ZERO_RUN_COUNTS }
-        : { phase: 'checking', runCounts: ZERO_RUN_COUNTS };
+        ? { text: code.text, phase: 'waiting', runCounts: ZERO_FUZZ_RUN_COUNTS }
+        : { phase: 'checking', runCounts: ZERO_FUZZ_RUN_COUNTS };
     });
     this.#restart(START_DELAY_MS);
   }
@@ -129,7 +129,7 @@ class BackgroundFuzzer {
         continue;
       }
       this.#publishProgress(end.result);
-      this.#runCounts = addRunCounts(this.#runCounts, end.result);
+      this.#runCounts = sumFuzzRunCounts(this.#runCounts, end.result);
       if (end.result.counterexample === null) this.#lastPassingSource = code.text;
     }
     if (!signal.aborted) backgroundFuzzStore.setState({ phase: stuck < MAX_STUCK_ROUNDS ? 'resting' : 'stuck' });
@@ -139,7 +139,7 @@ class BackgroundFuzzer {
     const { phase, counterexample } = progress;
     backgroundFuzzStore.setState((state) => ({
       phase: phase === 'searching' || counterexample !== null ? 'searching' : phase === 'shrinking' ? 'shrinking' : state.phase,
-      runCounts: addRunCounts(this.#runCounts, progress),
+      runCounts: sumFuzzRunCounts(this.#runCounts, progress),
       counterexample: reuseIfSameCounterexample(state.counterexample, counterexample),
       stillFails: false,
     }));
