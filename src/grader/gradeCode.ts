@@ -9,9 +9,9 @@ import { type LineBlameTools, findFaultyEditLine } from '../fuzzer/blame.ts';
 import { runFuzzer } from '../fuzzer/fuzzer.ts';
 import { type FailureKind, type FuzzRunCounts, isFuzzPassConclusive } from '../fuzzer/fuzzTypes.ts';
 import { replayCounterexample } from '../fuzzer/replayCounterexample.ts';
-import { loadRaftCached } from '../userCode/raftModule.ts';
+import { loadUserRaftCached } from '../userCode/raftModule.ts';
 import { checkUserCode } from '../userCode/userCodeProgram.ts';
-import { REFERENCE_SOURCES } from '../userCode/sources/variants.ts';
+import { REFERENCE_RAFT_SOURCES } from '../userCode/sources/variants.ts';
 import { traceUserCodeAt } from '../userCode/traceCode.ts';
 import type { CodeTracePoint, CodeTrace } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
@@ -66,8 +66,8 @@ const PREPARED_FIELDS = [
 export const javaScriptInspector: UserCodeInspector = {
   takesSnapshots: (source) => checkUserCode(source).snapshots,
   keepsMore: (source) =>
-    checkUserCode(source).runs && loadRaftCached(source).persistentFields.some((field) => !PREPARED_FIELDS.includes(field)),
-  lens: { trace: traceUserCodeAt, correctSources: REFERENCE_SOURCES },
+    checkUserCode(source).runs && loadUserRaftCached(source).persistentFields.some((field) => !PREPARED_FIELDS.includes(field)),
+  lens: { trace: traceUserCodeAt, correctSources: REFERENCE_RAFT_SOURCES },
 };
 
 /** The fuzzer's budget, in events: about a second on one core, plus half a second to find a shorter counterexample. */

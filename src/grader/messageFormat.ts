@@ -2,7 +2,7 @@
  * Detects whether user code's messages differ from those of the built-in core. If they do, a failure in a mixed cluster proves
  * nothing about the code: it may be waiting for a field that built-in nodes never send.
  */
-import { extraFieldNamesOf } from '../userCode/userMessages.ts';
+import { nonStandardMessageFields } from '../userCode/userMessages.ts';
 import { type ProgramUnderTest, TestEndedSignal } from './testRun.ts';
 import { voterCases } from './specTests/electionCases.ts';
 import { snapshotCases } from './specTests/snapshotCases.ts';
@@ -25,7 +25,7 @@ export function detectFormatDifference(onAllNodes: ProgramUnderTest, takesSnapsh
     cluster.simulation.onEvent(({ sent }) => {
       for (const { message } of sent) {
         preVotes ||= message.type === 'PreVote';
-        for (const name of extraFieldNamesOf(message)) if (!SUPPLIED_FIELDS.includes(name)) fields.add(name);
+        for (const name of nonStandardMessageFields(message)) if (!SUPPLIED_FIELDS.includes(name)) fields.add(name);
       }
     });
     try {

@@ -25,7 +25,7 @@ let chargedBytes: WeakMap<object, number> | null = null;
  * Resets the allocation budget at the start of a step. Correct code may copy its log a few times per entry, so the budget grows
  * with the square of `logLength`.
  */
-export function resetAllocation(logLength: number): void {
+export function resetAllocationBudget(logLength: number): void {
   bytesLeft = MEMORY_LIMIT_MB * MB + 4 * ITEM_BYTES * logLength ** 2;
   chargedBytes = null;
 }
@@ -42,7 +42,7 @@ function estimateBytes(value: unknown): number {
  * Deducts the size of a new value, or the growth of a known one, from the step's allocation budget. Returns false if the budget
  * is exceeded.
  */
-export function chargeAllocation(value: unknown): boolean {
+export function chargeAllocationBudget(value: unknown): boolean {
   let bytes = estimateBytes(value);
   if (bytes < SMALL_BYTES) return true;
   if (typeof value === 'object' && value !== null) {
@@ -58,7 +58,7 @@ export function chargeAllocation(value: unknown): boolean {
  * Deducts the size of an array that is about to be built from the items of `source` from the step's allocation budget. Returns
  * false if the budget is exceeded.
  */
-export function chargeArrayCopy(source: unknown): boolean {
+export function chargeArrayCopyAllocation(source: unknown): boolean {
   const count = source instanceof Map || source instanceof Set ? source.size : (source as { length?: unknown } | null | undefined)?.length;
   return typeof count !== 'number' || !(count * ITEM_BYTES >= SMALL_BYTES) || (bytesLeft -= count * ITEM_BYTES) >= 0;
 }

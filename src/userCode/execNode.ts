@@ -17,12 +17,12 @@ import type { Diagnostic } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
 import { UserCodeError, type DiagnosticWithoutLine } from './runtimeChecks.ts';
-import { truncateText, describeValue } from './describeValue.ts';
-import type { UserObject } from './loadCode.ts';
+import { truncateText, formatAsJsLiteral } from './describeValue.ts';
+import type { UnvalidatedUserObject } from './loadCode.ts';
 import type { UserRaftModule } from './raftModule.ts';
-import { extractCommand } from './userEntries.ts';
+import { extractClientCommand } from './userEntries.ts';
 import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
-import { NO_CONSTANTS, packValue } from './packedValue.ts';
+import { NO_TOP_LEVEL_CONSTANTS, packUserValue } from './packedValue.ts';
 import { UserCodeProgram } from './userCodeProgram.ts';
 
 /**
@@ -30,7 +30,7 @@ import { UserCodeProgram } from './userCodeProgram.ts';
  * error messages.
  * @throws UserCodeError
  */
-export type ExecTransport = (node: NodeId, line: string, input: string) => string;
+export type ExternalProgramTransport = (node: NodeId, line: string, input: string) => string;
 
 /** One input line and its reply. `before` links to the previous exchange, back to the node's start. */
 interface Exchange {
@@ -41,7 +41,7 @@ interface Exchange {
 }
 
 /** One line that an external program read or wrote. */
-export interface ExecTranscriptLine {
+export interface ExternalProgramIoLine {
   readonly is: 'read' | 'written';
   readonly text: string;
 }
@@ -63,7 +63,7 @@ interface HandlerNode {
 }
 
 const PERSISTENT_STATE = { currentTerm: 0, votedFor: null, log: [], snapshot: null };
-const INITIAL_STATE = packValue({ ...PERSISTENT_STATE, role: 'follower', commitIndex: 0 }, NO_CONSTANTS);
+const INITIAL_STATE = packUserValue({ ...PERSISTENT_STATE, role: 'follower', commitIndex: 0 }, NO_TOP_LEVEL_CONSTANTS);
 const REPLY_FIELDS = ['role', 'commitIndex', 'save', 'restore', 'apply', 'send', 'resetElectionTimer', 'snapshots'];
 /** The runner gives up after the program has exited this many times, because every exit costs a new process. */
 const MAX_EXITS = 10;
@@ -72,7 +72,7 @@ function fail(diagnostic: DiagnosticWithoutLine): never {
   throw new UserCodeError({ ...diagnostic, line: null });
 }
 
-const badReply = (field: string, value: unknown): never => fail({ kind: 'badReply', field, value: describeValue(value) });
+const badReply = (field: string, value: unknown): never => fail({ kind: 'badReply', field, value: formatAsJsLiteral(value) });
 
 /** Reads an array from a reply. Null counts as empty, because Go encodes a nil slice as null. */
 function listOf(field: string, value: unknown): unknown[] {
@@ -84,17 +84,20 @@ const encodeCommand = (command: unknown): string | null => (command === null ? n
 
 function decodeCommand(text: unknown): Command {
   try {
-    return typeof text === 'string' ? extractCommand(JSON.parse(text)) : null;
+    return typeof text === 'string' ? extractClientCommand(JSON.parse(text)) : null;
   } catch {
     return null;
   }
 }
 
-const encodeEntry = (entry: unknown): object => ({ ...(entry as object), command: encodeCommand((entry as UserObject)['command']) });
+const encodeEntry = (entry: unknown): object => ({
+  ...(entry as object),
+  command: encodeCommand((entry as UnvalidatedUserObject)['command']),
+});
 const decodeEntry = (entry: unknown): unknown => (isRecord(entry) ? { ...entry, command: decodeCommand(entry['command']) } : entry);
 
 /** Parses and validates a reply. Its messages are sorted by receiver, because a program may iterate over its peers in any order. */
-function parseReply(line: string): UserObject {
+function parseReply(line: string): UnvalidatedUserObject {
   let answer: unknown;
   try {
     answer = JSON.parse(line);
@@ -110,7 +113,7 @@ function parseReply(line: string): UserObject {
 function applySave(node: HandlerNode, save: unknown): void {
   if (save === undefined || save === null) return;
   if (!isRecord(save)) badReply('save', save);
-  const { currentTerm, votedFor, snapshot, logFrom, entries } = save as UserObject;
+  const { currentTerm, votedFor, snapshot, logFrom, entries } = save as UnvalidatedUserObject;
   if (currentTerm !== undefined) node.currentTerm = currentTerm;
   if (votedFor !== undefined) node.votedFor = votedFor;
   if (isRecord(snapshot)) {
@@ -126,7 +129,7 @@ function applySave(node: HandlerNode, save: unknown): void {
   for (const entry of added) node.log.push(decodeEntry(entry));
 }
 
-function applyReply(node: HandlerNode, answer: UserObject): void {
+function applyReply(node: HandlerNode, answer: UnvalidatedUserObject): void {
   const { role, commitIndex, save, restore, apply, send, resetElectionTimer } = answer;
   applySave(node, save);
   node.role = role ?? node.role;
@@ -134,18 +137,18 @@ function applyReply(node: HandlerNode, answer: UserObject): void {
   if (restore === true) node.restore(node.snapshot);
   for (const command of listOf('apply', apply)) node.apply(decodeCommand(command));
   if (resetElectionTimer === true) node.resetElectionTimer();
-  for (const { to, ...message } of send as UserObject[]) {
+  for (const { to, ...message } of send as UnvalidatedUserObject[]) {
     if (message['type'] === 'AppendEntries') message['entries'] = listOf('entries', message['entries']).map(decodeEntry);
     node.send(to, message);
   }
 }
 
 /** Adapts an external program to the handlers of a user Raft, so that it can be simulated and graded like JavaScript code. */
-export class ExecRunner {
+export class ExternalProgramAdapter {
   readonly takesSnapshots: boolean;
   /** The error after which further tests are pointless, such as a program that hangs or keeps exiting. Null while the program is usable. */
   fatalError: Diagnostic | null = null;
-  readonly #transport: ExecTransport;
+  readonly #transport: ExternalProgramTransport;
   readonly #module: UserRaftModule;
   /** The latest exchange of each node state. The key is `RaftNode.own`, which copies of a node share. */
   readonly #historyByState = new WeakMap<UserCodeState, Exchange>();
@@ -155,13 +158,13 @@ export class ExecRunner {
   #history: Exchange | null = null;
   #now: LocalMs = 0;
   #exits = 0;
-  #transcript: { readonly node: NodeId; readonly lines: ExecTranscriptLine[] } | null = null;
+  #transcript: { readonly node: NodeId; readonly lines: ExternalProgramIoLine[] } | null = null;
 
   /**
    * Starts the program once, to check that it replies and to learn whether it supports snapshots.
    * @throws UserCodeError
    */
-  constructor(transport: ExecTransport) {
+  constructor(transport: ExternalProgramTransport) {
     this.#transport = transport;
     const start = { input: 'start', id: 'S1', peers: ['S2', 'S3'], ...PERSISTENT_STATE, commitIndex: 0 };
     this.takesSnapshots = parseReply(transport('S1', JSON.stringify(start), 'start'))['snapshots'] === true;
@@ -169,14 +172,14 @@ export class ExecRunner {
       onElectionTimeout: (node: HandlerNode) => this.#handle(node, 'electionTimeout', {}),
       onHeartbeatTimeout: (node: HandlerNode) => this.#handle(node, 'heartbeatTimeout', {}),
       onCommand: (node: HandlerNode, command: Command) => this.#handle(node, 'command', { command: encodeCommand(command) }),
-      onMessage: (node: HandlerNode, message: UserObject) => {
+      onMessage: (node: HandlerNode, message: UnvalidatedUserObject) => {
         const payload =
           message['type'] === 'AppendEntries' ? { ...message, entries: (message['entries'] as unknown[]).map(encodeEntry) } : message;
         this.#handle(node, 'message', { message: payload }, String(message['type']));
       },
       ...(this.takesSnapshots && { onSnapshot: (node: HandlerNode, snapshot: Snapshot) => this.#handle(node, 'snapshot', { snapshot }) }),
     };
-    const sourceless = { sites: [], constants: NO_CONSTANTS, lines: new Map<string, number>() };
+    const sourceless = { sites: [], constants: NO_TOP_LEVEL_CONSTANTS, lines: new Map<string, number>() };
     const persistent = Object.keys(PERSISTENT_STATE);
     this.#module = {
       handlers,
@@ -209,8 +212,8 @@ export class ExecRunner {
    * Replays `run` up to `event`, and returns the lines that the program of `node` read and wrote since it last started. The
    * thread must have passed `createProgram` to `allowUserCode`.
    */
-  transcriptOf(run: Run, event: EventId, node: NodeId): readonly ExecTranscriptLine[] {
-    const lines: ExecTranscriptLine[] = [];
+  transcriptOf(run: Run, event: EventId, node: NodeId): readonly ExternalProgramIoLine[] {
+    const lines: ExternalProgramIoLine[] = [];
     this.#transcript = { node, lines };
     try {
       const { simulation, host } = startInlineRun(run, run.commands);
@@ -254,7 +257,7 @@ export class ExecRunner {
     }
   }
 
-  #exchange(id: NodeId, input: string, payload: object): UserObject {
+  #exchange(id: NodeId, input: string, payload: object): UnvalidatedUserObject {
     const line = JSON.stringify(payload);
     const lines = this.#transcript?.node === id ? this.#transcript.lines : null;
     if (lines !== null && input === 'start') lines.length = 0;

@@ -10,7 +10,7 @@ import { note, type Note, type NoteValues } from '../raft/notes.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { UserStep } from './userProcess.ts';
+import type { UserStepEffectCollector } from './userProcess.ts';
 
 /** The parts of a node's state before a step that are needed to infer its notes. */
 interface StateBefore {
@@ -32,7 +32,7 @@ interface StateBefore {
 }
 
 /** Records a node's state before a step, so that `inferNotes` can tell what the step changed. */
-export function captureStateBefore(memory: RaftNode, inbound: Message | null): StateBefore {
+export function captureStateBeforeStep(memory: RaftNode, inbound: Message | null): StateBefore {
   const { role, currentTerm, votedFor, leaderId, commitIndex, lastApplied, log } = memory;
   const at = inbound?.type === 'AppendEntries' ? inbound.prevLogIndex : inbound?.type === 'InstallSnapshot' ? inbound.lastIncludedIndex : 0;
   const progress = inbound !== null && role === 'leader' ? memory.progress[inbound.from] : undefined;
@@ -54,14 +54,14 @@ export function captureStateBefore(memory: RaftNode, inbound: Message | null): S
 }
 
 interface NoteContext {
-  readonly step: UserStep;
+  readonly step: UserStepEffectCollector;
   readonly memory: RaftNode;
   readonly before: StateBefore;
   readonly notes: Note[];
 }
 
 /** Returns the notes that explain a finished step of user code, such as why a vote was granted or an entry committed. */
-export function inferNotes(step: UserStep, before: StateBefore, input: NodeInput): readonly Note[] {
+export function inferNotes(step: UserStepEffectCollector, before: StateBefore, input: NodeInput): readonly Note[] {
   const { inbound } = step;
   const { memory } = step.process;
   const notes: Note[] = [];
@@ -90,7 +90,7 @@ const quorumOf = ({ config }: RaftNode): number => paperRules.quorumSize(config.
 const countVotes = ({ votes }: RaftNode): number => Object.values(votes).filter(Boolean).length;
 
 function findSentMessage<Type extends Message['type']>(
-  { sendNow, sendAfterPersist }: UserStep,
+  { sendNow, sendAfterPersist }: UserStepEffectCollector,
   type: Type,
 ): Extract<Message, { type: Type }> | undefined {
   const is = (message: Message): message is Extract<Message, { type: Type }> => message.type === type;

@@ -43,15 +43,15 @@ import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './runtimeChecks.ts';
 import { truncateText } from './describeValue.ts';
 import {
-  unwrapExpression,
+  stripParensAndCasts,
   diagnoseForbiddenGlobal,
   createBlockScope,
   ALLOWED_GLOBALS,
-  childNodesOf,
-  declareVariables,
+  childSyntaxNodesOf,
+  declareVariablesInScope,
   hoistVarDeclarations,
-  startLineOf,
-  patternIdentifiers,
+  syntaxNodeStartLine,
+  bindingPatternIdentifiers,
   type VariableBinding,
   type LexicalScope,
 } from './scopes.ts';
@@ -65,7 +65,7 @@ const MUTATING_METHODS = new Set('push pop shift unshift splice sort reverse fil
  * Generates instrumented JavaScript from the syntax tree of one user source. Subclasses can add instrumentation by overriding the
  * protected methods.
  */
-export class Instrumenter {
+export class SourceInstrumenter {
   /** The sites of all inserted checks. Generated code refers to them as `$$sites[i]`. */
   readonly sites: RuntimeCheckSite[] = [];
   /** Mistakes that don't prevent loading. Most of them throw only if execution reaches them. */
@@ -107,7 +107,7 @@ export class Instrumenter {
 
   /** Returns the code to insert before a statement. */
   protected statementPrefix(node: Node): string {
-    return `$$.line=${startLineOf(node)};`;
+    return `$$.line=${syntaxNodeStartLine(node)};`;
   }
 
   /** Returns the code to insert at the start of a function body. */
@@ -119,7 +119,7 @@ export class Instrumenter {
   protected emitCondition(node: Node, owner: Node): string {
     // Only `if` gets this warning, because `while (entry = list.pop())` is a common idiom.
     if (owner.type === 'IfStatement' && node.type === 'AssignmentExpression' && node.operator === '=') {
-      this.diagnostics.push({ kind: 'assignsInCondition', name: this.excerptOf(node.left), line: startLineOf(node) });
+      this.diagnostics.push({ kind: 'assignsInCondition', name: this.excerptOf(node.left), line: syntaxNodeStartLine(node) });
     }
     return this.emit(node);
   }
@@ -143,7 +143,7 @@ export class Instrumenter {
       case 'UpdateExpression':
         return this.#emitAssignment(node, node.argument);
       case 'UnaryExpression': {
-        const of = unwrapExpression(node.argument);
+        const of = stripParensAndCasts(node.argument);
         if (node.operator === 'delete') return this.#emitAssignment(node, node.argument);
         const isUnknown = of.type === 'Identifier' && this.bindingOf(of.name) === undefined && !ALLOWED_GLOBALS.includes(of.name);
         return node.operator === 'typeof' && isUnknown ? '"undefined"' : this.emitVerbatim(node);
@@ -159,7 +159,7 @@ export class Instrumenter {
         if (init === null || init === undefined) return this.#emitPattern(id);
         let value = id.type === 'ArrayPattern' ? this.#emitIterable(init) : this.emit(init);
         if (id.type === 'ObjectPattern') value = `$$has(${value},${this.#addSite(init)})`;
-        else if (this.depth > 0 && /^(Object|Array|New|Call)Expression$/.test(unwrapExpression(init).type)) value = `$$keep(${value})`;
+        else if (this.depth > 0 && /^(Object|Array|New|Call)Expression$/.test(stripParensAndCasts(init).type)) value = `$$keep(${value})`;
         return `${this.#emitPattern(id)}=${value}`;
       }
       case 'FunctionDeclaration':
@@ -179,9 +179,9 @@ export class Instrumenter {
       case 'MetaProperty':
         return rejectSource({ kind: 'imports' }, node);
       default:
-        return unwrapExpression(node) === node || node.type === 'ParenthesizedExpression'
+        return stripParensAndCasts(node) === node || node.type === 'ParenthesizedExpression'
           ? this.#emitStatement(node)
-          : `(${this.emit(unwrapExpression(node))})`;
+          : `(${this.emit(stripParensAndCasts(node))})`;
     }
   }
 
@@ -189,7 +189,7 @@ export class Instrumenter {
   protected emitVerbatim(node: Node, each: (child: Node) => string = (child) => this.emit(child)): string {
     let text = '';
     let at = node.start ?? 0;
-    for (const child of childNodesOf(node)) {
+    for (const child of childSyntaxNodesOf(node)) {
       text += this.source.slice(at, child.start ?? 0) + each(child);
       at = child.end ?? 0;
     }
@@ -212,7 +212,7 @@ export class Instrumenter {
       }
       case 'CatchClause': {
         const scope: LexicalScope = new Map();
-        declareVariables(scope, node.param, 'let', this.depth);
+        declareVariablesInScope(scope, node.param, 'let', this.depth);
         return this.#withScope(scope, () => `catch${node.param ? `(${this.#emitPattern(node.param)})` : ''}${this.emit(node.body)}`);
       }
       case 'BreakStatement':
@@ -220,7 +220,7 @@ export class Instrumenter {
         return this.excerptOf(node);
       case 'ExpressionStatement':
         // A bare function expression at the top level becomes the default export, so a rule can be just `(a, b) => a > b`.
-        return this.depth === 0 && /FunctionExpression$/.test(unwrapExpression(node.expression).type)
+        return this.depth === 0 && /FunctionExpression$/.test(stripParensAndCasts(node.expression).type)
           ? `exports.default=${this.emit(node.expression)}`
           : this.emit(node.expression);
       default:
@@ -249,7 +249,7 @@ export class Instrumenter {
       case 'ClassDeclaration':
       case 'ClassExpression': {
         const scope: LexicalScope = new Map();
-        declareVariables(scope, node.id, 'const', this.depth);
+        declareVariablesInScope(scope, node.id, 'const', this.depth);
         const members = (): string => node.body.body.map((member) => this.emit(member)).join(';');
         return `class ${node.id?.name ?? ''}${node.superClass ? ` extends ${this.emit(node.superClass)}` : ''}{${this.#withScope(scope, members)}}`;
       }
@@ -274,7 +274,7 @@ export class Instrumenter {
   #emitStatements(list: readonly Node[]): string {
     const outer = this.#line;
     const texts = list.map((node) => {
-      this.#line = startLineOf(node);
+      this.#line = syntaxNodeStartLine(node);
       const declared = node.type === 'ExportNamedDeclaration' ? (node.declaration ?? node) : node;
       if (declared.type === 'FunctionDeclaration' || node.type === 'BlockStatement') return this.emit(node);
       let labels = '';
@@ -291,7 +291,7 @@ export class Instrumenter {
   #emitLoop(node: Node, site: string): string {
     const { body, init, left, right, test } = node as { body: Node } & Partial<Record<'init' | 'left' | 'right' | 'test', Node | null>>;
     if (node.type === 'ForOfStatement' && node.await) rejectSource({ kind: 'async', name: 'await' }, node);
-    const line = `$$.line=${startLineOf(node)}`;
+    const line = `$$.line=${syntaxNodeStartLine(node)}`;
     return this.#withScope(createBlockScope([init, left], this.depth), () =>
       this.emitVerbatim(node, (part) => {
         if (part === body) return `{$$round(${site});${this.#emitStatements([body])}${line}}`;
@@ -315,11 +315,11 @@ export class Instrumenter {
     const { body } = node;
     const params = node.params.filter((one) => one.type !== 'Identifier' || one.name !== 'this');
     const scope: LexicalScope = new Map();
-    if (node.type === 'FunctionExpression') declareVariables(scope, node.id, 'const', depth);
+    if (node.type === 'FunctionExpression') declareVariablesInScope(scope, node.id, 'const', depth);
     hoistVarDeclarations(scope, body, depth);
-    for (const param of params) declareVariables(scope, param, 'var', depth);
+    for (const param of params) declareVariablesInScope(scope, param, 'var', depth);
     const outer = this.#line;
-    this.#line = startLineOf(body);
+    this.#line = syntaxNodeStartLine(body);
     const text = this.#withScope(scope, () => {
       const list = params.map((param) => this.#emitPattern(param)).join();
       const entered = this.functionPrefix(node);
@@ -353,24 +353,24 @@ export class Instrumenter {
       case 'TSParameterProperty':
         return rejectSource({ kind: 'unsupported', what: 'parameterProperty' }, node);
       default:
-        return unwrapExpression(node) === node ? this.emit(node) : this.#emitPattern(unwrapExpression(node));
+        return stripParensAndCasts(node) === node ? this.emit(node) : this.#emitPattern(stripParensAndCasts(node));
     }
   }
 
   #emitAssignment(node: AssignmentExpression | Node, target: Node): string {
-    const to = unwrapExpression(target);
+    const to = stripParensAndCasts(target);
     const root = rootVariableOf(to);
     if (to.type === 'MemberExpression' && root !== null && this.#isBuiltIn(root))
       rejectSource({ kind: 'changesBuiltIn', name: this.excerptOf(to) }, to);
     let checks = '';
-    for (const id of patternIdentifiers(to)) {
+    for (const id of bindingPatternIdentifiers(to)) {
       const binding = this.bindingOf(id.name);
       if (binding === undefined)
         return id.name === 'exports' ? this.emitVerbatim(node) : this.#emitFailure(this.#unknownNameDiagnostic(id.name), id);
       if (binding.kind === 'const' || binding.kind === 'import') return this.#emitFailure({ kind: 'constant', name: id.name }, id);
       if (binding.depth === this.depth) continue;
       this.#assignedWithin[binding.depth] = true;
-      if (binding.depth === 0) this.diagnostics.push({ kind: 'stateOutside', name: id.name, line: startLineOf(id) });
+      if (binding.depth === 0) this.diagnostics.push({ kind: 'stateOutside', name: id.name, line: syntaxNodeStartLine(id) });
       checks += `$$outer($$early${binding.depth},${this.#addSite(id)}),`;
     }
     return `(${checks}${this.emitVerbatim(node, (part) => (part === target ? this.#emitPattern(part) : this.emit(part)))})`;
@@ -410,14 +410,14 @@ export class Instrumenter {
     const key = `${computed ? '' : '.'}${this.#emitKey(property, computed)}`;
     if (object.type === 'Super' || (root !== null && check === 'has')) return `${this.emit(object)}${key}`;
     const changes = check === 'to' ? nodeFieldOf(node) : check === 'alters' ? nodeFieldOf(object) : null;
-    const site = this.#addSite(object, { field, modifiedField: changes, line: startLineOf(property) });
+    const site = this.#addSite(object, { field, modifiedField: changes, line: syntaxNodeStartLine(property) });
     return `($$${check}(${this.emit(object)},${site}))${key}`;
   }
 
   #emitCall(node: CallExpression): string {
     const { callee } = node;
     const outer = this.#line;
-    const line = startLineOf(callee.type === 'MemberExpression' ? callee.property : callee);
+    const line = syntaxNodeStartLine(callee.type === 'MemberExpression' ? callee.property : callee);
     this.#line = line;
     const isMethod = callee.type === 'MemberExpression' && !callee.computed;
     const called = isMethod
@@ -454,20 +454,20 @@ export class Instrumenter {
   /** Records a diagnostic, and returns code that throws it when reached. */
   #emitFailure(diagnostic: DiagnosticWithoutLine, node: Node): string {
     if (diagnostic.kind === 'async' || diagnostic.kind === 'imports') rejectSource(diagnostic, node);
-    const slip = { ...diagnostic, line: startLineOf(node) };
+    const slip = { ...diagnostic, line: syntaxNodeStartLine(node) };
     this.diagnostics.push(slip);
     return `($$fail(${this.#addSite(node, { slip })}))`;
   }
 
   /** Registers a check site, and returns the expression that refers to it. */
   #addSite(node: Node, more: Partial<RuntimeCheckSite> = {}): string {
-    const { line = startLineOf(node), text = this.excerptOf(node), field = null, modifiedField = null, slip = null } = more;
+    const { line = syntaxNodeStartLine(node), text = this.excerptOf(node), field = null, modifiedField = null, slip = null } = more;
     return `$$sites[${this.sites.push({ line, text, field, modifiedField, slip, beganAt: 0, lastActiveAt: 0 }) - 1}]`;
   }
 }
 
 function rejectSource(diagnostic: DiagnosticWithoutLine, node: Node): never {
-  throw new UserCodeError({ ...diagnostic, line: startLineOf(node) });
+  throw new UserCodeError({ ...diagnostic, line: syntaxNodeStartLine(node) });
 }
 
 /** Returns the name of an identifier or the value of a string literal, and '' for any other syntax node. */
@@ -477,15 +477,15 @@ export function identifierNameOf(key: Node): string {
 
 /** Returns the variable at the root of a member expression, such as `a` for `a.b[c].d`. Null if the root isn't a variable. */
 export function rootVariableOf(node: Node): string | null {
-  const inner = unwrapExpression(node);
+  const inner = stripParensAndCasts(node);
   return inner.type === 'MemberExpression' ? rootVariableOf(inner.object) : inner.type === 'Identifier' ? inner.name : null;
 }
 
 /** Returns the node field that an expression probably refers to: `log` for both `node.log[i]` and `log[i]`. */
 function nodeFieldOf(node: Node): string | null {
-  const inner = unwrapExpression(node);
+  const inner = stripParensAndCasts(node);
   if (inner.type !== 'MemberExpression') return rootVariableOf(inner);
-  return unwrapExpression(inner.object).type === 'Identifier' && !inner.computed
+  return stripParensAndCasts(inner.object).type === 'Identifier' && !inner.computed
     ? identifierNameOf(inner.property)
     : nodeFieldOf(inner.object);
 }

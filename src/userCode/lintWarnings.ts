@@ -5,12 +5,12 @@
 import type { Node } from '@babel/types';
 import { closestWord } from '../base/spelling.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
-import type { LoadedUserCode, UserObject } from './loadCode.ts';
+import type { LoadedUserCode, UnvalidatedUserObject } from './loadCode.ts';
 import { findDeclarationLines, type UserRaftModule } from './raftModule.ts';
-import { unpackValue } from './packedValue.ts';
+import { unpackUserValue } from './packedValue.ts';
 import { identifierNameOf, rootVariableOf } from './instrument.ts';
-import { unwrapExpression, childNodesOf, isFunctionNode, startLineOf } from './scopes.ts';
-import { NODE_HANDLERS, MESSAGE_FIELDS, NODE_API_MEMBERS } from './sources/nodeInterface.ts';
+import { stripParensAndCasts, childSyntaxNodesOf, isFunctionSyntaxNode, syntaxNodeStartLine } from './scopes.ts';
+import { NODE_HANDLER_DOCS, STANDARD_MESSAGE_FIELDS, NODE_API_MEMBERS } from './sources/nodeInterface.ts';
 
 /** Returns warnings about code that runs but probably doesn't do what its author meant. A warning never stops a node. */
 export function findLintWarnings(loaded: LoadedUserCode, module: UserRaftModule): Diagnostic[] {
@@ -21,7 +21,7 @@ export function findLintWarnings(loaded: LoadedUserCode, module: UserRaftModule)
 function findMissingHandlers({ topLevel, tree }: LoadedUserCode, { handlers, snapshots }: UserRaftModule): Diagnostic[] {
   const lines = findDeclarationLines(tree);
   const others = Object.keys(topLevel).filter((name) => typeof topLevel[name] === 'function' && !(name in handlers));
-  return NODE_HANDLERS.flatMap(({ name }): Diagnostic[] => {
+  return NODE_HANDLER_DOCS.flatMap(({ name }): Diagnostic[] => {
     if (name in handlers) return [];
     const handlerLikeNames = others.filter((other) => /^(on|handle)/i.test(other));
     const near =
@@ -53,7 +53,7 @@ function collectFieldUses(tree: Node): FieldUses {
   const [read, assigned, readOfMessage] = [new Map<string, number>(), new Map<string, number>(), new Map<string, number>()];
   const uses: FieldUses = { read, assigned, readOfMessage, keys: new Set(), mentioned: new Set(), changedMessages: [] };
   const add = (to: Map<string, number>, key: Node): void => {
-    if (!to.has(identifierNameOf(key))) to.set(identifierNameOf(key), startLineOf(key));
+    if (!to.has(identifierNameOf(key))) to.set(identifierNameOf(key), syntaxNodeStartLine(key));
   };
   const addAll = (to: Map<string, number>, pattern: Node | undefined): void => {
     if (pattern?.type !== 'ObjectPattern') return;
@@ -65,7 +65,7 @@ function collectFieldUses(tree: Node): FieldUses {
    * variable that the enclosing function has passed to `send()` to the warning about a later change, if any.
    */
   const visit = (node: Node, parent: Node, message: string | null, sent: Map<string, Diagnostic | null>): void => {
-    if (isFunctionNode(node) && 'params' in node) {
+    if (isFunctionSyntaxNode(node) && 'params' in node) {
       const name =
         'id' in node && node.id ? identifierNameOf(node.id) : parent.type === 'VariableDeclarator' ? identifierNameOf(parent.id) : '';
       const [first, second] = node.params as Node[];
@@ -73,7 +73,7 @@ function collectFieldUses(tree: Node): FieldUses {
       const isHandler = MESSAGE_HANDLER.test(name);
       if (isHandler) addAll(readOfMessage, second);
       const sentInFunction = new Map<string, Diagnostic | null>();
-      for (const child of childNodesOf(node))
+      for (const child of childSyntaxNodesOf(node))
         visit(child, node, isHandler && second !== undefined ? identifierNameOf(second) : message, sentInFunction);
       for (const warning of sentInFunction.values()) if (warning !== null) uses.changedMessages.push(warning);
       return;
@@ -83,17 +83,21 @@ function collectFieldUses(tree: Node): FieldUses {
     }
     if (node.type === 'ObjectProperty') (parent.type === 'ObjectExpression' ? uses.keys : uses.mentioned).add(identifierNameOf(node.key));
     if (node.type === 'MemberExpression' && !node.computed) {
-      const of = identifierNameOf(unwrapExpression(node.object));
+      const of = identifierNameOf(stripParensAndCasts(node.object));
       const isSet = (parent.type === 'AssignmentExpression' && parent.left === node) || parent.type === 'UpdateExpression';
       if (of === self) add(isSet ? assigned : read, node.property);
       else (isSet ? uses.keys : uses.mentioned).add(identifierNameOf(node.property));
       if (of === message && !isSet) add(readOfMessage, node.property);
       const root = rootVariableOf(node) ?? '';
-      const changed = { kind: 'changedMessage', text: `${of}.${identifierNameOf(node.property)}`, line: startLineOf(node) } as const;
+      const changed = {
+        kind: 'changedMessage',
+        text: `${of}.${identifierNameOf(node.property)}`,
+        line: syntaxNodeStartLine(node),
+      } as const;
       if (isSet && of === message) uses.changedMessages.push({ ...changed, sent: false });
       else if (isSet && of === root && sent.has(root)) sent.set(root, { ...changed, sent: true });
     }
-    for (const child of childNodesOf(node)) visit(child, node, message, sent);
+    for (const child of childSyntaxNodesOf(node)) visit(child, node, message, sent);
     // Sending the variable again clears the warning: reusing a message object as a template is fine.
     if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression' && identifierNameOf(node.callee.property) === 'send') {
       if (node.arguments[1]?.type === 'Identifier') sent.set(node.arguments[1].name, null);
@@ -107,8 +111,11 @@ function findMisspeltFields(
   { read, assigned, readOfMessage, keys, mentioned }: FieldUses,
   { initialState, constants }: UserRaftModule,
 ): Diagnostic[] {
-  const known = [...Object.keys(unpackValue(initialState, constants) as UserObject), ...NODE_API_MEMBERS.map(({ name }) => name)];
-  const ofMessages = ['type', 'from', 'term', ...Object.values(MESSAGE_FIELDS).flat()];
+  const known = [
+    ...Object.keys(unpackUserValue(initialState, constants) as UnvalidatedUserObject),
+    ...NODE_API_MEMBERS.map(({ name }) => name),
+  ];
+  const ofMessages = ['type', 'from', 'term', ...Object.values(STANDARD_MESSAGE_FIELDS).flat()];
   const warningsFor = (
     uses: Map<string, number>,
     isRead: boolean,

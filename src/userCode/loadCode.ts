@@ -9,7 +9,7 @@ import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
 import {
   resetRuntimeChecks,
-  runtimeState,
+  runtimeCheckState,
   callUserCode,
   runtimeChecks,
   topLevelObjectNames,
@@ -18,11 +18,11 @@ import {
   type RuntimeCheckSite,
 } from './runtimeChecks.ts';
 import type { TopLevelConstants } from './packedValue.ts';
-import { parseSource } from './parseSource.ts';
-import { Instrumenter } from './instrument.ts';
+import { parseUserSource } from './parseSource.ts';
+import { SourceInstrumenter } from './instrument.ts';
 
 /** An object that comes from user code, and whose fields haven't been validated. */
-export type UserObject = Record<string, unknown>;
+export type UnvalidatedUserObject = Record<string, unknown>;
 /** A function defined by user code. Call it through `callUserCode`. */
 export type UserFunction = (...args: never[]) => unknown;
 
@@ -30,7 +30,7 @@ export type UserFunction = (...args: never[]) => unknown;
 export interface LoadedUserCode {
   readonly tree: Program;
   /** The values that the top level declares or exports, by name. */
-  readonly topLevel: Readonly<UserObject>;
+  readonly topLevel: Readonly<UnvalidatedUserObject>;
   readonly sites: readonly RuntimeCheckSite[];
   /** Mistakes found during instrumentation that don't prevent loading. Most of them throw only if execution reaches them. */
   readonly diagnostics: readonly Diagnostic[];
@@ -38,16 +38,16 @@ export interface LoadedUserCode {
 }
 
 /** The number of loop iterations and calls that user code may spend on its top level, or on one input. Inputs get more as the log grows. */
-export const OPERATION_BUDGET = 100_000;
+export const LOOP_AND_CALL_BUDGET = 100_000;
 
 /** Holds the listener that receives the `console` output of user code. Without a listener the output is discarded. */
-export const consoleOutput = { listener: null as ((values: readonly unknown[]) => void) | null };
+export const consoleOutputListener = { listener: null as ((values: readonly unknown[]) => void) | null };
 
-const print = (...values: unknown[]): void => consoleOutput.listener?.(values);
+const print = (...values: unknown[]): void => consoleOutputListener.listener?.(values);
 const frozenCopyOf = (builtIn: object, more: PropertyDescriptorMap = {}): unknown =>
   Object.freeze(Object.defineProperties({}, { ...Object.getOwnPropertyDescriptors(builtIn), ...more }));
 /** The versions of `Math`, `JSON` and `console` that user code sees. `Math.random` throws, because runs must be deterministic. */
-export const substituteGlobals = {
+export const sandboxedGlobals = {
   Math: frozenCopyOf(Math, { random: { value: () => throwDiagnostic({ kind: 'chance', name: 'Math.random' }) } }),
   JSON: frozenCopyOf(JSON),
   console: Object.freeze({
@@ -60,8 +60,8 @@ export const substituteGlobals = {
  * Compiles a source and runs its top level, without caching. `hooks` adds or overrides runtime checks for a custom instrumenter.
  * @throws UserCodeError
  */
-export function loadSource(text: string, createInstrumenter?: (source: string) => Instrumenter, hooks?: object): LoadedUserCode {
-  return compileSource(text, createInstrumenter, hooks)();
+export function loadUserSource(text: string, createInstrumenter?: (source: string) => SourceInstrumenter, hooks?: object): LoadedUserCode {
+  return compileUserSource(text, createInstrumenter, hooks)();
 }
 
 /**
@@ -69,14 +69,14 @@ export function loadSource(text: string, createInstrumenter?: (source: string) =
  * level again, and the instances share no values.
  * @throws UserCodeError, as does the returned function
  */
-export function compileSource(
+export function compileUserSource(
   text: string,
-  createInstrumenter = (source: string) => new Instrumenter(source),
+  createInstrumenter = (source: string) => new SourceInstrumenter(source),
   hooks: object = {},
 ): () => LoadedUserCode {
-  const { source, tree } = parseSource(text);
+  const { source, tree } = parseUserSource(text);
   const instrumenter = createInstrumenter(source);
-  const given: UserObject = { ...substituteGlobals, $$: runtimeState };
+  const given: UnvalidatedUserObject = { ...sandboxedGlobals, $$: runtimeCheckState };
   for (const [name, hook] of Object.entries({ ...runtimeChecks, ...hooks })) given[`$$${name}`] = hook;
   // The inner arrow function lets user code declare a name that is also a parameter here, such as `module`.
   const compile = (): unknown =>
@@ -86,38 +86,38 @@ export function compileSource(
       'module,exports,$$sites,$$later',
       `"use strict";return (()=>{${instrumenter.emitProgram(tree)}})()`,
     );
-  resetRuntimeChecks([], OPERATION_BUDGET);
+  resetRuntimeChecks([], LOOP_AND_CALL_BUDGET);
   const run = (callUserCode(compile) as TopLevel).bind(undefined, ...Object.values(given));
   return () => runTopLevel(run, tree, instrumenter);
 }
 
-type TopLevel = (...args: unknown[]) => UserObject;
+type TopLevel = (...args: unknown[]) => UnvalidatedUserObject;
 
-function runTopLevel(run: TopLevel, tree: Program, instrumenter: Instrumenter): LoadedUserCode {
+function runTopLevel(run: TopLevel, tree: Program, instrumenter: SourceInstrumenter): LoadedUserCode {
   const { diagnostics } = instrumenter;
   const sites = instrumenter.sites.map((site) => ({ ...site, slip: site.slip && { ...site.slip } }));
   const deferredExports: (() => void)[] = [];
-  const module = { exports: {} as UserObject };
-  const load = (): UserObject => {
+  const module = { exports: {} as UnvalidatedUserObject };
+  const load = (): UnvalidatedUserObject => {
     const top = run(module, module.exports, sites, deferredExports.push.bind(deferredExports));
     for (const one of deferredExports) one();
     const exported = typeof module.exports === 'function' ? { default: module.exports } : module.exports;
     return { ...top, ...(typeof exported['default'] === 'object' ? exported['default'] : {}), ...exported };
   };
-  resetRuntimeChecks(sites, OPERATION_BUDGET);
-  runtimeState.loading = true;
-  runtimeState.loadTimeObjects = [];
+  resetRuntimeChecks(sites, LOOP_AND_CALL_BUDGET);
+  runtimeCheckState.loading = true;
+  runtimeCheckState.loadTimeObjects = [];
   try {
     const named = callUserCode(load);
-    return { tree, topLevel: named, sites, diagnostics, constants: freezeTopLevel(named, [module, ...runtimeState.loadTimeObjects]) };
+    return { tree, topLevel: named, sites, diagnostics, constants: freezeTopLevel(named, [module, ...runtimeCheckState.loadTimeObjects]) };
   } finally {
-    runtimeState.loading = false;
-    runtimeState.loadTimeObjects = [];
+    runtimeCheckState.loading = false;
+    runtimeCheckState.loadTimeObjects = [];
   }
 }
 
 /** Freezes everything reachable from the top level, and names each object by the path that leads to it. */
-function freezeTopLevel(named: UserObject, unnamed: readonly unknown[]): TopLevelConstants {
+function freezeTopLevel(named: UnvalidatedUserObject, unnamed: readonly unknown[]): TopLevelConstants {
   const names = new Map<unknown, string>();
   const values = new Map<string, unknown>();
   const queue = [...Object.entries(named), ...unnamed.map((value, at): [string, unknown] => [`#${at}`, value])];
@@ -176,4 +176,4 @@ export function memoizeBySource<Made>(make: (key: string) => Made): (key: string
  * Compiles a source and runs its top level, or returns the cached result.
  * @throws UserCodeError
  */
-export const loadSourceCached = memoizeBySource((text) => loadSource(text));
+export const loadUserSourceCached = memoizeBySource((text) => loadUserSource(text));

@@ -21,7 +21,7 @@ export interface TopLevelConstants {
 }
 
 /** An empty table of top-level constants, for packing values that don't refer to any source. */
-export const NO_CONSTANTS: TopLevelConstants = { names: new Map(), values: new Map() };
+export const NO_TOP_LEVEL_CONSTANTS: TopLevelConstants = { names: new Map(), values: new Map() };
 
 /**
  * Identifies a node's log array, of which only the first `keep` items (the placeholder) are packed. The entries are stored in the
@@ -50,7 +50,7 @@ const seen: object[] = [];
 /** An index of `seen`, built once that list is too long for a linear search. */
 let seenIndexes: Map<object, number> | null = null;
 let size = 0;
-let constants = NO_CONSTANTS;
+let constants = NO_TOP_LEVEL_CONSTANTS;
 let omittedLog: OmittedLog | null = null;
 
 /**
@@ -58,7 +58,7 @@ let omittedLog: OmittedLog | null = null;
  * node, to leave out its log entries.
  * @throws NotSerializableError
  */
-export function packValue(
+export function packUserValue(
   value: unknown,
   known: TopLevelConstants,
   before: PackedValue | null = null,
@@ -156,7 +156,7 @@ function putFields(tag: number, value: object, depth: number): void {
 }
 
 /** Deserialises a packed value into fresh objects. If `into` is given, it is filled in as the outermost object. */
-export function unpackValue(packed: PackedValue, known: TopLevelConstants, into?: object): unknown {
+export function unpackUserValue(packed: PackedValue, known: TopLevelConstants, into?: object): unknown {
   const made: unknown[] = [];
   let at = 0;
   const fill = (object: object, count: number): object => {

@@ -13,7 +13,7 @@ import { UserCodeError } from './runtimeChecks.ts';
  * the input.
  * @throws UserCodeError if the source is too long or has a syntax error
  */
-export function parseSource(text: string): { readonly source: string; readonly tree: Program } {
+export function parseUserSource(text: string): { readonly source: string; readonly tree: Program } {
   if (text.length > CODE_MAX) throw new UserCodeError({ kind: 'tooLarge', length: text.length, most: CODE_MAX, line: null });
   const source = stripCodeFence(text.replace(/\r\n?/g, '\n').replace(/^\uFEFF/, ''));
   let furthest: ParseError | null = null;

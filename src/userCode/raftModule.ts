@@ -3,12 +3,12 @@ import type { Program } from '@babel/types';
 import { closestWord } from '../base/spelling.ts';
 import type { PackedValue } from '../raft/state.ts';
 import { callUserCode, UserCodeError, type RuntimeCheckSite } from './runtimeChecks.ts';
-import { describeValue } from './describeValue.ts';
-import { NotSerializableError, packValue, type TopLevelConstants } from './packedValue.ts';
+import { formatAsJsLiteral } from './describeValue.ts';
+import { NotSerializableError, packUserValue, type TopLevelConstants } from './packedValue.ts';
 import { identifierNameOf } from './instrument.ts';
-import { unwrapExpression, childNodesOf, startLineOf } from './scopes.ts';
-import { NODE_HANDLERS, NODE_API_MEMBERS } from './sources/nodeInterface.ts';
-import { type UserObject, type UserFunction, type LoadedUserCode, memoizeBySource, loadSourceCached } from './loadCode.ts';
+import { stripParensAndCasts, childSyntaxNodesOf, syntaxNodeStartLine } from './scopes.ts';
+import { NODE_HANDLER_DOCS, NODE_API_MEMBERS } from './sources/nodeInterface.ts';
+import { type UnvalidatedUserObject, type UserFunction, type LoadedUserCode, memoizeBySource, loadUserSourceCached } from './loadCode.ts';
 
 /** A user's complete Raft implementation: its handlers and declared state. It comes from JavaScript source or from an external program. */
 export interface UserRaftModule {
@@ -43,7 +43,7 @@ const OPTIONAL_HANDLERS = ['onPreVote', 'onPreVoteReply', 'onTimeoutNow'];
  * @throws UserCodeError if there is no handler, or a state field is missing, reserved or malformed
  */
 export function createRaftModule({ tree, topLevel, sites, constants }: LoadedUserCode): UserRaftModule {
-  const names = [...NODE_HANDLERS.map(({ name }) => name), ...OPTIONAL_HANDLERS].filter((name) => typeof topLevel[name] === 'function');
+  const names = [...NODE_HANDLER_DOCS.map(({ name }) => name), ...OPTIONAL_HANDLERS].filter((name) => typeof topLevel[name] === 'function');
   if (names.length === 0) throw new UserCodeError({ kind: 'noHandlers', line: null });
   const handlers = Object.fromEntries(names.map((name) => [name, topLevel[name] as UserFunction]));
   const lines = findDeclarationLines(tree);
@@ -52,7 +52,7 @@ export function createRaftModule({ tree, topLevel, sites, constants }: LoadedUse
   const [persistent = {}, volatile = {}] = (['persistentState', 'volatileState'] as const).map((part) => {
     const declared = declares ? (topLevel[part] ?? {}) : FIGURE_2_STATE[part];
     const fields: unknown = typeof declared === 'function' ? callUserCode(declared as UserFunction) : declared;
-    if (typeof fields === 'object' && fields !== null) return fields as UserObject;
+    if (typeof fields === 'object' && fields !== null) return fields as UnvalidatedUserObject;
     throw new UserCodeError({ kind: 'notData', path: part, line: lineOfField(part) });
   });
   const state = { ...persistent, ...volatile };
@@ -69,7 +69,7 @@ export function createRaftModule({ tree, topLevel, sites, constants }: LoadedUse
   }
   const { log } = state;
   if (!Array.isArray(log) || log.length > 1) {
-    throw new UserCodeError({ kind: 'badField', field: 'log', value: describeValue(log), wanted: 'list', line: lineOfField('log') });
+    throw new UserCodeError({ kind: 'badField', field: 'log', value: formatAsJsLiteral(log), wanted: 'list', line: lineOfField('log') });
   }
   const initial = packInitialState(state, constants, lines);
   const savesByHand = topLevel['savesByHand'] === true;
@@ -90,17 +90,17 @@ export function createRaftModule({ tree, topLevel, sites, constants }: LoadedUse
  * Packs the declared state. It is copied first, so that each node gets mutable fields of its own instead of references to the
  * frozen top-level objects.
  */
-function packInitialState(state: UserObject, { names }: TopLevelConstants, lines: UserRaftModule['lines']): PackedValue {
+function packInitialState(state: UnvalidatedUserObject, { names }: TopLevelConstants, lines: UserRaftModule['lines']): PackedValue {
   const mutableCopy = (value: unknown, depth: number): unknown => {
     if (typeof value !== 'object' || value === null || depth > 20) return value;
     if (value instanceof Set) return new Set([...value].map((item) => mutableCopy(item, depth + 1)));
     if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, mutableCopy(item, depth + 1)]));
-    const copy = (Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value) as object | null)) as UserObject;
+    const copy = (Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value) as object | null)) as UnvalidatedUserObject;
     for (const [key, item] of Object.entries(value)) copy[key] = mutableCopy(item, depth + 1);
     return copy;
   };
   try {
-    return packValue(mutableCopy(state, 0), { names, values: new Map() });
+    return packUserValue(mutableCopy(state, 0), { names, values: new Map() });
   } catch (error) {
     if (!(error instanceof NotSerializableError)) throw error;
     throw new UserCodeError({ kind: 'notData', path: error.path.join('.'), line: lines.get(error.path[0] ?? '') ?? null });
@@ -112,13 +112,13 @@ export function findDeclarationLines(tree: Program): Map<string, number> {
   const lines = new Map<string, number>();
   for (const statement of tree.body) {
     const declaration = 'declaration' in statement ? (statement.declaration ?? statement) : statement;
-    if (declaration.type === 'FunctionDeclaration' && declaration.id) lines.set(declaration.id.name, startLineOf(declaration));
+    if (declaration.type === 'FunctionDeclaration' && declaration.id) lines.set(declaration.id.name, syntaxNodeStartLine(declaration));
     if (declaration.type !== 'VariableDeclaration') continue;
     for (const { id, init } of declaration.declarations) {
-      lines.set(identifierNameOf(id), startLineOf(id));
+      lines.set(identifierNameOf(id), syntaxNodeStartLine(id));
       if (!init || !/^(persistent|volatile)State$/.test(identifierNameOf(id))) continue;
-      for (const field of childNodesOf(unwrapExpression(init)))
-        if (field.type === 'ObjectProperty') lines.set(identifierNameOf(field.key), startLineOf(field));
+      for (const field of childSyntaxNodesOf(stripParensAndCasts(init)))
+        if (field.type === 'ObjectProperty') lines.set(identifierNameOf(field.key), syntaxNodeStartLine(field));
     }
   }
   return lines;
@@ -127,4 +127,4 @@ export function findDeclarationLines(tree: Program): Map<string, number> {
  * Loads a source as a complete Raft implementation, or returns the cached result.
  * @throws UserCodeError
  */
-export const loadRaftCached = memoizeBySource((text) => createRaftModule(loadSourceCached(text)));
+export const loadUserRaftCached = memoizeBySource((text) => createRaftModule(loadUserSourceCached(text)));

@@ -7,9 +7,9 @@
  */
 import { closestWord } from '../base/spelling.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
-import { chargeArrayCopy, chargeAllocation, MEMORY_LIMIT_MB, resetAllocation } from './allocation.ts';
+import { chargeArrayCopyAllocation, chargeAllocationBudget, MEMORY_LIMIT_MB, resetAllocationBudget } from './allocation.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
-import { truncateText, describeValue } from './describeValue.ts';
+import { truncateText, formatAsJsLiteral } from './describeValue.ts';
 
 /** An error in user code. Its `slip` field holds the diagnostic, which hosts copy into the trace event. */
 export class UserCodeError extends Error {
@@ -50,7 +50,7 @@ const MAX_CALL_DEPTH = 2000;
  * The mutable state of the runtime checks on this thread. Instrumented code sees it as `$$`, and generated source refers to
  * `line` and `loading` by name.
  */
-export const runtimeState = {
+export const runtimeCheckState = {
   line: 0,
   depth: 0,
   /** A logical clock that ticks for every loop iteration, call and modification. It is never reset. */
@@ -74,10 +74,10 @@ export const runtimeState = {
  * Stops the running user code by throwing a `UserCodeError`, by default for the current line. If user code catches it, the next
  * loop iteration or call throws it again.
  */
-export function throwDiagnostic(diagnostic: DiagnosticWithoutLine, line: number | null = runtimeState.line || null): never {
-  runtimeState.firstError ??= new UserCodeError({ ...diagnostic, line });
-  runtimeState.endsAt = -1;
-  throw runtimeState.firstError;
+export function throwDiagnostic(diagnostic: DiagnosticWithoutLine, line: number | null = runtimeCheckState.line || null): never {
+  runtimeCheckState.firstError ??= new UserCodeError({ ...diagnostic, line });
+  runtimeCheckState.endsAt = -1;
+  throw runtimeCheckState.firstError;
 }
 
 /**
@@ -85,14 +85,14 @@ export function throwDiagnostic(diagnostic: DiagnosticWithoutLine, line: number 
  * modifications that it may perform.
  */
 export function resetRuntimeChecks(sites: readonly RuntimeCheckSite[], budget: number, logLength = 0): void {
-  resetAllocation(logLength);
-  runtimeState.sites = sites;
-  runtimeState.line = 0;
-  runtimeState.depth = 0;
-  runtimeState.beganAt = runtimeState.clock;
-  runtimeState.endsAt = runtimeState.clock + budget;
-  runtimeState.firstError = null;
-  runtimeState.thrown = null;
+  resetAllocationBudget(logLength);
+  runtimeCheckState.sites = sites;
+  runtimeCheckState.line = 0;
+  runtimeCheckState.depth = 0;
+  runtimeCheckState.beganAt = runtimeCheckState.clock;
+  runtimeCheckState.endsAt = runtimeCheckState.clock + budget;
+  runtimeCheckState.firstError = null;
+  runtimeCheckState.thrown = null;
 }
 
 /**
@@ -104,16 +104,16 @@ export function callUserCode<Result>(call: (...args: never[]) => Result, ...args
   try {
     result = call(...(args as never[]));
   } catch (error) {
-    throw runtimeState.firstError ?? toUserCodeError(error);
+    throw runtimeCheckState.firstError ?? toUserCodeError(error);
   }
-  if (runtimeState.firstError !== null) throw runtimeState.firstError;
+  if (runtimeCheckState.firstError !== null) throw runtimeCheckState.firstError;
   return result;
 }
 
 function toUserCodeError(error: unknown): UserCodeError {
   if (error instanceof UserCodeError) return error;
-  const line = (runtimeState.thrown === error ? runtimeState.thrownAtLine : runtimeState.line) || null;
-  const says = error instanceof Error ? error.message : typeof error === 'string' ? error : describeValue(error);
+  const line = (runtimeCheckState.thrown === error ? runtimeCheckState.thrownAtLine : runtimeCheckState.line) || null;
+  const says = error instanceof Error ? error.message : typeof error === 'string' ? error : formatAsJsLiteral(error);
   const early = error instanceof ReferenceError ? /['`](\w+)'.* before initialization/.exec(says) : null;
   if (early !== null) return new UserCodeError({ kind: 'tooEarly', name: early[1] ?? '', line });
   if (/call stack|too much recursion/i.test(says)) return new UserCodeError({ kind: 'endlessRecursion', name: null, line });
@@ -126,8 +126,8 @@ function toUserCodeError(error: unknown): UserCodeError {
 /** Returns the line that last modified this field of the node while handling the current input, or null if none is known. */
 export function lastLineThatModified(field: string): number | null {
   let last: RuntimeCheckSite | null = null;
-  for (const site of runtimeState.sites)
-    if (site.modifiedField === field && site.lastActiveAt > (last?.lastActiveAt ?? runtimeState.beganAt)) last = site;
+  for (const site of runtimeCheckState.sites)
+    if (site.modifiedField === field && site.lastActiveAt > (last?.lastActiveAt ?? runtimeCheckState.beganAt)) last = site;
   return last?.line ?? null;
 }
 
@@ -136,12 +136,14 @@ export function lastLineThatModified(field: string): number | null {
  * budget and was still iterating in the second, because inner loops that terminate keep being re-entered.
  */
 function throwBudgetExhausted(at: RuntimeCheckSite): never {
-  if (runtimeState.firstError !== null) throw runtimeState.firstError;
-  const budget = runtimeState.endsAt - runtimeState.beganAt;
-  const half = runtimeState.beganAt + budget / 2;
-  const loops = runtimeState.sites.filter((site) => site.beganAt > runtimeState.beganAt && site.beganAt < half && site.lastActiveAt > half);
+  if (runtimeCheckState.firstError !== null) throw runtimeCheckState.firstError;
+  const budget = runtimeCheckState.endsAt - runtimeCheckState.beganAt;
+  const half = runtimeCheckState.beganAt + budget / 2;
+  const loops = runtimeCheckState.sites.filter(
+    (site) => site.beganAt > runtimeCheckState.beganAt && site.beganAt < half && site.lastActiveAt > half,
+  );
   const loop = loops.sort((a, b) => b.lastActiveAt - a.lastActiveAt)[0];
-  if (loop === undefined && runtimeState.depth > 10) throwDiagnostic({ kind: 'endlessRecursion', name: at.text || null }, at.line);
+  if (loop === undefined && runtimeCheckState.depth > 10) throwDiagnostic({ kind: 'endlessRecursion', name: at.text || null }, at.line);
   return throwDiagnostic({ kind: 'endlessLoop', rounds: budget }, (loop ?? at).line);
 }
 
@@ -159,7 +161,7 @@ function has(value: unknown, { line, text, field }: RuntimeCheckSite): unknown {
 
 /** Records a modification at `site`, and throws if `value` is frozen: a built-in, top-level state or a log entry. */
 function checkMutable(value: unknown, site: RuntimeCheckSite): void {
-  site.lastActiveAt = runtimeState.clock += 1;
+  site.lastActiveAt = runtimeCheckState.clock += 1;
   if (typeof value !== 'function' && typeof value !== 'object') return;
   if (Object.isExtensible(value) || !Object.isFrozen(value)) return;
   if (isFrozenBuiltIn(value as object)) throwDiagnostic({ kind: 'changesBuiltIn', name: site.text }, site.line);
@@ -190,40 +192,40 @@ function propertyNamesOf(value: unknown): string[] {
 export const runtimeChecks = {
   /** Runs when a function is entered. Checks the call depth and the budget, and returns the caller's line for `leave`. */
   enter(site: RuntimeCheckSite): number {
-    const from = runtimeState.line;
-    runtimeState.depth += 1;
-    if (runtimeState.depth > MAX_CALL_DEPTH) throwDiagnostic({ kind: 'endlessRecursion', name: site.text || null });
-    runtimeState.clock += 1;
-    if (runtimeState.clock > runtimeState.endsAt) throwBudgetExhausted(site);
-    runtimeState.line = site.line;
+    const from = runtimeCheckState.line;
+    runtimeCheckState.depth += 1;
+    if (runtimeCheckState.depth > MAX_CALL_DEPTH) throwDiagnostic({ kind: 'endlessRecursion', name: site.text || null });
+    runtimeCheckState.clock += 1;
+    if (runtimeCheckState.clock > runtimeCheckState.endsAt) throwBudgetExhausted(site);
+    runtimeCheckState.line = site.line;
     return from;
   },
   /** Runs when a function exits, and restores the caller's line. */
   leave(from: number): void {
-    runtimeState.depth -= 1;
-    runtimeState.line = from;
+    runtimeCheckState.depth -= 1;
+    runtimeCheckState.line = from;
   },
   /** Runs when an exception leaves a function. The innermost function records the line that threw it. */
   passing(error: unknown): unknown {
-    if (runtimeState.thrown !== error) {
-      runtimeState.thrown = error;
-      runtimeState.thrownAtLine = runtimeState.line;
+    if (runtimeCheckState.thrown !== error) {
+      runtimeCheckState.thrown = error;
+      runtimeCheckState.thrownAtLine = runtimeCheckState.line;
     }
     return error;
   },
   /** Restores the statement's line after a call on a later line of the same statement has returned. */
   back(value: unknown, line: number): unknown {
-    runtimeState.line = line;
+    runtimeCheckState.line = line;
     return value;
   },
   /** Runs once before a loop starts. */
   loop(site: RuntimeCheckSite): void {
-    site.beganAt = runtimeState.clock += 1;
+    site.beganAt = runtimeCheckState.clock += 1;
   },
   /** Runs at the start of each loop iteration, and checks the budget. */
   round(site: RuntimeCheckSite): void {
-    site.lastActiveAt = runtimeState.clock += 1;
-    if (runtimeState.clock > runtimeState.endsAt) throwBudgetExhausted(site);
+    site.lastActiveAt = runtimeCheckState.clock += 1;
+    if (runtimeCheckState.clock > runtimeCheckState.endsAt) throwBudgetExhausted(site);
   },
   has,
   /** Runs before a method of `value` is called. Throws if there is no such method, and suggests a similar name. */
@@ -244,11 +246,11 @@ export const runtimeChecks = {
   },
   /** Charges the result of `new` or of a call to the allocation budget. */
   made(value: unknown): unknown {
-    return chargeAllocation(value) ? value : throwOutOfMemory();
+    return chargeAllocationBudget(value) ? value : throwOutOfMemory();
   },
   /** Charges the allocation budget before the items of `value` are copied into an array. */
   copied(value: unknown): unknown {
-    return chargeArrayCopy(value) ? value : throwOutOfMemory();
+    return chargeArrayCopyAllocation(value) ? value : throwOutOfMemory();
   },
   /** Runs before a property of `value` is assigned or deleted. Throws if `value` is null, undefined or frozen. */
   to(value: unknown, site: RuntimeCheckSite): unknown {
@@ -258,18 +260,18 @@ export const runtimeChecks = {
   /** Runs before `value` is iterated over. Throws if it isn't iterable. */
   each(value: unknown, { line, text }: RuntimeCheckSite): unknown {
     if (typeof (value as Iterable<unknown> | null | undefined)?.[Symbol.iterator] === 'function') return value;
-    throw new UserCodeError({ kind: 'notAList', text, value: describeValue(value), line });
+    throw new UserCodeError({ kind: 'notAList', text, value: formatAsJsLiteral(value), line });
   },
   /**
    * Runs before a variable of an enclosing function is assigned. `early` is true if that function ran during loading; its
    * variables are then shared by all nodes and must not change afterwards.
    */
   outer(early: boolean, { line, text }: RuntimeCheckSite): void {
-    if (early && !runtimeState.loading) throwDiagnostic({ kind: 'stateOutside', name: text }, line);
+    if (early && !runtimeCheckState.loading) throwDiagnostic({ kind: 'stateOutside', name: text }, line);
   },
   /** Records an object that a function assigns to a local variable during loading, so that it is frozen with the top level. */
   keep(value: unknown): unknown {
-    if (runtimeState.loading) runtimeState.loadTimeObjects.push(value);
+    if (runtimeCheckState.loading) runtimeCheckState.loadTimeObjects.push(value);
     return value;
   },
   /** Throws the diagnostic that the instrumenter prepared for this site. */

@@ -17,10 +17,10 @@ export interface VariableBinding {
 export type LexicalScope = Map<string, VariableBinding>;
 
 /** Returns the 1-based line on which a syntax node starts. */
-export const startLineOf = (node: Node): number => node.loc?.start.line ?? 0;
+export const syntaxNodeStartLine = (node: Node): number => node.loc?.start.line ?? 0;
 
 /** Returns the direct children of a syntax node, in source order. */
-export function childNodesOf(node: Node): Node[] {
+export function childSyntaxNodesOf(node: Node): Node[] {
   const children: Node[] = [];
   for (const key in node) {
     if (key === 'loc' || key === 'extra') continue;
@@ -32,41 +32,41 @@ export function childNodesOf(node: Node): Node[] {
   return children.filter((child) => typeof child.type === 'string').sort((a, b) => (a.start ?? 0) - (b.start ?? 0));
 }
 
-export const isFunctionNode = (node: Node): boolean => /Function(Expression|Declaration)$|(Object|Class)Method$/.test(node.type);
+export const isFunctionSyntaxNode = (node: Node): boolean => /Function(Expression|Declaration)$|(Object|Class)Method$/.test(node.type);
 
 /** Returns the expression inside any parentheses and TypeScript assertions, such as `x` for `(x as number)!`. */
-export function unwrapExpression(node: Node): Node {
+export function stripParensAndCasts(node: Node): Node {
   const isWrapper = /^(Parenthesized|TSAs|TSSatisfies|TSNonNull|TSInstantiation)Expression$|^TSTypeAssertion$/.test(node.type);
-  return isWrapper ? unwrapExpression((node as { expression: Node }).expression) : node;
+  return isWrapper ? stripParensAndCasts((node as { expression: Node }).expression) : node;
 }
 
 /** Returns the identifiers that a binding pattern declares, such as `a` and `c` for `{ a, b: [c] }`. */
-export function patternIdentifiers(pattern: Node | null | undefined): (Node & { type: 'Identifier' })[] {
+export function bindingPatternIdentifiers(pattern: Node | null | undefined): (Node & { type: 'Identifier' })[] {
   switch (pattern?.type) {
     case 'Identifier':
       return [pattern];
     case 'ObjectPattern':
-      return pattern.properties.flatMap((one) => patternIdentifiers(one.type === 'RestElement' ? one : one.value));
+      return pattern.properties.flatMap((one) => bindingPatternIdentifiers(one.type === 'RestElement' ? one : one.value));
     case 'ArrayPattern':
-      return pattern.elements.flatMap(patternIdentifiers);
+      return pattern.elements.flatMap(bindingPatternIdentifiers);
     case 'AssignmentPattern':
-      return patternIdentifiers(pattern.left);
+      return bindingPatternIdentifiers(pattern.left);
     case 'RestElement':
-      return patternIdentifiers(pattern.argument);
+      return bindingPatternIdentifiers(pattern.argument);
     default:
       return [];
   }
 }
 
 /** Adds the variables of a binding pattern to `scope`. */
-export function declareVariables(
+export function declareVariablesInScope(
   scope: LexicalScope,
   pattern: Node | null | undefined,
   kind: VariableBinding['kind'],
   depth: number,
   from = 0,
 ): void {
-  for (const { name, start } of patternIdentifiers(pattern)) scope.set(name, { kind, depth, from, id: start ?? 0 });
+  for (const { name, start } of bindingPatternIdentifiers(pattern)) scope.set(name, { kind, depth, from, id: start ?? 0 });
 }
 
 /** Returns a scope with the block-level declarations in these statements: `let`, `const`, functions, classes, enums and imports. */
@@ -76,20 +76,22 @@ export function createBlockScope(statements: readonly (Node | null | undefined)[
     const node = one?.type === 'ExportNamedDeclaration' || one?.type === 'ExportDefaultDeclaration' ? one.declaration : one;
     if (node === null || node === undefined || (node as { declare?: boolean }).declare === true) continue;
     if (node.type === 'VariableDeclaration' && node.kind !== 'var') {
-      for (const { id } of node.declarations) declareVariables(scope, id, node.kind === 'let' ? 'let' : 'const', depth, id.start ?? 0);
-    } else if (node.type === 'FunctionDeclaration') declareVariables(scope, node.id, 'var', depth);
+      for (const { id } of node.declarations)
+        declareVariablesInScope(scope, id, node.kind === 'let' ? 'let' : 'const', depth, id.start ?? 0);
+    } else if (node.type === 'FunctionDeclaration') declareVariablesInScope(scope, node.id, 'var', depth);
     else if (node.type === 'ClassDeclaration' || node.type === 'TSEnumDeclaration')
-      declareVariables(scope, node.id, 'let', depth, node.start ?? 0);
-    else if (node.type === 'ImportDeclaration') for (const { local } of node.specifiers) declareVariables(scope, local, 'import', depth);
+      declareVariablesInScope(scope, node.id, 'let', depth, node.start ?? 0);
+    else if (node.type === 'ImportDeclaration')
+      for (const { local } of node.specifiers) declareVariablesInScope(scope, local, 'import', depth);
   }
   return scope;
 }
 
 /** Adds every `var` declared below `node` to `scope`, except those in nested functions. */
 export function hoistVarDeclarations(scope: LexicalScope, node: Node, depth: number): void {
-  for (const child of childNodesOf(node)) {
+  for (const child of childSyntaxNodesOf(node)) {
     if (child.type === 'VariableDeclaration' && child.kind === 'var')
-      for (const { id } of child.declarations) declareVariables(scope, id, 'var', depth);
+      for (const { id } of child.declarations) declareVariablesInScope(scope, id, 'var', depth);
     else if (/Statement$|^SwitchCase$|^CatchClause$|^ExportNamed/.test(child.type)) hoistVarDeclarations(scope, child, depth);
   }
 }

@@ -18,18 +18,21 @@ import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raf
 import { closestWord } from '../base/spelling.ts';
 import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
 import { throwDiagnostic } from './runtimeChecks.ts';
-import { describeValue } from './describeValue.ts';
+import { formatAsJsLiteral } from './describeValue.ts';
 import { entryFromUserCode, isSameCommand, isSameUserEntry, parseUserSnapshot, entryForUserCode } from './userEntries.ts';
 import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
-import { lineThatSetField, packOrThrowDiagnostic, type UserProcess, type UserStep } from './userProcess.ts';
-import { packValue } from './packedValue.ts';
+import { lineThatSetField, packOrThrowDiagnostic, type UserProcess, type UserStepEffectCollector } from './userProcess.ts';
+import { packUserValue } from './packedValue.ts';
 
 const ROLES = ['follower', 'candidate', 'leader', 'preCandidate'];
 /** The fields that a disk write stores in dedicated slots. All other persistent fields are packed together. */
 const STANDARD_DISK_FIELDS = ['currentTerm', 'votedFor', 'log', 'snapshot'];
 
 function badField(process: UserProcess, field: string, wanted: ExpectedValueKind): never {
-  return throwDiagnostic({ kind: 'badField', field, value: describeValue(process.node[field]), wanted }, lineThatSetField(process, field));
+  return throwDiagnostic(
+    { kind: 'badField', field, value: formatAsJsLiteral(process.node[field]), wanted },
+    lineThatSetField(process, field),
+  );
 }
 
 /**
@@ -37,7 +40,7 @@ function badField(process: UserProcess, field: string, wanted: ExpectedValueKind
  * manually), applies commands, and updates the timers.
  * @throws UserCodeError
  */
-export function syncFromUserState(step: UserStep): void {
+export function syncFromUserState(step: UserStepEffectCollector): void {
   const { process, now } = step;
   const { memory, node } = process;
   const { role: roleBefore, currentTerm: termBefore } = memory;
@@ -45,7 +48,7 @@ export function syncFromUserState(step: UserStep): void {
   const { role: userRole, commitIndex } = node;
   if (typeof userRole !== 'string' || !ROLES.includes(userRole)) {
     throwDiagnostic(
-      { kind: 'badRole', value: describeValue(userRole), near: closestWord(String(userRole), ROLES.slice(0, 3)) },
+      { kind: 'badRole', value: formatAsJsLiteral(userRole), near: closestWord(String(userRole), ROLES.slice(0, 3)) },
       lineThatSetField(process, 'role'),
     );
   }
@@ -95,7 +98,7 @@ export function startElectionTimer(memory: RaftNode, now: LocalMs): void {
  * Validates the term, vote, snapshot and log in the user's state, and copies them to the `RaftNode`.
  * @throws UserCodeError
  */
-export function syncPersistentState(step: UserStep): void {
+export function syncPersistentState(step: UserStepEffectCollector): void {
   const { process } = step;
   const { memory, node } = process;
   const { currentTerm, votedFor, log } = node;
@@ -110,7 +113,7 @@ export function syncPersistentState(step: UserStep): void {
   syncLog(step, log);
 }
 
-function syncSnapshot(step: UserStep): void {
+function syncSnapshot(step: UserStepEffectCollector): void {
   const { process } = step;
   const { memory, userEntries } = process;
   const snapshot = parseUserSnapshot(process.node['snapshot'], memory.snapshot);
@@ -128,7 +131,7 @@ function syncSnapshot(step: UserStep): void {
 }
 
 /** Copies changes in the user's log array to the `RaftNode`. Replacing an entry by an equal one doesn't count as a change. */
-function syncLog(step: UserStep, log: unknown[]): void {
+function syncLog(step: UserStepEffectCollector, log: unknown[]): void {
   const { process } = step;
   const { userEntries, module, memory } = process;
   const { placeholderCount, constants } = module;
@@ -149,7 +152,7 @@ function syncLog(step: UserStep, log: unknown[]): void {
     );
     if (entry === null)
       throwDiagnostic(
-        { kind: 'badEntry', index: at + placeholderCount, value: describeValue(userEntry) },
+        { kind: 'badEntry', index: at + placeholderCount, value: formatAsJsLiteral(userEntry) },
         lineThatSetField(process, 'log'),
       );
     if (old === undefined || !isSameUserEntry(old, entry)) {
@@ -163,7 +166,7 @@ function syncLog(step: UserStep, log: unknown[]): void {
   entries.length = userEntries.length = count;
 }
 
-function recordLogChange(step: UserStep, from: LogIndex, term: number | null): void {
+function recordLogChange(step: UserStepEffectCollector, from: LogIndex, term: number | null): void {
   const { process } = step;
   if (step.logChange === null || from < step.logChange.from) step.logChange = { from, term };
   if (from >= (process.saved.changedFrom ?? Infinity)) return;
@@ -173,7 +176,7 @@ function recordLogChange(step: UserStep, from: LogIndex, term: number | null): v
 }
 
 /** Issues one disk write with all changes to the fields that user code declares persistent. Does nothing if none has changed. */
-export function savePersistentState({ process, persist }: UserStep): void {
+export function savePersistentState({ process, persist }: UserStepEffectCollector): void {
   const { memory, module, saved } = process;
   const { persistentFields } = module;
   const { log } = memory;
@@ -210,11 +213,11 @@ function packExtraFields(process: UserProcess): UserProcess['saved']['fields'] {
   for (const field of module.persistentFields) {
     if (!STANDARD_DISK_FIELDS.includes(field) || (field === 'snapshot' && !module.snapshots)) (fields ??= {})[field] = node[field];
   }
-  return fields === null ? saved.fields : packOrThrowDiagnostic(process, () => packValue(fields, module.constants, saved.fields));
+  return fields === null ? saved.fields : packOrThrowDiagnostic(process, () => packUserValue(fields, module.constants, saved.fields));
 }
 
 /** Infers `leaderId` from the messages that the node receives, because user code may give the field another name or omit it. */
-function syncLeaderId({ process: { memory }, inbound }: UserStep, isNewRoleOrTerm: boolean): void {
+function syncLeaderId({ process: { memory }, inbound }: UserStepEffectCollector, isNewRoleOrTerm: boolean): void {
   const leads = inbound?.type === 'AppendEntries' || inbound?.type === 'InstallSnapshot';
   if (memory.role === 'leader') memory.leaderId = memory.id;
   else if (leads && inbound.term === memory.currentTerm && memory.role !== 'candidate') memory.leaderId = inbound.from;
@@ -222,7 +225,7 @@ function syncLeaderId({ process: { memory }, inbound }: UserStep, isNewRoleOrTer
 }
 
 /** Updates a candidate's votes from the replies that it receives, and from the user's `votes` field if there is one. */
-function syncVotes({ process: { memory, node }, inbound }: UserStep, isNewRoleOrTerm: boolean): void {
+function syncVotes({ process: { memory, node }, inbound }: UserStepEffectCollector, isNewRoleOrTerm: boolean): void {
   if (isNewRoleOrTerm) memory.votes = {};
   if (memory.role === 'follower' || memory.role === 'learner') return;
   const { votes } = node;
@@ -239,7 +242,7 @@ function numberFor(table: unknown, peer: NodeId): number | null {
 }
 
 /** Copies `nextIndex` and `matchIndex` from the user's state, or infers them from the messages if the code names them differently. */
-function syncProgress({ process, inbound, now, sendNow, sendAfterPersist }: UserStep, isNewRoleOrTerm: boolean): void {
+function syncProgress({ process, inbound, now, sendNow, sendAfterPersist }: UserStepEffectCollector, isNewRoleOrTerm: boolean): void {
   const { memory, node, peers } = process;
   if (isNewRoleOrTerm) memory.progress = {};
   for (const peer of peers) {
@@ -281,7 +284,7 @@ function trackAppendedCommands(process: UserProcess, from: LogIndex): void {
 }
 
 /** Executes the queued `apply` and `restore` calls on the state machine, up to log index `upTo`. */
-function executeOperations(step: UserStep, upTo: LogIndex): void {
+function executeOperations(step: UserStepEffectCollector, upTo: LogIndex): void {
   const { process } = step;
   const { memory, orders } = process;
   let done = 0;
@@ -309,7 +312,7 @@ function executeOperations(step: UserStep, upTo: LogIndex): void {
  * Applies the entries that user code may skip because they have no effect: no-ops and retried commands. Stops at an entry whose
  * command is `applied`, the one that the code applies next, since the code evidently hasn't skipped it.
  */
-function applySkippedEntries(step: UserStep, upTo: LogIndex, applied?: Command): void {
+function applySkippedEntries(step: UserStepEffectCollector, upTo: LogIndex, applied?: Command): void {
   const { process } = step;
   while (process.applied < upTo) {
     const command = entryAt(process.memory.log, process.applied + 1)?.command;
@@ -323,7 +326,7 @@ function isRepeated({ sessions }: RaftNode, command: Command): boolean {
   return (command.seq ?? 0) <= (sessions.get(command.client ?? '')?.seq ?? -1);
 }
 
-function applyNext(step: UserStep, command: Command): void {
+function applyNext(step: UserStepEffectCollector, command: Command): void {
   const { process } = step;
   const { memory } = process;
   const index = (process.applied += 1);
@@ -340,7 +343,7 @@ function applyNext(step: UserStep, command: Command): void {
 }
 
 /** Replies "unknown" to all pending requests, because a leader that steps down can't know whether they will be committed (paper §8). */
-function abandonRequests(step: UserStep): void {
+function abandonRequests(step: UserStepEffectCollector): void {
   const { process } = step;
   const { memory } = process;
   for (const { request, index } of memory.proposals) abandonRequest(step, request, index);
@@ -349,7 +352,7 @@ function abandonRequests(step: UserStep): void {
   if (process.unplaced.length > 0) process.unplaced = [];
 }
 
-function abandonRequest(step: UserStep, request: RequestId, index: LogIndex): void {
+function abandonRequest(step: UserStepEffectCollector, request: RequestId, index: LogIndex): void {
   const { id: node, leaderId: leader } = step.process.memory;
   addNote(step, note('proposalLost', 'leaderLost', { request, index }));
   step.replies.push({ request, status: 'unknown', result: null, reason: { kind: 'leadLostBeforeApplied', node, index }, leader });

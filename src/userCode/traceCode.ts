@@ -13,18 +13,18 @@ import { Simulation } from '../simulation/simulation.ts';
 import type { CodeTracePoint, Diagnostic, CodeTrace, TracedValue } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
 import type { Run } from '../trace/run.ts';
-import { runtimeState, runtimeChecks, UserCodeError } from './runtimeChecks.ts';
-import { truncateText, describeValue } from './describeValue.ts';
-import { loadSource, memoizeBySource, consoleOutput, type LoadedUserCode, type UserObject } from './loadCode.ts';
+import { runtimeCheckState, runtimeChecks, UserCodeError } from './runtimeChecks.ts';
+import { truncateText, formatAsJsLiteral } from './describeValue.ts';
+import { loadUserSource, memoizeBySource, consoleOutputListener, type LoadedUserCode, type UnvalidatedUserObject } from './loadCode.ts';
 import { createRaftModule } from './raftModule.ts';
-import { looksLikeTermName, TracingInstrumenter, type TracePoint } from './tracePoints.ts';
-import { extractCommand } from './userEntries.ts';
+import { looksLikeTermName, TracingInstrumenter, type InstrumentedTracePoint } from './tracePoints.ts';
+import { extractClientCommand } from './userEntries.ts';
 import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
-import { stepObserver, type UserStepObserver } from './userNode.ts';
+import { activeStepObserver, type UserStepObserver } from './userNode.ts';
 import { extractUserRule } from './userRule.ts';
 import { UserCodeProgram } from './userCodeProgram.ts';
 
-type TracePointOf<Is extends TracePoint['is']> = Extract<TracePoint, { is: Is }>;
+type TracePointOf<Is extends InstrumentedTracePoint['is']> = Extract<InstrumentedTracePoint, { is: Is }>;
 type WithoutPosition<Mark> = Mark extends unknown ? Omit<Mark, 'line' | 'round'> : never;
 
 const MAX_MARKS = 2000;
@@ -41,13 +41,13 @@ function formatBriefly(value: unknown): string {
   if (Array.isArray(value) && value.length > 0 && value.every((one) => isRecord(one) && 'term' in one)) {
     return value.length === 1 ? '1 entry' : `${value.length} entries`;
   }
-  const command = extractCommand(value, 2);
+  const command = extractClientCommand(value, 2);
   const [operation] = Object.entries(command ?? {}).filter(([key]) => key !== 'client' && key !== 'seq');
-  return operation === undefined ? describeValue(value).replaceAll("'", '') : [operation[0], operation[1]].flat().map(String).join(' ');
+  return operation === undefined ? formatAsJsLiteral(value).replaceAll("'", '') : [operation[0], operation[1]].flat().map(String).join(' ');
 }
 
 /** Formats the node's fields, flattened by one level, as in `nextIndex.S2`. The log is compared separately. */
-function formatFields(node: UserObject): Map<string, TracedValue> {
+function formatFields(node: UnvalidatedUserObject): Map<string, TracedValue> {
   const fields = new Map<string, TracedValue>();
   for (const [name, value] of Object.entries(node)) {
     const isTable = value instanceof Map || (isRecord(value) && Object.getPrototypeOf(value) === Object.prototype);
@@ -78,8 +78,8 @@ class TraceRecorder implements UserStepObserver {
   #statements = 0;
   /** The line that is executing. */
   #line = 0;
-  readonly #runs = new Map<TracePoint, number>();
-  #node: UserObject = {};
+  readonly #runs = new Map<InstrumentedTracePoint, number>();
+  #node: UnvalidatedUserObject = {};
   #fields = new Map<string, TracedValue>();
   #log: unknown[] = [];
   /** The name of the handler that is about to be entered. */
@@ -96,7 +96,7 @@ class TraceRecorder implements UserStepObserver {
   readonly #originOfVariable = new Map<number, number>();
   readonly #originOfOperand = new Map<number, number>();
 
-  onHandlerCall(handler: string, node: UserObject): void {
+  onHandlerCall(handler: string, node: UnvalidatedUserObject): void {
     this.#decidedBefore = this.findDecidingMark();
     this.handlers.push(handler);
     this.#calling = handler;
@@ -115,7 +115,7 @@ class TraceRecorder implements UserStepObserver {
     this.add({ kind: 'did', what, value: value === undefined ? null : toCodeValue(value) });
   }
 
-  add(mark: WithoutPosition<CodeTracePoint>, line = runtimeState.line): number | null {
+  add(mark: WithoutPosition<CodeTracePoint>, line = runtimeCheckState.line): number | null {
     this.isTruncated ||= this.marks.length >= MAX_MARKS;
     return this.isTruncated ? null : this.marks.push({ line, round: this.rounds.get(line) ?? 1, ...mark }) - 1;
   }
@@ -217,7 +217,7 @@ class TraceRecorder implements UserStepObserver {
   onBranch({ line, of, leaves }: TracePointOf<'condition'>, result: boolean): void {
     const part = this.#lastOperand;
     if (this.add({ kind: 'branched', result }, this.marks[part ?? -1]?.line ?? line) === null || part === null) return;
-    if (of === 'if') this.#branches.push({ part, depth: runtimeState.depth, hasLeft: leaves && result });
+    if (of === 'if') this.#branches.push({ part, depth: runtimeCheckState.depth, hasLeft: leaves && result });
   }
 
   /**
@@ -301,11 +301,11 @@ const traceHooks = {
 };
 
 const loadTracedSource = memoizeBySource((text): LoadedUserCode => {
-  const places: TracePoint[] = [];
+  const places: InstrumentedTracePoint[] = [];
   const outerRecorder = activeRecorder;
   activeRecorder = null;
   try {
-    return loadSource(text, (source) => new TracingInstrumenter(source, places), { ...traceHooks, places });
+    return loadUserSource(text, (source) => new TracingInstrumenter(source, places), { ...traceHooks, places });
   } finally {
     activeRecorder = outerRecorder;
   }
@@ -333,11 +333,11 @@ export function traceUserStep(node: Readonly<RaftNode>, input: NodeInput, rules:
   if (code === undefined) return null;
   const recorder = new TraceRecorder();
   let diagnostic: Diagnostic | null = null;
-  activeRecorder = stepObserver.current = recorder;
-  consoleOutput.listener = (values) =>
+  activeRecorder = activeStepObserver.current = recorder;
+  consoleOutputListener.listener = (values) =>
     recorder.add({
       kind: 'printed',
-      text: truncateText(values.map((one) => (typeof one === 'string' ? one : describeValue(one))).join(' '), 200),
+      text: truncateText(values.map((one) => (typeof one === 'string' ? one : formatAsJsLiteral(one))).join(' '), 200),
     });
   try {
     new UserCodeProgram(code, rules, tracingLoader).step(cloneNode(node), input);
@@ -345,7 +345,7 @@ export function traceUserStep(node: Readonly<RaftNode>, input: NodeInput, rules:
     // Other errors are ignored: the core may throw because of what a user's rule returned, and the trace up to there is still valid.
     if (error instanceof UserCodeError) diagnostic = error.slip;
   } finally {
-    activeRecorder = stepObserver.current = consoleOutput.listener = null;
+    activeRecorder = activeStepObserver.current = consoleOutputListener.listener = null;
   }
   const lines = [...recorder.rounds].map(([line, rounds]) => ({ line, rounds }));
   return {

@@ -7,11 +7,11 @@
  *   $$branched(point0, $$compared(point1, term, node.currentTerm))
  */
 import type { Function as FunctionNode, Node } from '@babel/types';
-import { identifierNameOf, Instrumenter } from './instrument.ts';
-import { unwrapExpression, childNodesOf, isFunctionNode, startLineOf, patternIdentifiers } from './scopes.ts';
+import { identifierNameOf, SourceInstrumenter } from './instrument.ts';
+import { stripParensAndCasts, childSyntaxNodesOf, isFunctionSyntaxNode, syntaxNodeStartLine, bindingPatternIdentifiers } from './scopes.ts';
 
 /** Describes a trace point: its line, and what the instrumenter knows about the syntax there. */
-export type TracePoint = { readonly line: number } & (
+export type InstrumentedTracePoint = { readonly line: number } & (
   | { readonly is: 'statement'; readonly lines: readonly number[] }
   /** `names` lists the variables that the function's parameters bind. */
   | { readonly is: 'function'; readonly lines: readonly number[]; readonly names: readonly string[] }
@@ -38,7 +38,7 @@ export function looksLikeTermName(name: string): boolean {
 
 /** Guesses from the identifiers in an expression whether it is a Raft term, as for `node.log[i].term`, `lastTerm(node)` or `myTerm + 1`. */
 function looksLikeTerm(node: Node): boolean {
-  const inner = unwrapExpression(node);
+  const inner = stripParensAndCasts(node);
   if (inner.type === 'MemberExpression' || inner.type === 'OptionalMemberExpression')
     return !inner.computed && looksLikeTerm(inner.property);
   if (inner.type === 'CallExpression') return looksLikeTerm(inner.callee);
@@ -50,20 +50,22 @@ function looksLikeTerm(node: Node): boolean {
 /** Returns the lines of a statement, without those of nested statements and function bodies. */
 function directLinesOf(node: Node): number[] {
   if (/^(If|While|For\w*|Switch|Try|DoWhile|Labeled)Statement$/.test(node.type)) {
-    const inner = childNodesOf(node).filter(({ type }) => !/Statement$|^SwitchCase$|^CatchClause$/.test(type));
-    return [startLineOf(node), ...inner.flatMap(directLinesOf)];
+    const inner = childSyntaxNodesOf(node).filter(({ type }) => !/Statement$|^SwitchCase$|^CatchClause$/.test(type));
+    return [syntaxNodeStartLine(node), ...inner.flatMap(directLinesOf)];
   }
   const others = new Set<number>();
   const visit = (one: Node): void => {
-    if (!isFunctionNode(one)) return childNodesOf(one).forEach(visit);
+    if (!isFunctionSyntaxNode(one)) return childSyntaxNodesOf(one).forEach(visit);
     const { body } = one as FunctionNode;
     const [first, last] =
-      body.type === 'BlockStatement' ? [startLineOf(body) + 1, -1] : [Math.max(startLineOf(body), startLineOf(one) + 1), 0];
+      body.type === 'BlockStatement'
+        ? [syntaxNodeStartLine(body) + 1, -1]
+        : [Math.max(syntaxNodeStartLine(body), syntaxNodeStartLine(one) + 1), 0];
     for (const line of range(first, (body.loc?.end.line ?? 0) + last)) others.add(line);
     return undefined;
   };
   visit(node);
-  return range(startLineOf(node), node.loc?.end.line ?? 0).filter((line) => !others.has(line));
+  return range(syntaxNodeStartLine(node), node.loc?.end.line ?? 0).filter((line) => !others.has(line));
 }
 
 function endsInReturn(node: Node): boolean {
@@ -75,36 +77,37 @@ function endsInReturn(node: Node): boolean {
  * An instrumenter that inserts trace points as well as runtime checks. It appends a description of each point to the array passed
  * to its constructor.
  */
-export class TracingInstrumenter extends Instrumenter {
-  readonly #points: TracePoint[];
+export class TracingInstrumenter extends SourceInstrumenter {
+  readonly #points: InstrumentedTracePoint[];
 
-  constructor(source: string, points: TracePoint[]) {
+  constructor(source: string, points: InstrumentedTracePoint[]) {
     super(source);
     this.#points = points;
   }
 
   protected override statementPrefix(node: Node): string {
-    return `${super.statementPrefix(node)}$$at(${this.#addPoint({ is: 'statement', line: startLineOf(node), lines: directLinesOf(node) })});`;
+    return `${super.statementPrefix(node)}$$at(${this.#addPoint({ is: 'statement', line: syntaxNodeStartLine(node), lines: directLinesOf(node) })});`;
   }
 
   protected override functionPrefix(node: FunctionNode): string {
-    const names = node.params.flatMap(patternIdentifiers).map(({ name }) => name);
+    const names = node.params.flatMap(bindingPatternIdentifiers).map(({ name }) => name);
     const given = names.filter((name) => name !== 'this');
-    const lines = node.body.type === 'BlockStatement' ? range(startLineOf(node), startLineOf(node.body)) : [startLineOf(node)];
-    return `$$entered(${this.#addPoint({ is: 'function', line: startLineOf(node), lines, names: given })},[${given.join()}]);`;
+    const lines =
+      node.body.type === 'BlockStatement' ? range(syntaxNodeStartLine(node), syntaxNodeStartLine(node.body)) : [syntaxNodeStartLine(node)];
+    return `$$entered(${this.#addPoint({ is: 'function', line: syntaxNodeStartLine(node), lines, names: given })},[${given.join()}]);`;
   }
 
   protected override emitCondition(node: Node, owner: Node): string {
     const isIf = owner.type === 'IfStatement';
     const point = this.#addPoint({
       is: 'condition',
-      line: startLineOf(node),
+      line: syntaxNodeStartLine(node),
       of: isIf ? 'if' : 'other',
       leaves: isIf && endsInReturn(owner.consequent),
     });
     // A loop's condition counts as a statement, because it runs again in every iteration.
     const again = /^(While|For)Statement$/.test(owner.type)
-      ? `$$at(${this.#addPoint({ is: 'statement', line: startLineOf(node), lines: directLinesOf(node) })}),`
+      ? `$$at(${this.#addPoint({ is: 'statement', line: syntaxNodeStartLine(node), lines: directLinesOf(node) })}),`
       : '';
     return `(${again}$$branched(${point},${this.#emitOperands(node)}))`;
   }
@@ -114,7 +117,7 @@ export class TracingInstrumenter extends Instrumenter {
       const { left, right, operator } = node;
       const point = this.#addPoint({
         is: 'comparison',
-        line: startLineOf(node),
+        line: syntaxNodeStartLine(node),
         text: this.excerptOf(node),
         operator,
         ofTerms: looksLikeTerm(left) || looksLikeTerm(right),
@@ -125,11 +128,16 @@ export class TracingInstrumenter extends Instrumenter {
     if (
       node.type === 'LogicalExpression' &&
       isLogic(node) &&
-      !/Literal$|^(Object|Array|New)Expression$/.test(unwrapExpression(node.right).type)
+      !/Literal$|^(Object|Array|New)Expression$/.test(stripParensAndCasts(node.right).type)
     )
       return this.#emitOperands(node);
-    if (node.type === 'VariableDeclarator' && node.id.type === 'Identifier' && node.init && !isFunctionNode(unwrapExpression(node.init))) {
-      const point = this.#addPoint({ is: 'variable', line: startLineOf(node), variable: node.id.start ?? 0 });
+    if (
+      node.type === 'VariableDeclarator' &&
+      node.id.type === 'Identifier' &&
+      node.init &&
+      !isFunctionSyntaxNode(stripParensAndCasts(node.init))
+    ) {
+      const point = this.#addPoint({ is: 'variable', line: syntaxNodeStartLine(node), variable: node.id.start ?? 0 });
       return super.emit(node).replace(/=([^]*)/, (_, value: string) => `=$$named(${point},$$count(),${value})`);
     }
     return super.emit(node);
@@ -137,17 +145,17 @@ export class TracingInstrumenter extends Instrumenter {
 
   /** Emits a condition so that each of its smallest operands reports its value. */
   #emitOperands(node: Node): string {
-    const inner = unwrapExpression(node);
+    const inner = stripParensAndCasts(node);
     if (inner.type === 'LogicalExpression' && isLogic(inner))
       return `(${this.#emitOperands(inner.left)}${inner.operator}${this.#emitOperands(inner.right)})`;
     if (isComparison(inner) || inner.type === 'BooleanLiteral') return this.emit(inner);
     const negated = inner.type === 'UnaryExpression' && inner.operator === '!';
-    const operand = negated ? unwrapExpression(inner.argument) : inner;
+    const operand = negated ? stripParensAndCasts(inner.argument) : inner;
     if (isLogic(operand) || isComparison(operand)) return `!${this.#emitOperands(operand)}`;
     const variable = operand.type === 'Identifier' ? (this.bindingOf(operand.name)?.id ?? null) : null;
     const point = this.#addPoint({
       is: 'part',
-      line: startLineOf(inner),
+      line: syntaxNodeStartLine(inner),
       text: this.excerptOf(inner),
       negated,
       ofTerms: looksLikeTerm(operand),
@@ -156,7 +164,7 @@ export class TracingInstrumenter extends Instrumenter {
     return `($$tested(${point},$$count(),(${this.emit(operand)})))`;
   }
 
-  #addPoint(point: TracePoint): string {
+  #addPoint(point: InstrumentedTracePoint): string {
     return `$$places[${this.#points.push(point) - 1}]`;
   }
 }

@@ -1,7 +1,7 @@
 /** Tests that each kind of mistake in user code is reported with the right diagnostic and line, and stops at most one node. */
 import { describe, expect, it } from 'vitest';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
-import { loadRaftCached } from './raftModule.ts';
+import { loadUserRaftCached } from './raftModule.ts';
 import { checkUserCode, loadUserRule } from './userCodeProgram.ts';
 import { UserCodeRun, findLineContaining, editReferenceRaft } from './code.testkit.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './sources/variants.ts';
@@ -265,5 +265,5 @@ describe('the text means what it would mean anywhere', () => {
 });
 
 it('accepts a declared field with a name that every JavaScript object has', () => {
-  expect(() => loadRaftCached(editReferenceRaft('  lastApplied: 0,', '  lastApplied: 0,\n  valueOf: 0,'))).not.toThrow();
+  expect(() => loadUserRaftCached(editReferenceRaft('  lastApplied: 0,', '  lastApplied: 0,\n  valueOf: 0,'))).not.toThrow();
 });

@@ -11,8 +11,8 @@ import type { SourceCheckResult, Diagnostic } from '../trace/userCodeReport.ts';
 import type { ClusterCode } from '../trace/run.ts';
 import { findLintWarnings } from './lintWarnings.ts';
 import { UserCodeError } from './runtimeChecks.ts';
-import { loadSourceCached } from './loadCode.ts';
-import { loadRaftCached, type UserRaftModule } from './raftModule.ts';
+import { loadUserSourceCached } from './loadCode.ts';
+import { loadUserRaftCached, type UserRaftModule } from './raftModule.ts';
 import { stepUserNode, switchToUserCode } from './userNode.ts';
 import { extractUserRule, type UserRuleFunction } from './userRule.ts';
 
@@ -81,12 +81,12 @@ export class UserCodeProgram implements NodeProgram {
  * @throws UserCodeError, as does the returned function
  */
 export function loadUserRule(source: string, rule: string): UserRuleFunction {
-  return extractUserRule(loadSourceCached(source), rule);
+  return extractUserRule(loadUserSourceCached(source), rule);
 }
 
 /** Creates the program that runs user code on a cluster's nodes. Pass this function to `allowUserCode`. */
 export function createUserCodeProgram(code: ClusterCode, rules: Rules): NodeProgram {
-  return new UserCodeProgram(code, rules, { raft: loadRaftCached, rule: loadUserRule });
+  return new UserCodeProgram(code, rules, { raft: loadUserRaftCached, rule: loadUserRule });
 }
 
 /**
@@ -95,9 +95,9 @@ export function createUserCodeProgram(code: ClusterCode, rules: Rules): NodeProg
  */
 export function checkUserCode(source: string, rule?: string): SourceCheckResult {
   try {
-    const loaded = loadSourceCached(source);
+    const loaded = loadUserSourceCached(source);
     if (rule !== undefined) extractUserRule(loaded, rule);
-    const module = rule === undefined ? loadRaftCached(source) : null;
+    const module = rule === undefined ? loadUserRaftCached(source) : null;
     const diagnostics = [...loaded.diagnostics, ...(module === null ? [] : findLintWarnings(loaded, module))];
     return {
       runs: true,

@@ -6,8 +6,8 @@
 import { decodeSnapshotState } from '../raft/snapshotState.ts';
 import type { PackedValue } from '../raft/state.ts';
 import type { Command, Entry, Snapshot } from '../raft/types.ts';
-import type { UserObject } from './loadCode.ts';
-import { packValue, isSamePackedValue, unpackValue, type TopLevelConstants } from './packedValue.ts';
+import type { UnvalidatedUserObject } from './loadCode.ts';
+import { packUserValue, isSamePackedValue, unpackUserValue, type TopLevelConstants } from './packedValue.ts';
 import { isWholeNumber, isRecord, isString } from '../base/typeGuards.ts';
 
 /**
@@ -36,10 +36,10 @@ const validatedCommands = new WeakSet<object>();
  * Finds the client command in a value from user code: the value itself, or a field of any name up to two levels deep. Returns a
  * frozen command, or null (a no-op) if there is none.
  */
-export function extractCommand(value: unknown, depth = 0): Command {
+export function extractClientCommand(value: unknown, depth = 0): Command {
   if (!isRecord(value)) return null;
   if (validatedCommands.has(value)) return value as Command;
-  const command: UserObject = {};
+  const command: UnvalidatedUserObject = {};
   let operations = 0;
   for (const key in value) {
     const part = value[key];
@@ -53,7 +53,7 @@ export function extractCommand(value: unknown, depth = 0): Command {
   }
   if (depth < 2) {
     for (const key in value) {
-      const inner = extractCommand(value[key], depth + 1);
+      const inner = extractClientCommand(value[key], depth + 1);
       if (inner !== null) return inner;
     }
   }
@@ -82,11 +82,11 @@ export function isSameUserEntry(a: UserLogEntry, b: UserLogEntry): boolean {
 export function entryFromUserCode(userEntry: unknown, index: number, constants: TopLevelConstants): UserLogEntry | null {
   if (!isRecord(userEntry) || !isWholeNumber(userEntry['term'])) return null;
   const { term, command: given = null } = userEntry;
-  const command = extractCommand(given) ?? extractCommand(userEntry);
+  const command = extractClientCommand(given) ?? extractClientCommand(userEntry);
   let isPlain = isSameCommand(given, command) && Object.getPrototypeOf(userEntry) === Object.prototype;
   for (const key in userEntry) isPlain &&= key === 'term' || key === 'command' || key === 'index';
   if (isPlain && userEntry['index'] === index && given === command && Object.isFrozen(userEntry)) return userEntry as unknown as Entry;
-  return Object.freeze(isPlain ? { index, term, command } : { index, term, command, written: packValue(userEntry, constants) });
+  return Object.freeze(isPlain ? { index, term, command } : { index, term, command, written: packUserValue(userEntry, constants) });
 }
 
 /** Caches unpacked entries separately for each loaded source, because an entry may be an instance of a class that the source defines. */
@@ -98,7 +98,7 @@ export function entryForUserCode(entry: UserLogEntry, constants: TopLevelConstan
   let unpacked = unpackedEntries.get(constants);
   if (unpacked === undefined) unpackedEntries.set(constants, (unpacked = new WeakMap()));
   let userEntry = unpacked.get(entry);
-  if (userEntry === undefined) unpacked.set(entry, (userEntry = freezeRecursively(unpackValue(entry.written, constants) as object)));
+  if (userEntry === undefined) unpacked.set(entry, (userEntry = freezeRecursively(unpackUserValue(entry.written, constants) as object)));
   return userEntry;
 }
 

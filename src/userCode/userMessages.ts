@@ -17,12 +17,12 @@ import type { PackedValue } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
 import { throwDiagnostic } from './runtimeChecks.ts';
-import { describeValue } from './describeValue.ts';
-import type { UserObject } from './loadCode.ts';
+import { formatAsJsLiteral } from './describeValue.ts';
+import type { UnvalidatedUserObject } from './loadCode.ts';
 import { entryFromUserCode, isSameUserEntry, parseUserSnapshot, entryForUserCode, type UserLogEntry } from './userEntries.ts';
 import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
-import { packOrThrowDiagnostic, type UserProcess, type UserStep } from './userProcess.ts';
-import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
+import { packOrThrowDiagnostic, type UserProcess, type UserStepEffectCollector } from './userProcess.ts';
+import { NO_TOP_LEVEL_CONSTANTS, packUserValue, unpackUserValue } from './packedValue.ts';
 
 /**
  * A network message. If user code sent it, `filled` has a bit set for each standard field that was inferred, and `extra` holds
@@ -31,14 +31,14 @@ import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
 type UserMessage = Message & { readonly filled?: number; readonly extra?: PackedValue };
 
 /** Returns whether a message was sent by user code, as opposed to the built-in core. */
-export function isFromUserCode({ filled }: Pick<UserMessage, 'filled' | 'type'> | UserObject): boolean {
+export function isFromUserCode({ filled }: Pick<UserMessage, 'filled' | 'type'> | UnvalidatedUserObject): boolean {
   return filled !== undefined;
 }
 
 /** Returns the names of the non-standard fields that user code put in a message, or in those of its entries that hold a client command. */
-export function extraFieldNamesOf(message: UserMessage): string[] {
+export function nonStandardMessageFields(message: UserMessage): string[] {
   const namesIn = (fields?: PackedValue): string[] =>
-    fields === undefined ? [] : Object.keys(unpackValue(fields, NO_CONSTANTS) as UserObject);
+    fields === undefined ? [] : Object.keys(unpackUserValue(fields, NO_TOP_LEVEL_CONSTANTS) as UnvalidatedUserObject);
   const entries: readonly UserLogEntry[] = message.type === 'AppendEntries' ? message.entries : [];
   const inEntries = entries.flatMap(({ command, written }) => (command === null ? [] : namesIn(written)));
   return [...namesIn(message.extra), ...inEntries.filter((name) => !['index', 'term', 'command'].includes(name))];
@@ -50,9 +50,9 @@ export function extraFieldNamesOf(message: UserMessage): string[] {
  */
 interface SendContext {
   readonly process: UserProcess;
-  readonly userMessage: UserObject;
-  readonly message: UserObject;
-  readonly request: UserObject;
+  readonly userMessage: UnvalidatedUserObject;
+  readonly message: UnvalidatedUserObject;
+  readonly request: UnvalidatedUserObject;
 }
 
 interface MessageField {
@@ -73,7 +73,7 @@ const defineField = (name: string, kind: MessageField['kind'], fill: MessageFiel
  * Returns the value of the first field whose name matches the pattern and whose value has the right type. This finds fields that
  * user code has renamed.
  */
-function findAlias(userMessage: UserObject, name: RegExp, fits: (value: unknown) => boolean = isWholeNumber): unknown {
+function findAlias(userMessage: UnvalidatedUserObject, name: RegExp, fits: (value: unknown) => boolean = isWholeNumber): unknown {
   for (const key in userMessage) if (name.test(key) && fits(userMessage[key])) return userMessage[key];
   return undefined;
 }
@@ -81,7 +81,7 @@ function findAlias(userMessage: UserObject, name: RegExp, fits: (value: unknown)
 const isBoolean = (value: unknown): boolean => typeof value === 'boolean';
 
 /** Finds a reply's yes or no under another name, such as `ok` or `rejected`. */
-function inferYesOrNo(userMessage: UserObject): unknown {
+function inferYesOrNo(userMessage: UnvalidatedUserObject): unknown {
   const no = findAlias(userMessage, /reject|refus|fail|den[iy]/i, isBoolean);
   return no === undefined ? findAlias(userMessage, /^ok$|grant|vote|accept|succe|agree|yes|^ack|install|result/i, isBoolean) : no === false;
 }
@@ -112,7 +112,7 @@ function inferMatchIndex(context: SendContext): number {
   const before = requestPrevLogIndex(context);
   if (!isFromUserCode(request)) return before + requestEntryCount(context);
   // Read the user's log array, because new entries reach the `RaftNode` only after the handler has returned.
-  const log = (Array.isArray(process.node['log']) ? process.node['log'] : []) as readonly (UserObject | undefined)[];
+  const log = (Array.isArray(process.node['log']) ? process.node['log'] : []) as readonly (UnvalidatedUserObject | undefined)[];
   const { snapshotIndex } = senderLog(context);
   const holds = (index: number, term: unknown): boolean =>
     index <= snapshotIndex || log[index - snapshotIndex - 1 + process.module.placeholderCount]?.['term'] === term;
@@ -126,7 +126,8 @@ const snapshotField = (name: string, kind: MessageField['kind']): MessageField =
   defineField(
     name,
     kind,
-    ({ userMessage, process }) => ((findAlias(userMessage, /snapshot/i, isRecord) ?? process.node['snapshot'] ?? {}) as UserObject)[name],
+    ({ userMessage, process }) =>
+      ((findAlias(userMessage, /snapshot/i, isRecord) ?? process.node['snapshot'] ?? {}) as UnvalidatedUserObject)[name],
   );
 
 const TERM = defineField('term', 'whole', ({ process }) => process.node['currentTerm']);
@@ -205,13 +206,13 @@ const STANDARD_FIELDS: Readonly<Record<MessageType, readonly MessageField[]>> = 
 };
 
 const TYPES = Object.keys(STANDARD_FIELDS);
-const NO_REQUEST: UserObject = {};
+const NO_REQUEST: UnvalidatedUserObject = {};
 
 /**
  * Returns the standard fields of a network message of this type, apart from `type`, `from` and `to`. Returns undefined for an
  * unknown type.
  */
-export function standardFieldNamesOf(type: unknown): readonly string[] | undefined {
+export function standardMessageFieldNames(type: unknown): readonly string[] | undefined {
   return TYPES.includes(type as string) ? STANDARD_FIELDS[type as MessageType].map(({ name }) => name) : undefined;
 }
 
@@ -219,16 +220,16 @@ export function standardFieldNamesOf(type: unknown): readonly string[] | undefin
  * Validates the object that user code passed to `node.send`, and converts it into a standard network message.
  * @throws UserCodeError
  */
-export function messageFromUserCode({ process, inbound }: UserStep, to: NodeId, userMessage: unknown): Message {
+export function messageFromUserCode({ process, inbound }: UserStepEffectCollector, to: NodeId, userMessage: unknown): Message {
   const type = isRecord(userMessage) ? userMessage['type'] : undefined;
   if (!isRecord(userMessage) || typeof type !== 'string' || !Object.hasOwn(STANDARD_FIELDS, type)) {
     const near = typeof type === 'string' ? closestWord(type.replace(/Response$|Result$/i, 'Reply'), TYPES) : null;
-    throwDiagnostic({ kind: 'unknownType', value: describeValue(type), near });
+    throwDiagnostic({ kind: 'unknownType', value: formatAsJsLiteral(type), near });
   }
   const fields = STANDARD_FIELDS[type as MessageType];
-  const message: UserObject = { type, from: process.memory.id, to };
+  const message: UnvalidatedUserObject = { type, from: process.memory.id, to };
   const isReply = inbound !== null && inbound.from === to && type.startsWith(inbound.type) && type !== inbound.type;
-  const context = { process, userMessage, message, request: isReply ? (inbound as unknown as UserObject) : NO_REQUEST };
+  const context = { process, userMessage, message, request: isReply ? (inbound as unknown as UnvalidatedUserObject) : NO_REQUEST };
   let filled = 0;
   let taken = 1;
   for (let at = 0; at < fields.length; at += 1) {
@@ -252,7 +253,13 @@ export function messageFromUserCode({ process, inbound }: UserStep, to: NodeId, 
 }
 
 function badMessage({ message }: SendContext, name: string, value: unknown, wanted: ExpectedValueKind): never {
-  return throwDiagnostic({ kind: 'badMessage', type: message['type'] as MessageType, field: name, value: describeValue(value), wanted });
+  return throwDiagnostic({
+    kind: 'badMessage',
+    type: message['type'] as MessageType,
+    field: name,
+    value: formatAsJsLiteral(value),
+    wanted,
+  });
 }
 
 /**
@@ -278,30 +285,31 @@ function entriesFromUserCode(context: SendContext, list: unknown, isExplicit: bo
 }
 
 function addExtra({ process, userMessage, message }: SendContext, fields: readonly MessageField[], filled: number): void {
-  const extra: UserObject = {};
+  const extra: UnvalidatedUserObject = {};
   for (const key of Object.keys(userMessage)) {
     const at = fields.findIndex(({ name }) => name === key);
     const isStandard = at < 0 ? key === 'type' || key === 'from' : (filled & (1 << at)) === 0;
     if (!isStandard) extra[key] = userMessage[key];
   }
   if (Object.keys(extra).length > 0)
-    message['extra'] = packOrThrowDiagnostic(process, () => packValue(extra, process.module.constants), 'message');
+    message['extra'] = packOrThrowDiagnostic(process, () => packUserValue(extra, process.module.constants), 'message');
 }
 
 /**
  * Converts a network message into the object that a user's handler receives: the fields that the sender wrote, plus `from`. The
  * receiver gets its own copy.
  */
-export function messageForUserCode(process: UserProcess, message: UserMessage): UserObject {
+export function messageForUserCode(process: UserProcess, message: UserMessage): UnvalidatedUserObject {
   const { type, from, filled, extra } = message;
   const fields = STANDARD_FIELDS[type];
-  const given: UserObject = { type, from };
+  const given: UnvalidatedUserObject = { type, from };
   for (let at = 0; at < fields.length; at += 1) {
     const { name, kind } = fields[at] as MessageField;
     if (kind === 'core' || ((filled ?? 0) & (1 << at)) !== 0) continue;
-    given[name] = kind === 'entries' ? entriesForUserCode(process, message as AppendEntries) : (message as unknown as UserObject)[name];
+    given[name] =
+      kind === 'entries' ? entriesForUserCode(process, message as AppendEntries) : (message as unknown as UnvalidatedUserObject)[name];
   }
-  if (extra !== undefined) Object.assign(given, unpackValue(extra, process.module.constants));
+  if (extra !== undefined) Object.assign(given, unpackUserValue(extra, process.module.constants));
   // The built-in core sends only `from`, where Figure 2 has `candidateId` or `leaderId`.
   if (filled === undefined && !type.endsWith('Reply')) given[type.endsWith('Vote') ? 'candidateId' : 'leaderId'] = from;
   return given;

@@ -9,8 +9,8 @@ import { changedLineRange } from '../base/lineDiff.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
-import { ExecRunner } from './execNode.ts';
-import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
+import { ExternalProgramAdapter } from './execNode.ts';
+import { NO_TOP_LEVEL_CONSTANTS, packUserValue, unpackUserValue } from './packedValue.ts';
 import { UserCodeRun, findLineContaining, editReferenceRaft, applyEdits } from './code.testkit.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './sources/variants.ts';
 import { WHOLE_RAFT } from './sources/wholeRaft.ts';
@@ -21,7 +21,8 @@ function lived(run: UserCodeRun): UserCodeRun {
   return run.wait().write('1').write('2').reboot(run.leader).wait(1000).write('3');
 }
 
-const fieldsOf = (run: UserCodeRun, id: string): unknown => unpackValue(run.observe(id).node?.own?.fields ?? [], NO_CONSTANTS);
+const fieldsOf = (run: UserCodeRun, id: string): unknown =>
+  unpackUserValue(run.observe(id).node?.own?.fields ?? [], NO_TOP_LEVEL_CONSTANTS);
 const everywhere = (text: string, ...edits: string[]): string =>
   edits.length === 0 ? text : everywhere(text.replaceAll(new RegExp(edits[0] ?? '', 'g'), edits[1] ?? ''), ...edits.slice(2));
 const ELECTED = '  onHeartbeatTimeout(node);\n}\n\nfunction isMajority';
@@ -144,11 +145,11 @@ describe('a crash', () => {
 it('packs sets, maps, odd numbers and one object in two places, as JSON can hold them', () => {
   const shared = { n: NaN, u: undefined };
   const value = { list: Object.assign([1], { S2: 3 }), set: new Set([shared]), map: new Map([[1, shared]]), typed: Int32Array.of(4) };
-  const packed = packValue(value, NO_CONSTANTS);
-  const copy = unpackValue(JSON.parse(JSON.stringify(packed)) as typeof packed, NO_CONSTANTS) as typeof value;
+  const packed = packUserValue(value, NO_TOP_LEVEL_CONSTANTS);
+  const copy = unpackUserValue(JSON.parse(JSON.stringify(packed)) as typeof packed, NO_TOP_LEVEL_CONSTANTS) as typeof value;
   expect(copy).toStrictEqual(value);
   expect(copy.set.has(copy.map.get(1) as typeof shared)).toBe(true);
-  expect(packValue(copy, NO_CONSTANTS, packed)).toBe(packed);
+  expect(packUserValue(copy, NO_TOP_LEVEL_CONSTANTS, packed)).toBe(packed);
 });
 
 it('carries a field of the code’s own in a message, as a copy', () => {
@@ -282,7 +283,7 @@ describe('a program that keeps its state to itself', () => {
   /** It stands for election with a term that it counts up by `step`. */
   function counting(step: () => number): (terms: number[]) => void {
     let term = 0;
-    const runner = new ExecRunner((_, line) => {
+    const runner = new ExternalProgramAdapter((_, line) => {
       term = line.includes('"start"') ? 0 : term + step();
       return JSON.stringify({ save: { currentTerm: term } });
     });

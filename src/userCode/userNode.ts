@@ -15,25 +15,32 @@ import { encodeSnapshotState } from '../raft/snapshotState.ts';
 import type { RaftNode } from '../raft/state.ts';
 import { addNote, beginStep, nextDeadline } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, RequestOp, SessionFields } from '../raft/types.ts';
-import { resetRuntimeChecks, runtimeState, callUserCode, throwDiagnostic } from './runtimeChecks.ts';
-import { describeValue } from './describeValue.ts';
-import { OPERATION_BUDGET, type UserObject } from './loadCode.ts';
+import { resetRuntimeChecks, runtimeCheckState, callUserCode, throwDiagnostic } from './runtimeChecks.ts';
+import { formatAsJsLiteral } from './describeValue.ts';
+import { LOOP_AND_CALL_BUDGET, type UnvalidatedUserObject } from './loadCode.ts';
 import type { UserRaftModule } from './raftModule.ts';
-import { extractCommand, isSameCommand, parseUserSnapshot } from './userEntries.ts';
+import { extractClientCommand, isSameCommand, parseUserSnapshot } from './userEntries.ts';
 import { isFromUserCode, messageFromUserCode, messageForUserCode } from './userMessages.ts';
-import { inferNotes, captureStateBefore } from './inferNotes.ts';
-import { startProcess, storeProcess, restoreProcess, type StateMachineOperation, type UserProcess, type UserStep } from './userProcess.ts';
+import { inferNotes, captureStateBeforeStep } from './inferNotes.ts';
+import {
+  startUserNodeProcess,
+  storeUserNodeProcess,
+  restoreUserNodeProcess,
+  type StateMachineOperation,
+  type UserProcess,
+  type UserStepEffectCollector,
+} from './userProcess.ts';
 import { savePersistentState, syncFromUserState, syncPersistentState, startElectionTimer } from './syncState.ts';
 
 /** Receives a callback for each handler call, sent message and other action of user code while a step is traced. */
 export interface UserStepObserver {
-  onHandlerCall(handler: string, node: UserObject): void;
+  onHandlerCall(handler: string, node: UnvalidatedUserObject): void;
   onSend(message: Message): void;
   onAction(what: 'resetElectionTimer' | 'apply' | 'save' | 'restore' | 'random', value?: unknown): void;
 }
 
 /** Holds the observer of the step that is being traced, or null if none is. */
-export const stepObserver = { current: null as UserStepObserver | null };
+export const activeStepObserver = { current: null as UserStepObserver | null };
 
 /**
  * The flood limit. No correct Raft sends this many extra messages within `BURST_MS`, apart from an allowance for the length of
@@ -43,7 +50,7 @@ const MAX_BURST_MESSAGES = 1000;
 const BURST_MS = 100;
 
 /** The step in progress, on which the methods of `node` operate. */
-let currentStep: UserStep;
+let currentStep: UserStepEffectCollector;
 /** The `apply` and `restore` calls of the step in progress. They are queued until its handlers have returned. */
 let queuedOperations: StateMachineOperation[] = [];
 
@@ -53,7 +60,7 @@ const nodeMethods = {
     const { process, sendNow, sendAfterPersist, persist, now } = currentStep;
     const { memory } = process;
     const isKnown = process.peers.includes(to as NodeId) || (to !== memory.id && memory.config.learners.includes(to as NodeId));
-    if (!isKnown) throwDiagnostic({ kind: 'unknownReceiver', value: describeValue(to), self: to === memory.id });
+    if (!isKnown) throwDiagnostic({ kind: 'unknownReceiver', value: formatAsJsLiteral(to), self: to === memory.id });
     const message = messageFromUserCode(currentStep, to as NodeId, userMessage);
     if (
       currentStep.inbound !== null
@@ -68,33 +75,33 @@ const nodeMethods = {
     // With manual saving, a message waits only for writes that were started before it was sent.
     const canSendNow = process.module.savesByHand && persist.length === 0 && memory.writes.length === 0;
     (canSendNow ? sendNow : sendAfterPersist).push(message);
-    stepObserver.current?.onSend(message);
+    activeStepObserver.current?.onSend(message);
   },
   resetElectionTimer(): void {
     startElectionTimer(currentStep.process.memory, currentStep.now);
     currentStep.timerReset = true;
-    stepObserver.current?.onAction('resetElectionTimer');
+    activeStepObserver.current?.onAction('resetElectionTimer');
   },
   apply(command: unknown): void {
-    queuedOperations.push({ apply: extractCommand(command) });
-    stepObserver.current?.onAction('apply', command);
+    queuedOperations.push({ apply: extractClientCommand(command) });
+    activeStepObserver.current?.onAction('apply', command);
   },
   restore(given: unknown): void {
     const snapshot = parseUserSnapshot(given, currentStep.process.memory.snapshot);
-    if (!snapshot) throwDiagnostic({ kind: 'badArgument', call: 'restore', value: describeValue(given), wanted: 'snapshot' });
+    if (!snapshot) throwDiagnostic({ kind: 'badArgument', call: 'restore', value: formatAsJsLiteral(given), wanted: 'snapshot' });
     queuedOperations.push({ restore: snapshot });
-    stepObserver.current?.onAction('restore', snapshot.lastIncludedIndex);
+    activeStepObserver.current?.onAction('restore', snapshot.lastIncludedIndex);
   },
   save(): void {
     if (currentStep.process.module.savesByHand) {
       syncPersistentState(currentStep);
       savePersistentState(currentStep);
     }
-    stepObserver.current?.onAction('save');
+    activeStepObserver.current?.onAction('save');
   },
   random(): number {
     const value = nextFloat(currentStep.process.memory.prng);
-    stepObserver.current?.onAction('random', value);
+    activeStepObserver.current?.onAction('random', value);
     return value;
   },
 };
@@ -123,7 +130,7 @@ Object.freeze(userNodePrototype);
 /** Caches the live process of each node, so that its state needn't be unpacked for every step. */
 const processes = new WeakMap<RaftNode, UserProcess>();
 
-function createStep(process: UserProcess, now: LocalMs, inbound: Message | null): UserStep {
+function createStep(process: UserProcess, now: LocalMs, inbound: Message | null): UserStepEffectCollector {
   return {
     process,
     now,
@@ -143,8 +150,13 @@ function createStep(process: UserProcess, now: LocalMs, inbound: Message | null)
  * and the core has been running it, in which case it becomes a follower.
  * @throws UserCodeError
  */
-export function switchToUserCode(memory: RaftNode, module: UserRaftModule, start: NodeStartParams | null, now: LocalMs): UserStep {
-  resetRuntimeChecks(module.sites, OPERATION_BUDGET);
+export function switchToUserCode(
+  memory: RaftNode,
+  module: UserRaftModule,
+  start: NodeStartParams | null,
+  now: LocalMs,
+): UserStepEffectCollector {
+  resetRuntimeChecks(module.sites, LOOP_AND_CALL_BUDGET);
   // User code can't continue what the core had started as leader or candidate.
   const handover = beginStep(memory, paperRules, now);
   if (start === null) becomeFollower(handover, memory.currentTerm);
@@ -154,10 +166,10 @@ export function switchToUserCode(memory: RaftNode, module: UserRaftModule, start
     transfer: null,
     leaderHeardAt: null,
   });
-  const step = createStep(startProcess(memory, module, userNodePrototype, start), now, null);
+  const step = createStep(startUserNodeProcess(memory, module, userNodePrototype, start), now, null);
   step.replies.push(...(handover.replies ?? []));
   syncFromUserState(step);
-  storeProcess(step.process);
+  storeUserNodeProcess(step.process);
   processes.set(memory, step.process);
   return step;
 }
@@ -171,18 +183,18 @@ export function stepUserNode(memory: RaftNode, input: NodeInput, module: UserRaf
   const replies = memory.own === undefined ? switchToUserCode(memory, module, null, input.now).replies : null;
   const inbound = input.kind === 'message' ? input.message : null;
   const size = lastIndex(memory.log) - memory.log.snapshotIndex + (inbound?.type === 'AppendEntries' ? inbound.entries.length : 0);
-  resetRuntimeChecks(module.sites, OPERATION_BUDGET + 500 * size, size);
+  resetRuntimeChecks(module.sites, LOOP_AND_CALL_BUDGET + 500 * size, size);
   let process = processes.get(memory);
-  if (process?.module !== module) processes.set(memory, (process = restoreProcess(memory, module, userNodePrototype, codeChanged)));
+  if (process?.module !== module) processes.set(memory, (process = restoreUserNodeProcess(memory, module, userNodePrototype, codeChanged)));
   const step = (currentStep = createStep(process, input.now, inbound));
   if (replies !== null) step.replies.push(...replies);
-  const before = captureStateBefore(memory, inbound);
+  const before = captureStateBeforeStep(memory, inbound);
   if (queuedOperations.length > 0) queuedOperations = [];
   dispatchInput(step, input);
   applyHandlerEffects(step);
   const { snapshotThreshold } = memory.options;
   if (snapshotThreshold !== null && process.applied - memory.log.snapshotIndex >= snapshotThreshold) offerSnapshot(step, process.applied);
-  storeProcess(process);
+  storeUserNodeProcess(process);
   const { sendNow, persist, sendAfterPersist } = step;
   return {
     sendNow,
@@ -194,18 +206,18 @@ export function stepUserNode(memory: RaftNode, input: NodeInput, module: UserRaf
   };
 }
 
-function callHandler({ process }: UserStep, name: string, given?: unknown): void {
+function callHandler({ process }: UserStepEffectCollector, name: string, given?: unknown): void {
   const handler = process.module.handlers[name];
   if (handler === undefined) return;
-  stepObserver.current?.onHandlerCall(name, process.node);
+  activeStepObserver.current?.onHandlerCall(name, process.node);
   // An error while destructuring the parameters is reported on the handler's first line.
-  runtimeState.line = process.module.lines.get(name) ?? 0;
+  runtimeCheckState.line = process.module.lines.get(name) ?? 0;
   callUserCode(handler, process.node, given);
-  runtimeState.line = 0;
+  runtimeCheckState.line = 0;
 }
 
 /** Queues the state machine operations that the handlers requested, and copies their state changes to the `RaftNode`. */
-function applyHandlerEffects(step: UserStep): void {
+function applyHandlerEffects(step: UserStepEffectCollector): void {
   if (queuedOperations.length > 0) {
     step.process.orders = [...step.process.orders, ...queuedOperations];
     queuedOperations = [];
@@ -213,7 +225,7 @@ function applyHandlerEffects(step: UserStep): void {
   syncFromUserState(step);
 }
 
-function dispatchInput(step: UserStep, input: NodeInput): void {
+function dispatchInput(step: UserStepEffectCollector, input: NodeInput): void {
   const { memory } = step.process;
   const isDue = (deadline: LocalMs | null): boolean => input.kind !== 'timer' || (deadline !== null && deadline <= input.now);
   switch (input.kind) {
@@ -250,7 +262,7 @@ function dispatchInput(step: UserStep, input: NodeInput): void {
   }
 }
 
-function handleElectionTimeout(step: UserStep): void {
+function handleElectionTimeout(step: UserStepEffectCollector): void {
   const { memory, node } = step.process;
   if (!memory.config.voters.includes(memory.id) || node['role'] === 'leader') return;
   memory.electionDeadline = null;
@@ -261,7 +273,7 @@ function handleElectionTimeout(step: UserStep): void {
  * Passes a message to the user's handlers. Built-in nodes may use features that user code lacks (pre-votes, snapshots in chunks),
  * so those are handled on its behalf.
  */
-function handleMessage(step: UserStep, inbound: Message): void {
+function handleMessage(step: UserStepEffectCollector, inbound: Message): void {
   const { process } = step;
   const { handlers, snapshots } = process.module;
   if (inbound.type === 'PreVote' && !handlesPreVote(handlers, inbound)) return replyToPreVote(step, inbound);
@@ -293,7 +305,10 @@ function handlesPreVote(handlers: UserRaftModule['handlers'], inbound: PreVote):
   return handlers['onPreVote'] !== undefined || (handlers['onPreVoteReply'] === undefined && isFromUserCode(inbound));
 }
 
-function replyToPreVote({ process: { memory }, sendNow }: UserStep, { from, term, round, lastLogTerm, lastLogIndex }: PreVote): void {
+function replyToPreVote(
+  { process: { memory }, sendNow }: UserStepEffectCollector,
+  { from, term, round, lastLogTerm, lastLogIndex }: PreVote,
+): void {
   const { id, currentTerm, log, role } = memory;
   const isEligible = term > currentTerm && paperRules.logIsUpToDate(lastLogTerm, lastLogIndex, lastTerm(log), lastIndex(log));
   sendNow.push({
@@ -311,7 +326,7 @@ function replyToPreVote({ process: { memory }, sendNow }: UserStep, { from, term
  * Reassembles a snapshot that a built-in leader sends in chunks, because user code expects it in one piece. Returns null while
  * chunks are missing.
  */
-function joinChunks(step: UserStep, chunk: InstallSnapshot): InstallSnapshot | null {
+function joinChunks(step: UserStepEffectCollector, chunk: InstallSnapshot): InstallSnapshot | null {
   const { memory } = step.process;
   const { from: leader, term, lastIncludedIndex, lastIncludedTerm, offset, done, round } = chunk;
   if (offset === 0 && done) return chunk;
@@ -335,10 +350,10 @@ function joinChunks(step: UserStep, chunk: InstallSnapshot): InstallSnapshot | n
  * Passes a client command to `onCommand`. The command counts as accepted if the node appends it, or is leader and may append it
  * later. Otherwise the client is redirected to the leader (paper §8).
  */
-function handleCommand(step: UserStep, request: RequestId, op: RequestOp, given: Command): void {
+function handleCommand(step: UserStepEffectCollector, request: RequestId, op: RequestOp, given: Command): void {
   const { process } = step;
   const { memory, node } = process;
-  const command = extractCommand(given);
+  const command = extractClientCommand(given);
   const waiting = { request, command };
   if (memory.role === 'leader' || node['role'] !== 'leader') {
     process.unplaced = [...process.unplaced, waiting];
@@ -351,7 +366,7 @@ function handleCommand(step: UserStep, request: RequestId, op: RequestOp, given:
   redirectClient(step, request, op);
 }
 
-function redirectClient(step: UserStep, request: RequestId, op: RequestOp): void {
+function redirectClient(step: UserStepEffectCollector, request: RequestId, op: RequestOp): void {
   const { process } = step;
   const { memory, node } = process;
   const { id, role } = memory;
@@ -367,7 +382,7 @@ function redirectClient(step: UserStep, request: RequestId, op: RequestOp): void
  * Handles a retried command, which a leader needn't append again (dissertation §6.3). The client gets the earlier result, or
  * waits for the earlier entry. Returns false if the command isn't a retry.
  */
-function handleRetriedCommand({ process, replies }: UserStep, request: RequestId, command: Command): boolean {
+function handleRetriedCommand({ process, replies }: UserStepEffectCollector, request: RequestId, command: Command): boolean {
   const { memory } = process;
   const { client, seq } = (command ?? {}) as SessionFields;
   if (client === undefined) return false;
@@ -385,7 +400,7 @@ function handleRetriedCommand({ process, replies }: UserStep, request: RequestId
   return false;
 }
 
-function readLocally(step: UserStep, request: RequestId, key: string): void {
+function readLocally(step: UserStepEffectCollector, request: RequestId, key: string): void {
   const { dict, lastApplied, leaderId: leader } = step.process.memory;
   const unasked = { confirmed: null, needed: null, sinceMs: null, leaseMs: null };
   addNote(step, note('readServed', 'readsLocally', { request, key, mode: 'local', lastApplied, ...unasked }));
@@ -393,7 +408,7 @@ function readLocally(step: UserStep, request: RequestId, key: string): void {
 }
 
 /** Takes a snapshot of the state machine up to index `upTo`, and passes it to the user's `onSnapshot` (paper §7). */
-function offerSnapshot(step: UserStep, upTo: LogIndex): void {
+function offerSnapshot(step: UserStepEffectCollector, upTo: LogIndex): void {
   const { memory, module, applied } = step.process;
   const lastIncludedTerm = termAt(memory.log, upTo);
   const isApplied = paperRules.mayCompact(upTo, Math.min(applied, memory.lastApplied), memory.log.snapshotIndex);

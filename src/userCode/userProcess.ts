@@ -25,11 +25,11 @@ import type { UserCodeState, PackedValue, RaftNode } from '../raft/state.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
 import { isStateTooLarge } from './allocation.ts';
 import { lastLineThatModified, throwOutOfMemory, throwDiagnostic } from './runtimeChecks.ts';
-import type { UserObject } from './loadCode.ts';
+import type { UnvalidatedUserObject } from './loadCode.ts';
 import type { UserRaftModule } from './raftModule.ts';
 import { entryForUserCode } from './userEntries.ts';
 import { isRecord } from '../base/typeGuards.ts';
-import { NotSerializableError, packValue, unpackValue } from './packedValue.ts';
+import { NotSerializableError, packUserValue, unpackUserValue } from './packedValue.ts';
 
 /** The state in the latest disk write. Entries from `changedFrom` onwards have changed since then; null if none have. */
 interface SavedState {
@@ -68,7 +68,7 @@ export interface UserProcess extends StoredProcess {
   readonly module: UserRaftModule;
   readonly peers: readonly NodeId[];
   /** The object that user handlers receive as their first argument. */
-  readonly node: UserObject;
+  readonly node: UnvalidatedUserObject;
   /**
    * The entries of `memory.log` as user code sees them, as of the last sync. Comparing by identity with `node.log` shows what has
    * changed.
@@ -77,7 +77,7 @@ export interface UserProcess extends StoredProcess {
 }
 
 /** Collects the effects of user code while it handles one input. */
-export interface UserStep {
+export interface UserStepEffectCollector {
   readonly process: UserProcess;
   readonly now: LocalMs;
   /** The message being handled, or null for any other input. */
@@ -99,8 +99,13 @@ export interface UserStep {
  * persistent keep their values.
  * @throws UserCodeError
  */
-export function startProcess(memory: RaftNode, module: UserRaftModule, nodePrototype: object, start: NodeStartParams | null): UserProcess {
-  const node = unpackValue(module.initialState, module.constants, Object.create(nodePrototype) as object) as UserObject;
+export function startUserNodeProcess(
+  memory: RaftNode,
+  module: UserRaftModule,
+  nodePrototype: object,
+  start: NodeStartParams | null,
+): UserProcess {
+  const node = unpackUserValue(module.initialState, module.constants, Object.create(nodePrototype) as object) as UnvalidatedUserObject;
   const { currentTerm, votedFor, log, snapshot } = memory;
   const fields = start?.disk.fields ?? null;
   const saved = { currentTerm, votedFor, lastIndex: lastIndex(log), snapshotIndex: log.snapshotIndex, changedFrom: null, fields };
@@ -112,7 +117,7 @@ export function startProcess(memory: RaftNode, module: UserRaftModule, nodeProto
   if (isRestored('log')) node['log'] = [...placeholderOf(module, node, memory), ...process.userEntries];
   if (isRestored('snapshot') && snapshot !== null) node['snapshot'] = { ...snapshot };
   if (fields !== null) {
-    const previous = unpackValue(fields, module.constants) as UserObject;
+    const previous = unpackUserValue(fields, module.constants) as UnvalidatedUserObject;
     for (const field of module.persistentFields) if (field in previous) node[field] = previous[field];
   }
   // The state machine already reflects the snapshot, or the entries that a prepared cluster has committed, so both indexes start there.
@@ -128,12 +133,12 @@ export function startProcess(memory: RaftNode, module: UserRaftModule, nodeProto
  * state.
  * @throws UserCodeError
  */
-export function restoreProcess(memory: RaftNode, module: UserRaftModule, nodePrototype: object, codeChanged: boolean): UserProcess {
+export function restoreUserNodeProcess(memory: RaftNode, module: UserRaftModule, nodePrototype: object, codeChanged: boolean): UserProcess {
   const stored = memory.own as UserCodeState & StoredProcess;
-  const node = unpackValue(stored.fields, module.constants, Object.create(nodePrototype) as object) as UserObject;
+  const node = unpackUserValue(stored.fields, module.constants, Object.create(nodePrototype) as object) as UnvalidatedUserObject;
   const log = node['log'] as unknown[];
   const process = createProcess(memory, module, node, stored);
-  const declared = codeChanged ? (unpackValue(module.initialState, module.constants) as UserObject) : {};
+  const declared = codeChanged ? (unpackUserValue(module.initialState, module.constants) as UnvalidatedUserObject) : {};
   if (log.length !== module.placeholderCount) log.splice(0, 1, ...placeholderOf(module, declared, memory));
   for (const entry of process.userEntries) log.push(entry);
   // After a code change, a field that is new or has a different type gets its declared initial value.
@@ -145,7 +150,7 @@ export function restoreProcess(memory: RaftNode, module: UserRaftModule, nodePro
   return process;
 }
 
-function createProcess(memory: RaftNode, module: UserRaftModule, node: UserObject, stored: StoredProcess): UserProcess {
+function createProcess(memory: RaftNode, module: UserRaftModule, node: UnvalidatedUserObject, stored: StoredProcess): UserProcess {
   if (memory.snapshot !== null && !module.snapshots) throwDiagnostic({ kind: 'noSnapshots' }, null);
   const peers = memory.config.voters.filter((id) => id !== memory.id);
   const userEntries = memory.log.entries.map((entry) => entryForUserCode(entry, module.constants));
@@ -157,7 +162,7 @@ function createProcess(memory: RaftNode, module: UserRaftModule, node: UserObjec
  * Returns the placeholder that precedes the first log entry, as a list of zero or one items. After a snapshot it has the
  * snapshot's last index and term.
  */
-function placeholderOf({ placeholderCount }: UserRaftModule, declared: UserObject, { log }: RaftNode): unknown[] {
+function placeholderOf({ placeholderCount }: UserRaftModule, declared: UnvalidatedUserObject, { log }: RaftNode): unknown[] {
   if (placeholderCount === 0) return [];
   const [first] = declared['log'] as unknown[];
   return [log.snapshotIndex === 0 ? first : { ...(first as object), index: log.snapshotIndex, term: log.snapshotTerm }];
@@ -167,12 +172,12 @@ function placeholderOf({ placeholderCount }: UserRaftModule, declared: UserObjec
  * Packs the state of a process into its `RaftNode`, so that a copy of the node can be resumed anywhere.
  * @throws UserCodeError if the state can't be serialised or is too large
  */
-export function storeProcess(process: UserProcess): void {
+export function storeUserNodeProcess(process: UserProcess): void {
   const { memory, node, module } = process;
   const log = node['log'] as unknown[];
   const before = process.fields;
   process.fields = packOrThrowDiagnostic(process, () =>
-    packValue(node, module.constants, before, { list: log, keep: module.placeholderCount }),
+    packUserValue(node, module.constants, before, { list: log, keep: module.placeholderCount }),
   );
   if (process.fields !== before && isStateTooLarge(process.fields)) throwOutOfMemory(null);
   const { fields, changes, saved, applied, orders, unplaced, burst } = process;

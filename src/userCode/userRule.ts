@@ -4,12 +4,12 @@
  */
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
-import { resetRuntimeChecks, runtimeState, callUserCode, UserCodeError } from './runtimeChecks.ts';
-import { describeValue } from './describeValue.ts';
-import { OPERATION_BUDGET, type UserFunction, type LoadedUserCode } from './loadCode.ts';
+import { resetRuntimeChecks, runtimeCheckState, callUserCode, UserCodeError } from './runtimeChecks.ts';
+import { formatAsJsLiteral } from './describeValue.ts';
+import { LOOP_AND_CALL_BUDGET, type UserFunction, type LoadedUserCode } from './loadCode.ts';
 import { findDeclarationLines } from './raftModule.ts';
 import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
-import { NO_CONSTANTS, packValue, unpackValue } from './packedValue.ts';
+import { NO_TOP_LEVEL_CONSTANTS, packUserValue, unpackUserValue } from './packedValue.ts';
 
 /** A user's implementation of one Raft rule, wrapped in runtime checks and result validation. */
 export type UserRuleFunction = (...args: unknown[]) => unknown;
@@ -67,14 +67,14 @@ export function extractUserRule({ topLevel, sites, tree }: LoadedUserCode, rule:
   const lines = findDeclarationLines(tree);
   const line = lines.get(rule) ?? lines.get(found.name) ?? 1;
   return (...args) => {
-    resetRuntimeChecks(sites, OPERATION_BUDGET);
-    runtimeState.line = line;
+    resetRuntimeChecks(sites, LOOP_AND_CALL_BUDGET);
+    runtimeCheckState.line = line;
     const value = callUserCode(
       found as UserFunction,
-      ...args.map((arg) => (isRecord(arg) ? unpackValue(packValue(arg, NO_CONSTANTS), NO_CONSTANTS) : arg)),
+      ...args.map((arg) => (isRecord(arg) ? unpackUserValue(packUserValue(arg, NO_TOP_LEVEL_CONSTANTS), NO_TOP_LEVEL_CONSTANTS) : arg)),
     );
     const result = coerceResult(value, wanted);
-    if (result === undefined) throw new UserCodeError({ kind: 'badAnswer', rule, value: describeValue(value), wanted, line });
+    if (result === undefined) throw new UserCodeError({ kind: 'badAnswer', rule, value: formatAsJsLiteral(value), wanted, line });
     return result;
   };
 }

@@ -7,7 +7,7 @@
 import { spawnSync } from 'node:child_process';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { ExecTransport } from '../../userCode/execNode.ts';
+import type { ExternalProgramTransport } from '../../userCode/execNode.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 
 /**
@@ -100,7 +100,7 @@ function shortenStderr(says: string): string {
 }
 
 /** Returns a transport that runs `command` in a shell in `cwd`, once per node, when that node gets its first input. */
-export function startExecPrograms(command: string, cwd: string, timeoutMs = ANSWER_MS): { ask: ExecTransport; end(): void } {
+export function startExecPrograms(command: string, cwd: string, timeoutMs = ANSWER_MS): { ask: ExternalProgramTransport; end(): void } {
   const { port1: port, port2 } = new MessageChannel();
   const flag = new Int32Array(new SharedArrayBuffer(4));
   const worker = new Worker(PIPE_WORKER_SOURCE, {

@@ -6,7 +6,7 @@ import { escapeAndTruncate } from '../../base/quote.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { formatDiagnostic } from '../../i18n/en/diagnostics.ts';
-import { ExecRunner } from '../../userCode/execNode.ts';
+import { ExternalProgramAdapter } from '../../userCode/execNode.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { resolveUserPath } from '../io/invocation.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
@@ -25,7 +25,7 @@ export async function testProgram(command: string, settings: TestSettings, conte
   const printDocument = (document: object): void => print(`${JSON.stringify({ command, ...document }, null, 2)}\n`);
   const programs = startExecPrograms(command, resolveUserPath('.'), patienceMs);
   try {
-    const runner = new ExecRunner(programs.ask);
+    const runner = new ExternalProgramAdapter(programs.ask);
     allowUserCode(runner.createProgram);
     const report = new TestReport({ name: command, text: '' }, reportOptions, print);
     const code = { text: command, ...(nodes && { nodes }) };

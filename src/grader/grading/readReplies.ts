@@ -6,9 +6,9 @@
  * comparison with a value of another type is always false and would hide a violation.
  */
 import type { MemoryPatch } from '../../hosts/worker/memoryPatch.ts';
-import { extractCommand } from '../../userCode/userEntries.ts';
+import { extractClientCommand } from '../../userCode/userEntries.ts';
 import { isRecord, isString, isWholeNumber } from '../../base/typeGuards.ts';
-import { standardFieldNamesOf } from '../../userCode/userMessages.ts';
+import { standardMessageFieldNames } from '../../userCode/userMessages.ts';
 import type { Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Entry } from '../../raft/types.ts';
@@ -214,7 +214,7 @@ export class ReplyReader {
     const { type, from, to, prevLogIndex } = message;
     requireValid(from === id, 'a message in another node’s name');
     requireValid(to !== id && [...config.voters, ...config.learners].includes(to as string), 'a message to no other node');
-    const names = standardFieldNamesOf(type);
+    const names = standardMessageFieldNames(type);
     requireValid(names?.every((name) => (MESSAGE_FIELDS[name] ?? isWholeNumber)(message[name])) === true, 'a malformed message');
     if (type === 'AppendEntries') message['entries'] = this.#parseEntries(message['entries'], (prevLogIndex as number) + 1);
   }
@@ -233,7 +233,7 @@ export class ReplyReader {
 
   #parseEntry(given: unknown): Entry {
     requireValid(isEntry(given), 'a malformed entry');
-    const entry = { ...(given as Entry), command: extractCommand((given as Entry).command) };
+    const entry = { ...(given as Entry), command: extractClientCommand((given as Entry).command) };
     this.#entries.push(entry);
     return entry;
   }

@@ -9,7 +9,7 @@ import { allowUserCode, type NodeProgram } from '../../hosts/nodeProgram.ts';
 import { type PatchBaseline, createPatchBaseline, computePatch } from '../../hosts/worker/memoryPatch.ts';
 import { freezeBuiltIns, freezeDeeply, removeFunctionConstructors } from '../../userCode/frozenBuiltIns.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
-import { compileSource, memoizeBySource, substituteGlobals } from '../../userCode/loadCode.ts';
+import { compileUserSource, memoizeBySource, sandboxedGlobals } from '../../userCode/loadCode.ts';
 import { createRaftModule } from '../../userCode/raftModule.ts';
 import { userNodePrototype } from '../../userCode/userNode.ts';
 import { checkUserCode, UserCodeProgram, loadUserRule } from '../../userCode/userCodeProgram.ts';
@@ -31,10 +31,10 @@ const BATCH_LINES = 2000;
 export function lockDownThread(): void {
   removeFunctionConstructors();
   freezeBuiltIns();
-  freezeDeeply([substituteGlobals, userNodePrototype, UserCodeError]);
+  freezeDeeply([sandboxedGlobals, userNodePrototype, UserCodeError]);
 }
 
-const compileCached = memoizeBySource((text) => compileSource(text));
+const compileCached = memoizeBySource((text) => compileUserSource(text));
 
 /**
  * One node between a start and the next crash. It has its own instance of the code, and `shadow` tracks the state that the grader

@@ -4,7 +4,7 @@ import type { LineBlameTools } from '../../fuzzer/blame.ts';
 import { recheckCounterexample } from '../../fuzzer/explainCounterexample.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import type { FuzzBudget, FuzzCounterexample, FuzzProgress, FuzzTargetSpec } from '../../fuzzer/fuzzTypes.ts';
-import { REFERENCE_SOURCES } from '../../userCode/sources/variants.ts';
+import { REFERENCE_RAFT_SOURCES } from '../../userCode/sources/variants.ts';
 import { traceUserCodeAt } from '../../userCode/traceCode.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 
@@ -15,7 +15,7 @@ import type { ClusterCode } from '../../trace/run.ts';
 export function createBlameContext(clean: string | null = null): LineBlameTools {
   return {
     trace: traceUserCodeAt,
-    correctSources: [...(clean === null ? [] : [clean]), ...REFERENCE_SOURCES],
+    correctSources: [...(clean === null ? [] : [clean]), ...REFERENCE_RAFT_SOURCES],
   };
 }
 

@@ -28,7 +28,7 @@ export const NODE_API_MEMBERS: readonly NodeApiMember[] = [
 ];
 
 /** The state fields from Figure 2 of the paper. User code must give the first five exactly these names. */
-export const NODE_STATE_FIELDS: readonly NodeApiMember[] = [
+export const NODE_STATE_FIELD_DOCS: readonly NodeApiMember[] = [
   { name: 'currentTerm', parameters: null, description: 'The latest term that this node has seen.' },
   { name: 'votedFor', parameters: null, description: 'Whom this node has voted for in its current term, or null.' },
   { name: 'log', parameters: null, description: 'The entries, each with term and command. The first one is log[1].' },
@@ -43,7 +43,7 @@ export const NODE_STATE_FIELDS: readonly NodeApiMember[] = [
 ];
 
 /** The handlers that user code can define. A handler that is missing is simply not called. */
-export const NODE_HANDLERS: readonly NodeApiMember[] = [
+export const NODE_HANDLER_DOCS: readonly NodeApiMember[] = [
   { name: 'onMessage', parameters: 'node, message', description: 'Runs first, for every message.' },
   { name: 'onElectionTimeout', parameters: 'node', description: 'The election timer has run out.' },
   { name: 'onHeartbeatTimeout', parameters: 'node', description: 'It’s time for the leader’s next heartbeat.' },
@@ -62,7 +62,7 @@ export const NODE_HANDLERS: readonly NodeApiMember[] = [
 ];
 
 /** The standard fields of each message type, besides `type` and `term`. The receiver also gets `from`. */
-export const MESSAGE_FIELDS = {
+export const STANDARD_MESSAGE_FIELDS = {
   RequestVote: ['lastLogIndex', 'lastLogTerm'],
   RequestVoteReply: ['voteGranted'],
   AppendEntries: ['prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'],

@@ -139,4 +139,4 @@ export function onInstallSnapshotReply(node, message) {
 ]);
 
 /** The reference Raft and its variants: sources with no known bugs, from which a user's code may have been derived. */
-export const REFERENCE_SOURCES: readonly string[] = [WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE];
+export const REFERENCE_RAFT_SOURCES: readonly string[] = [WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE];

@@ -30,7 +30,7 @@ import { search, searchKeymap } from '@codemirror/search';
 import { Annotation, EditorState, type Extension, type StateEffect, type Text } from '@codemirror/state';
 import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap, lineNumbers, tooltips } from '@codemirror/view';
 import { highlightCode, tags } from '@lezer/highlight';
-import { NODE_HANDLERS, type NodeApiMember, NODE_STATE_FIELDS, NODE_API_MEMBERS } from '../../../userCode/sources/nodeInterface.ts';
+import { NODE_HANDLER_DOCS, type NodeApiMember, NODE_STATE_FIELD_DOCS, NODE_API_MEMBERS } from '../../../userCode/sources/nodeInterface.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { normalizePastedCode } from '../../../userCode/pastedCode.ts';
 import { lineMarksExtension } from './editorMarks.ts';
@@ -70,9 +70,9 @@ const nodeApiCompletions: CompletionSource = (context) => {
   if (typed === null || /Comment|String/.test(syntaxTree(context.state).resolveInner(context.pos, -1).name)) return null;
   const from = typed.from + typed.text.search(/\w*$/);
   const text = context.state.sliceDoc(0, typed.from) + context.state.sliceDoc(context.pos);
-  const known = [...NODE_API_MEMBERS, ...NODE_STATE_FIELDS].map(toCompletion);
+  const known = [...NODE_API_MEMBERS, ...NODE_STATE_FIELD_DOCS].map(toCompletion);
   const options = typed.text.startsWith('function')
-    ? NODE_HANDLERS.filter(({ name }) => !text.includes(`function ${name}(`)).map(toCompletion)
+    ? NODE_HANDLER_DOCS.filter(({ name }) => !text.includes(`function ${name}(`)).map(toCompletion)
     : findNodeFields(text).map((label) => known.find((each) => each.label === label) ?? { label });
   return { from, options, validFor: /^\w*$/ };
 };
