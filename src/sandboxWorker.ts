@@ -9,7 +9,7 @@ import { allowUserCode, type NodeProgram } from './hosts/nodeProgram.ts';
 import { createNodeProcess } from './hosts/worker/nodeProcess.ts';
 import type { PortHandover, NodeWorkerRequest } from './hosts/worker/protocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
-import { createGradingHandler } from './grader/grading/gradingThread.ts';
+import { createGradingSideHandler } from './grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
 import { createUserCodeProgram } from './userCode/userCodeProgram.ts';
 import type { EngineReply, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
@@ -107,7 +107,7 @@ function serveAsJobRunner(port: MessagePort): void {
 }
 
 function serveAsGradingSide(role: 'answer' | 'grader', port: MessagePort): void {
-  const serve = createGradingHandler(role);
+  const serve = createGradingSideHandler(role);
   port.onmessage = ({ data }: MessageEvent<unknown>) => port.postMessage(serve(data));
 }
 

@@ -22,8 +22,8 @@ import { severityOfViolation, isMoreSevere, type ProgramUnderTest } from './test
 import { labTests } from './lab/labTests.ts';
 import { runLabTest } from './lab/runLabTest.ts';
 import { checkDeterminism } from './lab/checkDeterminism.ts';
-import { detectFormatDifference, toFormatSkipFinding } from './messageFormat.ts';
-import { gradeSpecTests, type FormatFallback, passesSpecCase } from './specTests/gradeSpecTests.ts';
+import { detectMessageFormatDifference, skipForMessageFormat } from './messageFormat.ts';
+import { gradeSpecTests, type MessageFormatFallback, passesSpecCase } from './specTests/gradeSpecTests.ts';
 import { TESTED_NODE } from './specTests/specCluster.ts';
 import {
   isSpecTest,
@@ -34,7 +34,14 @@ import {
   type GraderTestId,
   specTestsByPart,
 } from './testList.ts';
-import type { FindingSeverity, CodeGradeResult, GradeRequest, TestFinding, TestMismatch, TestVerdict } from './testVerdict.ts';
+import type {
+  FindingSeverity,
+  CodeGradeResult,
+  GradeRequest,
+  TestFailureDetail,
+  TestExpectationMismatch,
+  TestVerdict,
+} from './testVerdict.ts';
 
 /**
  * Tells the grader what it needs to know about user code beyond its behaviour. JavaScript source, external programs and homework
@@ -79,7 +86,7 @@ const MAX_TRACED_EVENT = 10_000;
 /** These lab tests take as long as all the others together, so they run last. */
 const SLOW_LAB_TESTS: readonly LabTestId[] = ['Figure8', 'UnreliableAgree', 'Figure8Unreliable', 'ReliableChurn', 'UnreliableChurn'];
 
-const fieldByMismatch: Partial<Record<TestMismatch['kind'], string>> = {
+const fieldByMismatch: Partial<Record<TestExpectationMismatch['kind'], string>> = {
   role: 'role',
   term: 'currentTerm',
   votedFor: 'votedFor',
@@ -92,7 +99,7 @@ const fieldByMismatch: Partial<Record<TestMismatch['kind'], string>> = {
  * Picks the line to blame from the trace of the failing event: the line that made the wrong change, or else the condition that
  * decided the step.
  */
-function blameLineInTrace(mismatch: TestMismatch, trace: CodeTrace | null, source: string): number | null {
+function blameLineInTrace(mismatch: TestExpectationMismatch, trace: CodeTrace | null, source: string): number | null {
   const marks = trace?.marks ?? [];
   const madeTheChange = (mark: CodeTracePoint): boolean =>
     mark.kind === 'did'
@@ -114,7 +121,7 @@ function severityOfFailure(found: FailureKind): FindingSeverity {
   return found.kind === 'misled' || found.kind === 'wrongResult' ? 'unsafe' : 'noProgress';
 }
 
-function fuzzFinding(found: FailureKind, run: Run, event: EventId): TestFinding {
+function fuzzFinding(found: FailureKind, run: Run, event: EventId): TestFailureDetail {
   const node = found.kind === 'stopped' ? found.node : found.kind === 'violated' ? (found.violation.nodes[0] ?? null) : null;
   return { mismatch: { kind: 'hunted', found }, scene: 0, harm: severityOfFailure(found), run, event, node, line: null };
 }
@@ -138,7 +145,7 @@ function inconclusiveVerdict(test: GraderTestId, evidence: FuzzRunCounts, code: 
   return { test, status: 'skipped', finding };
 }
 
-function verdictOf(test: GraderTestId, finding: TestFinding | null): TestVerdict {
+function verdictOf(test: GraderTestId, finding: TestFailureDetail | null): TestVerdict {
   return { test, status: finding === null ? 'passed' : 'failed', finding };
 }
 
@@ -172,7 +179,7 @@ class CodeGrader {
   readonly #takesSnapshots: boolean;
   readonly #seed: number | undefined;
   readonly #programs = new Map<string, ProgramUnderTest>();
-  #format: FormatFallback | null | undefined;
+  #format: MessageFormatFallback | null | undefined;
 
   constructor({ code: { text, nodes }, seed }: GradeRequest, inspector: UserCodeInspector) {
     this.#seed = seed;
@@ -196,7 +203,7 @@ class CodeGrader {
     return recorded;
   }
 
-  #blameLine({ test, status }: TestVerdict, { mismatch, run, event, node, scene }: TestFinding): number | null {
+  #blameLine({ test, status }: TestVerdict, { mismatch, run, event, node, scene }: TestFailureDetail): number | null {
     const { lens } = this.#inspector;
     if (mismatch.kind === 'stopped') return mismatch.slip?.line ?? null;
     if (lens === null || status === 'waiting' || status === 'skipped' || mismatch.kind === 'overLimit') return null;
@@ -226,11 +233,11 @@ class CodeGrader {
   }
 
   /** Returns how the code's messages differ from the built-in core's. Null if they don't, or if all nodes run the code. */
-  #formatMismatch(): FormatFallback | null {
+  #formatMismatch(): MessageFormatFallback | null {
     if (this.#code.nodes === undefined) return null;
     if (this.#format === undefined) {
       const everywhere = this.#compile({ text: this.#code.text });
-      const difference = detectFormatDifference(everywhere, this.#takesSnapshots);
+      const difference = detectMessageFormatDifference(everywhere, this.#takesSnapshots);
       this.#format = difference && { difference, onAllNodes: everywhere };
     }
     return this.#format;
@@ -245,7 +252,7 @@ class CodeGrader {
     const other = mixed.status === 'failed' ? this.#formatMismatch() : null;
     if (other === null || mixed.finding === null) return mixed;
     const own = yield* run(other.onAllNodes);
-    return own.status !== 'passed' ? own : { ...mixed, status: 'skipped', finding: toFormatSkipFinding(mixed.finding, other.difference) };
+    return own.status !== 'passed' ? own : { ...mixed, status: 'skipped', finding: skipForMessageFormat(mixed.finding, other.difference) };
   }
 
   *runSpecTests({ stages = courseParts }: GradeRequest): Resumable<TestVerdict | null, void> {

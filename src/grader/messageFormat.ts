@@ -8,7 +8,7 @@ import { voterCases } from './specTests/electionCases.ts';
 import { snapshotCases } from './specTests/snapshotCases.ts';
 import { logRepairCases } from './specTests/replicationCases.ts';
 import { SpecTestCluster } from './specTests/specCluster.ts';
-import type { MessageFormatDifference, TestFinding } from './testVerdict.ts';
+import type { MessageFormatDifference, TestFailureDetail } from './testVerdict.ts';
 
 /** Fields from Figure 2 that built-in nodes don't send, but that are added to their messages before user code receives them. */
 const SUPPLIED_FIELDS = ['candidateId', 'leaderId'];
@@ -17,7 +17,7 @@ const SUPPLIED_FIELDS = ['candidateId', 'leaderId'];
  * Returns how the code's messages differ from the built-in core's, or null if they don't. It observes test cases that produce
  * every kind of request, both accepted and rejected. `onAllNodes` must run the user code on every node.
  */
-export function detectFormatDifference(onAllNodes: ProgramUnderTest, takesSnapshots: boolean): MessageFormatDifference | null {
+export function detectMessageFormatDifference(onAllNodes: ProgramUnderTest, takesSnapshots: boolean): MessageFormatDifference | null {
   const fields = new Set<string>();
   let preVotes = false;
   for (const scene of [...voterCases.secondGetsNone, ...logRepairCases.figure7, ...(takesSnapshots ? snapshotCases.sendsSnapshot : [])]) {
@@ -39,6 +39,9 @@ export function detectFormatDifference(onAllNodes: ProgramUnderTest, takesSnapsh
 }
 
 /** Converts a failure in a mixed cluster into a finding which says that the test was skipped because the message formats differ. */
-export function toFormatSkipFinding({ scene, run, event, node }: TestFinding, difference: MessageFormatDifference): TestFinding {
+export function skipForMessageFormat(
+  { scene, run, event, node }: TestFailureDetail,
+  difference: MessageFormatDifference,
+): TestFailureDetail {
   return { mismatch: { kind: 'otherFormat', ...difference }, scene, harm: 'differs', run, event, node, line: null };
 }

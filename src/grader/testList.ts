@@ -141,17 +141,17 @@ export const labTestsByPart = {
   ],
 } as const;
 
-export type LabPart = keyof typeof labTestsByPart;
-export type LabTestId = (typeof labTestsByPart)[LabPart][number];
+export type MitLabPart = keyof typeof labTestsByPart;
+export type LabTestId = (typeof labTestsByPart)[MitLabPart][number];
 
 /** The tests that consist of many runs: `sameAgain` checks determinism, and `randomFaults` runs the fuzzer. */
-export const multiRunTests = ['sameAgain', 'randomFaults'] as const;
+export const determinismAndFuzzTests = ['sameAgain', 'randomFaults'] as const;
 
 /** The id of any grader test. `kept` stands for every regression test that the user has saved; the verdict carries the test's name. */
-export type GraderTestId = SpecTestId | LabTestId | (typeof multiRunTests)[number] | 'kept';
+export type GraderTestId = SpecTestId | LabTestId | (typeof determinismAndFuzzTests)[number] | 'kept';
 
 /** The tests that take seconds instead of milliseconds. They belong to the last part of the course, after its spec tests. */
-export const longRunningTests: readonly GraderTestId[] = [...Object.values(labTestsByPart).flat(), ...multiRunTests];
+export const longRunningTests: readonly GraderTestId[] = [...Object.values(labTestsByPart).flat(), ...determinismAndFuzzTests];
 
 /** Returns the part of the course that a test belongs to. Every test other than a spec test belongs to the last part. */
 export function coursePartOfTest(test: GraderTestId): CoursePart {

@@ -15,7 +15,7 @@ import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { ClusterCode, RunSetup } from '../trace/run.ts';
 import type { ViolationDetail, Violation } from '../trace/verdict.ts';
-import { type FindingSeverity, findingSeverities, type TestFinding, type TestMismatch } from './testVerdict.ts';
+import { type FindingSeverity, findingSeverities, type TestFailureDetail, type TestExpectationMismatch } from './testVerdict.ts';
 
 /**
  * The Raft implementation that a test runs: user code, or the built-in core if `code` is absent. It is compiled once and shared
@@ -32,16 +32,16 @@ export interface ProgramUnderTest {
  * The only key that grader tests write to. They always append, so its value shows which commands a node has applied, how often,
  * and in which order.
  */
-export const TEST_LIST_KEY = 'list';
+export const TEST_APPEND_KEY = 'list';
 
 /**
  * Thrown to end a test early with a finding. It doesn't extend `Error`, because capturing a stack trace would take longer than
  * most tests.
  */
 export class TestEndedSignal {
-  readonly finding: TestFinding;
+  readonly finding: TestFailureDetail;
 
-  constructor(finding: TestFinding) {
+  constructor(finding: TestFailureDetail) {
     this.finding = finding;
   }
 }
@@ -71,7 +71,7 @@ export function severityOfViolation({ detail }: Violation): FindingSeverity {
 }
 
 /** Returns the value that a log entry appends to the tests' list. Returns null for any other entry, such as a new leader's no-op. */
-export function appendedValueOf({ command }: Pick<Entry, 'command'>): string | null {
+export function valueAppendedByEntry({ command }: Pick<Entry, 'command'>): string | null {
   const append: unknown = (command as { readonly append?: unknown } | null | undefined)?.append;
   return Array.isArray(append) ? String(append[1]) : null;
 }
@@ -92,7 +92,7 @@ export class GraderTestRun {
   /** All violations so far, including harmless ones. */
   readonly violations: Violation[] = [];
   /** The first deviation that deserves a remark but doesn't fail the test. */
-  remark: TestFinding | null = null;
+  remark: TestFailureDetail | null = null;
   /** True while the test is still setting up the situation that it is about. */
   protected isInSetup = false;
   readonly #program: NodeProgram;
@@ -141,7 +141,7 @@ export class GraderTestRun {
   #recordViolation(violation: Violation, node: NodeId | null): void {
     const severity = severityOfViolation(violation);
     if (this.worstViolation === null || isMoreSevere(severity, this.worstViolation.severity))
-      this.worstViolation = { violation, severity: severity, node };
+      this.worstViolation = { violation, severity, node };
   }
 
   get now(): VirtualMs {
@@ -154,7 +154,7 @@ export class GraderTestRun {
 
   /** Returns the values that a node has applied since its last start, including those restored from a snapshot. */
   appliedValues(id: NodeId): readonly string[] {
-    const list = this.observe(id).node?.dict.get(TEST_LIST_KEY);
+    const list = this.observe(id).node?.dict.get(TEST_APPEND_KEY);
     return typeof list === 'object' ? list : [];
   }
 
@@ -189,33 +189,33 @@ export class GraderTestRun {
   }
 
   createFinding(
-    mismatch: TestMismatch,
+    mismatch: TestExpectationMismatch,
     severity: FindingSeverity,
     at: BlamedEvent = { event: this.simulation.eventCount, node: null },
-  ): TestFinding {
+  ): TestFailureDetail {
     return { mismatch, scene: 0, harm: severity, run: this.simulation.toRun(), ...at, line: null };
   }
 
   /** Returns the worst violation as a finding, or null if every invariant has held. */
-  violationFinding(): TestFinding | null {
+  violationFinding(): TestFailureDetail | null {
     if (this.worstViolation === null) return null;
     const { violation, severity, node } = this.worstViolation;
     return this.createFinding({ kind: 'property', violation }, severity, { event: violation.event, node });
   }
 
   /** Raises a finding's severity to that of the worst violation in the same run, and attaches that violation. */
-  withWorstSeverity(finding: TestFinding): TestFinding {
+  withWorstSeverity(finding: TestFailureDetail): TestFailureDetail {
     const { worstViolation } = this;
     return worstViolation !== null && isMoreSevere(worstViolation.severity, finding.harm)
       ? { ...finding, harm: worstViolation.severity, broke: worstViolation.violation }
       : finding;
   }
 
-  fail(mismatch: TestMismatch, severity: FindingSeverity, at?: BlamedEvent): never {
+  fail(mismatch: TestExpectationMismatch, severity: FindingSeverity, at?: BlamedEvent): never {
     return this.end(this.createFinding(mismatch, severity, at));
   }
 
-  protected end(finding: TestFinding): never {
+  protected end(finding: TestFailureDetail): never {
     // oxlint-disable-next-line typescript/only-throw-error -- see TestEnded
     throw new TestEndedSignal({ ...finding, ...(this.isInSetup && { isEarly: true }) });
   }

@@ -43,7 +43,7 @@ export interface TestVerdict {
    */
   readonly status: 'passed' | 'failed' | 'waiting' | 'skipped';
   /** The details of the result. On a passed test it is a remark: the code deviates from the paper in a harmless way. */
-  readonly finding: TestFinding | null;
+  readonly finding: TestFailureDetail | null;
 }
 
 /** The severities of a test finding, from mildest to worst. `TestFinding.harm` explains them. */
@@ -51,8 +51,8 @@ export const findingSeverities = ['differs', 'noProgress', 'unsafe', 'losesData'
 export type FindingSeverity = (typeof findingSeverities)[number];
 
 /** What went wrong in a test, with the run that shows it and the event, node and line to blame. */
-export interface TestFinding {
-  readonly mismatch: TestMismatch;
+export interface TestFailureDetail {
+  readonly mismatch: TestExpectationMismatch;
   /** The 0-based index of the test case within its test. */
   readonly scene: number;
   /**
@@ -93,9 +93,9 @@ export interface CodeGradeResult {
  * The number of tests with each status. `remarks` is a subset of `passed`. `leftOut` counts tests skipped because the code has no
  * snapshots, which aren't included in `skipped`.
  */
-export type TestTally = Readonly<Record<TestVerdict['status'] | 'remarks' | 'leftOut', number>>;
+export type TestStatusCounts = Readonly<Record<TestVerdict['status'] | 'remarks' | 'leftOut', number>>;
 
-export function tallyVerdicts(verdicts: readonly TestVerdict[]): TestTally {
+export function countTestStatuses(verdicts: readonly TestVerdict[]): TestStatusCounts {
   const tally = { passed: 0, failed: 0, waiting: 0, skipped: 0, remarks: 0, leftOut: 0 };
   for (const { status, finding } of verdicts) {
     tally[status === 'skipped' && finding === null ? 'leftOut' : status] += 1;
@@ -129,7 +129,9 @@ export interface LastLogPosition {
 }
 
 /** Describes what a test expected and what happened instead. Commands are identified by the value that they append. */
-export type TestMismatch = { [K in keyof MismatchValues]: { readonly kind: K } & Readonly<MismatchValues[K]> }[keyof MismatchValues];
+export type TestExpectationMismatch = {
+  [K in keyof MismatchValues]: { readonly kind: K } & Readonly<MismatchValues[K]>;
+}[keyof MismatchValues];
 
 interface MismatchValues extends SpecMismatches, LabMismatches {
   property: { violation: Violation };

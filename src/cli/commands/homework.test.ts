@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepSources.ts';
+import { coursePartSolutionSource, coursePartStarterSource } from '../../grader/course/stepSources.ts';
 import type { CoursePart } from '../../grader/testList.ts';
 import { editReferenceRaft, applyEdits, UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
@@ -76,7 +76,7 @@ it('runs no student’s code without --run-code', async () => {
 });
 
 fullOnly(it)('judges each Raft again, also one that can’t be loaded', async () => {
-  const file = answers('vote', { Ann: referenceSourceOfPart('vote'), Ben: starterSourceOfPart('vote'), Cy: 'function (' });
+  const file = answers('vote', { Ann: coursePartSolutionSource('vote'), Ben: coursePartStarterSource('vote'), Cy: 'function (' });
   const { code, printed } = await homework([file, '--run-code']);
   expect(code).toBe(1);
   expect(printed).toMatch(
@@ -123,7 +123,7 @@ fullOnly(it)('leaves a node nothing of another node or of its life before a cras
       for (const place of places) Reflect.set(place, 'mark', true);
       /mark/.test('mark');
     }`;
-  const right = referenceSourceOfPart('disk');
+  const right = coursePartSolutionSource('disk');
   const codes = {
     looks: right.replace(/function onMessage\(.*\{\n/, '$&  look(node);\n') + looks,
     undoes: `${applyEdits(WHOLE_RAFT, 'export const persistentState', 'export const savesByHand = true;\nexport const persistentState')}exports.savesByHand = false;`,

@@ -2,7 +2,7 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
-import { type CodeGradeResult, tallyVerdicts, type TestFinding, type TestVerdict } from '../../grader/testVerdict.ts';
+import { type CodeGradeResult, countTestStatuses, type TestFailureDetail, type TestVerdict } from '../../grader/testVerdict.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
 import { type ExportedRun, captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import { writeRunLink } from '../../session/links/link.ts';
@@ -27,13 +27,13 @@ export interface ReportOptions {
   readonly hasColor?: boolean;
 }
 
-function runUpTo({ run, event }: TestFinding, title: string): ExportedRun {
+function runUpTo({ run, event }: TestFailureDetail, title: string): ExportedRun {
   const { simulation, host } = startInlineRun(run, run.commands);
   runToEventCount(simulation, host, event);
   return captureRunForExport(simulation, title);
 }
 
-export function scenarioOfFinding(verdict: TestVerdict, finding: TestFinding): string {
+export function scenarioOfFinding(verdict: TestVerdict, finding: TestFailureDetail): string {
   return formatScenario(exportScenario(runUpTo(finding, graderWords.titleOf(verdict))));
 }
 
@@ -41,7 +41,7 @@ export function scenarioOfFinding(verdict: TestVerdict, finding: TestFinding): s
 const LINK_MAX = 8000;
 
 /** Returns a link to the finding's run as a URL fragment, or null if it would be too long. */
-function linkOf(verdict: TestVerdict, finding: TestFinding): string | null {
+function linkOf(verdict: TestVerdict, finding: TestFailureDetail): string | null {
   const { run, title, endTime, endEvents } = runUpTo(finding, graderWords.titleOf(verdict));
   const { commands, version: _version, ...setup } = run;
   const branches = singleBranch({ endTime, endEvents, commands });
@@ -52,7 +52,7 @@ function linkOf(verdict: TestVerdict, finding: TestFinding): string | null {
 
 /** Returns whether at least one test passed, and none failed or is waiting. Skipped tests don't count. */
 export function isPassed({ verdicts }: CodeGradeResult): boolean {
-  const { passed, failed, waiting } = tallyVerdicts(verdicts);
+  const { passed, failed, waiting } = countTestStatuses(verdicts);
   return passed > 0 && failed + waiting === 0;
 }
 
@@ -181,7 +181,7 @@ export function gradeResultDocument(result: CodeGradeResult, { links }: ReportOp
   return {
     passed: isPassed(result),
     summary: graderWords.summary(result),
-    counts: tallyVerdicts(result.verdicts),
+    counts: countTestStatuses(result.verdicts),
     worst: worst && { test: worst.test, harm: worst.finding?.harm },
     randomRuns,
     tests,

@@ -3,7 +3,7 @@
  * starts it.
  */
 import { Worker } from 'node:worker_threads';
-import { createGradingHandler } from '../../grader/grading/gradingThread.ts';
+import { createGradingSideHandler } from '../../grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from '../../userCode/frozenBuiltIns.ts';
 import { type FileTestRequest, testFile } from './testFile.ts';
 
@@ -26,7 +26,7 @@ new Worker(WATCHDOG, { eval: true, execArgv: [], workerData: { maxBytes: Number(
 const sendToParent = (message: object): void => void process.send?.(message);
 
 if (role === 'answer' || role === 'grader') {
-  const serve = createGradingHandler(role);
+  const serve = createGradingSideHandler(role);
   process.on('message', ({ order }: { order: unknown }) => sendToParent(serve(order)));
 } else {
   freezeBuiltIns();

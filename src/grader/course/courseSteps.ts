@@ -52,14 +52,14 @@ export const courseSteps = [
 
 export type CourseStepId = (typeof courseSteps)[number]['id'];
 /** A step from `courseSteps`, whose id is known at compile time. */
-export type KnownCourseStep = CourseStep & { readonly id: CourseStepId };
+export type BuiltInCourseStep = CourseStep & { readonly id: CourseStepId };
 
 /** Returns the course step with this id, or null if there is none. */
-export function findCourseStep(id: string): KnownCourseStep | null {
+export function findCourseStep(id: string): BuiltInCourseStep | null {
   return courseSteps.find((step) => step.id === id) ?? null;
 }
 
-export function stepsOfPart(part: CoursePart): readonly KnownCourseStep[] {
+export function stepsOfCoursePart(part: CoursePart): readonly BuiltInCourseStep[] {
   return courseSteps.filter((step) => step.part === part);
 }
 
@@ -67,6 +67,6 @@ export function stepsOfPart(part: CoursePart): readonly KnownCourseStep[] {
  * Returns whether, in this part of the course, only S2 runs the learner's code and the other nodes run the built-in core. In
  * later parts all five nodes run the learner's code.
  */
-export function usesMixedCluster(part: CoursePart): boolean {
+export function usesBuiltInPeers(part: CoursePart): boolean {
   return part === 'stand' || part === 'vote' || part === 'copy' || part === 'repair';
 }

@@ -6,12 +6,12 @@ import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import { gradeUserCode } from '../gradeCode.ts';
 import { type CoursePart, courseParts } from '../testList.ts';
 import type { TestVerdict } from '../testVerdict.ts';
-import { type CourseStep, findCourseStep, courseSteps, usesMixedCluster } from './courseSteps.ts';
+import { type CourseStep, findCourseStep, courseSteps, usesBuiltInPeers } from './courseSteps.ts';
 import {
-  rebaseStepSource,
+  rebaseOntoNewStarter,
   declaresManualSave,
   solutionSourceOfStep,
-  starterSourceOfPart,
+  coursePartStarterSource,
   starterSourceOfStep,
   extractLearnerDeclarations,
   type LearnerCodeByStep,
@@ -23,7 +23,7 @@ allowUserCode(createUserCodeProgram);
 const stepOf = (id: string): CourseStep => findCourseStep(id) as CourseStep;
 
 function unpassed(stage: CoursePart, text: string): readonly TestVerdict[] {
-  const code = { text, ...(usesMixedCluster(stage) && { nodes: ['S2'] }) };
+  const code = { text, ...(usesBuiltInPeers(stage) && { nodes: ['S2'] }) };
   return runToCompletion(gradeUserCode({ code, stages: [stage], quick: true })).verdicts.filter(
     ({ status }) => status !== 'passed' && status !== 'skipped',
   );
@@ -48,7 +48,7 @@ describe.each(sampleOf(courseSteps, 2))('$id', (step) => {
 });
 
 it.each(sampleOf(courseParts, 1))('as homework, %s runs and fails', (stage) => {
-  const start = starterSourceOfPart(stage);
+  const start = coursePartStarterSource(stage);
   expect(checkUserCode(start).runs).toBe(true);
   expect(unpassed(stage, start)).not.toEqual([]);
 });
@@ -96,11 +96,11 @@ describe('what the learner wrote', () => {
     const terms = stepOf('terms');
     const [before, now] = [starterSourceOfStep(terms, {}), starterSourceOfStep(terms, written)];
     const half = before.replace("// The message's own handler", 'if (term > // half');
-    const merged = rebaseStepSource(before.replace("// The message's own", '// half'), before, now);
+    const merged = rebaseOntoNewStarter(before.replace("// The message's own", '// half'), before, now);
     expect([merged.includes('// half'), merged.includes('endOf(node)'), checkUserCode(merged).runs]).toEqual([true, true, true]);
-    expect(rebaseStepSource(half, before, now)).toContain('if (term > // half');
+    expect(rebaseOntoNewStarter(half, before, now)).toContain('if (term > // half');
     const changed = before.replace('const isFree', '/* here */ const isFree');
-    expect(rebaseStepSource(changed, before, now)).toContain('/* here */');
+    expect(rebaseOntoNewStarter(changed, before, now)).toContain('/* here */');
   });
 });
 

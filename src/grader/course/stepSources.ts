@@ -6,7 +6,7 @@ import { assertDefined } from '../../base/assert.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import type { CoursePart } from '../testList.ts';
-import { type CourseStep, courseSteps, stepsOfPart } from './courseSteps.ts';
+import { type CourseStep, courseSteps, stepsOfCoursePart } from './courseSteps.ts';
 import {
   type DeclarationsByName,
   findDeclarationRanges,
@@ -77,13 +77,13 @@ const plantedBugs: Readonly<Record<string, readonly (readonly [was: RegExp, is: 
 };
 
 /** Returns the source of the reference Raft that passes this part of the course. */
-export function referenceSourceOfPart(part: CoursePart): string {
+export function coursePartSolutionSource(part: CoursePart): string {
   return part === 'snapshots' ? SNAPSHOT_RAFT_SOURCE : part === 'disk' ? MANUAL_SAVE_RAFT_SOURCE : WHOLE_RAFT;
 }
 
 /** Returns the part's reference source without its calls of `node.save()`. */
 function baseSource(part: CoursePart): string {
-  return referenceSourceOfPart(part).replaceAll(/^ +node\.save\(\);\n/gm, '');
+  return coursePartSolutionSource(part).replaceAll(/^ +node\.save\(\);\n/gm, '');
 }
 
 function toStub(source: string, name: string): string {
@@ -147,7 +147,7 @@ export function starterSourceOfStep(step: CourseStep, written: LearnerCodeByStep
 
 /** Returns a step's starter source with the step's functions replaced by their reference versions. */
 export function solutionSourceOfStep({ part, functions }: CourseStep, start: string): string {
-  const reference = splitDeclarations(referenceSourceOfPart(part));
+  const reference = splitDeclarations(coursePartSolutionSource(part));
   return replaceDeclarations(
     start,
     filterDeclarations(reference, (name) => functions.includes(name)),
@@ -169,7 +169,7 @@ export function extractLearnerDeclarations({ functions, startsAs }: CourseStep, 
  * Updates the learner's source for a step after its starter source has changed, because they edited an earlier step. Declarations
  * that they haven't touched in this step are updated, and the rest are kept.
  */
-export function rebaseStepSource(source: string, startBefore: string, start: string): string {
+export function rebaseOntoNewStarter(source: string, startBefore: string, start: string): string {
   if (source === startBefore) return start;
   const [learnerCode, before] = [splitDeclarations(source), splitDeclarations(startBefore)];
   const changed = filterDeclarations(
@@ -183,9 +183,12 @@ export function rebaseStepSource(source: string, startBefore: string, start: str
  * Returns the starter source for homework on a whole part of the course, with all of the part's stubs and planted bugs at once.
  * The last part means a complete Raft, so every function that the course has a stub for is a stub.
  */
-export function starterSourceOfPart(part: CoursePart): string {
+export function coursePartStarterSource(part: CoursePart): string {
   if (part !== 'holdOut')
-    return replaceDeclarations(baseSource(part), Object.assign({}, ...stepsOfPart(part).map(unsolvedFunctionsOf)) as DeclarationsByName);
+    return replaceDeclarations(
+      baseSource(part),
+      Object.assign({}, ...stepsOfCoursePart(part).map(unsolvedFunctionsOf)) as DeclarationsByName,
+    );
   const names = Object.keys(stubBodies).filter((name) => findDeclarationRanges(WHOLE_RAFT).has(name));
   return replaceDeclarations(WHOLE_RAFT, Object.fromEntries(names.map((name) => [name, toStub(WHOLE_RAFT, name)])));
 }

@@ -13,11 +13,11 @@ import type { ClusterCode } from '../../trace/run.ts';
 import { gradeUserCode } from '../gradeCode.ts';
 import type { CodeGradeResult, GradeRequest } from '../testVerdict.ts';
 import {
-  type SubmissionTraits,
+  type SubmittedCodeFeatures,
   type GraderThreadMessage,
   type GraderReport,
-  inputLabelOf,
-  inspectorFromTraits,
+  formatNodeInputLabel,
+  codeInspectorFromFeatures,
 } from './gradingProtocol.ts';
 import { BadReplyError, ReplyReader } from './readReplies.ts';
 
@@ -25,7 +25,7 @@ const NO_OUTCOME: Outcome = { sendNow: [], persist: [], sendAfterPersist: [], re
 
 /** One pass through the tests. It advances as far as the batches received so far allow. */
 class GradingPass {
-  readonly #traits: SubmissionTraits;
+  readonly #traits: SubmittedCodeFeatures;
   readonly #tests: Resumable<unknown, CodeGradeResult>;
   #reader: ReplyReader;
   /** Why the pass must end. It is stored instead of thrown, because a host treats any exception in a step as the node's own error. */
@@ -34,7 +34,7 @@ class GradingPass {
   constructor(request: GradeRequest, reader: ReplyReader) {
     this.#reader = reader;
     this.#traits = reader.readTraits();
-    this.#tests = gradeUserCode(request, inspectorFromTraits(this.#traits));
+    this.#tests = gradeUserCode(request, codeInspectorFromFeatures(this.#traits));
   }
 
   /**
@@ -77,7 +77,7 @@ class GradingPass {
     if (this.#ended !== null) return NO_OUTCOME;
     let stop: Error;
     try {
-      const reply = this.#reader.readReply(node, inputLabelOf(node.id, input));
+      const reply = this.#reader.readReply(node, formatNodeInputLabel(node.id, input));
       if ('patch' in reply) {
         if (reply.runs && node.own === undefined) this.#markAsUserNode(node);
         applyPatch(node, NO_OUTCOME, reply.patch);
@@ -104,7 +104,7 @@ class GradingPass {
  * Creates the message handler of the grader thread. The handler throws if the recorded replies don't match the run that the
  * grader simulates.
  */
-export function createGraderHandler(): (message: GraderThreadMessage) => GraderReport | null {
+export function createGraderThreadHandler(): (message: GraderThreadMessage) => GraderReport | null {
   let request: GradeRequest | null = null;
   let pass: GradingPass | null = null;
   return (message) => {

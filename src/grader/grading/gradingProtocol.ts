@@ -16,7 +16,7 @@ import type { UserCodeInspector } from '../gradeCode.ts';
 import type { GradeRequest, TestVerdict } from '../testVerdict.ts';
 
 /** The features of a student's code that the grader needs to know, but can't inspect because it never loads the code. */
-export interface SubmissionTraits {
+export interface SubmittedCodeFeatures {
   readonly snapshots: boolean;
   readonly savesByHand: boolean;
   /** True if the code persists fields of its own, beyond those of Figure 2. */
@@ -38,13 +38,14 @@ export type GraderThreadMessage = GradeRequest | string;
 /** The grader thread's final result: the verdicts, or the news that the submission ran out of memory. */
 export type GraderReport =
   /** Findings are dropped, except on skipped tests, where having one distinguishes them from tests left out for lack of snapshots. */
-  { readonly is: 'graded'; readonly verdicts: readonly TestVerdict[]; readonly traits: SubmissionTraits } | { readonly is: 'outOfMemory' };
+  | { readonly is: 'graded'; readonly verdicts: readonly TestVerdict[]; readonly traits: SubmittedCodeFeatures }
+  | { readonly is: 'outOfMemory' };
 
 /**
  * Returns a label for a node's input, such as `S1 timer 150`. Each reply line carries one, so the grader can verify that both
  * threads simulate the same run.
  */
-export function inputLabelOf(node: NodeId, input: NodeInput | NodeStartParams): string {
+export function formatNodeInputLabel(node: NodeId, input: NodeInput | NodeStartParams): string {
   return `${node} ${'kind' in input ? input.kind : 'start'} ${input.now}`;
 }
 
@@ -52,6 +53,6 @@ export function inputLabelOf(node: NodeId, input: NodeInput | NodeStartParams): 
  * Builds a code inspector from the traits that the submission thread reported. It can't blame lines, because that would mean
  * running the code.
  */
-export function inspectorFromTraits({ snapshots, keepsMore }: SubmissionTraits): UserCodeInspector {
+export function codeInspectorFromFeatures({ snapshots, keepsMore }: SubmittedCodeFeatures): UserCodeInspector {
   return { takesSnapshots: () => snapshots, keepsMore: () => keepsMore, lens: null };
 }

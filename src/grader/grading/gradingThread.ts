@@ -1,16 +1,16 @@
 /** Provides the entry point for a worker or process that runs one side of homework grading. */
-import { lockDownThread, createSubmissionHandler } from './submissionSide.ts';
-import { createGraderHandler } from './graderSide.ts';
+import { lockDownThread, createSubmissionThreadHandler } from './submissionSide.ts';
+import { createGraderThreadHandler } from './graderSide.ts';
 
 /**
  * Creates the message handler for one side of homework grading: `answer` runs the student's submission, and `grader` decides the
  * verdicts. Exceptions are returned as `{ error }`. For `answer`, this also locks down the thread for good.
  */
-export function createGradingHandler(
+export function createGradingSideHandler(
   role: 'answer' | 'grader',
 ): (message: unknown) => { readonly reply: unknown } | { readonly error: string } {
   if (role === 'answer') lockDownThread();
-  const handle = role === 'answer' ? createSubmissionHandler() : createGraderHandler();
+  const handle = role === 'answer' ? createSubmissionThreadHandler() : createGraderThreadHandler();
   return (message) => {
     try {
       return { reply: handle(message as never) };

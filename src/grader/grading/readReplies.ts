@@ -13,7 +13,7 @@ import type { Outcome } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Entry } from '../../raft/types.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
-import type { SubmissionTraits } from './gradingProtocol.ts';
+import type { SubmittedCodeFeatures } from './gradingProtocol.ts';
 
 /** Thrown when the submission thread sends a line that no real node could have produced. */
 export class BadReplyError extends Error {
@@ -154,10 +154,10 @@ export class ReplyReader {
     return this.#at < this.#lines.length;
   }
 
-  readTraits(): SubmissionTraits {
+  readTraits(): SubmittedCodeFeatures {
     const traits = this.#readLine();
     requireValid(isTraits(traits), 'no description of the code');
-    return traits as unknown as SubmissionTraits;
+    return traits as unknown as SubmittedCodeFeatures;
   }
 
   readYieldMarker(): void {

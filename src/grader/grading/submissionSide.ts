@@ -18,7 +18,12 @@ import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import { javaScriptInspector, gradeUserCode } from '../gradeCode.ts';
-import { type SubmissionThreadMessage, type SubmissionTraits, inputLabelOf, inspectorFromTraits } from './gradingProtocol.ts';
+import {
+  type SubmissionThreadMessage,
+  type SubmittedCodeFeatures,
+  formatNodeInputLabel,
+  codeInspectorFromFeatures,
+} from './gradingProtocol.ts';
 import { ReplyWriter } from './writeReplies.ts';
 
 /** A batch ends at the first yield after this many lines have been written. */
@@ -58,7 +63,7 @@ function createRecordingProgram(code: ClusterCode, rules: Rules, writer: ReplyWr
       // The grader also starts from the node's disk, so the first patch is relative to that.
       const shadow = createPatchBaseline(createNode({ ...start, prng }, paperRules));
       instances.set(node, { program, shadow });
-      writer.writeStart(inputLabelOf(node.id, start), node.own !== undefined, computePatch(node, shadow));
+      writer.writeStart(formatNodeInputLabel(node.id, start), node.own !== undefined, computePatch(node, shadow));
       return node;
     },
     step(node, input) {
@@ -70,30 +75,30 @@ function createRecordingProgram(code: ClusterCode, rules: Rules, writer: ReplyWr
       /^/.test('');
       try {
         const outcome = instance.program.step(node, input);
-        writer.writeStep(inputLabelOf(node.id, input), outcome, computePatch(node, instance.shadow));
+        writer.writeStep(formatNodeInputLabel(node.id, input), outcome, computePatch(node, instance.shadow));
         return outcome;
       } catch (error) {
-        writer.writeError(inputLabelOf(node.id, input), toNodeFailure(node.id, error));
+        writer.writeError(formatNodeInputLabel(node.id, input), toNodeFailure(node.id, error));
         throw error;
       }
     },
   };
 }
 
-function traitsOf(text: string): SubmissionTraits {
+function traitsOf(text: string): SubmittedCodeFeatures {
   const { snapshots, savesByHand } = checkUserCode(text);
   return { snapshots, savesByHand, keepsMore: javaScriptInspector.keepsMore?.(text) ?? false };
 }
 
 /** Creates the message handler of the submission thread. Each call runs the tests further, and returns the next batch of reply lines. */
-export function createSubmissionHandler(): (request: SubmissionThreadMessage) => string {
+export function createSubmissionThreadHandler(): (request: SubmissionThreadMessage) => string {
   const writer = new ReplyWriter();
   let tests: Resumable<unknown, unknown> | null = null;
   return (request) => {
     if (request !== null) {
       const traits = traitsOf(request.code.text);
       writer.writeLine(traits);
-      tests = gradeUserCode(request, inspectorFromTraits(traits));
+      tests = gradeUserCode(request, codeInspectorFromFeatures(traits));
     }
     allowUserCode((code, rules) => createRecordingProgram(code, rules, writer));
     while (tests !== null && writer.lineCount < BATCH_LINES) {

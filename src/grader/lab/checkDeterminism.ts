@@ -5,7 +5,7 @@ import { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { ProgramUnderTest } from '../testRun.ts';
-import type { TestFinding } from '../testVerdict.ts';
+import type { TestFailureDetail } from '../testVerdict.ts';
 import { labTests } from './labTests.ts';
 import { runLabTest } from './runLabTest.ts';
 
@@ -23,7 +23,7 @@ function eventFingerprint({ time, node, sent, persist, replies, error }: TraceEv
  * A run with crashes is replayed from the start, and then resumed from several checkpoints. Resuming reveals what a full replay
  * can't: state kept outside the node, which a checkpoint doesn't contain.
  */
-export function* checkDeterminism(subject: ProgramUnderTest): Resumable<null, TestFinding | null> {
+export function* checkDeterminism(subject: ProgramUnderTest): Resumable<null, TestFailureDetail | null> {
   const first: string[] = [];
   const { cluster } = yield* runLabTest(labTests.Persist1, subject, subject.seed, (event) => {
     if (first.length < MAX_COMPARED_EVENTS) first.push(eventFingerprint(event));
@@ -42,7 +42,7 @@ export function* checkDeterminism(subject: ProgramUnderTest): Resumable<null, Te
     }
     return differing[0];
   };
-  const finding = (made: 'again' | 'fromCheckpoint', { id, node }: TraceEvent): TestFinding =>
+  const finding = (made: 'again' | 'fromCheckpoint', { id, node }: TraceEvent): TestFailureDetail =>
     cluster.createFinding({ kind: 'unsteady', made }, 'differs', { event: id, node });
 
   if (first.length === 0) return null;

@@ -12,8 +12,8 @@ import type { Message } from '../../raft/messages.ts';
 import type { Entry, NodeId } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { freshCluster, type RunSetup } from '../../trace/run.ts';
-import { appendedValueOf, type ProgramUnderTest, GraderTestRun, TEST_LIST_KEY } from '../testRun.ts';
-import type { TestMismatch } from '../testVerdict.ts';
+import { valueAppendedByEntry, type ProgramUnderTest, GraderTestRun, TEST_APPEND_KEY } from '../testRun.ts';
+import type { TestExpectationMismatch } from '../testVerdict.ts';
 
 /** The MIT lab's `RaftElectionTimeout`: the time within which a new leader should have been elected. */
 export const LAB_ELECTION_TIMEOUT_MS = 1000;
@@ -38,7 +38,7 @@ export interface LabSetup {
 }
 
 /** The equivalent of a goroutine in an MIT lab test: a generator that yields the virtual milliseconds to sleep. */
-export type LabTask<T = void> = Generator<number, T, undefined>;
+export type MitLabGoroutine<T = void> = Generator<number, T, undefined>;
 
 interface ProposedCommand {
   readonly index: number;
@@ -75,12 +75,12 @@ export class LabCluster extends GraderTestRun {
    */
   readonly #appliedCounts: number[];
   readonly #agreed: string[] = [];
-  #disagreed: TestMismatch | null = null;
+  #disagreed: TestExpectationMismatch | null = null;
   readonly #batches = new Map<NodeId, { readonly state: string; readonly count: number }>();
   readonly #toCompact: NodeId[] = [];
   readonly #toDelay: number[] = [];
   /** Spawned tasks that `runConcurrently` hasn't picked up yet. */
-  readonly #spawned: LabTask<unknown>[] = [];
+  readonly #spawned: MitLabGoroutine<unknown>[] = [];
   #isUnreliable = false;
   /**
    * The number of commands that have exceeded the lab's time limit. Until they commit, the network is reliable regardless of the
@@ -159,7 +159,7 @@ export class LabCluster extends GraderTestRun {
   }
 
   /** Runs tasks concurrently until all have finished. Tasks that wake at the same time run in the order listed. */
-  *runConcurrently(tasks: readonly LabTask<unknown>[]): LabTask {
+  *runConcurrently(tasks: readonly MitLabGoroutine<unknown>[]): MitLabGoroutine {
     let waiting = tasks.map((task) => ({ task, at: this.now }));
     while (waiting.length > 0) {
       const next = waiting.reduce((first, each) => (each.at < first.at ? each : first));
@@ -172,7 +172,7 @@ export class LabCluster extends GraderTestRun {
   }
 
   /** Adds a task to the enclosing `runConcurrently`, without making the caller wait for it. */
-  spawn(task: LabTask<unknown>): void {
+  spawn(task: MitLabGoroutine<unknown>): void {
     this.#spawned.push(task);
   }
 
@@ -237,11 +237,11 @@ export class LabCluster extends GraderTestRun {
   propose(server: number, command: string | number): ProposedCommand | null {
     if (!this.isLeader(server)) return null;
     const to = this.id(server);
-    this.tryCommand({ type: 'propose', to, command: { append: [TEST_LIST_KEY, String(command)] } });
+    this.tryCommand({ type: 'propose', to, command: { append: [TEST_APPEND_KEY, String(command)] } });
     const { node } = this.observe(to);
     if (node === null) return null;
     const open = node.log.entries.slice(node.lastApplied - node.log.snapshotIndex) as readonly Entry[];
-    const commands = open.map(appendedValueOf).filter((each) => each !== null);
+    const commands = open.map(valueAppendedByEntry).filter((each) => each !== null);
     // A leader may batch commands, and append them only with its next heartbeat.
     const batched = commands.at(-1) === String(command) ? 0 : this.#countBatched(to, open.length + node.lastApplied);
     const index = this.appliedValues(to).length + commands.length + batched;
@@ -276,7 +276,7 @@ export class LabCluster extends GraderTestRun {
     }
   }
 
-  remarkIfOverLimit(what: Extract<TestMismatch, { kind: 'overLimit' }>['what'], got: number, most: number): void {
+  remarkIfOverLimit(what: Extract<TestExpectationMismatch, { kind: 'overLimit' }>['what'], got: number, most: number): void {
     if (got > most) this.remark ??= this.createFinding({ kind: 'overLimit', what, most, got: Math.round(got) }, 'differs');
   }
 
@@ -284,7 +284,7 @@ export class LabCluster extends GraderTestRun {
    * Waits for a leader among the connected servers, and returns the one with the highest term. Taking longer than the lab's 5 s
    * earns a remark.
    */
-  *checkOneLeader(): LabTask<number> {
+  *checkOneLeader(): MitLabGoroutine<number> {
     const began = this.now;
     for (let round = 0; round < 30; round += 1) {
       yield 450 + this.random(100);
@@ -312,7 +312,7 @@ export class LabCluster extends GraderTestRun {
    * Submits `command`, waits until at least `servers` servers have applied it, and returns its index. The lab allows 10 s, or 2 s
    * without `retry`.
    */
-  *one(command: string | number, servers: number, retry: boolean): LabTask<number> {
+  *one(command: string | number, servers: number, retry: boolean): MitLabGoroutine<number> {
     const began = this.now;
     const allowed = retry ? 10_000 : 2000;
     let isOverdue = false;
@@ -349,7 +349,7 @@ export class LabCluster extends GraderTestRun {
    * Waits until `servers` servers have applied the command at `index`, and returns it. Returns null if a term above `startTerm`
    * appears, since the command may then never commit.
    */
-  *wait(index: number, servers: number, startTerm: number | null): LabTask<string | null> {
+  *wait(index: number, servers: number, startTerm: number | null): MitLabGoroutine<string | null> {
     const began = this.now;
     for (let round = 0, pause = 10; round < 30 && this.nCommitted(index).count < servers; round += 1) {
       yield pause;

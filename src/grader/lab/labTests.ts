@@ -3,12 +3,12 @@
  * also test the built-in core.
  */
 import type { LabTestId } from '../testList.ts';
-import { LAB_ELECTION_TIMEOUT_MS, type LabCluster, type LabSetup, type LabTask, LAB_SNAPSHOT_INTERVAL } from './labCluster.ts';
+import { LAB_ELECTION_TIMEOUT_MS, type LabCluster, type LabSetup, type MitLabGoroutine, LAB_SNAPSHOT_INTERVAL } from './labCluster.ts';
 
 /** One test of the MIT lab: the cluster that it starts with, and its script. */
 export interface LabTest {
   readonly setup: LabSetup;
-  readonly play: (lab: LabCluster) => LabTask;
+  readonly play: (lab: LabCluster) => MitLabGoroutine;
 }
 
 function defineLabTest(setup: number | LabSetup, play: LabTest['play']): LabTest {
@@ -29,10 +29,10 @@ function figure8PauseMs(c: LabCluster): number {
  * Runs clients that propose continuously while servers crash, restart and disconnect. Every command that was applied must still
  * be there at the end.
  */
-function* churn(c: LabCluster): LabTask {
+function* churn(c: LabCluster): MitLabGoroutine {
   let over = false;
   const next = createCounter();
-  function* client(me: number): LabTask {
+  function* client(me: number): MitLabGoroutine {
     while (!over) {
       const mine = next();
       const index = c.servers.reduce((last, server) => c.propose(server, mine)?.index ?? last, -1);
@@ -43,7 +43,7 @@ function* churn(c: LabCluster): LabTask {
       }
     }
   }
-  function* injectFaults(): LabTask {
+  function* injectFaults(): MitLabGoroutine {
     for (let round = 0; round < 20; round += 1) {
       if (c.random(1000) < 200) c.disconnect(c.random(5));
       if (c.random(1000) < 500) {
@@ -98,7 +98,7 @@ function defineSnapshotTest(away: 'disconnect' | 'crash' | null, unreliable: boo
  * Restarts all servers, and checks that the next command's index hasn't decreased. The snapshot and the log after it must both
  * have been on disk.
  */
-function* survivesAllCrashing(c: LabCluster, next: () => number): LabTask {
+function* survivesAllCrashing(c: LabCluster, next: () => number): MitLabGoroutine {
   const before = yield* c.one(next(), 3, true);
   c.restart(...c.servers);
   const command = next();
@@ -107,7 +107,7 @@ function* survivesAllCrashing(c: LabCluster, next: () => number): LabTask {
 }
 
 /** Makes up to five attempts, 3 s apart, at something that needs a stable term. `attempt` returns false if the term changed. */
-function* retryUntilTermIsStable(c: LabCluster, attempt: (leader: number) => LabTask<boolean>): LabTask {
+function* retryUntilTermIsStable(c: LabCluster, attempt: (leader: number) => MitLabGoroutine<boolean>): MitLabGoroutine {
   for (let left = 4; ; left -= 1) {
     const leader = yield* c.checkOneLeader();
     const wanted = c.term(leader);
@@ -123,7 +123,7 @@ function* retryUntilTermIsStable(c: LabCluster, attempt: (leader: number) => Lab
  * Submits all commands to the leader at once, and checks that every server applies them, in any order. Returns false if the term
  * changed.
  */
-function* agreeOnAll(c: LabCluster, leader: number, commands: readonly number[]): LabTask<boolean> {
+function* agreeOnAll(c: LabCluster, leader: number, commands: readonly number[]): MitLabGoroutine<boolean> {
   const term = c.term(leader);
   const [first] = commands.map((command) => c.propose(leader, command));
   const applied: (string | null)[] = [];
@@ -345,7 +345,7 @@ export const labTests: Record<LabTestId, LabTest> = {
     yield* c.one(9999, 5, true);
   }),
   UnreliableAgree: defineLabTest({ size: 5, unreliable: true }, function* (c) {
-    function* rounds(): LabTask {
+    function* rounds(): MitLabGoroutine {
       for (let round = 1; round < 50; round += 1) {
         for (let i = 0; i < 4; i += 1) c.spawn(c.one(100 * round + i, 1, true));
         yield* c.one(round, 1, true);

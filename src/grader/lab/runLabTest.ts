@@ -2,14 +2,14 @@
 import type { Resumable } from '../../base/resumable.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { type ProgramUnderTest, TestEndedSignal } from '../testRun.ts';
-import type { TestFinding } from '../testVerdict.ts';
+import type { TestFailureDetail } from '../testVerdict.ts';
 import { LabCluster } from './labCluster.ts';
 import type { LabTest } from './labTests.ts';
 
 export interface LabTestResult {
   readonly cluster: LabCluster;
   /** Why the test failed, or null if it passed. */
-  readonly finding: TestFinding | null;
+  readonly finding: TestFailureDetail | null;
 }
 
 const EVENTS_PER_YIELD = 500;

@@ -5,9 +5,9 @@ import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
 import { gradeRule, type RuleVerdict } from './gradeRule.ts';
-import { ruleArgumentsByName, checkAllRuleCases, type RuleImplementation } from './ruleCases.ts';
-import { findRuleExercise, type RuleExercise, ruleExercises, buildRuleSource } from './ruleExercises.ts';
-import { findFirstRuleFailure } from './ruleFailure.ts';
+import { ruleArgumentsByName, runRuleTestCases, type RuleImplementation } from './ruleCases.ts';
+import { findRuleExercise, type RuleExercise, ruleExercises, wrapInRuleSignature } from './ruleExercises.ts';
+import { findScenarioFailingRule } from './ruleFailure.ts';
 
 allowUserCode(createUserCodeProgram);
 
@@ -15,7 +15,7 @@ const exercises = ruleExercises as readonly RuleExercise[];
 const SHORT = { events: sweep(1000, 3000), polish: 0 };
 
 function verdictOn(rule: string, body: string, budget = SHORT): RuleVerdict {
-  return runToCompletion(gradeRule({ rule, text: buildRuleSource(findRuleExercise(rule) as RuleExercise, body), shown: null }, budget));
+  return runToCompletion(gradeRule({ rule, text: wrapInRuleSignature(findRuleExercise(rule) as RuleExercise, body), shown: null }, budget));
 }
 
 function wrong(rule: string, body: string, budget = SHORT): Extract<RuleVerdict, { is: 'wrong' }> {
@@ -47,7 +47,7 @@ describe.each(sampleOf(exercises, 3))('$rule', (exercise) => {
   });
 
   it('tells its mistakes apart, each by a case', () => {
-    const tables = mistakes.map(({ implementation }) => checkAllRuleCases(exercise, implementation as RuleImplementation));
+    const tables = mistakes.map(({ implementation }) => runRuleTestCases(exercise, implementation as RuleImplementation));
     expect(tables.map(({ mistake }) => mistake)).toEqual(mistakes.map((_, i) => i));
     expect(tables.map((table) => table.wrong?.isRight)).toEqual(mistakes.map(() => false));
   });
@@ -56,7 +56,7 @@ describe.each(sampleOf(exercises, 3))('$rule', (exercise) => {
     // The core keeps its voters in a set, and a candidate that hears no to a copy of its request has the yes already.
     const real = mistakes.filter(({ name }) => name !== 'twice' && name !== 'once');
     expect(
-      real.filter(({ implementation }) => findFirstRuleFailure(exercise, implementation as RuleImplementation).failure === null),
+      real.filter(({ implementation }) => findScenarioFailingRule(exercise, implementation as RuleImplementation).failure === null),
     ).toEqual([]);
   });
 });

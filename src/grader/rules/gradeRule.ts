@@ -13,9 +13,9 @@ import type { Diagnostic } from '../../trace/userCodeReport.ts';
 import type { EventId } from '../../trace/ids.ts';
 import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run } from '../../trace/run.ts';
 import { stripCommentsAndSpace } from '../course/declarations.ts';
-import { type RuleCaseSummary, checkAllRuleCases, type RuleImplementation } from './ruleCases.ts';
+import { type RuleTestScore, runRuleTestCases, type RuleImplementation } from './ruleCases.ts';
 import { findRuleExercise, type RuleExercise } from './ruleExercises.ts';
-import { type ObservedRuleCall, findInstructiveRuleCall, findFirstRuleFailure, type RuleFailure } from './ruleFailure.ts';
+import { type ObservedRuleCall, findInstructiveRuleCall, findScenarioFailingRule, type FailureCausedByRule } from './ruleFailure.ts';
 
 /** Asks to grade a learner's source, `text`, as the implementation of `rule`. */
 export interface RuleGradeRequest {
@@ -36,7 +36,7 @@ export interface RuleExampleRun {
   /** The most instructive call of the rule in this run. */
   readonly call: ObservedRuleCall | null;
   /** What goes wrong in this run, or null if nothing does. `fuzzed` marks a failure that the fuzzer found. */
-  readonly failure: RuleFailure | { readonly kind: 'fuzzed'; readonly found: FailureKind } | null;
+  readonly failure: FailureCausedByRule | { readonly kind: 'fuzzed'; readonly found: FailureKind } | null;
 }
 
 /** The result of grading a learner's implementation of one rule. */
@@ -47,17 +47,17 @@ export type RuleVerdict =
   | { readonly is: 'slip'; readonly slip: Diagnostic }
   /** The function has no `return` yet. The run uses the reference rule, and stops just before a node needs it. */
   | { readonly is: 'unwritten'; readonly scene: RuleExampleRun }
-  | { readonly is: 'right'; readonly table: RuleCaseSummary; readonly scene: RuleExampleRun }
+  | { readonly is: 'right'; readonly table: RuleTestScore; readonly scene: RuleExampleRun }
   /** `fuzzProgress` is the fuzzer's progress. It is null if a known run already shows a failure. */
   | {
       readonly is: 'wrong';
-      readonly table: RuleCaseSummary;
+      readonly table: RuleTestScore;
       readonly scene: RuleExampleRun;
-      readonly fuzzProgress: RuleFuzzProgress | null;
+      readonly fuzzProgress: WrongRuleFuzzProgress | null;
     };
 
 /** The progress of fuzzing for a run in which a wrong rule causes a failure. */
-export interface RuleFuzzProgress {
+export interface WrongRuleFuzzProgress {
   readonly runs: number;
   readonly isOver: boolean;
   /**
@@ -87,8 +87,8 @@ export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Res
   try {
     const userRule = loadUserRule(code.text, exercise.rule);
     if (!/return|=>/.test(stripCommentsAndSpace(code.text))) return { is: 'unwritten', scene: exampleBeforeRuleCall(exercise, code) };
-    const table = checkAllRuleCases(exercise, userRule);
-    const { name, run, events, call, failure } = findFirstRuleFailure(exercise, userRule, request.shown ?? undefined);
+    const table = runRuleTestCases(exercise, userRule);
+    const { name, run, events, call, failure } = findScenarioFailingRule(exercise, userRule, request.shown ?? undefined);
     const event = failure?.kind === 'broken' ? failure.violation.event : failure === null ? (call?.event ?? events) : events;
     const scene: RuleExampleRun = { name, run: withCode(run, code), event, events, call, failure };
     // A run may call the rule with arguments that the table doesn't cover.
@@ -128,7 +128,7 @@ export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Res
  * source, but no node executes it.
  */
 function exampleBeforeRuleCall(exercise: RuleExercise, code: ClusterCode): RuleExampleRun {
-  const { name, run, events, call } = findFirstRuleFailure(exercise, paperRules[exercise.rule] as RuleImplementation);
+  const { name, run, events, call } = findScenarioFailingRule(exercise, paperRules[exercise.rule] as RuleImplementation);
   const event = (call?.event ?? events) - 1;
   return { name, run: withCode(run, { ...code, nodes: [] }), event, events: event, call, failure: null };
 }

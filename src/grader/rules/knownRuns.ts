@@ -143,6 +143,6 @@ const extraRuns: Readonly<Record<string, ScenarioDocument>> = {
 };
 
 /** Returns the scenario document of a known run, as the JSON that a file would contain. */
-export function knownRunJson(name: string): string {
+export function exampleRunScenarioJson(name: string): string {
   return JSON.stringify(assertDefined(libraryRuns[name] ?? extraRuns[name], `the run ${name}`));
 }

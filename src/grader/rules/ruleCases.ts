@@ -8,7 +8,7 @@ import type { RuleExercise } from './ruleExercises.ts';
 export type RuleImplementation = (...args: readonly unknown[]) => unknown;
 
 /** One call of a rule: its arguments, the learner's result and the expected result. */
-export interface RuleCase {
+export interface RuleTestCaseResult {
   readonly args: readonly Json[];
   /** The learner's result, formatted as a JavaScript literal. */
   readonly gives: string;
@@ -18,11 +18,11 @@ export interface RuleCase {
 }
 
 /** Summarises how a learner's rule did on the exercise's cases: it got `right` cases correct, out of `of`. */
-export interface RuleCaseSummary {
+export interface RuleTestScore {
   readonly right: number;
   readonly of: number;
   /** The first incorrect case, or null if all are correct. */
-  readonly wrong: RuleCase | null;
+  readonly wrong: RuleTestCaseResult | null;
   /** The index of the exercise's known mistake that gives the same results in every case, or null if none does. */
   readonly mistake: number | null;
 }
@@ -31,7 +31,7 @@ export interface RuleCaseSummary {
 const MAX_VALUE_LENGTH = 120;
 
 /** Stands in for a rule's result that the core can't use, such as a quorum of 2.5 nodes. It counts as an ordinary wrong result. */
-export class InvalidRuleResult {
+export class UnusableRuleReturnValue {
   readonly text: string;
 
   constructor(text: string) {
@@ -43,11 +43,11 @@ export class InvalidRuleResult {
  * Calls a rule and returns its result, or an `InvalidRuleResult` if the core couldn't use it.
  * @throws UserCodeError for any other error in the learner's code
  */
-export function callRule(userRule: RuleImplementation, args: readonly unknown[]): unknown {
+export function callRuleImplementation(userRule: RuleImplementation, args: readonly unknown[]): unknown {
   try {
     return userRule(...args);
   } catch (error) {
-    if (error instanceof UserCodeError && error.slip.kind === 'badAnswer') return new InvalidRuleResult(error.slip.value);
+    if (error instanceof UserCodeError && error.slip.kind === 'badAnswer') return new UnusableRuleReturnValue(error.slip.value);
     throw error;
   }
 }
@@ -56,9 +56,9 @@ export function callRule(userRule: RuleImplementation, args: readonly unknown[])
  * Runs a rule on all cases of an exercise, and compares it with the reference and with the known mistakes.
  * @throws UserCodeError
  */
-export function checkAllRuleCases(exercise: RuleExercise, userRule: RuleImplementation): RuleCaseSummary {
+export function runRuleTestCases(exercise: RuleExercise, userRule: RuleImplementation): RuleTestScore {
   const cases: readonly (readonly unknown[])[] = exercise.cases;
-  const results = cases.map((args) => callRule(userRule, args));
+  const results = cases.map((args) => callRuleImplementation(userRule, args));
   const normalized = cases.map((args, i) => normalizedResult(exercise, results[i], args));
   const agreesWith = (rule: unknown) => (args: readonly unknown[], i: number) =>
     normalized[i] === normalizedResult(exercise, (rule as RuleImplementation)(...args), args);
@@ -68,13 +68,13 @@ export function checkAllRuleCases(exercise: RuleExercise, userRule: RuleImplemen
   return {
     right: rights.filter(Boolean).length,
     of: cases.length,
-    wrong: first === -1 ? null : compareRuleCase(exercise, cases[first] ?? [], results[first]),
+    wrong: first === -1 ? null : compareRuleWithReference(exercise, cases[first] ?? [], results[first]),
     mistake: mistake === -1 ? null : mistake,
   };
 }
 
 /** Compares a rule's result for the given arguments with that of the reference implementation. */
-export function compareRuleCase(exercise: RuleExercise, args: readonly unknown[], result: unknown): RuleCase {
+export function compareRuleWithReference(exercise: RuleExercise, args: readonly unknown[], result: unknown): RuleTestCaseResult {
   const wanted = (paperRules[exercise.rule] as RuleImplementation)(...args);
   return {
     args: args as Json[],
@@ -102,7 +102,7 @@ export function formatRuleValue(value: unknown): string {
 }
 
 function toLiteral(value: unknown): string {
-  if (value instanceof InvalidRuleResult) return value.text;
+  if (value instanceof UnusableRuleReturnValue) return value.text;
   if (typeof value === 'string') return `'${value}'`;
   if (typeof value !== 'object' || value === null) return String(value);
   if (Array.isArray(value)) return `[${value.map(toLiteral).join(', ')}]`;

@@ -15,7 +15,7 @@ export interface RealBugReference {
 }
 
 /** A known wrong implementation of a rule, and the real systems that had it. */
-export interface RuleMistake<R extends keyof Rules = keyof Rules> {
+export interface KnownWrongRuleImplementation<R extends keyof Rules = keyof Rules> {
   readonly name: string;
   readonly implementation: Rules[R];
   readonly seenIn: readonly RealBugReference[];
@@ -34,7 +34,7 @@ export interface RuleExercise<R extends keyof Rules = keyof Rules> {
   /** Normalises a result before comparison, for rules where different results have the same effect. */
   readonly normalize?: (answer: unknown, ...args: Parameters<Rules[R]>) => unknown;
   /** The known mistakes, most common first. */
-  readonly mistakes: readonly RuleMistake<R>[];
+  readonly mistakes: readonly KnownWrongRuleImplementation<R>[];
   /** The names of scenarios in knownRuns.ts in which the rule matters. The first is shown when the exercise opens. */
   readonly runs: readonly [string, ...string[]];
 }
@@ -434,6 +434,6 @@ export function findRuleExercise(rule: string): RuleExercise<ExerciseRuleName> |
 }
 
 /** Wraps a function body in the rule's signature, giving the source as the learner sees it. */
-export function buildRuleSource({ rule, parameters }: Pick<RuleExercise, 'rule' | 'parameters'>, body: string): string {
+export function wrapInRuleSignature({ rule, parameters }: Pick<RuleExercise, 'rule' | 'parameters'>, body: string): string {
   return `function ${rule}(${parameters}) {\n${body.replaceAll(/^/gm, '  ')}\n}`;
 }

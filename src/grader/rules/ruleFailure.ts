@@ -17,12 +17,18 @@ import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ObservedNode } from '../../trace/event.ts';
 import type { Run } from '../../trace/run.ts';
 import type { Violation } from '../../trace/verdict.ts';
-import { knownRunJson } from './knownRuns.ts';
-import { callRule, compareRuleCase, type RuleCase, InvalidRuleResult, type RuleImplementation } from './ruleCases.ts';
+import { exampleRunScenarioJson } from './knownRuns.ts';
+import {
+  callRuleImplementation,
+  compareRuleWithReference,
+  type RuleTestCaseResult,
+  UnusableRuleReturnValue,
+  type RuleImplementation,
+} from './ruleCases.ts';
 import type { RuleExercise } from './ruleExercises.ts';
 
 /** What goes wrong in a run because of a learner's rule. */
-export type RuleFailure =
+export type FailureCausedByRule =
   | { readonly kind: 'broken'; readonly violation: Violation }
   /** A node stopped, because the rule threw or returned something that the core couldn't use. */
   | { readonly kind: 'stopped'; readonly node: NodeId }
@@ -36,13 +42,13 @@ export type RuleFailure =
   | { readonly kind: 'behind'; readonly node: NodeId };
 
 /** A call of a rule that occurred during a run, with the node and event that made it. */
-export interface ObservedRuleCall extends RuleCase {
+export interface ObservedRuleCall extends RuleTestCaseResult {
   readonly node: NodeId;
   readonly event: EventId;
 }
 
 /** The result of running one known scenario with a learner's rule. */
-export interface RuleRunOutcome {
+export interface RuleScenarioOutcome {
   /** The scenario's name in knownRuns.ts. */
   readonly name: string;
   /** The run, without the learner's source. The caller adds that before showing it. */
@@ -54,7 +60,7 @@ export interface RuleRunOutcome {
    */
   readonly call: ObservedRuleCall | null;
   /** What went wrong, or null if the run ends as well as it does with the reference rule. */
-  readonly failure: RuleFailure | null;
+  readonly failure: FailureCausedByRule | null;
 }
 
 /** A run counts as leaderless after this many maximum election timeouts without a leader, as it does for the known bugs. */
@@ -63,7 +69,7 @@ const LEADERLESS_TIMEOUTS = 10;
 const ENDLESS_FACTOR = 5;
 const ENDLESS_EXTRA_EVENTS = 500;
 
-interface ScenarioResult extends Omit<RuleRunOutcome, 'failure'> {
+interface ScenarioResult extends Omit<RuleScenarioOutcome, 'failure'> {
   readonly violation: Violation | null;
   readonly stopped: NodeId | null;
   readonly isEndless: boolean;
@@ -77,8 +83,8 @@ interface ScenarioResult extends Omit<RuleRunOutcome, 'failure'> {
  * Runs the exercise's scenarios with a learner's rule, and returns the first that fails, or the first one tried if none does.
  * `first` names a scenario to try before the others.
  */
-export function findFirstRuleFailure(exercise: RuleExercise, userRule: RuleImplementation, first?: string): RuleRunOutcome {
-  const outcomes: RuleRunOutcome[] = [];
+export function findScenarioFailingRule(exercise: RuleExercise, userRule: RuleImplementation, first?: string): RuleScenarioOutcome {
+  const outcomes: RuleScenarioOutcome[] = [];
   for (const name of new Set([...exercise.runs.filter((run) => run === first), ...exercise.runs])) {
     const outcome = compareWithReference(exercise, userRule, name);
     if (outcome.failure !== null) return outcome;
@@ -87,7 +93,7 @@ export function findFirstRuleFailure(exercise: RuleExercise, userRule: RuleImple
   return assertDefined(outcomes[0], 'a run of the exercise');
 }
 
-function compareWithReference(exercise: RuleExercise, userRule: RuleImplementation, name: string): RuleRunOutcome {
+function compareWithReference(exercise: RuleExercise, userRule: RuleImplementation, name: string): RuleScenarioOutcome {
   const reference = runWithRule(exercise, paperRules[exercise.rule] as RuleImplementation, name, Infinity);
   const actual = runWithRule(exercise, userRule, name, ENDLESS_EXTRA_EVENTS + ENDLESS_FACTOR * reference.events);
   return { name, run: actual.run, events: actual.events, call: actual.call, failure: failureOf(actual, reference) };
@@ -107,7 +113,7 @@ export function findInstructiveRuleCall(
   return recorder.bestCall;
 }
 
-function failureOf(actual: ScenarioResult, reference: ScenarioResult): RuleFailure | null {
+function failureOf(actual: ScenarioResult, reference: ScenarioResult): FailureCausedByRule | null {
   if (actual.violation !== null) return { kind: 'broken', violation: actual.violation };
   if (actual.stopped !== null) return { kind: 'stopped', node: actual.stopped };
   if (actual.isEndless) return { kind: 'endless' };
@@ -119,7 +125,7 @@ function failureOf(actual: ScenarioResult, reference: ScenarioResult): RuleFailu
 }
 
 function runWithRule(exercise: RuleExercise, userRule: RuleImplementation, name: string, maxEvents: number): ScenarioResult {
-  const scenario = decodeScenario(knownRunJson(name));
+  const scenario = decodeScenario(exampleRunScenarioJson(name));
   const setup = { ...scenario.setup, cluster: { ...scenario.setup.cluster, bugs: [] } };
   const recorder = new RuleCallRecorder(exercise, userRule);
   const program = new BuiltInRaftProgram({ ...paperRules, [exercise.rule]: recorder.callRule });
@@ -178,7 +184,7 @@ function hasLeader(observed: readonly ObservedNode[]): boolean {
 class RuleCallRecorder {
   readonly #exercise: RuleExercise;
   readonly #userRule: RuleImplementation;
-  #bestInEvent: { readonly call: RuleCase; readonly weight: number } | null = null;
+  #bestInEvent: { readonly call: RuleTestCaseResult; readonly weight: number } | null = null;
   #weight = 0;
   bestCall: ObservedRuleCall | null = null;
 
@@ -189,14 +195,14 @@ class RuleCallRecorder {
 
   readonly callRule: RuleImplementation = (...args) => {
     const exercise = this.#exercise;
-    const answer = callRule(this.#userRule, args);
-    const call = compareRuleCase(exercise, args, answer);
+    const answer = callRuleImplementation(this.#userRule, args);
+    const call = compareRuleWithReference(exercise, args, answer);
     const commonMistake = assertDefined(exercise.mistakes[0], 'a common mistake').implementation as RuleImplementation;
-    const exposesCommonMistake = !compareRuleCase(exercise, args, commonMistake(...args)).isRight;
+    const exposesCommonMistake = !compareRuleWithReference(exercise, args, commonMistake(...args)).isRight;
     const weight = call.isRight ? (exposesCommonMistake ? 1 : 0) : 2;
     if (this.#bestInEvent === null || weight > this.#bestInEvent.weight) this.#bestInEvent = { call, weight };
     // Repeating the call throws, which stops the node just as it would on the page.
-    return answer instanceof InvalidRuleResult ? this.#userRule(...args) : answer;
+    return answer instanceof UnusableRuleReturnValue ? this.#userRule(...args) : answer;
   };
 
   afterEvent(event: EventId, node: NodeId | null): void {

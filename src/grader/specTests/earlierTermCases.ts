@@ -4,10 +4,10 @@
  */
 import type { MessageId } from '../../trace/ids.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
-import { repeatTerm } from './electionCases.ts';
-import { lateMessageCommitCases, awaitAcknowledgement, replicateTo, establishLeader, makeCandidateHearLeader } from './replicationCases.ts';
-import { defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
-import { preparedCommandsOf } from './specSetup.ts';
+import { logTermsRepeated } from './electionCases.ts';
+import { lateMessageCommitCases, awaitFollowerLogAck, replicateTo, establishLeader, makeCandidateHearLeader } from './replicationCases.ts';
+import { defineSpecTestCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { commandsForLogTerms } from './specSetup.ts';
 
 function expectNoOldCommit(c: SpecTestCluster): void {
   const violation = c.violations.find(({ detail }) => detail.kind === 'commitsOfOldTerm' && detail.node === TESTED_NODE);
@@ -55,13 +55,13 @@ const beforeFigure8 = { logs: [[1, 2], [1, 2], [1], [1], [1, 3]] };
 /** The test cases about entries and messages from earlier terms, by spec test. */
 export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly SpecTestCase[]> = {
   oldEntryIsNotCounted: [
-    defineCase({ logs: [[1], [1, 2]] }, (c) => {
+    defineSpecTestCase({ logs: [[1], [1, 2]] }, (c) => {
       c.elect(TESTED_NODE, ['S1']);
       c.given(() => c.expectReplicated(TESTED_NODE, 'S1'));
       c.runExtraHeartbeats(TESTED_NODE);
       expectNoOldCommit(c);
     }),
-    defineCase(
+    defineSpecTestCase(
       {
         logs: [
           [1, 2],
@@ -78,7 +78,7 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
       },
     ),
     // A leader that starts with a no-op reaches this situation only if the old entries fill a whole message.
-    defineCase({ logs: [[], repeatTerm(70, 1)], term: 3 }, (c) => {
+    defineSpecTestCase({ logs: [[], logTermsRepeated(70, 1)], term: 3 }, (c) => {
       c.elect(TESTED_NODE, ['S1']);
       c.given(() => c.expectReplicated(TESTED_NODE, 'S1'));
       c.exchangeMessages();
@@ -86,14 +86,14 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
     }),
   ],
   newEntryCommitsOld: [
-    defineCase({ logs: [[1], [1, 2], [1]], term: 3 }, (c) => {
+    defineSpecTestCase({ logs: [[1], [1, 2], [1]], term: 3 }, (c) => {
       establishLeader(c, TESTED_NODE);
       c.write(TESTED_NODE, 'x');
-      c.expectAllApply(TESTED_NODE, [...preparedCommandsOf([1, 2]), 'x']);
+      c.expectAllApply(TESTED_NODE, [...commandsForLogTerms([1, 2]), 'x']);
     }),
   ],
   keepsUncommitted: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, TESTED_NODE);
       replicateTo(c, TESTED_NODE, ['x'], ['S1', 'S3']);
       replicateTo(c, TESTED_NODE, ['y'], []);
@@ -110,7 +110,7 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
   ],
   // A leader that sends few entries at a time needs replies to make progress, so the second case delays copies of them instead.
   oldAnswerIsVoid: (['messages', 'copies'] as const).map((replies) =>
-    defineCase({ size: 5 }, (c) => {
+    defineSpecTestCase({ size: 5 }, (c) => {
       const late = leadTwice(c, replies);
       c.given(() => c.expectCommitted(TESTED_NODE, 'z', false));
       c.connectOnly(TESTED_NODE, 'S1');
@@ -118,7 +118,7 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
     }),
   ),
   leadsAfresh: [
-    defineCase({ size: 5 }, (c) => {
+    defineSpecTestCase({ size: 5 }, (c) => {
       leadTwice(c, 'copies');
       c.expectCommitted(TESTED_NODE, 'z', false);
       c.connectOnly(...c.ids);
@@ -126,13 +126,13 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
     }),
   ],
   commitNeverFalls: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       c.release(commitPastLateCopies(c));
       c.runExtraHeartbeats('S1');
       c.expectApplied(TESTED_NODE, ['x', 'y']);
     }),
     // Only a remark: the dissertation's TLA+ specification also lets commitIndex decrease.
-    defineCase(
+    defineSpecTestCase(
       {},
       (c) => {
         const late = commitPastLateCopies(c);
@@ -146,7 +146,7 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
     ),
   ],
   followingKeepsVote: [
-    defineCase(
+    defineSpecTestCase(
       {},
       (c) => {
         c.given(() => makeCandidateHearLeader(c));
@@ -155,7 +155,7 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
       },
       'remark',
     ),
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, 'S1');
       c.expectVotedFor(TESTED_NODE, 'S1');
     }),
@@ -165,11 +165,11 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
       const late = c.holdBack('messages', 'S5', TESTED_NODE, () => c.elect(TESTED_NODE));
       c.exchangeMessages();
       replicateTo(c, TESTED_NODE, ['x'], ['S1']);
-      awaitAcknowledgement(c, TESTED_NODE, 'S1');
+      awaitFollowerLogAck(c, TESTED_NODE, 'S1');
       c.connectOnly(TESTED_NODE, 'S5');
       c.holdBack('messages', TESTED_NODE, 'S5', () => c.release(late));
     }),
-    defineCase({ size: 5, terms: { S5: 4 } }, (c) => {
+    defineSpecTestCase({ size: 5, terms: { S5: 4 } }, (c) => {
       c.connectOnly(TESTED_NODE, 'S1', 'S3');
       c.startElection(TESTED_NODE);
       c.deliverInFlight();
@@ -183,7 +183,7 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
     }),
   ],
   figure8: [
-    defineCase(beforeFigure8, (c) => {
+    defineSpecTestCase(beforeFigure8, (c) => {
       setUpFigure8(c);
       c.exchangeMessages();
       // If an entry from the leader's own term is on a majority, this is already case (e).
@@ -198,7 +198,7 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
       if (appliedBeforeCrash.includes('b2'))
         c.fail(c.violationFinding()?.mismatch ?? { kind: 'applied', node: TESTED_NODE, wanted: [], got: appliedBeforeCrash }, 'losesData');
     }),
-    defineCase(beforeFigure8, (c) => {
+    defineSpecTestCase(beforeFigure8, (c) => {
       setUpFigure8(c);
       c.write(TESTED_NODE, 'x');
       c.expectAllApply(TESTED_NODE, ['a1', 'b2', 'x'], ['S1', 'S3']);

@@ -5,7 +5,7 @@
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import type { LastLogPosition } from '../testVerdict.ts';
-import { defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { defineSpecTestCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
 import type { SpecTestSetup } from './specSetup.ts';
 
 const sizes = [3, 5, 4, 7, 6, 2];
@@ -38,7 +38,7 @@ function expectElected(c: SpecTestCluster, wanted: boolean, votes: number): void
 }
 
 function voteCountCase(size: number, votes: number): SpecTestCase {
-  return defineCase(withS2Ahead(size), (c) => {
+  return defineSpecTestCase(withS2Ahead(size), (c) => {
     collectVotes(c, c.othersThan(TESTED_NODE).slice(0, votes - 1));
     c.deliverInFlight();
     expectElected(c, votes > size / 2, votes);
@@ -46,7 +46,12 @@ function voteCountCase(size: number, votes: number): SpecTestCase {
 }
 
 /** Asserts whether `voter` grants its vote to `candidate`, in a cluster of three where that one vote decides the election. */
-export function expectVote(c: SpecTestCluster, candidate: NodeId, wanted: boolean, { voter = TESTED_NODE, byLogs = false } = {}): void {
+export function expectVoteDecision(
+  c: SpecTestCluster,
+  candidate: NodeId,
+  wanted: boolean,
+  { voter = TESTED_NODE, byLogs = false } = {},
+): void {
   const endOf = (id: NodeId): LastLogPosition => {
     const { entries, snapshotIndex, snapshotTerm } = c.node(id).log;
     return { index: snapshotIndex + entries.length, term: entries.at(-1)?.term ?? snapshotTerm };
@@ -65,7 +70,7 @@ export function expectVote(c: SpecTestCluster, candidate: NodeId, wanted: boolea
  * Asserts that S2 doesn't vote twice in a term. S3 starts an election, and its request is held back while the callback makes S2
  * vote in the same term. S2 must then refuse S3. S3 goes first so that a Raft with pre-vote can reach this situation too.
  */
-export function expectRivalRefused(c: SpecTestCluster, votes: () => void): void {
+export function expectSecondCandidateRefused(c: SpecTestCluster, votes: () => void): void {
   c.connectOnly('S3', TESTED_NODE);
   c.startElection('S3');
   const late = c.holdBack('messages', 'S3', TESTED_NODE, () => undefined);
@@ -82,15 +87,17 @@ export function expectRivalRefused(c: SpecTestCluster, votes: () => void): void 
 }
 
 function voterLogCase(candidate: Term[], voter: Term[], wanted: boolean): SpecTestCase {
-  return defineCase({ logs: [candidate, voter] }, (c) => expectVote(c, 'S1', wanted, { byLogs: true }));
+  return defineSpecTestCase({ logs: [candidate, voter] }, (c) => expectVoteDecision(c, 'S1', wanted, { byLogs: true }));
 }
 
 function candidateLogCase(candidate: Term[], voter: Term[], wanted: boolean): SpecTestCase {
-  return defineCase({ logs: [voter, candidate], term: 5 }, (c) => expectVote(c, TESTED_NODE, wanted, { voter: 'S1', byLogs: true }));
+  return defineSpecTestCase({ logs: [voter, candidate], term: 5 }, (c) =>
+    expectVoteDecision(c, TESTED_NODE, wanted, { voter: 'S1', byLogs: true }),
+  );
 }
 
 /** Returns the terms of a log with `count` entries from the same term. */
-export function repeatTerm(count: number, term: Term): Term[] {
+export function logTermsRepeated(count: number, term: Term): Term[] {
   return Array.from({ length: count }, () => term);
 }
 
@@ -98,13 +105,13 @@ export function repeatTerm(count: number, term: Term): Term[] {
 export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTestCase[]> = {
   standsOnTimeout: [
     ...[0, 9].map((term) =>
-      defineCase({ term }, (c) => {
+      defineSpecTestCase({ term }, (c) => {
         c.tryStartElection(TESTED_NODE);
         c.expectTermAbove(TESTED_NODE, term);
         c.expectRole(TESTED_NODE, 'candidate');
       }),
     ),
-    defineCase(
+    defineSpecTestCase(
       {},
       (c) => {
         c.startElection(TESTED_NODE);
@@ -114,19 +121,19 @@ export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTest
     ),
   ],
   votesForItself: [{}, { term: 1, votes: { S2: 'S1' } }].map((start) =>
-    defineCase(start, (c) => {
+    defineSpecTestCase(start, (c) => {
       c.startElection(TESTED_NODE);
       c.expectVotedFor(TESTED_NODE, TESTED_NODE);
     }),
   ),
   asksEveryone: [3, 7].map((size) =>
-    defineCase({ size }, (c) => {
+    defineSpecTestCase({ size }, (c) => {
       c.startElection(TESTED_NODE);
       expectSentToAll(c);
     }),
   ),
   standsAgain: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       c.connectOnly(TESTED_NODE);
       c.startElection(TESTED_NODE);
       for (let again = 0; again < 2; again += 1) {
@@ -139,13 +146,13 @@ export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTest
     }),
   ],
   staysCandidate: [
-    defineCase(withS2Ahead(7), (c) => {
+    defineSpecTestCase(withS2Ahead(7), (c) => {
       collectVotes(c, ['S1']);
       c.deliverInFlight();
       if (!c.isLeader(TESTED_NODE)) c.expectRole(TESTED_NODE, 'candidate');
       c.expectVotedFor(TESTED_NODE, TESTED_NODE);
     }),
-    defineCase(withS2Ahead(3, { terms: { S1: 2 }, votes: { S1: 'S3' } }), (c) => {
+    defineSpecTestCase(withS2Ahead(3, { terms: { S1: 2 }, votes: { S1: 'S3' } }), (c) => {
       c.connectOnly(TESTED_NODE, 'S1');
       c.startElection(TESTED_NODE);
       c.deliverInFlight(2);
@@ -155,7 +162,7 @@ export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTest
   majorityWins: sizes.map((size) => voteCountCase(size, Math.floor(size / 2) + 1)),
   halfIsTooFew: sizes.map((size) => voteCountCase(size, Math.floor(size / 2))),
   refusalIsNoVote: [
-    defineCase(withS2Ahead(3, { terms: { S1: 2, S3: 2 }, votes: { S1: 'S3', S3: 'S3' } }), (c) => {
+    defineSpecTestCase(withS2Ahead(3, { terms: { S1: 2, S3: 2 }, votes: { S1: 'S3', S3: 'S3' } }), (c) => {
       c.startElection(TESTED_NODE);
       c.deliverInFlight();
       c.given(() => ['S1', 'S3'].forEach((id) => c.expectVotedFor(id, 'S3')));
@@ -164,14 +171,14 @@ export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTest
     }),
   ],
   voteCountsOnce: [
-    defineCase(withS2Ahead(5), (c) => {
+    defineSpecTestCase(withS2Ahead(5), (c) => {
       collectVotes(c, ['S1']);
       c.release(c.holdBack('copies', 'S1', TESTED_NODE, () => c.deliverInFlight()));
       expectElected(c, false, 2);
     }),
   ],
   oldVoteIsVoid: [
-    defineCase(withS2Ahead(3), (c) => {
+    defineSpecTestCase(withS2Ahead(3), (c) => {
       collectVotes(c, ['S1']);
       const late = c.holdBack('messages', 'S1', TESTED_NODE, () => c.deliverInFlight());
       c.startElection(TESTED_NODE);
@@ -180,14 +187,14 @@ export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTest
     }),
   ],
   countsAfresh: [
-    defineCase(withS2Ahead(5), (c) => {
+    defineSpecTestCase(withS2Ahead(5), (c) => {
       for (const voter of ['S1', 'S3']) {
         collectVotes(c, [voter]);
         c.deliverInFlight();
       }
       expectElected(c, false, 2);
     }),
-    defineCase(withS2Ahead(3), (c) => {
+    defineSpecTestCase(withS2Ahead(3), (c) => {
       c.connectOnly(TESTED_NODE);
       c.startElection(TESTED_NODE);
       c.deliverInFlight();
@@ -197,7 +204,7 @@ export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTest
     }),
   ],
   tellsItsLog: [
-    defineCase({ logs: [[1], [1, 1, 2]] }, (c) => {
+    defineSpecTestCase({ logs: [[1], [1, 1, 2]] }, (c) => {
       const log = c.log(TESTED_NODE);
       collectVotes(c, ['S1']);
       c.expectLog(TESTED_NODE, log);
@@ -218,13 +225,13 @@ const s2Behind: SpecTestSetup = { logs: [[1], [], [1]] };
 export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[]> = {
   takesHigherTerm: [
     // The term must be adopted even from a candidate that can't win. Otherwise two such nodes could stay ahead of the only one that can.
-    defineCase({ logs: [[1], [1, 1]], term: 9 }, (c) => {
+    defineSpecTestCase({ logs: [[1], [1, 1]], term: 9 }, (c) => {
       c.connectOnly('S1', TESTED_NODE);
       c.startElection('S1');
       c.deliverInFlight();
       c.expectTerm(TESTED_NODE, c.node('S1').currentTerm);
     }),
-    defineCase({ ...s2Behind, terms: { S1: 4 } }, (c) => {
+    defineSpecTestCase({ ...s2Behind, terms: { S1: 4 } }, (c) => {
       c.connectOnly(TESTED_NODE);
       c.startElection(TESTED_NODE);
       c.deliverInFlight();
@@ -234,7 +241,7 @@ export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[
       c.expectTerm(TESTED_NODE, 5);
       c.expectRole(TESTED_NODE, 'follower');
     }),
-    defineCase({ terms: { S1: 4 } }, (c) => {
+    defineSpecTestCase({ terms: { S1: 4 } }, (c) => {
       c.connectOnly('S1', TESTED_NODE);
       c.startElection(TESTED_NODE);
       c.deliverInFlight();
@@ -245,51 +252,51 @@ export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[
       c.expectRole(TESTED_NODE, 'follower');
     }),
   ],
-  firstGetsVote: [defineCase(s2Behind, (c) => expectVote(c, 'S1', true))],
+  firstGetsVote: [defineSpecTestCase(s2Behind, (c) => expectVoteDecision(c, 'S1', true))],
   secondGetsNone: [
-    defineCase(s2Behind, (c) => expectRivalRefused(c, () => expectVote(c, 'S1', true))),
-    defineCase({}, (c) =>
-      expectRivalRefused(c, () => {
+    defineSpecTestCase(s2Behind, (c) => expectSecondCandidateRefused(c, () => expectVoteDecision(c, 'S1', true))),
+    defineSpecTestCase({}, (c) =>
+      expectSecondCandidateRefused(c, () => {
         c.connectOnly(TESTED_NODE);
         c.startElection(TESTED_NODE);
         c.deliverInFlight();
       }),
     ),
   ],
-  mayAskAgain: [defineCase(s2Behind, expectRepeatedVote, 'remark')],
+  mayAskAgain: [defineSpecTestCase(s2Behind, expectRepeatedVote, 'remark')],
   newTermFreesVote: [
-    defineCase({ ...s2Behind, terms: { S3: 2 } }, (c) => {
-      c.given(() => expectVote(c, 'S1', true));
-      expectVote(c, 'S3', true);
+    defineSpecTestCase({ ...s2Behind, terms: { S3: 2 } }, (c) => {
+      c.given(() => expectVoteDecision(c, 'S1', true));
+      expectVoteDecision(c, 'S3', true);
     }),
-    defineCase({ logs: [[], [1], [1, 2]], votes: { S2: 'S2' } }, (c) => {
-      c.given(() => expectVote(c, 'S1', false));
-      expectVote(c, 'S3', true);
+    defineSpecTestCase({ logs: [[], [1], [1, 2]], votes: { S2: 'S2' } }, (c) => {
+      c.given(() => expectVoteDecision(c, 'S1', false));
+      expectVoteDecision(c, 'S3', true);
     }),
   ],
   oldTermGetsNone: [
-    defineCase({ ...s2Behind, terms: { S1: 8, S2: 10 } }, (c) => {
-      expectVote(c, 'S1', false);
+    defineSpecTestCase({ ...s2Behind, terms: { S1: 8, S2: 10 } }, (c) => {
+      expectVoteDecision(c, 'S1', false);
       c.expectTerm(TESTED_NODE, 10);
     }),
   ],
   equalLogIsEnough: [
     voterLogCase([1, 2], [1, 2], true),
     voterLogCase([], [], true),
-    voterLogCase(repeatTerm(10, 1), repeatTerm(9, 1), true),
+    voterLogCase(logTermsRepeated(10, 1), logTermsRepeated(9, 1), true),
   ],
   shorterLogGetsNone: [
     voterLogCase([1, 1], [1, 1, 1], false),
     voterLogCase([], [1], false),
-    voterLogCase(repeatTerm(9, 1), repeatTerm(10, 1), false),
+    voterLogCase(logTermsRepeated(9, 1), logTermsRepeated(10, 1), false),
   ],
   laterTermWins: [
     voterLogCase([1, 2], [1, 1, 1], true),
     voterLogCase([1, 1, 1], [1, 2], false),
     voterLogCase([1, 2], [1, 3], false),
     voterLogCase([1, 10], [1, 9, 9], true),
-    voterLogCase([1, ...repeatTerm(12, 9)], [1, 10], false),
-    defineCase(
+    voterLogCase([1, ...logTermsRepeated(12, 9)], [1, 10], false),
+    defineSpecTestCase(
       {
         logs: [
           [1, 2],
@@ -297,9 +304,9 @@ export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[
         ],
         term: 6,
       },
-      (c) => expectVote(c, 'S1', true, { byLogs: true }),
+      (c) => expectVoteDecision(c, 'S1', true, { byLogs: true }),
     ),
-    defineCase(
+    defineSpecTestCase(
       {
         logs: [
           [1, 1, 1],
@@ -307,21 +314,21 @@ export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[
         ],
         term: 6,
       },
-      (c) => expectVote(c, 'S1', false, { byLogs: true }),
+      (c) => expectVoteDecision(c, 'S1', false, { byLogs: true }),
     ),
   ],
   // Only a remark: without the reset a voter sometimes times out too early, which costs one extra election.
   voteRestartsTimer: [s2Behind, { ...s2Behind, terms: { S2: 2 } }].map((start) =>
-    defineCase(start, (c) => c.expectTimer(TESTED_NODE, true, () => c.given(() => expectVote(c, 'S1', true))), 'remark'),
+    defineSpecTestCase(start, (c) => c.expectTimer(TESTED_NODE, true, () => c.given(() => expectVoteDecision(c, 'S1', true))), 'remark'),
   ),
   refusalKeepsTimer: [
-    defineCase({ ...s2Behind, terms: { S2: 2 }, votes: { S2: 'S3' } }, expectRefusalKeepsTimer),
-    defineCase({ ...s2Behind, terms: { S2: 5 } }, expectRefusalKeepsTimer),
-    defineCase({ logs: [[], [1]], terms: { S2: 2 } }, expectRefusalKeepsTimer),
-    defineCase({ logs: [[], [1]] }, expectRefusalKeepsTimer, 'remark'),
+    defineSpecTestCase({ ...s2Behind, terms: { S2: 2 }, votes: { S2: 'S3' } }, expectRefusalKeepsTimer),
+    defineSpecTestCase({ ...s2Behind, terms: { S2: 5 } }, expectRefusalKeepsTimer),
+    defineSpecTestCase({ logs: [[], [1]], terms: { S2: 2 } }, expectRefusalKeepsTimer),
+    defineSpecTestCase({ logs: [[], [1]] }, expectRefusalKeepsTimer, 'remark'),
   ],
   voterKeepsLog: [[1, 2], [1]].map((candidate) =>
-    defineCase({ logs: [candidate, [1, 1, 1]] }, (c) => {
+    defineSpecTestCase({ logs: [candidate, [1, 1, 1]] }, (c) => {
       const log = c.log(TESTED_NODE);
       c.connectOnly('S1', TESTED_NODE);
       c.startElection('S1');
@@ -343,5 +350,5 @@ function expectRepeatedVote(c: SpecTestCluster): void {
 }
 
 function expectRefusalKeepsTimer(c: SpecTestCluster): void {
-  c.expectTimer(TESTED_NODE, false, () => c.given(() => expectVote(c, 'S1', false)));
+  c.expectTimer(TESTED_NODE, false, () => c.given(() => expectVoteDecision(c, 'S1', false)));
 }

@@ -12,9 +12,9 @@
 import type { Resumable } from '../../base/resumable.ts';
 import type { UserLogEntry } from '../../userCode/userEntries.ts';
 import { type ProgramUnderTest, TestEndedSignal } from '../testRun.ts';
-import { toFormatSkipFinding } from '../messageFormat.ts';
+import { skipForMessageFormat } from '../messageFormat.ts';
 import { type CoursePart, courseParts, type SpecTestId, specTestsByPart, coursePartOfTest } from '../testList.ts';
-import type { MessageFormatDifference, TestFinding, TestVerdict } from '../testVerdict.ts';
+import type { MessageFormatDifference, TestFailureDetail, TestVerdict } from '../testVerdict.ts';
 import { candidateCases, voterCases } from './electionCases.ts';
 import { earlierTermCases } from './earlierTermCases.ts';
 import { snapshotCases } from './snapshotCases.ts';
@@ -22,7 +22,7 @@ import { persistenceCases } from './persistenceCases.ts';
 import { stressCases } from './stressCases.ts';
 import { replicateTo, replicationCases, establishLeader, logRepairCases } from './replicationCases.ts';
 import { SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
-import { preparedCommandsOf } from './specSetup.ts';
+import { commandsForLogTerms } from './specSetup.ts';
 
 /** The test cases of every spec test, by test id. */
 export const specCasesByTest: Readonly<Record<SpecTestId, readonly SpecTestCase[]>> = {
@@ -37,7 +37,7 @@ export const specCasesByTest: Readonly<Record<SpecTestId, readonly SpecTestCase[
 };
 
 /** Records that user code's messages differ from the built-in core's, with the program for retesting it without built-in nodes. */
-export interface FormatFallback {
+export interface MessageFormatFallback {
   readonly difference: MessageFormatDifference;
   /** The same user code, set to run on all nodes. */
   readonly onAllNodes: ProgramUnderTest;
@@ -51,7 +51,7 @@ export interface SpecTestContext {
   readonly subject: ProgramUnderTest;
   readonly amongOurs: () => ProgramUnderTest;
   /** Returns null unless the code is graded among built-in nodes and its messages differ from theirs. */
-  readonly otherFormat: () => FormatFallback | null;
+  readonly otherFormat: () => MessageFormatFallback | null;
   /**
    * True if the code persists more fields than Figure 2. A prepared disk lacks them, so it may be in a state that the code could
    * never have written.
@@ -75,7 +75,7 @@ const resultKinds = ['remark', 'unfit', 'unsure', 'broken', 'early', 'elsewhere'
 
 interface CaseResult {
   readonly is: (typeof resultKinds)[number];
-  readonly finding: TestFinding;
+  readonly finding: TestFailureDetail;
 }
 
 function runCase(scene: SpecTestCase, subject: ProgramUnderTest): CaseResult | null {
@@ -137,7 +137,7 @@ function runWithFormatFallback(scene: SpecTestCase, context: SpecTestContext): C
   const other = context.otherFormat();
   if (other === null) return mixed;
   const uniform = classifyCase(scene, { ...context, subject: other.onAllNodes });
-  if (uniform === null || uniform.is === 'remark') return { is: 'unfit', finding: toFormatSkipFinding(mixed.finding, other.difference) };
+  if (uniform === null || uniform.is === 'remark') return { is: 'unfit', finding: skipForMessageFormat(mixed.finding, other.difference) };
   const isConfirmed = uniform.finding.mismatch.kind === mixed.finding.mismatch.kind && uniform.finding.harm === mixed.finding.harm;
   return isConfirmed || (uniform.is === 'early' && mixed.is === 'failed') ? mixed : uniform;
 }
@@ -162,7 +162,7 @@ function probeExtraFields(subject: ProgramUnderTest): 'log' | 'term' | null {
 /** Returns whether a finding might be caused by the prepared disk alone. Two leaders or two votes in a term never are. */
 function mayComeFromPreparedDisk(
   { setup }: SpecTestCase,
-  { mismatch, broke }: TestFinding,
+  { mismatch, broke }: TestFailureDetail,
   { subject, keepsMore, otherFormat }: SpecTestContext,
 ): boolean {
   if (!keepsMore || Object.keys(setup).every((part) => part === 'size' || part === 'options')) return false;
@@ -177,17 +177,17 @@ function mayComeFromPreparedDisk(
  * commands from no-ops. It runs the same history twice, with entries that the code wrote and with prepared ones. Returns null if
  * that makes no difference.
  */
-function findPreparedEntryFailure(subject: ProgramUnderTest): TestFinding | null {
+function findPreparedEntryFailure(subject: ProgramUnderTest): TestFailureDetail | null {
   const terms = [1, 1];
   let hasExtraFields = false;
   const appliesAll = (c: SpecTestCluster): void => {
     establishLeader(c, TESTED_NODE);
     c.write(TESTED_NODE, 'x');
-    c.expectAllApply(TESTED_NODE, [...preparedCommandsOf(terms), 'x']);
+    c.expectAllApply(TESTED_NODE, [...commandsForLogTerms(terms), 'x']);
   };
   const writesThem = (c: SpecTestCluster): void => {
     establishLeader(c, 'S1');
-    replicateTo(c, 'S1', preparedCommandsOf(terms), c.othersThan('S1'));
+    replicateTo(c, 'S1', commandsForLogTerms(terms), c.othersThan('S1'));
     hasExtraFields = c
       .node(TESTED_NODE)
       .log.entries.some(({ command, written }: UserLogEntry) => command !== null && written !== undefined);
@@ -263,7 +263,7 @@ const partByProperty: Readonly<Record<string, CoursePart>> = {
 };
 
 /** Returns whether the test belongs to the part of the course that teaches the violated property. */
-function teachesViolatedProperty(test: SpecTestId, { mismatch }: TestFinding): boolean {
+function teachesViolatedProperty(test: SpecTestId, { mismatch }: TestFailureDetail): boolean {
   return mismatch.kind === 'property' && partByProperty[mismatch.violation.property] === coursePartOfTest(test);
 }
 

@@ -3,9 +3,9 @@
  * what the code saves.
  */
 import type { SpecTestIdOfPart } from '../testList.ts';
-import { expectRivalRefused, expectVote } from './electionCases.ts';
+import { expectSecondCandidateRefused, expectVoteDecision } from './electionCases.ts';
 import { replicateTo, establishLeader, commitCommands } from './replicationCases.ts';
-import { defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { defineSpecTestCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
 
 function expectTermSurvives(c: SpecTestCluster): void {
   const { currentTerm } = c.node(TESTED_NODE);
@@ -16,27 +16,27 @@ function expectTermSurvives(c: SpecTestCluster): void {
 /** The test cases about what a node must still have after a crash, by spec test. */
 export const persistenceCases: Record<SpecTestIdOfPart<'disk'>, readonly SpecTestCase[]> = {
   keepsTerm: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       c.startElection(TESTED_NODE);
       expectTermSurvives(c);
     }),
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, 'S1', ['S3']);
       replicateTo(c, 'S1', ['x'], [TESTED_NODE]);
       expectTermSurvives(c);
     }),
   ],
   keepsVote: [
-    defineCase({}, (c) =>
-      expectRivalRefused(c, () => {
-        expectVote(c, 'S1', true);
+    defineSpecTestCase({}, (c) =>
+      expectSecondCandidateRefused(c, () => {
+        expectVoteDecision(c, 'S1', true);
         c.restart(TESTED_NODE);
       }),
     ),
   ],
   keepsOwnVote: [
-    defineCase({}, (c) =>
-      expectRivalRefused(c, () => {
+    defineSpecTestCase({}, (c) =>
+      expectSecondCandidateRefused(c, () => {
         c.connectOnly(TESTED_NODE);
         c.startElection(TESTED_NODE);
         c.restart(TESTED_NODE);
@@ -45,7 +45,7 @@ export const persistenceCases: Record<SpecTestIdOfPart<'disk'>, readonly SpecTes
     ),
   ],
   keepsLog: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, 'S1');
       for (const commands of [['x'], ['y', 'z']]) {
         replicateTo(c, 'S1', commands, [TESTED_NODE]);
@@ -55,7 +55,7 @@ export const persistenceCases: Record<SpecTestIdOfPart<'disk'>, readonly SpecTes
     }),
   ],
   leaderKeepsLog: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, TESTED_NODE);
       c.connectOnly(TESTED_NODE, 'S1');
       c.write(TESTED_NODE, 'x');
@@ -66,7 +66,7 @@ export const persistenceCases: Record<SpecTestIdOfPart<'disk'>, readonly SpecTes
     }),
   ],
   keepsRepair: [['x'], ['w', 'x', 'y']].map((lost) =>
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, TESTED_NODE);
       replicateTo(c, TESTED_NODE, lost, []);
       establishLeader(c, 'S1', ['S3']);
@@ -76,14 +76,14 @@ export const persistenceCases: Record<SpecTestIdOfPart<'disk'>, readonly SpecTes
     }),
   ),
   returnsAsFollower: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, TESTED_NODE);
       c.restart(TESTED_NODE);
       c.expectRole(TESTED_NODE, 'follower');
     }),
   ],
   appliesAgain: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, 'S1');
       commitCommands(c, 'S1', ['x', 'y']);
       c.restart(TESTED_NODE);
@@ -91,7 +91,7 @@ export const persistenceCases: Record<SpecTestIdOfPart<'disk'>, readonly SpecTes
     }),
   ],
   allCrash: [
-    defineCase(
+    defineSpecTestCase(
       {},
       (c) => {
         establishLeader(c, 'S1');

@@ -7,7 +7,7 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import type { FindingSeverity } from '../testVerdict.ts';
 import { expectSentToAll } from './electionCases.ts';
-import { isSameList, defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { isSameList, defineSpecTestCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
 
 /** Elects `leader`, and runs until its first messages as leader have been answered. A failure here counts as a setup failure. */
 export function establishLeader(c: SpecTestCluster, leader: NodeId, voters?: NodeId[]): void {
@@ -33,7 +33,7 @@ export function replicateTo(c: SpecTestCluster, leader: NodeId, commands: string
  * Sends up to two heartbeats, until the leader knows that `node` has its whole log. Some followers confirm that only in reply to
  * a later message.
  */
-export function awaitAcknowledgement(c: SpecTestCluster, leader: NodeId, node: NodeId): void {
+export function awaitFollowerLogAck(c: SpecTestCluster, leader: NodeId, node: NodeId): void {
   c.heartbeatUntil(leader, () => (c.node(leader).progress[node]?.matchIndex ?? 0) >= lastIndex(c.node(leader).log), 2);
 }
 
@@ -55,8 +55,8 @@ export function lateMessageCommitCases(command: string, prepare: (c: SpecTestClu
       if (severity !== 'differs' || c.remark === null) c.expectCommitted(TESTED_NODE, command, true, severity);
     };
   return [
-    defineCase({ size: 5 }, commitsWith(['S3'], 'differs'), 'remark'),
-    defineCase({ size: 5 }, commitsWith(['S1', 'S3'], 'noProgress')),
+    defineSpecTestCase({ size: 5 }, commitsWith(['S3'], 'differs'), 'remark'),
+    defineSpecTestCase({ size: 5 }, commitsWith(['S1', 'S3'], 'noProgress')),
   ];
 }
 
@@ -69,7 +69,7 @@ function meetOldLeader(c: SpecTestCluster, act: () => void): void {
 }
 
 function commitQuorumCase(size: number, holders: number): SpecTestCase {
-  return defineCase({ size }, (c) => {
+  return defineSpecTestCase({ size }, (c) => {
     establishLeader(c, TESTED_NODE);
     replicateTo(c, TESTED_NODE, ['x'], c.othersThan(TESTED_NODE).slice(0, holders - 1));
     if (holders > size / 2) c.heartbeatUntil(TESTED_NODE, () => c.hasCommitted(TESTED_NODE, 'x'));
@@ -84,7 +84,7 @@ const sizes = [3, 5, 4, 7, 2];
 export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTestCase[]> = {
   // Only a remark: delaying the first heartbeat until the timer fires is no worse than losing it.
   announcesItself: [
-    defineCase(
+    defineSpecTestCase(
       { size: 5, logs: [[], [1]] },
       (c) => {
         c.elect(TESTED_NODE);
@@ -94,7 +94,7 @@ export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTes
     ),
   ],
   sendsHeartbeats: [
-    defineCase({ size: 5 }, (c) => {
+    defineSpecTestCase({ size: 5 }, (c) => {
       establishLeader(c, TESTED_NODE);
       for (let round = 0; round < 2; round += 1) {
         c.heartbeat(TESTED_NODE);
@@ -104,24 +104,24 @@ export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTes
     }),
   ],
   leaderRestartsTimer: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, 'S1');
       expectHeartbeatResetsTimer(c);
     }),
-    defineCase({ logs: [[1, 1], [], [1, 1]], terms: { S2: 2 } }, (c) => {
+    defineSpecTestCase({ logs: [[1, 1], [], [1, 1]], terms: { S2: 2 } }, (c) => {
       establishLeader(c, 'S1', ['S3']);
       c.connectOnly('S1', TESTED_NODE);
       expectHeartbeatResetsTimer(c);
     }),
   ],
   candidateFollows: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       makeCandidateHearLeader(c);
       c.expectRole(TESTED_NODE, 'follower');
     }),
   ],
   leaderStepsDown: [
-    defineCase({ size: 5 }, (c) => {
+    defineSpecTestCase({ size: 5 }, (c) => {
       establishLeader(c, TESTED_NODE);
       establishLeader(c, 'S5', ['S4', 'S3']);
       c.connectOnly('S5', TESTED_NODE);
@@ -130,7 +130,7 @@ export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTes
       c.expectRole(TESTED_NODE, 'follower');
       c.expectTerm(TESTED_NODE, c.node('S5').currentTerm);
     }),
-    defineCase({ terms: { S3: 4 } }, (c) => {
+    defineSpecTestCase({ terms: { S3: 4 } }, (c) => {
       establishLeader(c, TESTED_NODE, ['S1']);
       c.given(() => c.expectTerm(TESTED_NODE, 1));
       c.connectOnly(TESTED_NODE, 'S3');
@@ -143,20 +143,20 @@ export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTes
     }),
   ],
   oldLeaderIsRefused: [
-    defineCase({ terms: { S2: 2 } }, (c) => {
+    defineSpecTestCase({ terms: { S2: 2 } }, (c) => {
       meetOldLeader(c, () => c.write('S1', 'x'));
       c.deliverInFlight();
       c.expectLog(TESTED_NODE, []);
       c.expectTerm(TESTED_NODE, 2);
     }),
-    defineCase({ terms: { S2: 2 } }, (c) => {
+    defineSpecTestCase({ terms: { S2: 2 } }, (c) => {
       c.connectOnly(TESTED_NODE);
       c.startElection(TESTED_NODE);
       meetOldLeader(c, () => c.heartbeat('S1'));
       c.deliverInFlight();
       c.expectRole(TESTED_NODE, 'candidate');
     }),
-    defineCase({ terms: { S2: 2 } }, (c) => {
+    defineSpecTestCase({ terms: { S2: 2 } }, (c) => {
       meetOldLeader(c, () => c.heartbeat('S1'));
       c.deliverInFlight();
       if (c.inFlight(TESTED_NODE, 'S1').length === 0) return;
@@ -165,13 +165,13 @@ export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTes
     }),
   ],
   oldLeaderKeepsTimer: [
-    defineCase({ terms: { S2: 2 } }, (c) => {
+    defineSpecTestCase({ terms: { S2: 2 } }, (c) => {
       meetOldLeader(c, () => c.heartbeat('S1'));
       c.expectTimer(TESTED_NODE, false, () => c.deliverInFlight());
     }),
   ],
   onlyLeaderTakes: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       c.propose(TESTED_NODE, 'x');
       c.expectLog(TESTED_NODE, []);
       c.connectOnly(TESTED_NODE);
@@ -179,13 +179,13 @@ export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTes
       c.propose(TESTED_NODE, 'y');
       c.expectLog(TESTED_NODE, []);
     }),
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, TESTED_NODE);
       c.expectAppends(TESTED_NODE, 'x');
     }),
   ],
   copiesCommands: ['S1', TESTED_NODE].map((leader) =>
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, leader);
       c.write(leader, 'x');
       c.expectReplicated(leader, ...c.othersThan(leader));
@@ -193,7 +193,7 @@ export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTes
   ),
   appliesInOrder: [
     ...['S1', TESTED_NODE].map((leader) =>
-      defineCase({}, (c) => {
+      defineSpecTestCase({}, (c) => {
         establishLeader(c, leader);
         c.write(leader, 'x');
         c.expectAllApply(leader, ['x']);
@@ -208,14 +208,14 @@ export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTes
   ],
   majorityCommits: sizes.map((size) => commitQuorumCase(size, Math.floor(size / 2) + 1)),
   minorityCommitsNothing: [
-    defineCase({ size: 5 }, (c) => {
+    defineSpecTestCase({ size: 5 }, (c) => {
       establishLeader(c, 'S1');
       replicateTo(c, 'S1', ['x'], [TESTED_NODE]);
       c.runExtraHeartbeats('S1');
       c.given(() => c.expectCommitted('S1', 'x', false));
       c.expectCommitted(TESTED_NODE, 'x', false);
     }),
-    defineCase({ size: 5 }, (c) => {
+    defineSpecTestCase({ size: 5 }, (c) => {
       establishLeader(c, TESTED_NODE);
       c.release(c.holdBack('copies', 'S1', TESTED_NODE, () => replicateTo(c, TESTED_NODE, ['x'], ['S1'])));
       c.expectCommitted(TESTED_NODE, 'x', false);
@@ -247,7 +247,7 @@ function rejoinCase(leader: Term[], follower: Term[], play: (c: SpecTestCluster)
     establishLeader(c, 'S1', ['S3']);
     play(c);
   };
-  return defineCase({ logs: [leader, follower, leader], options }, played, is);
+  return defineSpecTestCase({ logs: [leader, follower, leader], options }, played, is);
 }
 
 function expectConsistencyCheck(c: SpecTestCluster): void {
@@ -289,14 +289,14 @@ function figure7Case(leader: NodeId, logs: Term[][]): SpecTestCase {
     c.expectReplicated(leader, ...c.othersThan(leader));
     c.expectAllApply(leader, c.log(leader));
   };
-  return defineCase({ logs, term: 7 }, play, 'whole');
+  return defineSpecTestCase({ logs, term: 7 }, play, 'whole');
 }
 
 /** The test cases for conflicting logs and for late, lost or duplicated messages, by spec test. */
 export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTestCase[]> = {
   checksEntryBefore: [rejoinCase([1, 1, 1], [1], expectConsistencyCheck), rejoinCase([1, 2], [1, 1], expectConsistencyCheck)],
   backsUp: [[1], []].map((short) =>
-    defineCase({ logs: [short, [1, 1, 2, 2], [1, 1, 2, 2]] }, (c) => {
+    defineSpecTestCase({ logs: [short, [1, 1, 2, 2], [1, 1, 2, 2]] }, (c) => {
       establishLeader(c, TESTED_NODE, ['S3']);
       c.connectOnly(TESTED_NODE, 'S1');
       c.write(TESTED_NODE, 'x');
@@ -310,7 +310,7 @@ export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTes
     rejoinCase([1, 1, 1], [1, 2, 2, 2, 2, 2], expectLogRepaired),
   ],
   lateMessageDeletesNothing: [(c: SpecTestCluster) => c.write('S1', 'v', 'w', 'x'), (c: SpecTestCluster) => c.heartbeat('S1')].map((send) =>
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, 'S1');
       const late = c.holdBack('copies', 'S1', TESTED_NODE, () => send(c));
       c.exchangeMessages();
@@ -319,13 +319,13 @@ export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTes
     }),
   ),
   storesOnce: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, 'S1');
       const again = c.holdBack('copies', 'S1', TESTED_NODE, () => c.write('S1', 'x'));
       c.given(() => c.expectReplicated('S1', TESTED_NODE));
       c.release(again, () => c.expectLog(TESTED_NODE, ['x']));
     }),
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, 'S1');
       // Without replies, the leader resends entries that the follower already has, along with the new ones.
       c.holdBack('messages', TESTED_NODE, 'S1', () => {
@@ -338,7 +338,7 @@ export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTes
     }),
   ],
   sendsAgain: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, TESTED_NODE);
       c.connectOnly(TESTED_NODE);
       c.write(TESTED_NODE, 'x', 'y');
@@ -346,19 +346,19 @@ export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTes
       c.connectOnly(...c.ids);
       c.expectReplicated(TESTED_NODE, 'S1', 'S3');
     }),
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, TESTED_NODE, ['S1']);
       c.write(TESTED_NODE, 'x');
       c.deliverInFlight();
       c.drop('S1');
       c.expectAllApply(TESTED_NODE, ['x'], ['S1']);
     }),
-    defineCase(
+    defineSpecTestCase(
       {},
       (c) => {
         establishLeader(c, TESTED_NODE);
         replicateTo(c, TESTED_NODE, ['x'], ['S1']);
-        awaitAcknowledgement(c, TESTED_NODE, 'S1');
+        awaitFollowerLogAck(c, TESTED_NODE, 'S1');
         c.heartbeat(TESTED_NODE);
         const isSent = c.inFlight(TESTED_NODE, 'S1').some(({ message }) => JSON.stringify(message).includes('"x"'));
         if (isSent) c.failWithMismatch({ kind: 'resent', node: TESTED_NODE, to: 'S1', command: 'x' });
@@ -378,7 +378,7 @@ export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTes
       c.expectCommitted('S1', 'x', false);
     }),
     ...(['messages', 'copies'] as const).map((late) =>
-      defineCase({}, (c) => {
+      defineSpecTestCase({}, (c) => {
         establishLeader(c, TESTED_NODE, ['S1']);
         const replies = c.holdBack(late, 'S1', TESTED_NODE, () => {
           c.write(TESTED_NODE, 'x');
@@ -399,11 +399,11 @@ export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTes
     establishLeader(c, TESTED_NODE);
     const late = c.holdBack('copies', 'S1', TESTED_NODE, () => replicateTo(c, TESTED_NODE, ['x'], ['S1']));
     replicateTo(c, TESTED_NODE, ['y'], ['S1']);
-    awaitAcknowledgement(c, TESTED_NODE, 'S1');
+    awaitFollowerLogAck(c, TESTED_NODE, 'S1');
     c.release(late);
   }),
   lateRefusalDoesNoHarm: [
-    defineCase({ logs: [[], [1, 1], [1, 1]] }, (c) => {
+    defineSpecTestCase({ logs: [[], [1, 1], [1, 1]] }, (c) => {
       establishLeader(c, TESTED_NODE, ['S3']);
       const late = c.holdBack('copies', 'S1', TESTED_NODE, () => replicateTo(c, TESTED_NODE, ['x'], ['S1']));
       // Deliver the first rejection several times. That pushes a nextIndex that is simply decremented below 1.

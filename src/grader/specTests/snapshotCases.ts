@@ -1,9 +1,9 @@
 /** Defines the spec tests for snapshots. */
 import type { NodeId } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
-import { expectVote, repeatTerm } from './electionCases.ts';
+import { expectVoteDecision, logTermsRepeated } from './electionCases.ts';
 import { replicateTo, establishLeader, commitCommands, numberedCommands } from './replicationCases.ts';
-import { defineCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { defineSpecTestCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
 
 /** Asks a node to take a snapshot, and returns its snapshot index afterwards. */
 function requestSnapshot(c: SpecTestCluster, node: NodeId): number {
@@ -57,7 +57,7 @@ function snapshotCatchUpCases(leader: NodeId): SpecTestCase[] {
     c.given(() => expectCompaction(c, leader));
   };
   return [(c: SpecTestCluster) => leaveBehind(c, leader), byOne].map((prepare) =>
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       prepare(c);
       c.connectOnly(...c.ids);
       c.expectAllApply(leader, ['x', 'y']);
@@ -99,7 +99,7 @@ function withSnapshot(c: SpecTestCluster, leader: NodeId): void {
 /** The test cases for taking, sending and installing snapshots, by spec test. */
 export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecTestCase[]> = {
   compacts: [
-    defineCase({ size: 5 }, (c) => {
+    defineSpecTestCase({ size: 5 }, (c) => {
       establishLeader(c, 'S1');
       commitCommands(c, 'S1', ['x']);
       replicateTo(c, 'S1', ['y'], [TESTED_NODE]);
@@ -116,36 +116,36 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
     }),
   ],
   leadsAfterSnapshot: [TESTED_NODE, 'S1'].map((leader) =>
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       withSnapshot(c, leader);
       c.write(leader, 'z');
       c.expectAllApply(leader, ['x', 'y', 'z']);
     }),
   ),
   votesAfterSnapshot: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, 'S1');
       commitCommands(c, 'S1', ['x']);
       commitCommands(c, 'S1', ['y'], [TESTED_NODE]);
       c.given(() => expectCompaction(c, TESTED_NODE));
       c.restart(TESTED_NODE);
-      expectVote(c, 'S3', false, { byLogs: true });
+      expectVoteDecision(c, 'S3', false, { byLogs: true });
     }),
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       withSnapshot(c, 'S1');
       c.restart('S3');
-      expectVote(c, TESTED_NODE, true, { voter: 'S3', byLogs: true });
+      expectVoteDecision(c, TESTED_NODE, true, { voter: 'S3', byLogs: true });
     }),
   ],
   sendsSnapshot: snapshotCatchUpCases(TESTED_NODE),
   installsSnapshot: snapshotCatchUpCases('S1'),
   snapshotIsHeartbeat: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       leaveBehind(c, 'S1');
       sendSnapshot(c);
       c.expectTimer(TESTED_NODE, true, () => c.deliverInFlight());
     }),
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       c.connectOnly(TESTED_NODE);
       c.startElection(TESTED_NODE);
       c.deliverInFlight();
@@ -156,11 +156,11 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
     }),
   ],
   oldLeadersSnapshotIsRefused: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       deliverStaleSnapshot(c);
       c.expectRole(TESTED_NODE, 'candidate');
     }),
-    defineCase(
+    defineSpecTestCase(
       {},
       (c) => {
         deliverStaleSnapshot(c);
@@ -170,7 +170,7 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
     ),
   ],
   snapshotKeepsTail: [
-    defineCase({ size: 5 }, (c) => {
+    defineSpecTestCase({ size: 5 }, (c) => {
       // S2 receives x and z before x is committed, and its replies are held back. S1 therefore sends it a snapshot of x.
       establishLeader(c, 'S1', ['S3', 'S4']);
       c.connectOnly('S1', TESTED_NODE, 'S3', 'S4');
@@ -193,7 +193,7 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
     }),
   ],
   snapshotDeletesConflicts: [
-    defineCase({ logs: [[2], repeatTerm(7, 1), [2]] }, (c) => {
+    defineSpecTestCase({ logs: [[2], logTermsRepeated(7, 1), [2]] }, (c) => {
       establishLeader(c, 'S1', ['S3']);
       c.write('S1', 'x');
       c.given(() => {
@@ -207,7 +207,7 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
     }),
   ],
   oldSnapshotChangesNothing: [false, true].map((compactsToo) =>
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       leaveBehind(c, 'S1');
       c.connectOnly(...c.ids);
       const late = c.holdBack('copies', 'S1', TESTED_NODE, () => c.given(() => c.expectAllApply('S1', ['x', 'y'])));
@@ -219,7 +219,7 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
     }),
   ),
   lateEntriesAfterSnapshot: [
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       establishLeader(c, 'S1');
       const late = c.holdBack('copies', 'S1', TESTED_NODE, () => commitCommands(c, 'S1', ['x', 'y']));
       c.given(() => expectCompaction(c, TESTED_NODE));
@@ -237,7 +237,7 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
       c.given(() => c.expectAllApply('S1', ['x', 'y']));
     },
   ].map((prepare) =>
-    defineCase({}, (c) => {
+    defineSpecTestCase({}, (c) => {
       prepare(c);
       c.restart(TESTED_NODE);
       c.expectAllApply('S1', ['x', 'y']);

@@ -17,9 +17,9 @@ import type { NodeId, Role, Term } from '../../raft/types.ts';
 import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/ids.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
-import { appendedValueOf, type ProgramUnderTest, GraderTestRun, TEST_LIST_KEY } from '../testRun.ts';
-import type { FindingSeverity, TestFinding, TestMismatch, TestSkipReason } from '../testVerdict.ts';
-import { preparedCommandsOf, SPEC_TEST_LATENCY_MS, buildRunSetup, type SpecTestSetup } from './specSetup.ts';
+import { valueAppendedByEntry, type ProgramUnderTest, GraderTestRun, TEST_APPEND_KEY } from '../testRun.ts';
+import type { FindingSeverity, TestFailureDetail, TestExpectationMismatch, TestSkipReason } from '../testVerdict.ts';
+import { commandsForLogTerms, SPEC_TEST_LATENCY_MS, buildSpecRunSetup, type SpecTestSetup } from './specSetup.ts';
 
 /** One case of a spec test: the cluster that it starts with, and the script that drives it. */
 export interface SpecTestCase {
@@ -34,7 +34,7 @@ export interface SpecTestCase {
   readonly is?: 'amongOurs' | 'remark' | 'whole';
 }
 
-export function defineCase(setup: SpecTestSetup, play: SpecTestCase['play'], is?: SpecTestCase['is']): SpecTestCase {
+export function defineSpecTestCase(setup: SpecTestSetup, play: SpecTestCase['play'], is?: SpecTestCase['is']): SpecTestCase {
   return is === undefined ? { setup, play } : { setup, play, is };
 }
 
@@ -51,7 +51,7 @@ const aspects = {
   log: (node: NodeState) => node.log.entries.length + 1000 * (node.log.entries.at(-1)?.term ?? 0),
   commit: (node: NodeState) => node.commitIndex + node.lastApplied,
 };
-const aspectByMismatch: Partial<Record<TestMismatch['kind'], keyof typeof aspects>> = {
+const aspectByMismatch: Partial<Record<TestExpectationMismatch['kind'], keyof typeof aspects>> = {
   role: 'role',
   elected: 'role',
   log: 'log',
@@ -62,7 +62,15 @@ const aspectByMismatch: Partial<Record<TestMismatch['kind'], keyof typeof aspect
 };
 
 /** The kinds of mismatch that can result from a candidate skipping terms, and so not being in the term that the test intended. */
-const termDependentMismatches: readonly TestMismatch['kind'][] = ['role', 'term', 'votedFor', 'vote', 'elected', 'notElected', 'timer'];
+const termDependentMismatches: readonly TestExpectationMismatch['kind'][] = [
+  'role',
+  'term',
+  'votedFor',
+  'vote',
+  'elected',
+  'notElected',
+  'timer',
+];
 
 interface StateAfterEvent {
   readonly event: EventId;
@@ -97,7 +105,7 @@ export class SpecTestCluster extends GraderTestRun {
   #intercept: ((envelope: Envelope) => void) | null = null;
 
   constructor({ setup, is }: SpecTestCase, subject: ProgramUnderTest) {
-    super(buildRunSetup(setup), subject, MAX_EVENTS);
+    super(buildSpecRunSetup(setup), subject, MAX_EVENTS);
     this.ids = this.simulation.setup.cluster.voters;
     this.#connectedGroup = this.ids.join();
     this.#termsSet = setup.terms === undefined ? 0 : 1;
@@ -112,7 +120,7 @@ export class SpecTestCluster extends GraderTestRun {
         this.#recordState(id, 0);
         this.expectTerm(id, term);
         this.expectVotedFor(id, votedFor);
-        this.expectLog(id, preparedCommandsOf(log.map((entry) => entry.term)));
+        this.expectLog(id, commandsForLogTerms(log.map((entry) => entry.term)));
       }
     });
   }
@@ -143,12 +151,12 @@ export class SpecTestCluster extends GraderTestRun {
   /** Returns the client commands in a node's log, without no-ops. */
   log(id: NodeId): string[] {
     const { node, disk } = this.observe(id);
-    return (node ?? disk).log.entries.map((entry) => appendedValueOf(entry)).filter((command) => command !== null);
+    return (node ?? disk).log.entries.map((entry) => valueAppendedByEntry(entry)).filter((command) => command !== null);
   }
 
   hasCommitted(id: NodeId, command: string): boolean {
     const { log, commitIndex } = this.node(id);
-    return log.entries.some((entry) => entry.index <= commitIndex && appendedValueOf(entry) === command);
+    return log.entries.some((entry) => entry.index <= commitIndex && valueAppendedByEntry(entry) === command);
   }
 
   inFlight(from?: NodeId, to?: NodeId): Envelope[] {
@@ -338,7 +346,7 @@ export class SpecTestCluster extends GraderTestRun {
   }
 
   propose(to: NodeId, ...commands: string[]): void {
-    for (const command of commands) this.tryCommand({ type: 'propose', to, command: { append: [TEST_LIST_KEY, command] } });
+    for (const command of commands) this.tryCommand({ type: 'propose', to, command: { append: [TEST_APPEND_KEY, command] } });
     this.wait(0);
   }
 
@@ -406,7 +414,7 @@ export class SpecTestCluster extends GraderTestRun {
    * Creates a finding whose run has the shortest timeouts that still never fire. The stage derives its speed and scale from the
    * timeouts, and the test's own are very long.
    */
-  override createFinding(...given: Parameters<GraderTestRun['createFinding']>): TestFinding {
+  override createFinding(...given: Parameters<GraderTestRun['createFinding']>): TestFailureDetail {
     const finding = super.createFinding(...given);
     const { run } = finding;
     const heartbeatMs = Math.max(defaultRaftOptions.heartbeatMs, this.now + SPEC_TEST_LATENCY_MS);
@@ -432,7 +440,7 @@ export class SpecTestCluster extends GraderTestRun {
   }
 
   /** Skips the test if the code has done something legal that explains this kind of mismatch. */
-  #skipIfExcused(kind: TestMismatch['kind']): void {
+  #skipIfExcused(kind: TestExpectationMismatch['kind']): void {
     if (this.#steppedDown !== null) this.skipTest(this.#steppedDown, 'stepsDown');
     if (this.#skippedTerm !== null && this.#termsSet > 1 && termDependentMismatches.includes(kind))
       this.skipTest(this.#skippedTerm, 'skipsTerms');
@@ -443,7 +451,7 @@ export class SpecTestCluster extends GraderTestRun {
    * the finding keeps the run as it was before that.
    */
   failWithMismatch(
-    mismatch: TestMismatch & { readonly node: NodeId },
+    mismatch: TestExpectationMismatch & { readonly node: NodeId },
     severity: FindingSeverity = 'differs',
     findExcuse?: () => TestSkipReason | null,
   ): never {
@@ -454,7 +462,7 @@ export class SpecTestCluster extends GraderTestRun {
   }
 
   /** Creates a finding that blames the event in which the mismatched state last changed, or else the node's latest event. */
-  #blame(mismatch: TestMismatch & { readonly node: NodeId }, severity: FindingSeverity): TestFinding {
+  #blame(mismatch: TestExpectationMismatch & { readonly node: NodeId }, severity: FindingSeverity): TestFailureDetail {
     const node = this.#testsAllNodes || this.isInSetup ? mismatch.node : TESTED_NODE;
     const moments = this.#history.get(node) ?? [];
     const aspect = node === mismatch.node ? aspectByMismatch[mismatch.kind] : undefined;

@@ -1,7 +1,7 @@
 /** Builds the cluster that a spec test starts with, from a short description of each node's log, term and vote. */
 import type { Entry, NodeId, RaftOptions, Term } from '../../raft/types.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
-import { TEST_LIST_KEY } from '../testRun.ts';
+import { TEST_APPEND_KEY } from '../testRun.ts';
 
 /** The initial state of the nodes in a spec test. */
 export interface SpecTestSetup {
@@ -25,12 +25,12 @@ function preparedCommand(index: number, term: Term): string {
 }
 
 /** Returns the commands in a prepared log with these terms. For example, `[1, 2]` gives `['a1', 'b2']`. */
-export function preparedCommandsOf(terms: readonly Term[]): string[] {
+export function commandsForLogTerms(terms: readonly Term[]): string[] {
   return terms.map((term, i) => preparedCommand(i + 1, term));
 }
 
 /** Expands a spec test's description of its cluster into a full run setup. */
-export function buildRunSetup({
+export function buildSpecRunSetup({
   logs = [],
   size = Math.max(3, logs.length),
   term,
@@ -43,7 +43,7 @@ export function buildRunSetup({
   const entry = (entryTerm: Term, i: number): Entry => ({
     index: i + 1,
     term: entryTerm,
-    command: { append: [TEST_LIST_KEY, preparedCommand(i + 1, entryTerm)] },
+    command: { append: [TEST_APPEND_KEY, preparedCommand(i + 1, entryTerm)] },
   });
   const common = term ?? Math.max(0, ...logs.flat());
   const nodes = cluster.nodes.map((node, i) => ({

@@ -1,12 +1,12 @@
 /** Defines the stress tests that end the course. */
 import type { NodeId } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
-import { repeatTerm } from './electionCases.ts';
+import { logTermsRepeated } from './electionCases.ts';
 import { replicateTo, establishLeader, commitCommands, numberedCommands } from './replicationCases.ts';
-import { defineCase, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { defineSpecTestCase, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
 
 function defineClusterCase(setup: SpecTestCase['setup'], play: SpecTestCase['play']): SpecTestCase {
-  return defineCase(setup, play, 'whole');
+  return defineSpecTestCase(setup, play, 'whole');
 }
 
 /** The test cases of the final stress tests, such as larger clusters, many commands and partitions, by spec test. */
@@ -42,7 +42,7 @@ export const stressCases: Record<SpecTestIdOfPart<'holdOut'>, readonly SpecTestC
     }),
   ),
   largeNumbers: [7, 97].map((length) =>
-    defineClusterCase({ logs: [1, 2, 3].map(() => repeatTerm(length, length + 2)) }, (c) => {
+    defineClusterCase({ logs: [1, 2, 3].map(() => logTermsRepeated(length, length + 2)) }, (c) => {
       // Catches sorting indexes as strings, where 10 precedes 9. That shows when three logs have different lengths on both sides
       // of the boundary.
       establishLeader(c, TESTED_NODE);

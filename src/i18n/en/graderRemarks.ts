@@ -1,6 +1,6 @@
 /** Explains the grader's remarks. A remark means that user code deviates from the paper in a way that doesn't fail the test. */
 import type { GraderTestId } from '../../grader/testList.ts';
-import type { TestMismatch } from '../../grader/testVerdict.ts';
+import type { TestExpectationMismatch } from '../../grader/testVerdict.ts';
 
 const FORGETS_MATCH = 'The commit only waits until S1 confirms the entry again.';
 
@@ -21,7 +21,7 @@ const remarkWords: Readonly<Partial<Record<GraderTestId, string>>> = {
 };
 
 /** Explains why a deviation from the paper doesn't fail the test. Null if there is no explanation for this test. */
-export function explainTestRemark(test: GraderTestId, mismatch: TestMismatch): string | null {
+export function explainTestRemark(test: GraderTestId, mismatch: TestExpectationMismatch): string | null {
   if (mismatch.kind !== 'property') return remarkWords[test] ?? null;
   const isEarlyRequest = mismatch.violation.detail.kind === 'voteNotDurable';
   return isEarlyRequest ? 'That is safe as long as it doesn’t lead before its vote is on disk.' : 'No data depends on that.';

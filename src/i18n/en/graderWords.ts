@@ -9,10 +9,10 @@ import {
   type CodeGradeResult,
   type MessageFormatDifference,
   type LastLogPosition,
-  tallyVerdicts,
-  type TestFinding,
-  type TestMismatch,
-  type TestTally,
+  countTestStatuses,
+  type TestFailureDetail,
+  type TestExpectationMismatch,
+  type TestStatusCounts,
   type TestVerdict,
   type TestSkipReason,
 } from '../../grader/testVerdict.ts';
@@ -90,7 +90,9 @@ function formatReasons({ fields, preVotes }: MessageFormatDifference): RichText[
 /** The expected behaviour and the actual behaviour in a failed test. */
 type ExpectedAndActual = readonly [should: RichText, did: RichText];
 
-const mismatchSentences: { readonly [K in TestMismatch['kind']]: (of: Extract<TestMismatch, { kind: K }>) => ExpectedAndActual } = {
+const mismatchSentences: {
+  readonly [K in TestExpectationMismatch['kind']]: (of: Extract<TestExpectationMismatch, { kind: K }>) => ExpectedAndActual;
+} = {
   role: (of) => [say`${node(of.node)} should be ${role(of.wanted)} now.`, say`It’s ${role(of.got)}.`],
   term: (of) => [say`${node(of.node)} should be in ${term(of.wanted)} now.`, say`It’s in ${term(of.got)}.`],
   votedFor: (of) => [say`${node(of.node)}’s votedFor should hold ${voteFor(of.wanted)}.`, say`It holds ${voteFor(of.got)}.`],
@@ -182,11 +184,11 @@ const severityLabels: Readonly<Record<FindingSeverity, string>> = {
   losesData: 'Loses data in this run',
 };
 
-function isNodeStop({ mismatch, harm }: TestFinding): boolean {
+function isNodeStop({ mismatch, harm }: TestFailureDetail): boolean {
   return harm === 'noProgress' && (mismatch.kind === 'stopped' || (mismatch.kind === 'hunted' && mismatch.found.kind === 'stopped'));
 }
 
-function severityLabel({ status }: TestVerdict, finding: TestFinding): string {
+function severityLabel({ status }: TestVerdict, finding: TestFailureDetail): string {
   const { kind } = finding.mismatch;
   if (status === 'waiting') return 'Waits for another test';
   if (kind === 'otherFormat') return 'Skipped: it can’t be judged among our nodes';
@@ -210,7 +212,7 @@ export interface TestFindingText {
 }
 
 /** Returns the `why` of a finding. A rule's reason describes what breaking it can cause, so it is given only for a failure. */
-function findingReason({ test, status }: TestVerdict, { mismatch, isEarly }: TestFinding): string | null {
+function findingReason({ test, status }: TestVerdict, { mismatch, isEarly }: TestFailureDetail): string | null {
   if (status === 'passed') return explainTestRemark(test, mismatch);
   if (status !== 'failed' || !isSpecTest(test) || isEarly === true || mismatch.kind === 'stopped') return null;
   return `Why the rule is there: ${specTestWords[test][1]}`;
@@ -220,7 +222,7 @@ function findingText(verdict: TestVerdict): TestFindingText | null {
   const { test, status, finding } = verdict;
   if (finding === null) return null;
   const { mismatch, scene, broke } = finding;
-  const [should, did] = (mismatchSentences[mismatch.kind] as (of: TestMismatch) => ExpectedAndActual)(mismatch);
+  const [should, did] = (mismatchSentences[mismatch.kind] as (of: TestExpectationMismatch) => ExpectedAndActual)(mismatch);
   const [, , ...scenes] = isSpecTest(test) ? specTestWords[test] : [];
   const early =
     status === 'skipped' ? 'The run doesn’t get to this test’s question.' : 'Something goes wrong before this test gets to its question.';
@@ -242,13 +244,13 @@ const severitySummaries: Readonly<Record<FindingSeverity, string>> = {
 };
 
 /** Lists what the number of passed tests doesn't show: `2 remarks`, `5 skipped`. */
-function caveats({ remarks, skipped }: TestTally): string[] {
+function caveats({ remarks, skipped }: TestStatusCounts): string[] {
   return [...(remarks > 0 ? [countWithNoun(remarks, 'remark')] : []), ...(skipped > 0 ? [`${skipped} skipped`] : [])];
 }
 
 /** Counts tests by status: `all 12 pass`, `11 pass, 1 remark, 1 skipped`, `9 pass, 1 fails, 2 wait`. */
 function counts(verdicts: readonly TestVerdict[]): string {
-  const tally = tallyVerdicts(verdicts);
+  const tally = countTestStatuses(verdicts);
   const { passed, failed, waiting, leftOut } = tally;
   if (passed === verdicts.length && passed > 1 && tally.remarks === 0) return `all ${passed} pass`;
   const parts = [
@@ -262,7 +264,7 @@ function counts(verdicts: readonly TestVerdict[]): string {
 
 /** Formats the score as a sentence: `All 94 tests pass.`, `89 tests pass, 2 remarks, 5 skipped.`, `54 of 94 tests pass.` */
 function score(verdicts: readonly TestVerdict[]): string {
-  const tally = tallyVerdicts(verdicts);
+  const tally = countTestStatuses(verdicts);
   const { passed, failed, waiting } = tally;
   const asked = passed + failed + waiting;
   if (asked === 0) return 'No test applies, so nothing was checked.';
@@ -274,7 +276,7 @@ function score(verdicts: readonly TestVerdict[]): string {
 
 /** Summarises how many tests pass, the most severe finding, and what wasn't tested. */
 function summary({ verdicts, worst }: Pick<CodeGradeResult, 'verdicts' | 'worst'>): string {
-  const { failed, waiting, leftOut } = tallyVerdicts(verdicts);
+  const { failed, waiting, leftOut } = countTestStatuses(verdicts);
   const applying = verdicts.filter(({ status, finding }) => status !== 'skipped' || finding !== null);
   const finding = worst?.finding ?? null;
   const ungraded = verdicts.filter((each) => each.finding?.mismatch.kind === 'otherFormat').length;

@@ -3,13 +3,13 @@
  * homework in which students submit code.
  */
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { stepsOfPart } from '../../grader/course/courseSteps.ts';
-import type { RuleFuzzProgress, RuleExampleRun } from '../../grader/rules/gradeRule.ts';
-import type { RuleCase } from '../../grader/rules/ruleCases.ts';
+import { stepsOfCoursePart } from '../../grader/course/courseSteps.ts';
+import type { WrongRuleFuzzProgress, RuleExampleRun } from '../../grader/rules/gradeRule.ts';
+import type { RuleTestCaseResult } from '../../grader/rules/ruleCases.ts';
 import type { RealBugReference } from '../../grader/rules/ruleExercises.ts';
 import type { ObservedRuleCall } from '../../grader/rules/ruleFailure.ts';
 import { type CoursePart, courseParts } from '../../grader/testList.ts';
-import type { TestTally } from '../../grader/testVerdict.ts';
+import type { TestStatusCounts } from '../../grader/testVerdict.ts';
 import type { RequestOp } from '../../raft/types.ts';
 import type { CodeAnswerRow } from '../../session/homework/codeBatch.ts';
 import type { GradingConditions } from '../../session/homework/codeGrade.ts';
@@ -37,7 +37,7 @@ const ruleFailures: SentenceTable<NonNullable<RuleExampleRun['failure']>> = {
   fuzzed: ({ found }) => describeFailure(found),
 };
 
-function describeRuleFailure({ failure }: RuleExampleRun, fuzzing: RuleFuzzProgress | null): RichText {
+function describeRuleFailure({ failure }: RuleExampleRun, fuzzing: WrongRuleFuzzProgress | null): RichText {
   if (failure !== null) return sentenceFor(ruleFailures, failure);
   if (fuzzing?.isOver !== true) return say`Looking for a run in which that does harm: ${formatWithCommas(fuzzing?.runs ?? 0)} tried.`;
   if (fuzzing.isInconclusive === true) return say`Random runs couldn’t tell whether that does harm. It isn’t the paper’s rule.`;
@@ -57,7 +57,7 @@ function explainUngraded(result: Extract<CodeTestResult, { kind: 'stuck' | 'evad
 }
 
 /** Formats the score of a group of `size` tests: `8 of 8, 1 remark`. A skipped test counts towards the total, but not as passed. */
-function groupTally(tally: TestTally, size: number): string {
+function groupTally(tally: TestStatusCounts, size: number): string {
   if (tally.leftOut === size) return 'left out';
   return [`${tally.passed} of ${size - tally.leftOut}`, ...graderWords.caveats(tally)].join(', ');
 }
@@ -223,7 +223,7 @@ export const writeRaftWords = {
       wrong: 'Your rule differs from the paper’s.',
       right: 'That’s right.',
     },
-    gives: ({ gives, wanted }: RuleCase) => `Your rule gives ${gives}, and should give ${wanted}.`,
+    gives: ({ gives, wanted }: RuleTestCaseResult) => `Your rule gives ${gives}, and should give ${wanted}.`,
     cases: (right: number, of: number) =>
       right === of ? `right in all ${formatWithCommas(of)} cases` : `right in ${formatWithCommas(right)} of ${formatWithCommas(of)} cases`,
     clean: 'In the run on the stage, every property holds.',
@@ -244,7 +244,7 @@ export const writeRaftWords = {
     toDo: (stage: CoursePart) =>
       stage === 'holdOut'
         ? 'Write the empty functions, from Figure 2 of the paper. Snapshots are optional.'
-        : stepsOfPart(stage)
+        : stepsOfCoursePart(stage)
             .map(({ id }) => stepTasks[id].text)
             .join('\n'),
     label: 'Homework',

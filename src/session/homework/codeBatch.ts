@@ -1,5 +1,5 @@
 /** Parses a whole class's answers to a coding task, and flags identical code. No code is executed here; codeGrading.ts does that. */
-import { referenceSourceOfPart } from '../../grader/course/stepSources.ts';
+import { coursePartSolutionSource } from '../../grader/course/stepSources.ts';
 import { stripCommentsAndSpace } from '../../grader/course/declarations.ts';
 import { linkKindOf } from '../links/link.ts';
 import { LinkError } from '../links/linkContents.ts';
@@ -69,7 +69,7 @@ export function parseCodeBatch(text: string, given: CodeTask | null): CodeAnswer
       taskKey,
     );
   if (task === null) return null;
-  const first = new Map<string, string | null>([[stripCommentsAndSpace(referenceSourceOfPart(task.stage)), null]]);
+  const first = new Map<string, string | null>([[stripCommentsAndSpace(coursePartSolutionSource(task.stage)), null]]);
   const compared = (row: CodeAnswerRow): CodeAnswerRow => {
     const { answer, name } = row;
     if (answer === null) return row;

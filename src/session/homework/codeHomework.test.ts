@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { referenceSourceOfPart, starterSourceOfPart } from '../../grader/course/stepSources.ts';
+import { coursePartSolutionSource, coursePartStarterSource } from '../../grader/course/stepSources.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { LinkError } from '../links/linkContents.ts';
 import { gradeBatch } from './batch.ts';
@@ -16,7 +16,7 @@ import {
 import { saveGrades, withGradingConditions, withSavedGrades } from './savedGrades.ts';
 
 const task: CodeTask = { title: 'Votes', text: 'Until Friday.', stage: 'vote' };
-const own = starterSourceOfPart('vote');
+const own = coursePartStarterSource('vote');
 const link = (name: string, code = own, to = task): string => `https://example.org/${writeCodeAnswerLink({ task: to, name, code })}`;
 
 it('holds a task and an answer whole, and says when a link was cut', () => {
@@ -32,7 +32,7 @@ describe('many answers', () => {
       'name,link',
       `Ann,${link('Ann')}`,
       `Ben,${link('Ann', `// Ben's\n${own.replaceAll('  ', '\t')}`)}`,
-      `Cy,${link('Cy', referenceSourceOfPart('vote'))}`,
+      `Cy,${link('Cy', coursePartSolutionSource('vote'))}`,
       `Di,${link('Di', own, { ...task, stage: 'stand' })}`,
       `Ed,${link('Ed').slice(0, -20)}`,
       'Flo,',
@@ -68,7 +68,7 @@ describe('many answers', () => {
 
 it('passes no stage whose work was taken out', () => {
   const passed: TestVerdict = { test: 'keepsVote', status: 'passed', finding: null };
-  const saving = referenceSourceOfPart('disk');
+  const saving = coursePartSolutionSource('disk');
   expect(summarizeTestVerdicts('disk', saving, [passed]).kind).toBe('passed');
   expect(summarizeTestVerdicts('disk', saving.replace('export const savesByHand', '// $&'), [passed]).kind).toBe('evades');
   expect(summarizeTestVerdicts('snapshots', own, [{ ...passed, status: 'skipped' }]).kind).toBe('evades');

@@ -7,7 +7,7 @@
  */
 import { declaresManualSave } from '../../grader/course/stepSources.ts';
 import { type CoursePart, courseParts } from '../../grader/testList.ts';
-import { type GradeRequest, tallyVerdicts, type TestVerdict } from '../../grader/testVerdict.ts';
+import { type GradeRequest, countTestStatuses, type TestVerdict } from '../../grader/testVerdict.ts';
 import { readSourceCode } from '../../scenarios/decode/readSetup.ts';
 import { type DocumentValue, readNonBlankText, readText, readEnum } from '../../scenarios/decode/reader.ts';
 import { packLink, unpackLink } from '../links/link.ts';
@@ -101,6 +101,6 @@ export function summarizeTestVerdicts(stage: CoursePart, source: string, verdict
   if (stage === 'snapshots' && required.length === 0) return { kind: 'evades', stage };
   const open = required.filter(({ status }) => status !== 'passed');
   const first = open.find(({ status }) => status === 'failed') ?? open[0] ?? null;
-  const { passed, skipped, leftOut } = tallyVerdicts(verdicts);
+  const { passed, skipped, leftOut } = countTestStatuses(verdicts);
   return { kind: first === null && required.length > 0 ? 'passed' : 'notYet', passed, of: required.length, first, skipped, leftOut };
 }

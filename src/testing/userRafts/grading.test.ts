@@ -5,11 +5,11 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { createSubmissionHandler } from '../../grader/grading/submissionSide.ts';
-import { createGraderHandler } from '../../grader/grading/graderSide.ts';
+import { createSubmissionThreadHandler } from '../../grader/grading/submissionSide.ts';
+import { createGraderThreadHandler } from '../../grader/grading/graderSide.ts';
 import type { GraderReport } from '../../grader/grading/gradingProtocol.ts';
 import { javaScriptInspector, gradeUserCode } from '../../grader/gradeCode.ts';
-import { type GradeRequest, tallyVerdicts } from '../../grader/testVerdict.ts';
+import { type GradeRequest, countTestStatuses } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { UserCodeRun, editReferenceRaft } from '../../userCode/code.testkit.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
@@ -25,7 +25,7 @@ const TWO_VOTES = editReferenceRaft('&& isFree', '');
 
 /** `forge` changes each batch on its way. The grader is given no code at all. */
 function graded(request: GradeRequest, forge = (batch: string) => batch): GraderReport {
-  const [answer, grader] = [createSubmissionHandler(), createGraderHandler()];
+  const [answer, grader] = [createSubmissionThreadHandler(), createGraderThreadHandler()];
   grader({ ...request, code: { text: '' } });
   for (let batch = answer(request); batch !== ''; batch = answer(null)) {
     const report = grader(forge(batch));
@@ -100,7 +100,7 @@ describe('one answer', () => {
   /** The answer's thread of the first `silent` tries never replies. */
   function threads(silent = 0): GradingOptions['start'] & { alive: number; tries: number } {
     const start: GradingOptions['start'] = (role, listener) => {
-      const serve = role === 'answer' ? createSubmissionHandler() : createGraderHandler();
+      const serve = role === 'answer' ? createSubmissionThreadHandler() : createGraderThreadHandler();
       const isSilent = role === 'answer' && (counted.tries += 1) <= silent;
       counted.alive += 1;
       return {
@@ -161,7 +161,7 @@ fullOnly(it)('says in a row’s note and in the CSV which tests a pass doesn’t
     ...(parseCodeBatch(link, null)?.rows[0] ?? expect.unreachable()),
     verdict: summarizeTestVerdicts('holdOut', code, verdicts),
   };
-  const { skipped } = tallyVerdicts(direct(request).verdicts);
+  const { skipped } = countTestStatuses(direct(request).verdicts);
   expect(skipped).toBeGreaterThan(1);
   const note = `${skipped} tests skipped; 12 tests of snapshots left out`;
   expect([row.verdict.kind, writeRaftWords.homework.note(row)]).toEqual(['passed', note]);

@@ -11,7 +11,7 @@ import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { labTests } from '../../grader/lab/labTests.ts';
 import { runLabTest } from '../../grader/lab/runLabTest.ts';
 import type { CoursePart, GraderTestId } from '../../grader/testList.ts';
-import { type CodeGradeResult, tallyVerdicts, type TestVerdict } from '../../grader/testVerdict.ts';
+import { type CodeGradeResult, countTestStatuses, type TestVerdict } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { summarizeTestVerdicts } from '../../session/homework/codeHomework.ts';
@@ -62,7 +62,7 @@ describe('a harmless deviation is a remark', () => {
   )('%s', (name, stage, id) => {
     const judgement = judged(legal(name), stage);
     expect(verdictOn(judgement, id)).toMatchObject({ status: 'passed', finding: { harm: 'differs' } });
-    expect(tallyVerdicts(judgement.verdicts)).toMatchObject({ remarks: 1, failed: 0, waiting: 0 });
+    expect(countTestStatuses(judgement.verdicts)).toMatchObject({ remarks: 1, failed: 0, waiting: 0 });
     expect(printed(judgement)).toMatch(/^ {2}! [^]*\n\d+ tests pass, 1 remark/m);
   });
 
@@ -103,7 +103,7 @@ describe('a test that didn’t ask its question is no pass', () => {
       status: 'skipped',
       finding: { mismatch: { reason: 'refusedPreVote' } },
     });
-    const { passed, skipped, waiting } = tallyVerdicts(judgement.verdicts);
+    const { passed, skipped, waiting } = countTestStatuses(judgement.verdicts);
     expect([passed + skipped, waiting]).toEqual([judgement.verdicts.length, 0]);
     expect(printed(judgement)).toContain(`Vote: ${passed} pass, ${skipped} skipped\n`);
     expect(printed(judgement)).toContain(`\n${passed} tests pass, ${skipped} skipped.`);
@@ -141,7 +141,7 @@ describe('a test that didn’t ask its question is no pass', () => {
   test('one that waits for a stage that wasn’t asked for keeps the whole from passing', () => {
     const text = applyReplacements(raftsByStyle.etcdLike, ['const voteGranted = mayVote &&', 'const voteGranted = false &&']);
     const judgement = judged(text, 'vote');
-    expect(tallyVerdicts(judgement.verdicts)).toMatchObject({ passed: 0, skipped: 0 });
+    expect(countTestStatuses(judgement.verdicts)).toMatchObject({ passed: 0, skipped: 0 });
     expect(isPassed(judgement)).toBe(false);
     expect(summarizeTestVerdicts('vote', text, judgement.verdicts).kind).toBe('notYet');
   });
@@ -163,7 +163,7 @@ describe('among our nodes, code with other messages', () => {
   )('skips what can’t be judged, and says why: %s, %s', (style, stage, id, difference) => {
     const judgement = amongOurs(raftsByStyle[style], stage);
     expect(verdictOn(judgement, id)).toMatchObject({ status: 'skipped', finding: { mismatch: { kind: 'otherFormat', ...difference } } });
-    expect(tallyVerdicts(judgement.verdicts)).toMatchObject({ failed: 0, waiting: 0 });
+    expect(countTestStatuses(judgement.verdicts)).toMatchObject({ failed: 0, waiting: 0 });
     expect(printed(judgement)).toMatch(/\d+ tests? can’t be judged among our nodes/);
   });
 

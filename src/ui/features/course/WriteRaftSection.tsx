@@ -1,6 +1,6 @@
 /** Renders the "Write Raft" section of the course page, which lists the parts of that course and the twenty single-rule exercises. */
 import { Check } from 'lucide-react';
-import { stepsOfPart } from '../../../grader/course/courseSteps.ts';
+import { stepsOfCoursePart } from '../../../grader/course/courseSteps.ts';
 import { ruleExercises } from '../../../grader/rules/ruleExercises.ts';
 import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
@@ -26,7 +26,7 @@ export function WriteRaftSection() {
     ...courseParts.map((stage) => ({
       name: tests.stages[stage],
       about: stages[stage].about,
-      places: stepsOfPart(stage).map(({ id }) => id),
+      places: stepsOfCoursePart(stage).map(({ id }) => id),
     })),
   ];
   return (

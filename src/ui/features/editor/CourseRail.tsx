@@ -4,7 +4,7 @@
  */
 import { GraduationCap, Presentation, RotateCcw, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { usesMixedCluster, type KnownCourseStep, stepsOfPart } from '../../../grader/course/courseSteps.ts';
+import { usesBuiltInPeers, type BuiltInCourseStep, stepsOfCoursePart } from '../../../grader/course/courseSteps.ts';
 import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
@@ -73,7 +73,7 @@ function CourseHead({ place, positionLabel, isSolved }: Pick<TaskRailProps, 'pla
   const progress = useExerciseProgress();
   const stages = [
     { name: list.oneRule, places: ruleExerciseIds },
-    ...courseParts.map((stage) => ({ name: tests.stages[stage], places: stepsOfPart(stage).map(({ id }) => id) })),
+    ...courseParts.map((stage) => ({ name: tests.stages[stage], places: stepsOfCoursePart(stage).map(({ id }) => id) })),
   ];
   const at = stages.findIndex(({ places }) => places.includes(place.id));
   return (
@@ -189,14 +189,14 @@ export function CourseStepRail() {
   return place?.is === 'step' ? <OpenStep key={place.id} place={place} step={place.step} /> : null;
 }
 
-function OpenStep({ place, step }: { place: CourseExercise; step: KnownCourseStep }) {
+function OpenStep({ place, step }: { place: CourseExercise; step: BuiltInCourseStep }) {
   const words = useWriteWords();
   const { result } = useTestResults();
-  const steps = stepsOfPart(step.part);
+  const steps = stepsOfCoursePart(step.part);
   const beside = steps.length === 1 ? '' : words.rail.step(steps.indexOf(step) + 1, steps.length);
   return (
     <TaskRail place={place} positionLabel={beside} task={words.steps[step.id]} isSolved={result?.kind === 'passed'}>
-      <UserNodesSelector isOne={usesMixedCluster(step.part)} />
+      <UserNodesSelector isOne={usesBuiltInPeers(step.part)} />
       <GradingWarning />
       <TestList stage={step.part} />
     </TaskRail>

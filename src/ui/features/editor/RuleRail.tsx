@@ -4,7 +4,7 @@
  */
 import { Check, Circle, PencilLine, TriangleAlert, X } from 'lucide-react';
 import { useEffect } from 'react';
-import { ruleArgumentsByName, type RuleCase, formatRuleValue } from '../../../grader/rules/ruleCases.ts';
+import { ruleArgumentsByName, type RuleTestCaseResult, formatRuleValue } from '../../../grader/rules/ruleCases.ts';
 import type { ObservedRuleCall } from '../../../grader/rules/ruleFailure.ts';
 import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
 import { RichTextView } from '../../components/RichTextView.tsx';
@@ -25,7 +25,8 @@ export function useRuleResult({ id, exercise }: RuleExerciseRef) {
   useEffect(() => void getRuleGrader(page), [page]);
   const { verdict, scene, text, isStale } = useRuleVerdict(id);
   const onStage = scene?.call ?? null;
-  const example: ObservedRuleCall | RuleCase | null = verdict?.is === 'wrong' && onStage?.isRight !== false ? verdict.table.wrong : onStage;
+  const example: ObservedRuleCall | RuleTestCaseResult | null =
+    verdict?.is === 'wrong' && onStage?.isRight !== false ? verdict.table.wrong : onStage;
   const mistake = verdict?.is === 'wrong' ? exercise.mistakes[verdict.table.mistake ?? -1] : undefined;
   return { verdict, text: text ?? '', isStale, told: example, mistake, at: example === onStage ? onStage : null };
 }

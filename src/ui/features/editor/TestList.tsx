@@ -11,9 +11,9 @@ import {
   longRunningTests,
   type GraderTestId,
   specTestsByPart,
-  multiRunTests,
+  determinismAndFuzzTests,
 } from '../../../grader/testList.ts';
-import { tallyVerdicts, type TestVerdict } from '../../../grader/testVerdict.ts';
+import { countTestStatuses, type TestVerdict } from '../../../grader/testVerdict.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { goToLine, showEditorRail, useEditorState } from '../../state/editor/editorStore.ts';
@@ -74,7 +74,7 @@ export function useTestSummary(): { readonly status: TestStatus; readonly says: 
   const says = tests.score(verdicts);
   if (result.kind !== 'passed') return { status: 'failed', says };
   const isPartial = hasLong && !verdicts.some(({ test }) => longRunningTests.includes(test));
-  return { status: tallyVerdicts(verdicts).remarks > 0 ? 'remark' : 'passed', says: isPartial ? `${says} ${words.longNotRun}` : says };
+  return { status: countTestStatuses(verdicts).remarks > 0 ? 'remark' : 'passed', says: isPartial ? `${says} ${words.longNotRun}` : says };
 }
 
 const listed = (tests: readonly GraderTestId[]): readonly ListedTest[] => tests.map((test) => ({ test }));
@@ -88,7 +88,7 @@ export function TestList({ stage }: { stage: CoursePart }) {
   const groups = [
     ...courseParts.map((each) => ({ name: tests.stages[each], tests: listed(specTestsByPart[each]) })),
     ...Object.entries(labTestsByPart).map(([part, ids]) => ({ name: words.lab(part), tests: listed(ids) })),
-    { name: words.properties, tests: listed(multiRunTests) },
+    { name: words.properties, tests: listed(determinismAndFuzzTests) },
     { name: words.kept, tests: [...verdicts.values()].filter(({ test }) => test === 'kept') },
   ];
   return (
@@ -116,7 +116,7 @@ function Group({ name, tests }: { name: string | null; tests: readonly ListedTes
   // Choose the rows by their last known status, even if it is stale, so that nothing moves while the user types.
   const lastStatus = (test: ListedTest): TestStatus => statusOf(verdicts.get(testKeyOf(test)), false);
   const statuses = tests.map(lastStatus);
-  const tally = tallyVerdicts(tests.flatMap((test) => verdicts.get(testKeyOf(test)) ?? []));
+  const tally = countTestStatuses(tests.flatMap((test) => verdicts.get(testKeyOf(test)) ?? []));
   const passed = statuses.filter((status) => status === 'passed').length;
   const worst = (['failed', 'running', 'waiting', 'remark', 'passed'] as const).find((status) => statuses.includes(status)) ?? 'skipped';
   const isShown = (test: ListedTest): boolean =>

@@ -3,7 +3,7 @@
  * on this device. An exercise is either a single rule or a step of the course.
  */
 import { useStore } from 'zustand';
-import { findCourseStep, courseSteps, type KnownCourseStep } from '../../../grader/course/courseSteps.ts';
+import { findCourseStep, courseSteps, type BuiltInCourseStep } from '../../../grader/course/courseSteps.ts';
 import type { LearnerCodeByStep } from '../../../grader/course/stepSources.ts';
 import type { DeclarationsByName } from '../../../grader/course/declarations.ts';
 import { type ExerciseRuleName, findRuleExercise, type RuleExercise, ruleExercises } from '../../../grader/rules/ruleExercises.ts';
@@ -16,7 +16,7 @@ export interface RuleExerciseRef {
   readonly exercise: RuleExercise<ExerciseRuleName>;
 }
 
-export type CourseExercise = RuleExerciseRef | { readonly is: 'step'; readonly id: string; readonly step: KnownCourseStep };
+export type CourseExercise = RuleExerciseRef | { readonly is: 'step'; readonly id: string; readonly step: BuiltInCourseStep };
 
 const RULE_ID_PREFIX = 'rule/';
 

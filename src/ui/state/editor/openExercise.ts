@@ -3,10 +3,15 @@
  * opens a run on the stage.
  */
 import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
-import { stepsOfPart } from '../../../grader/course/courseSteps.ts';
-import { rebaseStepSource, solutionSourceOfStep, starterSourceOfPart, starterSourceOfStep } from '../../../grader/course/stepSources.ts';
+import { stepsOfCoursePart } from '../../../grader/course/courseSteps.ts';
+import {
+  rebaseOntoNewStarter,
+  solutionSourceOfStep,
+  coursePartStarterSource,
+  starterSourceOfStep,
+} from '../../../grader/course/stepSources.ts';
 import { declarationLineRanges } from '../../../grader/course/declarations.ts';
-import { buildRuleSource } from '../../../grader/rules/ruleExercises.ts';
+import { wrapInRuleSignature } from '../../../grader/rules/ruleExercises.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { readCodeAnswerLink, readCodeTaskLink } from '../../../session/homework/codeHomework.ts';
 import { linkKindOf } from '../../../session/links/link.ts';
@@ -53,7 +58,7 @@ export function openExercise(page: Page, id: string): Promise<boolean> {
 
 async function openRule(page: Page, { id, exercise }: RuleExerciseRef): Promise<boolean> {
   getEditorSync(page);
-  openEditorDocument({ name: id, start: buildRuleSource(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
+  openEditorDocument({ name: id, start: wrapInRuleSignature(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
   showEditorRail('rule');
   const isOpen = await getRuleGrader(page).begin();
   if (isOpen) goToLine(2);
@@ -65,7 +70,7 @@ async function openStep(page: Page, { id, step }: Extract<CourseExercise, { is: 
   const before = exerciseProgressOf(id)?.start ?? start;
   const name = `step/${id}`;
   const saved = getSavedSource(name, before);
-  saved.replace(rebaseStepSource(saved.store.getState().text, before, start), 'version');
+  saved.replace(rebaseOntoNewStarter(saved.store.getState().text, before, start), 'version');
   saveExerciseProgress(id, { start });
   return openWithCluster(page, { name, start, place: id }, step.functions);
 }
@@ -104,8 +109,8 @@ async function openHomework(page: Page, place: string): Promise<boolean> {
       const { stage } = readCodeTaskLink(link);
       return await openWithCluster(
         page,
-        { name: documentNameOf('task', link), start: starterSourceOfPart(stage), place },
-        stepsOfPart(stage === 'holdOut' ? 'stand' : stage)[0]?.functions ?? [],
+        { name: documentNameOf('task', link), start: coursePartStarterSource(stage), place },
+        stepsOfCoursePart(stage === 'holdOut' ? 'stand' : stage)[0]?.functions ?? [],
       );
     }
     if (linkKindOf(link) === 'c') return await openAnswer(page, place);
@@ -142,7 +147,7 @@ function replaceSource(textOf: (start: string) => string): () => void {
 
 /** Fills the rule's function in the editor with `body`. Returns a function that restores the previous source. */
 export function showRuleAnswer({ exercise }: RuleExerciseRef, body: string): () => void {
-  return replaceSource(() => buildRuleSource(exercise, body));
+  return replaceSource(() => wrapInRuleSignature(exercise, body));
 }
 
 export function showSolution(place: CourseExercise): () => void {

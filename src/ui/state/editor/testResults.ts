@@ -8,7 +8,7 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { usesMixedCluster } from '../../../grader/course/courseSteps.ts';
+import { usesBuiltInPeers } from '../../../grader/course/courseSteps.ts';
 import { extractLearnerDeclarations } from '../../../grader/course/stepSources.ts';
 import { type CoursePart, longRunningTests } from '../../../grader/testList.ts';
 import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../../grader/testVerdict.ts';
@@ -120,7 +120,7 @@ export async function buildDemoRun(text: string, all = false): Promise<PreviewRu
   const { open } = editorStore.getState();
   const place = findCourseExercise(open?.place);
   const step = place?.is === 'step' ? place.step : null;
-  const isOne = step !== null && usesMixedCluster(step.part) && !all;
+  const isOne = step !== null && usesBuiltInPeers(step.part) && !all;
   const { cluster } = await loadWords('write');
   const code = { text, ...(isOne && { nodes: [STUDENT_NODE] }) };
   return createDemoCluster(
@@ -195,7 +195,7 @@ class LiveTestRunner {
     if (open === null || code === undefined || code.rule !== undefined || checked?.runs !== true || !isCodeTrusted(checked.text))
       return null;
     const stage = coursePartOfExercise(open.place);
-    const isOne = findCourseExercise(open.place) !== null && usesMixedCluster(stage);
+    const isOne = findCourseExercise(open.place) !== null && usesBuiltInPeers(stage);
     return {
       code: { text: checked.text, ...(isOne && { nodes: [STUDENT_NODE] }) },
       ...(stage !== 'holdOut' && { stages: [stage] }),
