@@ -9,10 +9,10 @@ import slowNodes from '../scenarios/questions/slow-nodes.json' with { type: 'jso
 import staleReads from '../scenarios/questions/stale-reads.json' with { type: 'json' };
 import wideArea from '../scenarios/questions/wide-area.json' with { type: 'json' };
 import type { Json } from '../trace/scenario.ts';
-import { type ExperimentDefinition, readExperiment } from './experimentDefinition.ts';
+import { type ExperimentDefinition, readExperimentDefinition } from './experimentDefinition.ts';
 
 /** The JSON documents of the built-in experiments, keyed by file name, in the order in which they are offered to the user. */
-export const experimentDocuments: Readonly<Record<string, unknown>> = {
+export const builtInExperimentJson: Readonly<Record<string, unknown>> = {
   'election-timeout': electionTimeout,
   'elections-a-day': electionsADay,
   'slow-nodes': slowNodes,
@@ -26,5 +26,5 @@ export const experimentDocuments: Readonly<Record<string, unknown>> = {
 
 /** Returns the definition of the built-in experiment named `id`. Null if there is none. */
 export function builtInExperiment(id: string): ExperimentDefinition | null {
-  return Object.hasOwn(experimentDocuments, id) ? readExperiment(experimentDocuments[id] as Json) : null;
+  return Object.hasOwn(builtInExperimentJson, id) ? readExperimentDefinition(builtInExperimentJson[id] as Json) : null;
 }

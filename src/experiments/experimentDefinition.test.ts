@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
 import type { Json } from '../trace/scenario.ts';
 import { planExperiment } from './trials.ts';
-import { builtInExperiment, experimentDocuments } from './builtInExperiments.ts';
-import { decodeExperiment, reproducesPublication, readFieldValues, parseFieldInput } from './experimentDefinition.ts';
+import { builtInExperiment, builtInExperimentJson } from './builtInExperiments.ts';
+import { decodeExperiment, reproducesPublication, readExperimentFieldValues, parseExperimentFieldInput } from './experimentDefinition.ts';
 import { oneMessagePerKind, type RejectionFacts, rejectionFacts, rejectionMessage } from '../scenarios/decode/rejection.testkit.ts';
 
 const LEAST = { version: 1, name: 'More nodes?', measure: 'failover', vary: { nodes: [3, 5] } };
@@ -11,12 +11,12 @@ const read = (changes: object) => decodeExperiment(JSON.stringify({ ...LEAST, ..
 const timeouts = assertDefined(builtInExperiment('election-timeout'), 'the question');
 
 describe('a question’s file', () => {
-  it.each(Object.keys(experimentDocuments))('%s says what it leaves out', (id) => {
+  it.each(Object.keys(builtInExperimentJson))('%s says what it leaves out', (id) => {
     expect(builtInExperiment(id)?.leavesOut.length).toBeGreaterThan(1);
   });
 
   it('has the same preset and range for a number as every other question about the reader’s cluster', () => {
-    const questions = Object.keys(experimentDocuments).map((id) => assertDefined(builtInExperiment(id), id));
+    const questions = Object.keys(builtInExperimentJson).map((id) => assertDefined(builtInExperiment(id), id));
     const fields = questions.flatMap((question) => (reproducesPublication(question) ? [] : question.fields));
     for (const { label: _label, ...each } of fields) expect(fields.find(({ name }) => name === each.name)).toMatchObject(each);
   });
@@ -103,12 +103,13 @@ describe('a field', () => {
     ['', null],
     ['slow', null],
   ])('reads “%s”', (text, value) => {
-    expect(parseFieldInput(write, text)).toEqual(value);
+    expect(parseExperimentFieldInput(write, text)).toEqual(value);
   });
 
   it('holds a link’s values to its own range', () => {
-    expect(readFieldValues(timeouts, { path: 'values', value: { nodes: 5 } })).toEqual({ nodes: 5 });
-    const rejected = (value: Json) => rejectionFacts(rejectionMessage(() => readFieldValues(timeouts, { path: 'values', value })));
+    expect(readExperimentFieldValues(timeouts, { path: 'values', value: { nodes: 5 } })).toEqual({ nodes: 5 });
+    const rejected = (value: Json) =>
+      rejectionFacts(rejectionMessage(() => readExperimentFieldValues(timeouts, { path: 'values', value })));
     expect(rejected({ nodes: 11 })).toEqual({ path: 'values.nodes', expected: '≤9', found: '11' });
     expect(rejected({ preVote: true })).toMatchObject({ path: 'values.preVote', found: '"preVote"' });
   });

@@ -26,9 +26,9 @@ import {
   experimentSettingNames,
   settingDefinitions,
   type ExperimentSettingName,
-  type SettingValue,
-  type SettingValueKind,
-  type SettingValues,
+  type ExperimentSettingValue,
+  type SettingTypeAndRange,
+  type PartialExperimentSettings,
   readSettingValue,
   parseSettingText,
 } from './experimentSettings.ts';
@@ -64,68 +64,68 @@ const MEASURES = {
   read: { settings: ['read', 'readAt', 'writeEveryMs', 'cutOffMs', 'clockPercent'], advice: ['freshRead'] },
 } as const;
 
-export type MeasureName = keyof typeof MEASURES;
+export type ExperimentMetricName = keyof typeof MEASURES;
 /** The method by which an experiment derives its advice from the statistics of its columns. */
-export type AdviceRule = 'compare' | 'best' | (typeof MEASURES)[MeasureName]['advice'][number];
+export type RecommendationMethod = 'compare' | 'best' | (typeof MEASURES)[ExperimentMetricName]['advice'][number];
 
 /** The setting that an experiment must vary, and vary alone, for each of these advice rules to make sense. */
-const VARIED_SETTING_FOR_ADVICE: Partial<Record<AdviceRule, ExperimentSettingName>> = {
+const VARIED_SETTING_FOR_ADVICE: Partial<Record<RecommendationMethod, ExperimentSettingName>> = {
   timeout: 'timeoutMs',
   fewElections: 'timeoutMs',
   slowNodes: 'slowNodes',
 };
 
 /** A setting that the user can change, with its label, its preset value and the values that it allows. */
-export type ExperimentField = SettingValueKind & {
+export type ExperimentInputField = SettingTypeAndRange & {
   readonly name: ExperimentSettingName;
   readonly label: string;
-  readonly value: SettingValue;
+  readonly value: ExperimentSettingValue;
 };
 
 const PUBLISHED_STATISTICS = ['half', 'mean', 'p999', 'longest'] as const;
 /** The statistics that a publication reports for one column of an experiment, in ms. `half` is the median. */
-export type PublishedStatistics = Partial<Record<(typeof PUBLISHED_STATISTICS)[number], number>>;
+export type PublishedReferenceStatistics = Partial<Record<(typeof PUBLISHED_STATISTICS)[number], number>>;
 
 /** One combination of settings that an experiment compares with the others. */
-export interface ExperimentColumn {
+export interface ComparedSettingsColumn {
   /** Null if the column is labelled with its values. */
   readonly label: string | null;
-  readonly values: SettingValues;
+  readonly values: PartialExperimentSettings;
   /** The published statistics to compare this column with. Empty if there are none. */
-  readonly printed: PublishedStatistics;
+  readonly printed: PublishedReferenceStatistics;
 }
 
 /** An experiment as its file defines it, with the defaults filled in. */
 export interface ExperimentDefinition {
   readonly name: string;
   readonly description: string | null;
-  readonly measure: MeasureName;
-  readonly fields: readonly ExperimentField[];
+  readonly measure: ExperimentMetricName;
+  readonly fields: readonly ExperimentInputField[];
   /** The settings that are fixed for all columns. */
-  readonly given: SettingValues;
+  readonly given: PartialExperimentSettings;
   /**
    * The settings whose combinations of values form the columns; the last one changes fastest. Empty if the file lists its columns
    * explicitly.
    */
   readonly varies: readonly ExperimentSettingName[];
-  readonly columns: readonly ExperimentColumn[];
+  readonly columns: readonly ComparedSettingsColumn[];
   /** The maximum number of columns to run from a long list of timeouts. The plan picks those that suit the field values. */
   readonly atMost: number;
   /**
    * The baseline column to compare with, such as etcd's default timeout. If `isDefault` is true, the default of the system that
    * the user chooses replaces it.
    */
-  readonly usual: { readonly label: string; readonly values: SettingValues; readonly isDefault: boolean } | null;
+  readonly usual: { readonly label: string; readonly values: PartialExperimentSettings; readonly isDefault: boolean } | null;
   /** The number of trials per column. */
   readonly times: number;
   readonly seed: number;
-  readonly advice: AdviceRule;
+  readonly advice: RecommendationMethod;
   readonly scale: 'linear' | 'log';
   /** Sentences that tell the user what the experiment's model leaves out. */
   readonly leavesOut: readonly string[];
 }
 
-export function advisesTimeout({ advice }: ExperimentDefinition): boolean {
+export function recommendsElectionTimeout({ advice }: ExperimentDefinition): boolean {
   return VARIED_SETTING_FOR_ADVICE[advice] === 'timeoutMs';
 }
 
@@ -156,7 +156,7 @@ const KEYS = ['version', 'name', 'description', 'measure', 'fields', 'given', 'v
  * @throws `ScenarioError` if the text is not a valid experiment
  */
 export function decodeExperiment(text: string): ExperimentDefinition {
-  return readExperiment(parseExperimentJson(text));
+  return readExperimentDefinition(parseExperimentJson(text));
 }
 
 /**
@@ -172,13 +172,13 @@ export function parseExperimentJson(text: string): Json {
  * Validates a JSON value as an experiment definition and fills in its defaults.
  * @throws `ScenarioError` if the value is not a valid experiment
  */
-export function readExperiment(value: Json): ExperimentDefinition {
+export function readExperimentDefinition(value: Json): ExperimentDefinition {
   const place = { path: ROOT_PATH, value };
   const loose = readFields(place, null, 'a question (an object)');
   if (loose.at('version').value !== 1) rejectValue(loose.at('version'), 'the version 1');
   if (loose.has('cluster')) rejectValue(place, 'a question', 'a scenario');
   const document = readFields(place, KEYS);
-  const measure = readEnum(document.at('measure'), Object.keys(MEASURES) as MeasureName[]);
+  const measure = readEnum(document.at('measure'), Object.keys(MEASURES) as ExperimentMetricName[]);
   const names = new SettingUsage(measure);
   const fields = readOptional(document.at('fields'), [], (at) => readExperimentFields(at, names));
   const given = readOptional(document.at('given'), {}, (at) => readValues(names.claim(at)));
@@ -187,7 +187,7 @@ export function readExperiment(value: Json): ExperimentDefinition {
       ? readVary(document.at('vary'), names)
       : readColumns(document.at('columns'), names);
   const advice = readOptional(document.at('advice'), 'compare', (at) =>
-    readEnum<AdviceRule>(at, ['compare', 'best', ...MEASURES[measure].advice]),
+    readEnum<RecommendationMethod>(at, ['compare', 'best', ...MEASURES[measure].advice]),
   );
   const advised = VARIED_SETTING_FOR_ADVICE[advice];
   if (advised !== undefined && varies.join() !== advised)
@@ -222,10 +222,10 @@ export function readExperiment(value: Json): ExperimentDefinition {
  * places, because the experiment would then silently measure something other than its author intended.
  */
 class SettingUsage {
-  readonly #measure: MeasureName;
+  readonly #measure: ExperimentMetricName;
   readonly #claimed = new Map<string, string>();
 
-  constructor(measure: MeasureName) {
+  constructor(measure: ExperimentMetricName) {
     this.#measure = measure;
   }
 
@@ -252,7 +252,7 @@ function settingsIn({ keys }: DocumentFields): ExperimentSettingName[] {
   return keys.filter((key): key is ExperimentSettingName => Object.hasOwn(settingDefinitions, key));
 }
 
-function readValues(fields: DocumentFields): SettingValues {
+function readValues(fields: DocumentFields): PartialExperimentSettings {
   return Object.fromEntries(settingsIn(fields).map((name) => [name, readSettingValue(fields.at(name), settingDefinitions[name][0])]));
 }
 
@@ -260,7 +260,7 @@ function readLabel(fields: DocumentFields): string {
   return readNonBlankText(fields.at('label'), 'a label', 60);
 }
 
-function readExperimentFields(place: DocumentValue, names: SettingUsage): ExperimentField[] {
+function readExperimentFields(place: DocumentValue, names: SettingUsage): ExperimentInputField[] {
   const fields = names.claim(place);
   if (fields.keys.length > MAX_FIELDS) rejectValue(place, `at most ${MAX_FIELDS} fields`, String(fields.keys.length));
   return settingsIn(fields).map((name) => {
@@ -271,7 +271,7 @@ function readExperimentFields(place: DocumentValue, names: SettingUsage): Experi
   });
 }
 
-function readNarrowedRange(place: DocumentValue, fullKind: Extract<SettingValueKind, { readonly range: unknown }>): SettingValueKind {
+function readNarrowedRange(place: DocumentValue, fullKind: Extract<SettingTypeAndRange, { readonly range: unknown }>): SettingTypeAndRange {
   const [low, high, more] = readList(place, 'a range as [least, most]').map((end) => readNumber(end, 'an end', fullKind.range));
   if (low === undefined || high === undefined || more !== undefined || low > high) return rejectValue(place, 'a range as [least, most]');
   return { ...fullKind, range: { low, high } };
@@ -283,7 +283,7 @@ function readVary(place: DocumentValue, names: SettingUsage): ParsedColumns {
   const fields = names.claim(place);
   const varies = settingsIn(fields);
   if (varies.length < 1 || varies.length > 2) rejectValue(place, 'one or two settings, each with a list of values');
-  let all: SettingValues[] = [{}];
+  let all: PartialExperimentSettings[] = [{}];
   for (const name of varies) {
     const values = readNonEmptyList(fields.at(name), 'a list of values').map((at) => readSettingValue(at, settingDefinitions[name][0]));
     const sizes = values.flatMap((value) => (typeof value === 'number' ? [value] : []));
@@ -295,7 +295,7 @@ function readVary(place: DocumentValue, names: SettingUsage): ParsedColumns {
 }
 
 function readColumns(place: DocumentValue, names: SettingUsage): ParsedColumns {
-  const columns = readNonEmptyList(place, 'a list of columns').map((at): ExperimentColumn => {
+  const columns = readNonEmptyList(place, 'a list of columns').map((at): ComparedSettingsColumn => {
     const column = names.check(at, ['label', 'printed']);
     const printed = readOptional(column.at('printed'), {}, (figures) => {
       const entries = readFields(figures, PUBLISHED_STATISTICS);
@@ -319,13 +319,13 @@ const UP_TO = /^\s*(?:up to|at most|under|below|max\.?|<=?|≤)\s*/i;
  * Parses text that the user typed into a field. `up to 95` means the range from the field's minimum to 95. Null if the text is
  * not a valid value for the field, or is out of its range.
  */
-export function parseFieldInput(field: ExperimentField, text: string): SettingValue | null {
-  if (field.kind !== 'span' || !UP_TO.test(text)) return validateFieldValue(field, parseSettingText(text));
-  return validateFieldValue(field, [field.range.low, parseSettingText(text.replace(UP_TO, ''))]);
+export function parseExperimentFieldInput(field: ExperimentInputField, text: string): ExperimentSettingValue | null {
+  if (field.kind !== 'span' || !UP_TO.test(text)) return validateExperimentFieldValue(field, parseSettingText(text));
+  return validateExperimentFieldValue(field, [field.range.low, parseSettingText(text.replace(UP_TO, ''))]);
 }
 
 /** Returns `value` if it is valid for `field`. Null if it has the wrong type or is out of the field's range. */
-export function validateFieldValue(field: ExperimentField, value: Json): SettingValue | null {
+export function validateExperimentFieldValue(field: ExperimentInputField, value: Json): ExperimentSettingValue | null {
   try {
     return readSettingValue({ path: field.name, value }, field);
   } catch (error) {
@@ -338,7 +338,7 @@ export function validateFieldValue(field: ExperimentField, value: Json): Setting
  * Reads values for an experiment's fields from an object keyed by setting name, such as the one in a link.
  * @throws `ScenarioError` for an unknown field or an invalid value
  */
-export function readFieldValues({ fields }: ExperimentDefinition, place: DocumentValue): SettingValues {
+export function readExperimentFieldValues({ fields }: ExperimentDefinition, place: DocumentValue): PartialExperimentSettings {
   const entries = readFields(
     place,
     fields.map(({ name }) => name),

@@ -9,12 +9,12 @@ import { summarizeTrials } from './experimentResult.ts';
 import { type ExperimentTrial, trialBatches, runTrials, planExperiment } from './trials.ts';
 import { builtInExperiment } from './builtInExperiments.ts';
 import type { ExperimentDefinition } from './experimentDefinition.ts';
-import type { SettingValues } from './experimentSettings.ts';
+import type { PartialExperimentSettings } from './experimentSettings.ts';
 
 const question = (id: string): ExperimentDefinition => assertDefined(builtInExperiment(id), id);
 
 /** `only`: the columns that matter, by label or least timeout. */
-function ask(id: string, values: SettingValues, times: number, only?: readonly (string | number)[]) {
+function ask(id: string, values: PartialExperimentSettings, times: number, only?: readonly (string | number)[]) {
   const whole = question(id);
   const columns = whole.columns.filter((column) => only?.includes(column.label ?? Number(column.values.timeoutMs)) ?? true);
   const plan = planExperiment({ ...whole, columns, times }, values);
@@ -111,7 +111,7 @@ describe('the six questions', () => {
   });
 
   it('commit as many commands as clients and messages allow', () => {
-    const slowest = (values: SettingValues) =>
+    const slowest = (values: PartialExperimentSettings) =>
       ask('commands-a-second', { clients: 8, writeMs: 0, ...values }, sweep(1, 3)).columns[3]?.figure ?? null;
     // A round trip takes 100 ms: every client gets ten answers a second, or every message carries one entry.
     expect(off(slowest({ appendsInFlight: 100 }), 80)).toBeLessThan(0.05);

@@ -3,14 +3,14 @@
  * the trials doesn't affect the result.
  */
 import { assertDefined } from '../base/assert.ts';
-import type { ExperimentTrial, ExperimentPlan, TrialCause } from './trials.ts';
-import type { AdviceRule } from './experimentDefinition.ts';
+import type { ExperimentTrial, ExperimentPlan, TrialExplanationCategory } from './trials.ts';
+import type { RecommendationMethod } from './experimentDefinition.ts';
 import {
   type ExperimentSettingName,
   type ExperimentSettings,
-  longestStallMs,
+  longestLeaderSilenceMs,
   minStallSafeTimeoutMs,
-  resolveTiming,
+  resolveClusterTiming,
 } from './experimentSettings.ts';
 import { systemAcceptsTimeout, minAdvisedTimeout, type MinAdvisedTimeout } from './systems.ts';
 
@@ -19,7 +19,7 @@ import { systemAcceptsTimeout, minAdvisedTimeout, type MinAdvisedTimeout } from 
  * that never ended. For the `read` measure, percentiles cover only the reads that were answered. `ask --json` prints these fields
  * under these names.
  */
-export interface ColumnSummary {
+export interface ColumnTrialStatistics {
   /** The number of trials. */
   readonly dots: number;
   /** The number of trials in which the awaited leader, commit or reply never came. */
@@ -43,7 +43,7 @@ export interface ColumnSummary {
   /** True if the cluster's own stalls can depose a leader at this column's election timeout. */
   readonly trippedByStalls: boolean;
   /** The number of trials for each cause. */
-  readonly causes: Partial<Record<TrialCause, number>>;
+  readonly causes: Partial<Record<TrialExplanationCategory, number>>;
 }
 
 /**
@@ -98,7 +98,7 @@ export type ExperimentAdvice =
 
 /** The statistics and the advice of an experiment, computed from the trials that have finished so far. */
 export interface ExperimentResult {
-  readonly columns: readonly ColumnSummary[];
+  readonly columns: readonly ColumnTrialStatistics[];
   /** The upper end of the plot's time axis. */
   readonly axisMs: number;
   readonly advice: ExperimentAdvice;
@@ -133,7 +133,7 @@ export function summarizeTrials(plan: ExperimentPlan, trials: readonly Experimen
   return { columns, axisMs, advice: noMajority ? { kind: 'noMajority' } : ADVICE_RULES[advice](plan, columns), isComplete };
 }
 
-function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly ExperimentTrial[]): ColumnSummary {
+function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly ExperimentTrial[]): ColumnTrialStatistics {
   const { settings } = assertDefined(plan.columns[column], 'the column');
   const { measure } = plan.question;
   const ended = Float64Array.from(trials.flatMap(({ ms }) => ms ?? [])).sort();
@@ -149,7 +149,7 @@ function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly 
     failover: NaN,
     rollingRestart: NaN,
   };
-  const causes: ColumnSummary['causes'] = {};
+  const causes: ColumnTrialStatistics['causes'] = {};
   for (const { cause } of trials) causes[cause] = (causes[cause] ?? 0) + 1;
   return {
     dots: trials.length,
@@ -162,7 +162,7 @@ function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly 
     longest: quantile(1),
     mean: ended.length === 0 ? null : sum((trial) => trial.ms) / ended.length,
     figure: Number.isFinite(figures[measure]) ? figures[measure] : null,
-    trippedByStalls: longestStallMs(settings) > 0 && resolveTiming(settings).nominalMs <= minStallSafeTimeoutMs(settings),
+    trippedByStalls: longestLeaderSilenceMs(settings) > 0 && resolveClusterTiming(settings).nominalMs <= minStallSafeTimeoutMs(settings),
     causes,
   };
 }
@@ -171,7 +171,7 @@ function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly 
  * Returns the end of the time axis in ms: a round number above every column's 95th percentile. If only the timeout varies, a
  * linear axis is capped near four times the middle column's value, so that a few slow columns don't flatten the others.
  */
-function chooseAxisEnd({ question }: ExperimentPlan, columns: readonly ColumnSummary[]): number {
+function chooseAxisEnd({ question }: ExperimentPlan, columns: readonly ColumnTrialStatistics[]): number {
   const highs = columns.flatMap(({ p95, half, mean }) => p95 ?? half ?? mean ?? []).sort((a, b) => a - b);
   const [middle = 0, highest = 0] = [highs[highs.length >> 1], highs.at(-1)];
   const longest = Math.max(0, ...columns.map((column) => column.longest ?? 0));
@@ -183,7 +183,7 @@ function chooseAxisEnd({ question }: ExperimentPlan, columns: readonly ColumnSum
 }
 
 /** Returns those of `columnIndexes` whose median and 95th percentile are both close to the best. */
-function nearBest(columns: readonly ColumnSummary[], columnIndexes: readonly number[]): number[] {
+function nearBest(columns: readonly ColumnTrialStatistics[], columnIndexes: readonly number[]): number[] {
   const known = columnIndexes.flatMap((columnIndex) => {
     const { half = null, p95 = null } = columns[columnIndex] ?? {};
     return half === null || p95 === null ? [] : [{ place: columnIndex, half, p95 }];
@@ -203,17 +203,19 @@ function settingsAt({ columns }: ExperimentPlan, columnIndex: number): Experimen
 /** Returns whether the plan's system accepts this column's timeout, and the timeout isn't below the advisable minimum. */
 function mayBeAdvised(plan: ExperimentPlan, columnIndex: number): boolean {
   const settings = settingsAt(plan, columnIndex);
-  return systemAcceptsTimeout(plan.system, settings) && resolveTiming(settings).nominalMs >= minAdvisedTimeout(settings).ms;
+  return systemAcceptsTimeout(plan.system, settings) && resolveClusterTiming(settings).nominalMs >= minAdvisedTimeout(settings).ms;
 }
 
-const ADVICE_RULES: Readonly<Record<AdviceRule, (plan: ExperimentPlan, columns: readonly ColumnSummary[]) => ExperimentAdvice>> = {
+const ADVICE_RULES: Readonly<
+  Record<RecommendationMethod, (plan: ExperimentPlan, columns: readonly ColumnTrialStatistics[]) => ExperimentAdvice>
+> = {
   /**
    * Advises the longest of the timeouts that perform about equally well, because longer is safer. The simulated network has no
    * sudden delays, so the advice never goes below the minimum, whatever the trials show.
    */
   timeout(plan, columns) {
     const settings = settingsAt(plan, 0);
-    const [stallMs, minimum] = [longestStallMs(settings), minAdvisedTimeout(settings)];
+    const [stallMs, minimum] = [longestLeaderSilenceMs(settings), minAdvisedTimeout(settings)];
     const all = [...columns.keys()].filter((columnIndex) => systemAcceptsTimeout(plan.system, settingsAt(plan, columnIndex)));
     const safe = all.filter((columnIndex) => !columns[columnIndex]?.trippedByStalls);
     if (safe.length === 0 && all.length > 0) return { kind: 'stallsTooLong', stallMs, neededMs: minStallSafeTimeoutMs(settings) };

@@ -14,17 +14,17 @@ import {
 } from '../scenarios/decode/reader.ts';
 import type { Json } from '../trace/scenario.ts';
 
-export type MsSpan = readonly [low: number, high: number];
+export type MillisecondRange = readonly [low: number, high: number];
 
 export interface ExperimentSettings {
   readonly nodes: number;
   /** A single number means a range of ±10 % around it. */
-  readonly roundTripMs: number | MsSpan;
+  readonly roundTripMs: number | MillisecondRange;
   readonly lossPercent: number;
-  readonly writeMs: number | MsSpan;
+  readonly writeMs: number | MillisecondRange;
   readonly waitsForDisk: boolean;
   /** The election timeout. A single number means the range from it to twice as much. */
-  readonly timeoutMs: number | MsSpan;
+  readonly timeoutMs: number | MillisecondRange;
   /** The heartbeat interval, as a fraction of the minimum election timeout. */
   readonly heartbeatShare: number;
   /**
@@ -34,7 +34,7 @@ export interface ExperimentSettings {
   readonly timers: 'paper' | 'ticks' | 'hashicorp';
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  readonly stallMs: number | MsSpan;
+  readonly stallMs: number | MillisecondRange;
   readonly stallsPerDay: number;
   readonly failing: number;
   readonly logs: 'same' | 'different';
@@ -58,24 +58,24 @@ export interface ExperimentSettings {
 }
 
 export type ExperimentSettingName = keyof ExperimentSettings;
-export type SettingValue = ExperimentSettings[ExperimentSettingName];
+export type ExperimentSettingValue = ExperimentSettings[ExperimentSettingName];
 /** Values for a subset of the settings, such as those that the user has entered in an experiment's fields. */
-export type SettingValues = Partial<ExperimentSettings>;
+export type PartialExperimentSettings = Partial<ExperimentSettings>;
 
 /** Describes the type and the allowed values of a setting. A `span` is either one number or a range `[low, high]`. */
-export type SettingValueKind =
+export type SettingTypeAndRange =
   | { readonly kind: 'count' | 'number' | 'span'; readonly unit: '' | 'ms' | '%'; readonly range: NumberRange }
   | { readonly kind: 'switch' }
   | { readonly kind: 'choice'; readonly choices: readonly string[] };
 
-const count = (low: number, high: number): SettingValueKind => ({ kind: 'count', unit: '', range: { low, high } });
-const number = (low: number, high: number, unit: '' | 'ms' | '%'): SettingValueKind => ({ kind: 'number', unit, range: { low, high } });
-const span = (low: number, high: number): SettingValueKind => ({ kind: 'span', unit: 'ms', range: { low, high } });
-const choice = (...choices: string[]): SettingValueKind => ({ kind: 'choice', choices });
-const SWITCH: SettingValueKind = { kind: 'switch' };
+const count = (low: number, high: number): SettingTypeAndRange => ({ kind: 'count', unit: '', range: { low, high } });
+const number = (low: number, high: number, unit: '' | 'ms' | '%'): SettingTypeAndRange => ({ kind: 'number', unit, range: { low, high } });
+const span = (low: number, high: number): SettingTypeAndRange => ({ kind: 'span', unit: 'ms', range: { low, high } });
+const choice = (...choices: string[]): SettingTypeAndRange => ({ kind: 'choice', choices });
+const SWITCH: SettingTypeAndRange = { kind: 'switch' };
 
 /** The kind and the default value of each setting. Experiment files of version 1 rely on these defaults, so they must never change. */
-export const settingDefinitions: { readonly [Name in ExperimentSettingName]: readonly [SettingValueKind, ExperimentSettings[Name]] } = {
+export const settingDefinitions: { readonly [Name in ExperimentSettingName]: readonly [SettingTypeAndRange, ExperimentSettings[Name]] } = {
   nodes: [count(2, 15), 3],
   roundTripMs: [span(0.01, 5000), 20],
   lossPercent: [number(0, 90, '%'), 0],
@@ -119,9 +119,9 @@ export const defaultExperimentSettings = Object.fromEntries(
  * Reads one setting's value from a JSON document and checks it against the setting's kind.
  * @throws `ScenarioError` if the value has the wrong type or is out of range
  */
-export function readSettingValue(place: DocumentValue, of: SettingValueKind): SettingValue {
+export function readSettingValue(place: DocumentValue, of: SettingTypeAndRange): ExperimentSettingValue {
   if (of.kind === 'switch') return readBoolean(place);
-  if (of.kind === 'choice') return readEnum(place, of.choices) as SettingValue;
+  if (of.kind === 'choice') return readEnum(place, of.choices) as ExperimentSettingValue;
   if (of.kind === 'count') return readInteger(place, 'a count', of.range);
   if (of.kind === 'span' && Array.isArray(place.value)) return readMsRange(place, of.range);
   return readNumber(place, { ms: 'a time in ms', '%': 'a percentage', '': 'a value' }[of.unit], of.range);
@@ -151,20 +151,27 @@ export function parseSettingText(text: string): Json {
 
 /** The time settings of an experiment in ms, with single numbers expanded to ranges. */
 export interface ClusterTiming {
-  readonly roundTrip: MsSpan;
-  readonly write: MsSpan;
+  readonly roundTrip: MillisecondRange;
+  readonly write: MillisecondRange;
   /** The range that election timers actually wait. With tick-based timers it is one tick shorter than configured. */
-  readonly timeout: MsSpan;
+  readonly timeout: MillisecondRange;
   /** The minimum election timeout as it is configured. */
   readonly nominalMs: number;
-  readonly stall: MsSpan;
+  readonly stall: MillisecondRange;
   readonly heartbeatMs: number;
 }
 
 const TICK_SHARE = 0.1;
 
-export function resolveTiming({ roundTripMs, writeMs, timeoutMs, stallMs, heartbeatShare, timers }: ExperimentSettings): ClusterTiming {
-  const spanOf = (value: number | MsSpan, low = 1, high = 1): MsSpan =>
+export function resolveClusterTiming({
+  roundTripMs,
+  writeMs,
+  timeoutMs,
+  stallMs,
+  heartbeatShare,
+  timers,
+}: ExperimentSettings): ClusterTiming {
+  const spanOf = (value: number | MillisecondRange, low = 1, high = 1): MillisecondRange =>
     typeof value === 'number' ? [roundToMicros(low * value), roundToMicros(high * value)] : value;
   const [nominalMs, longestMs] = spanOf(timeoutMs, 1, 2);
   // A timer that waits 10 to 19 ticks starts anywhere between two ticks, so it fires after 9 to 19 tick intervals.
@@ -190,8 +197,8 @@ function roundToMicros(ms: number): number {
  * Returns the longest time for which a live leader may send nothing, on top of its heartbeat interval. The cause is a stall, or a
  * disk write if the node waits for its disk.
  */
-export function longestStallMs(settings: ExperimentSettings): number {
-  const { stall, write } = resolveTiming(settings);
+export function longestLeaderSilenceMs(settings: ExperimentSettings): number {
+  const { stall, write } = resolveClusterTiming(settings);
   return Math.max(stall[1], settings.waitsForDisk ? write[1] : 0);
 }
 
@@ -217,18 +224,18 @@ export function hasLeaderLease({ timers, checkQuorum }: ExperimentSettings): boo
  */
 export function minStallSafeTimeoutMs(settings: ExperimentSettings): number {
   const { heartbeatShare, timers } = settings;
-  const [quick, slow] = resolveTiming(settings).roundTrip;
+  const [quick, slow] = resolveClusterTiming(settings).roundTrip;
   if (!hasLeaderLease(settings)) {
-    return (longestStallMs(settings) + (slow - quick) / 2) / (1 - heartbeatShare - (timers === 'ticks' ? TICK_SHARE : 0));
+    return (longestLeaderSilenceMs(settings) + (slow - quick) / 2) / (1 - heartbeatShare - (timers === 'ticks' ? TICK_SHARE : 0));
   }
-  const silentMs = longestStallMs(settings) + slow;
+  const silentMs = longestLeaderSilenceMs(settings) + slow;
   const withIntervals = (intervals: number): number => silentMs / Math.max(0.001, 0.5 - intervals * heartbeatShare);
   return Math.max(withIntervals(1), Math.min(withIntervals(2), 2 * (silentMs + HASHICORP_COMMIT_MS)));
 }
 
 /** Returns the longest stall that the election timeout in `settings` is sure to outlast. This is the inverse of `minStallSafeTimeoutMs`. */
 export function maxToleratedStallMs(settings: ExperimentSettings): number {
-  const { timeout, roundTrip, heartbeatMs } = resolveTiming(settings);
+  const { timeout, roundTrip, heartbeatMs } = resolveClusterTiming(settings);
   if (!hasLeaderLease(settings)) return Math.max(0, timeout[0] - heartbeatMs - (roundTrip[1] - roundTrip[0]) / 2);
   const intervalMs = Math.max(heartbeatMs, Math.min(2 * heartbeatMs, HASHICORP_COMMIT_MS));
   return Math.max(0, timeout[0] / 2 - intervalMs - roundTrip[1]);

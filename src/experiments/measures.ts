@@ -8,12 +8,12 @@ import type { NodeId } from '../raft/types.ts';
 import { type ClientSettings, defaultClient } from '../trace/client.ts';
 import type { LinkEnd } from '../trace/command.ts';
 import type { RequestRecord } from '../trace/event.ts';
-import type { MeasureName } from './experimentDefinition.ts';
-import type { MsSpan } from './experimentSettings.ts';
-import type { ElectionHistory, TrialRun } from './trialRun.ts';
+import type { ExperimentMetricName } from './experimentDefinition.ts';
+import type { MillisecondRange } from './experimentSettings.ts';
+import type { ElectionHistory, TrialCluster } from './trialRun.ts';
 
 /** Explains the time that a trial measured, as data from which the page builds a sentence. */
-export type TrialReason =
+export type TrialTimeExplanation =
   /** Only `up` of the `nodes` are up, which is not a majority. */
   | { readonly kind: 'noMajority'; readonly up: number; readonly nodes: number }
   | { readonly kind: 'failover'; readonly elections: ElectionHistory }
@@ -56,12 +56,12 @@ export type TrialReason =
   | { readonly kind: 'tooLong' };
 
 /** The raw outcome of one trial, as a measure function returns it. */
-export interface Measurement {
+export interface TrialMeasurement {
   /** The intervals of virtual time whose lengths add up to the measured time. */
-  readonly spans: readonly MsSpan[];
+  readonly spans: readonly MillisecondRange[];
   /** False if the awaited leader, commit or reply never came. The spans then only say how long the trial waited. */
   readonly ended: boolean;
-  readonly reason: TrialReason;
+  readonly reason: TrialTimeExplanation;
   /** The number of terms that began during the measurement. */
   readonly elections: number;
   /**
@@ -72,7 +72,7 @@ export interface Measurement {
 }
 
 /** The function that drives the cluster and takes the measurement, for each measure. */
-export const measureFunctions: Readonly<Record<MeasureName, (trial: TrialRun) => Measurement>> = {
+export const trialMeasurersByMetric: Readonly<Record<ExperimentMetricName, (trial: TrialCluster) => TrialMeasurement>> = {
   failover,
   stall,
   write,
@@ -80,13 +80,13 @@ export const measureFunctions: Readonly<Record<MeasureName, (trial: TrialRun) =>
   read,
 };
 
-const NO_LEADER_MEASUREMENT: Measurement = { spans: [], ended: false, reason: { kind: 'neverLed' }, elections: 0 };
+const NO_LEADER_MEASUREMENT: TrialMeasurement = { spans: [], ended: false, reason: { kind: 'neverLed' }, elections: 0 };
 
 /**
  * Measures the time without a leader after the leader crashes, at a random moment between two heartbeats, together with
  * `failing − 1` other nodes (paper §9.3, dissertation §9.4).
  */
-function failover(trial: TrialRun): Measurement {
+function failover(trial: TrialCluster): TrialMeasurement {
   const { settings, timing, ids, simulation } = trial;
   const logsDiffer = settings.logs === 'different';
   if (settings.begin === 'crash' || logsDiffer) trial.startWithLeader(logsDiffer ? () => staggerLogs(trial) : undefined);
@@ -123,7 +123,7 @@ function failover(trial: TrialRun): Measurement {
  * Gives each node one log entry fewer than the node before it. Replies to the leader are then cut off, so that it can't repair
  * the logs.
  */
-function staggerLogs(trial: TrialRun): void {
+function staggerLogs(trial: TrialCluster): void {
   const followers = trial.ids.slice(1);
   for (const to of followers.toReversed()) {
     trial.apply({ type: 'cut', links: [{ from: 'S1', to }] });
@@ -134,12 +134,12 @@ function staggerLogs(trial: TrialRun): void {
   trial.apply({ type: 'cut', links: linksTo(trial, 'S1') });
 }
 
-function linksTo({ ids }: TrialRun, to: NodeId): LinkEnd[] {
+function linksTo({ ids }: TrialCluster, to: NodeId): LinkEnd[] {
   return ids.filter((from) => from !== to).map((from) => ({ from, to }));
 }
 
 /** Returns settings for a client with almost no latency to any node, so that only the cluster's own time is measured. */
-function clientSettingsFor({ timing }: TrialRun, thinkMs: MsSpan): ClientSettings {
+function clientSettingsFor({ timing }: TrialCluster, thinkMs: MillisecondRange): ClientSettings {
   const { roundTrip, write, timeout } = timing;
   const timeoutMs = Math.max(timeout[0], 4 * (roundTrip[1] + write[1]));
   return { ...defaultClient, does: 'set', key: 'x', thinkMs, latencyMs: [0.01, 0.01], timeoutMs };
@@ -149,7 +149,7 @@ function clientSettingsFor({ timing }: TrialRun, thinkMs: MsSpan): ClientSetting
 const QUIET_TIMEOUTS = 5;
 
 /** Measures the time without a working leader when the cluster takes writes for a while and its leader then freezes once. */
-function stall(trial: TrialRun): Measurement {
+function stall(trial: TrialCluster): TrialMeasurement {
   const { settings, timing } = trial;
   trial.startWithLeader();
   // More than one write per heartbeat interval would cost events without changing the result.
@@ -186,13 +186,13 @@ function stall(trial: TrialRun): Measurement {
   };
 }
 
-function awaitLeader(trial: TrialRun): NodeId | null {
+function awaitLeader(trial: TrialCluster): NodeId | null {
   trial.waitUntil(() => trial.leader() !== null);
   return trial.leader()?.id ?? null;
 }
 
 /** Waits up to `ms` for the most recent request to finish, and returns its record. */
-function awaitLastRequest(trial: TrialRun, ms?: number): RequestRecord {
+function awaitLastRequest(trial: TrialCluster, ms?: number): RequestRecord {
   const { requests } = trial.simulation;
   const at = requests.length - 1;
   trial.waitUntil(() => requests[at]?.status !== 'pending', ms);
@@ -203,7 +203,7 @@ function awaitLastRequest(trial: TrialRun, ms?: number): RequestRecord {
  * Measures the time to commit one write that reaches the leader at a random moment. Meanwhile, `clients` other clients each send
  * a new write as soon as their last one gets a reply.
  */
-function write(trial: TrialRun): Measurement {
+function write(trial: TrialCluster): TrialMeasurement {
   const { settings, simulation } = trial;
   trial.startWithLeader();
   if (settings.slowNodes > 0) trial.runFor(trial.randomMs([settings.slowMs, 3 * settings.slowMs]));
@@ -237,7 +237,7 @@ function write(trial: TrialRun): Measurement {
 }
 
 /** Starts the clients, lets each find the leader, and times two rounds of their writes. */
-function loadWithClients(trial: TrialRun): readonly [count: number, ms: number] {
+function loadWithClients(trial: TrialCluster): readonly [count: number, ms: number] {
   const { clients } = trial.settings;
   let done = 0;
   trial.simulation.onEvent(({ client }) => {
@@ -257,7 +257,7 @@ function loadWithClients(trial: TrialRun): readonly [count: number, ms: number] 
  * Measures the time without a leader while the nodes are stopped and restarted one by one. Each node is stopped once the previous
  * one has rejoined and caught up with the leader.
  */
-function rollingRestart(trial: TrialRun): Measurement {
+function rollingRestart(trial: TrialCluster): TrialMeasurement {
   const { settings, timing, ids, simulation } = trial;
   trial.startWithLeader();
   const gaps = trial.watchLeaderlessSpans();
@@ -299,7 +299,7 @@ function rollingRestart(trial: TrialRun): Measurement {
  * been cut off by then in about half of the trials. The staleness is the time since the first write that the read missed was
  * acknowledged.
  */
-function read(trial: TrialRun): Measurement {
+function read(trial: TrialCluster): TrialMeasurement {
   const { settings, timing, simulation } = trial;
   const { writeEveryMs, cutOffMs, clockPercent } = settings;
   trial.startWithLeader();

@@ -9,15 +9,20 @@ import { sweep } from '../testing/sweep.ts';
 import { advisedTimeoutColumn, summarizeTrials } from './experimentResult.ts';
 import { type ExperimentTrial, type ExperimentPlan, runTrials, planExperiment } from './trials.ts';
 import { builtInExperiment } from './builtInExperiments.ts';
-import { type SettingValues, maxToleratedStallMs, minStallSafeTimeoutMs, defaultExperimentSettings } from './experimentSettings.ts';
-import { advisedSystemConfig } from './systemConfig.ts';
-import { MODELLED_SYSTEMS, type ModelledSystem } from './systems.ts';
+import {
+  type PartialExperimentSettings,
+  maxToleratedStallMs,
+  minStallSafeTimeoutMs,
+  defaultExperimentSettings,
+} from './experimentSettings.ts';
+import { buildAdvisedConfigSnippet } from './systemConfig.ts';
+import { MODELLED_RAFT_SYSTEMS, type ModelledRaftSystem } from './systems.ts';
 
 /** `only`: the timeouts to run. */
 function planFor(
   id: string,
-  system: ModelledSystem | null,
-  values: SettingValues,
+  system: ModelledRaftSystem | null,
+  values: PartialExperimentSettings,
   times: number,
   only?: readonly number[],
 ): ExperimentPlan {
@@ -37,7 +42,7 @@ const multiplied: SystemRules = ([multiplier = NaN], roundTripMs, stallMs) => ({
   'the lease outlasts a pause': stallMs === 0 || 500 * multiplier > 100 * multiplier + stallMs + roundTripMs,
 });
 
-const RULES: Record<ModelledSystem, SystemRules> = {
+const RULES: Record<ModelledRaftSystem, SystemRules> = {
   etcd: ([heartbeat = NaN, timeout = NaN], roundTripMs, stallMs) => ({
     'ten round trips': timeout >= 10 * roundTripMs,
     'at most 50 s': timeout <= 50_000,
@@ -66,7 +71,7 @@ const RULES: Record<ModelledSystem, SystemRules> = {
 describe('whatever the runs show', () => {
   const CASES = sweep(60, 400);
   /** Random inputs, with made-up dots that favour a random column, and often the shortest timeout. */
-  function* cases(system: ModelledSystem | null) {
+  function* cases(system: ModelledRaftSystem | null) {
     for (let seed = 1; seed <= CASES; seed += 1) {
       const prng = createPrng(seed, 1);
       const between = (low: number, high: number): number => Number((low * (high / low) ** nextFloat(prng)).toPrecision(3));
@@ -87,10 +92,10 @@ describe('whatever the runs show', () => {
     }
   }
 
-  it.each(MODELLED_SYSTEMS)('settings for %s follow its rules', (system) => {
+  it.each(MODELLED_RAFT_SYSTEMS)('settings for %s follow its rules', (system) => {
     let exported = 0;
     for (const { plan, answer, roundTripMs, stallMs, values } of cases(system)) {
-      const flags = advisedSystemConfig(plan, answer);
+      const flags = buildAdvisedConfigSnippet(plan, answer);
       if (flags === null) continue;
       exported += 1;
       const rules = RULES[system](flags.text.match(/[\d.]*\d/g)?.map(Number) ?? [], roundTripMs, stallMs);
@@ -117,7 +122,7 @@ describe('with real runs', () => {
     const plan = planFor('election-timeout', 'etcd', { roundTripMs: 130, writeMs: [1, 10] }, 30, [400, 1000, 1300, 1500]);
     const answer = answerTo(plan);
     expect(answer.advice).toMatchObject({ column: 2, best: 0, shorter: 'minimum', minimum: { ms: 1300, by: 'roundTrips' } });
-    expect(advisedSystemConfig(plan, answer)).toMatchObject({
+    expect(buildAdvisedConfigSnippet(plan, answer)).toMatchObject({
       text: '--heartbeat-interval=130 --election-timeout=1300',
       isFarBelowDefault: false,
     });
@@ -129,9 +134,9 @@ describe('with real runs', () => {
   });
 
   it('a multiplier of 1 is far below the default of Consul and Vault, and is Nomad’s', () => {
-    const far = (system: ModelledSystem) => {
+    const far = (system: ModelledRaftSystem) => {
       const plan = planFor('election-timeout', system, { roundTripMs: 9 }, 5, [1000]);
-      const { isFarBelowDefault, isTooFarApart } = assertDefined(advisedSystemConfig(plan, answerTo(plan)), 'flags');
+      const { isFarBelowDefault, isTooFarApart } = assertDefined(buildAdvisedConfigSnippet(plan, answerTo(plan)), 'flags');
       return [isFarBelowDefault, isTooFarApart];
     };
     expect([far('Consul'), far('Vault'), far('Nomad')]).toEqual([
@@ -143,11 +148,11 @@ describe('with real runs', () => {
 
   it('a pause that no lease outlasts gets no settings', () => {
     const plan = planFor('election-timeout', 'Vault', { stallMs: 5000 }, 1);
-    expect([answerTo(plan).advice.kind, advisedSystemConfig(plan, answerTo(plan))]).toEqual(['stallsTooLong', null]);
+    expect([answerTo(plan).advice.kind, buildAdvisedConfigSnippet(plan, answerTo(plan))]).toEqual(['stallsTooLong', null]);
   });
 
   it('slow writes cost etcd its leader, and not Consul; a pause of over half the timeout does the opposite', () => {
-    const perDay = (system: ModelledSystem, values: SettingValues) =>
+    const perDay = (system: ModelledRaftSystem, values: PartialExperimentSettings) =>
       answerTo(planFor('elections-a-day', system, values, 8, [1000])).columns[0];
     const slowDisk = { writeMs: [1, 2500], stallsPerDay: 0, stallMs: 0 } as const;
     expect([perDay('etcd', slowDisk)?.trippedByStalls, perDay('Consul', slowDisk)?.trippedByStalls]).toEqual([true, false]);

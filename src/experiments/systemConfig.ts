@@ -5,11 +5,11 @@
 import { assertDefined } from '../base/assert.ts';
 import { advisedTimeoutColumn, type ExperimentResult } from './experimentResult.ts';
 import type { ExperimentPlan } from './trials.ts';
-import { type ExperimentSettings, resolveTiming } from './experimentSettings.ts';
-import { etcdHeartbeatMs, type ModelledSystem, configuredRoundTripMs, systemProfiles } from './systems.ts';
+import { type ExperimentSettings, resolveClusterTiming } from './experimentSettings.ts';
+import { etcdHeartbeatMs, type ModelledRaftSystem, configuredRoundTripMs, realSystemProfiles } from './systems.ts';
 
-export interface AdvisedSystemConfig {
-  readonly system: ModelledSystem;
+export interface AdvisedTimeoutConfigSnippet {
+  readonly system: ModelledRaftSystem;
   /** The text to copy into the system's command line, configuration file or code. */
   readonly text: string;
   /** The settings of the advised column. */
@@ -25,12 +25,12 @@ export interface AdvisedSystemConfig {
  * Returns the advised election timeout as configuration for the plan's system. Null if the plan has no system or the result
  * advises no timeout, because only an advised timeout is ever exported.
  */
-export function advisedSystemConfig(plan: ExperimentPlan, result: ExperimentResult): AdvisedSystemConfig | null {
+export function buildAdvisedConfigSnippet(plan: ExperimentPlan, result: ExperimentResult): AdvisedTimeoutConfigSnippet | null {
   const { system } = plan;
   const settings = plan.columns[advisedTimeoutColumn(result) ?? -1]?.settings;
   if (system === null || settings === undefined) return null;
-  const timeoutMs = resolveTiming(settings).nominalMs;
-  const { defaultMs, roundTripBelowMs } = systemProfiles[system];
+  const timeoutMs = resolveClusterTiming(settings).nominalMs;
+  const { defaultMs, roundTripBelowMs } = realSystemProfiles[system];
   return {
     system,
     text: formatConfig(system, timeoutMs, settings),
@@ -41,8 +41,8 @@ export function advisedSystemConfig(plan: ExperimentPlan, result: ExperimentResu
   };
 }
 
-function formatConfig(system: ModelledSystem, ms: number, settings: ExperimentSettings): string {
-  const multiplier = ms / systemProfiles[system].stepMs;
+function formatConfig(system: ModelledRaftSystem, ms: number, settings: ExperimentSettings): string {
+  const multiplier = ms / realSystemProfiles[system].stepMs;
   switch (system) {
     case 'etcd':
       return `--heartbeat-interval=${assertDefined(etcdHeartbeatMs(ms, settings), 'a heartbeat that divides the timeout')} --election-timeout=${ms}`;

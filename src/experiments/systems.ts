@@ -2,15 +2,15 @@
  * Describes the real Raft systems that experiments can model: how each one's timers behave, which election timeouts it accepts,
  * and its default. docs/operate/experiments.md names the sources.
  */
-import { type ExperimentSettings, type SettingValues, resolveTiming } from './experimentSettings.ts';
+import { type ExperimentSettings, type PartialExperimentSettings, resolveClusterTiming } from './experimentSettings.ts';
 
-export const MODELLED_SYSTEMS = ['etcd', 'Consul', 'Vault', 'Nomad', 'hashicorp/raft', 'TiKV'] as const;
-export type ModelledSystem = (typeof MODELLED_SYSTEMS)[number];
+export const MODELLED_RAFT_SYSTEMS = ['etcd', 'Consul', 'Vault', 'Nomad', 'hashicorp/raft', 'TiKV'] as const;
+export type ModelledRaftSystem = (typeof MODELLED_RAFT_SYSTEMS)[number];
 
 /** How one real system is simulated, and the limits on its election timeout. */
-export interface SystemProfile {
+export interface RealSystemProfile {
   /** The settings that make a simulated cluster behave like this system. */
-  readonly model: SettingValues;
+  readonly model: PartialExperimentSettings;
   readonly defaultMs: number;
   /** The system's election timeout must be a multiple of this. */
   readonly stepMs: number;
@@ -20,12 +20,12 @@ export interface SystemProfile {
   readonly roundTripBelowMs: number | null;
 }
 
-const TICK_BASED_MODEL: SettingValues = { timers: 'ticks', heartbeatShare: 0.1, waitsForDisk: true, checkQuorum: true };
-const HASHICORP_MODEL: SettingValues = { timers: 'hashicorp', heartbeatShare: 0.1, waitsForDisk: false, checkQuorum: true };
+const TICK_BASED_MODEL: PartialExperimentSettings = { timers: 'ticks', heartbeatShare: 0.1, waitsForDisk: true, checkQuorum: true };
+const HASHICORP_MODEL: PartialExperimentSettings = { timers: 'hashicorp', heartbeatShare: 0.1, waitsForDisk: false, checkQuorum: true };
 /** Consul, Vault and Nomad multiply hashicorp/raft's timeout of 1 s by a factor from 1 to 10. */
 const MULTIPLIER_PROFILE = { model: HASHICORP_MODEL, stepMs: 1000, maxMs: 10_000 };
 
-export const systemProfiles: Readonly<Record<ModelledSystem, SystemProfile>> = {
+export const realSystemProfiles: Readonly<Record<ModelledRaftSystem, RealSystemProfile>> = {
   etcd: { model: TICK_BASED_MODEL, defaultMs: 1000, stepMs: 5, maxMs: 50_000, roundTripBelowMs: null },
   Consul: { ...MULTIPLIER_PROFILE, defaultMs: 5000, roundTripBelowMs: 50 },
   Vault: { ...MULTIPLIER_PROFILE, defaultMs: 5000, roundTripBelowMs: 8 },
@@ -36,8 +36,8 @@ export const systemProfiles: Readonly<Record<ModelledSystem, SystemProfile>> = {
 };
 
 /** Returns whether the system's election timeout is configured as a multiplier of 1 s, as in Consul, Vault and Nomad. */
-export function usesTimeoutMultiplier(system: ModelledSystem): boolean {
-  return systemProfiles[system].stepMs === MULTIPLIER_PROFILE.stepMs;
+export function usesTimeoutMultiplier(system: ModelledRaftSystem): boolean {
+  return realSystemProfiles[system].stepMs === MULTIPLIER_PROFILE.stepMs;
 }
 
 /** The shortest election timeout that may be advised, whatever the trials show, and the rule that sets it. */
@@ -84,8 +84,8 @@ export function etcdHeartbeatMs(timeoutMs: number, settings: ExperimentSettings)
 }
 
 /** Returns the shortest election timeout of at least `wantedMs` that the system accepts. Null if it accepts none that long. */
-export function nextAcceptedTimeout(system: ModelledSystem, wantedMs: number, settings: ExperimentSettings): number | null {
-  const { stepMs, maxMs } = systemProfiles[system];
+export function nextConfigurableElectionTimeout(system: ModelledRaftSystem, wantedMs: number, settings: ExperimentSettings): number | null {
+  const { stepMs, maxMs } = realSystemProfiles[system];
   // Below the advisable minimum no heartbeat interval satisfies etcd's guide. That is fine, since such timeouts are only shown
   // for comparison.
   const needsHeartbeat = system === 'etcd' && wantedMs >= minAdvisedTimeout(settings).ms;
@@ -96,7 +96,7 @@ export function nextAcceptedTimeout(system: ModelledSystem, wantedMs: number, se
 }
 
 /** Returns whether the system accepts exactly the election timeout in `settings`. Always true if `system` is null. */
-export function systemAcceptsTimeout(system: ModelledSystem | null, settings: ExperimentSettings): boolean {
-  const { nominalMs } = resolveTiming(settings);
-  return system === null || nextAcceptedTimeout(system, nominalMs, settings) === nominalMs;
+export function systemAcceptsTimeout(system: ModelledRaftSystem | null, settings: ExperimentSettings): boolean {
+  const { nominalMs } = resolveClusterTiming(settings);
+  return system === null || nextConfigurableElectionTimeout(system, nominalMs, settings) === nominalMs;
 }

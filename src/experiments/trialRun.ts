@@ -11,7 +11,13 @@ import type { RunCommand, Slowness } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { VirtualMs } from '../trace/ids.ts';
 import { defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
-import { settingDefinitions, type ExperimentSettings, type ClusterTiming, type MsSpan, resolveTiming } from './experimentSettings.ts';
+import {
+  settingDefinitions,
+  type ExperimentSettings,
+  type ClusterTiming,
+  type MillisecondRange,
+  resolveClusterTiming,
+} from './experimentSettings.ts';
 
 /**
  * An election that produced no leader. `by` is the reason:
@@ -20,7 +26,7 @@ import { settingDefinitions, type ExperimentSettings, type ClusterTiming, type M
  * - `late`: the votes arrived too late.
  * - `kept`: a voter ignored the request because it still trusted the old leader.
  */
-export interface LostElection {
+export interface ElectionWithoutWinner {
   readonly term: Term;
   readonly candidates: readonly NodeId[];
   readonly by: 'split' | 'behind' | 'late' | 'kept';
@@ -30,7 +36,7 @@ export interface LostElection {
 export interface ElectionHistory {
   /** The time until the first node started an election. Null if none did. */
   readonly waitedMs: number | null;
-  readonly lost: readonly LostElection[];
+  readonly lost: readonly ElectionWithoutWinner[];
   /** Every election that was won, oldest first. */
   readonly won: readonly { readonly node: NodeId; readonly term: Term }[];
   /** The slowest disk write of a term and vote. Null if none took any time. */
@@ -48,7 +54,7 @@ const MAX_WAIT_TIMEOUTS = 100;
 const TRIAL_STREAM = 0x61736b;
 
 /** The simulated cluster of one trial. For speed, it checks no invariants. */
-export class TrialRun {
+export class TrialCluster {
   readonly settings: ExperimentSettings;
   readonly timing: ClusterTiming;
   readonly simulation: Simulation;
@@ -59,7 +65,7 @@ export class TrialRun {
 
   constructor(settings: ExperimentSettings, seed: number) {
     this.settings = settings;
-    this.timing = resolveTiming(settings);
+    this.timing = resolveClusterTiming(settings);
     this.prng = createPrng(seed, TRIAL_STREAM);
     this.#run = startInlineRun(trialSetup(settings, this.timing, seed));
     this.simulation = this.#run.simulation;
@@ -75,7 +81,7 @@ export class TrialRun {
     return MAX_WAIT_TIMEOUTS * this.timing.timeout[1];
   }
 
-  randomMs([low, high]: MsSpan): number {
+  randomMs([low, high]: MillisecondRange): number {
     return nextDurationMs(this.prng, low, high);
   }
 
@@ -194,7 +200,7 @@ export class TrialRun {
       const last = won.at(-1)?.term ?? Infinity;
       const lost = [...terms]
         .filter(([term]) => term < last && !won.some((each) => each.term === term))
-        .map(([term, { candidates, behind }]): LostElection => {
+        .map(([term, { candidates, behind }]): ElectionWithoutWinner => {
           const by = candidates.every((id) => behind.has(id))
             ? 'behind'
             : termsWithIgnoredVotes.has(term)
@@ -212,8 +218,8 @@ export class TrialRun {
    * Starts recording the intervals without a leader. Returns a function that lists them; an interval that is still open ends at
    * the time of that call.
    */
-  watchLeaderlessSpans(): () => MsSpan[] {
-    const gaps: MsSpan[] = [];
+  watchLeaderlessSpans(): () => MillisecondRange[] {
+    const gaps: MillisecondRange[] = [];
     let since: VirtualMs | null = this.leader() === null ? this.now : null;
     this.simulation.onEvent(({ time }) => {
       const hasLeader = this.leader() !== null;
@@ -248,6 +254,6 @@ function trialSetup(settings: ExperimentSettings, { roundTrip, write, timeout, h
 
 function slownessOf({ slowBy, slowMs }: ExperimentSettings): Slowness {
   if (slowBy === 'busy') return { busy: 0.9 };
-  const long: MsSpan = [slowMs / 2, slowMs];
+  const long: MillisecondRange = [slowMs / 2, slowMs];
   return slowBy === 'disk' ? { fsyncMs: long } : { pauses: { everyMs: [1, slowMs], forMs: long } };
 }

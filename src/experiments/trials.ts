@@ -6,20 +6,26 @@
 import { assertDefined } from '../base/assert.ts';
 import { type ExportedRun, captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { roundToMicros } from '../simulation/clock.ts';
-import { advisesTimeout, type ExperimentColumn, type ExperimentDefinition } from './experimentDefinition.ts';
+import { recommendsElectionTimeout, type ComparedSettingsColumn, type ExperimentDefinition } from './experimentDefinition.ts';
 import {
   type ExperimentSettings,
-  type SettingValues,
-  type MsSpan,
+  type PartialExperimentSettings,
+  type MillisecondRange,
   minStallSafeTimeoutMs,
-  resolveTiming,
+  resolveClusterTiming,
   defaultExperimentSettings,
 } from './experimentSettings.ts';
-import { type TrialReason, type Measurement, measureFunctions } from './measures.ts';
-import { type ModelledSystem, usesTimeoutMultiplier, minAdvisedTimeout, nextAcceptedTimeout, systemProfiles } from './systems.ts';
-import { TrialRun, TrialTooLong } from './trialRun.ts';
+import { type TrialTimeExplanation, type TrialMeasurement, trialMeasurersByMetric } from './measures.ts';
+import {
+  type ModelledRaftSystem,
+  usesTimeoutMultiplier,
+  minAdvisedTimeout,
+  nextConfigurableElectionTimeout,
+  realSystemProfiles,
+} from './systems.ts';
+import { TrialCluster, TrialTooLong } from './trialRun.ts';
 
-export interface PlannedColumn extends ExperimentColumn {
+export interface ColumnWithSettings extends ComparedSettingsColumn {
   readonly settings: ExperimentSettings;
 }
 
@@ -28,8 +34,8 @@ export interface ExperimentPlan {
   /** The experiment's definition. */
   readonly question: ExperimentDefinition;
   /** The value of every field, including those that the user didn't change. */
-  readonly values: SettingValues;
-  readonly columns: readonly PlannedColumn[];
+  readonly values: PartialExperimentSettings;
+  readonly columns: readonly ColumnWithSettings[];
   /**
    * The index of the baseline column that the others are compared with. Null if the experiment has no baseline, or it isn't among
    * these columns.
@@ -39,7 +45,7 @@ export interface ExperimentPlan {
    * The real system, such as etcd, whose timers the trials use and whose accepted timeouts form the columns. Null to run the
    * experiment as it is defined.
    */
-  readonly system: ModelledSystem | null;
+  readonly system: ModelledRaftSystem | null;
 }
 
 /**
@@ -48,18 +54,18 @@ export interface ExperimentPlan {
  */
 export function planExperiment(
   question: ExperimentDefinition,
-  changed: SettingValues = {},
-  chosenSystem: ModelledSystem | null = null,
+  changed: PartialExperimentSettings = {},
+  chosenSystem: ModelledRaftSystem | null = null,
 ): ExperimentPlan {
-  const values: SettingValues = Object.fromEntries(question.fields.map(({ name, value }) => [name, changed[name] ?? value]));
-  const system = advisesTimeout(question) ? chosenSystem : null;
+  const values: PartialExperimentSettings = Object.fromEntries(question.fields.map(({ name, value }) => [name, changed[name] ?? value]));
+  const system = recommendsElectionTimeout(question) ? chosenSystem : null;
   // Current versions of all the modelled systems have PreVote. An experiment can override this to model older ones.
   const shared = {
     ...defaultExperimentSettings,
     ...(system && { preVote: true }),
     ...question.given,
     ...values,
-    ...(system && systemProfiles[system].model),
+    ...(system && realSystemProfiles[system].model),
   };
   const all = (system === null ? question.columns : systemColumns(question, system, shared)).map((column) => ({
     ...column,
@@ -67,7 +73,7 @@ export function planExperiment(
   }));
   const possible = all.filter(({ values: { slowNodes = 0 }, settings }) => slowNodes <= settings.nodes);
   const baseline = baselineValues(question, system);
-  const isBaseline = ({ settings }: PlannedColumn): boolean =>
+  const isBaseline = ({ settings }: ColumnWithSettings): boolean =>
     baseline !== null &&
     Object.entries(baseline).every(([key, value]) => JSON.stringify(settings[key as keyof ExperimentSettings]) === JSON.stringify(value));
   const tried = selectTimeoutColumns(possible.length > 0 ? possible : all, question.atMost);
@@ -75,8 +81,9 @@ export function planExperiment(
   const kept = all.filter((column) => tried.includes(column) || (isBaseline(column) && possible.includes(column)));
   // Also keep at least one timeout that is long enough to be advised. Without a system it is only ever added at the end, because
   // links refer to columns by index.
-  const reachesMinimum = ({ settings }: PlannedColumn): boolean => resolveTiming(settings).nominalMs >= minAdvisedTimeout(settings).ms;
-  const lacksMinimum = advisesTimeout(question) && !(system === null ? kept : tried).some(reachesMinimum);
+  const reachesMinimum = ({ settings }: ColumnWithSettings): boolean =>
+    resolveClusterTiming(settings).nominalMs >= minAdvisedTimeout(settings).ms;
+  const lacksMinimum = recommendsElectionTimeout(question) && !(system === null ? kept : tried).some(reachesMinimum);
   const shortestAdvisable = lacksMinimum ? all.find(reachesMinimum) : undefined;
   const columns = all.filter((column) => kept.includes(column) || column === shortestAdvisable);
   const usual = columns.findIndex(isBaseline);
@@ -91,8 +98,8 @@ export function baselineIsSystemDefault({ question, system }: Pick<ExperimentPla
   return system !== null && question.usual?.isDefault !== false;
 }
 
-function baselineValues(question: ExperimentDefinition, system: ModelledSystem | null): SettingValues | null {
-  if (system !== null && baselineIsSystemDefault({ question, system })) return { timeoutMs: systemProfiles[system].defaultMs };
+function baselineValues(question: ExperimentDefinition, system: ModelledRaftSystem | null): PartialExperimentSettings | null {
+  if (system !== null && baselineIsSystemDefault({ question, system })) return { timeoutMs: realSystemProfiles[system].defaultMs };
   return question.usual?.values ?? null;
 }
 
@@ -100,13 +107,13 @@ function baselineValues(question: ExperimentDefinition, system: ModelledSystem |
  * Returns the columns for a real system: the experiment's timeouts and the advisable minimum, rounded up to values that the
  * system accepts, plus the baseline. A system that is configured with a multiplier gets one column per multiplier instead.
  */
-function systemColumns(question: ExperimentDefinition, system: ModelledSystem, shared: ExperimentSettings): ExperimentColumn[] {
-  const { stepMs, maxMs } = systemProfiles[system];
-  const nominalOf = (values: SettingValues): number => resolveTiming({ ...shared, ...values }).nominalMs;
+function systemColumns(question: ExperimentDefinition, system: ModelledRaftSystem, shared: ExperimentSettings): ComparedSettingsColumn[] {
+  const { stepMs, maxMs } = realSystemProfiles[system];
+  const nominalOf = (values: PartialExperimentSettings): number => resolveClusterTiming({ ...shared, ...values }).nominalMs;
   const wanted = usesTimeoutMultiplier(system)
     ? Array.from({ length: maxMs / stepMs }, (_, i) => (i + 1) * stepMs)
     : [...question.columns.map(({ values }) => nominalOf(values)), minAdvisedTimeout(shared).ms];
-  const settable = wanted.flatMap((ms) => nextAcceptedTimeout(system, ms, shared) ?? []);
+  const settable = wanted.flatMap((ms) => nextConfigurableElectionTimeout(system, ms, shared) ?? []);
   const timeouts = new Set([...settable, nominalOf(baselineValues(question, system) ?? {})]);
   return [...timeouts].sort((a, b) => a - b).map((timeoutMs) => ({ label: null, values: { timeoutMs }, printed: {} }));
 }
@@ -115,9 +122,9 @@ function systemColumns(question: ExperimentDefinition, system: ModelledSystem, s
  * Selects at most `atMost` consecutive columns: the shortest timeouts that still extend a few columns beyond what stalls and
  * elections need.
  */
-function selectTimeoutColumns(columns: readonly PlannedColumn[], atMost: number): readonly PlannedColumn[] {
+function selectTimeoutColumns(columns: readonly ColumnWithSettings[], atMost: number): readonly ColumnWithSettings[] {
   const enough = columns.findIndex(({ settings }) => {
-    const { nominalMs, roundTrip, write } = resolveTiming(settings);
+    const { nominalMs, roundTrip, write } = resolveClusterTiming(settings);
     return nominalMs > Math.max(minStallSafeTimeoutMs(settings), 4 * (roundTrip[1] + write[0] + write[1]));
   });
   const end = Math.min(columns.length, Math.max(atMost, enough < 0 ? Infinity : enough + 4));
@@ -125,8 +132,8 @@ function selectTimeoutColumns(columns: readonly PlannedColumn[], atMost: number)
 }
 
 /** A one-word summary of a `TrialReason`, by which trials are counted and labelled. */
-export type TrialCause =
-  | Exclude<TrialReason['kind'], 'failover' | 'stall' | 'write' | 'rollingRestart' | 'read'>
+export type TrialExplanationCategory =
+  | Exclude<TrialTimeExplanation['kind'], 'failover' | 'stall' | 'write' | 'rollingRestart' | 'read'>
   | ('firstTry' | 'splitVote' | 'oldLog' | 'lateVotes' | 'leaderKept')
   | ('waitedOut' | 'replaced')
   | ('majority' | 'slowNode' | 'leaderLost')
@@ -141,9 +148,9 @@ export interface ExperimentTrial {
   readonly number: number;
   /** The measured time. Null if the awaited leader, commit or reply never came. */
   readonly ms: number | null;
-  readonly cause: TrialCause;
+  readonly cause: TrialExplanationCategory;
   readonly elections: number;
-  readonly tally: Measurement['tally'] | null;
+  readonly tally: TrialMeasurement['tally'] | null;
 }
 
 /** A trial together with its recorded run and its explanation, so that the page can play it. */
@@ -151,8 +158,8 @@ export interface ReplayableTrial extends ExportedRun {
   /** The trial's result. */
   readonly dot: ExperimentTrial;
   /** The intervals of virtual time that add up to the trial's `ms`. */
-  readonly spans: readonly MsSpan[];
-  readonly reason: TrialReason;
+  readonly spans: readonly MillisecondRange[];
+  readonly reason: TrialTimeExplanation;
 }
 
 /** Multiplies the experiment's seed, so that experiments with different seeds share no trial seed. */
@@ -161,16 +168,19 @@ const TRIAL_SEED_STRIDE = 1_000_000;
 /** Simulates trial `number` (from 1) of the column with index `column` (from 0), and returns it with its recorded run. */
 export function runTrial({ question, columns }: ExperimentPlan, column: number, number: number): ReplayableTrial {
   // The seed doesn't depend on the column, so that columns differ by their settings more than by chance.
-  const trialRun = new TrialRun(assertDefined(columns[column], `column ${column}`).settings, question.seed * TRIAL_SEED_STRIDE + number);
+  const trialRun = new TrialCluster(
+    assertDefined(columns[column], `column ${column}`).settings,
+    question.seed * TRIAL_SEED_STRIDE + number,
+  );
   const { spans, ended, reason, elections, tally = null } = measure(question, trialRun);
   const ms = ended ? roundToMicros(spans.reduce((sum, [from, to]) => sum + to - from, 0)) : null;
   const trial = { column, number, ms, cause: causeOf(reason, ended), elections, tally };
   return { ...captureRunForExport(trialRun.simulation, null), dot: trial, spans, reason };
 }
 
-function measure(question: ExperimentDefinition, trialRun: TrialRun): Measurement {
+function measure(question: ExperimentDefinition, trialRun: TrialCluster): TrialMeasurement {
   try {
-    return measureFunctions[question.measure](trialRun);
+    return trialMeasurersByMetric[question.measure](trialRun);
   } catch (error) {
     if (error instanceof TrialTooLong) return { spans: [], ended: false, reason: { kind: 'tooLong' }, elections: trialRun.term - 1 };
     throw error;
@@ -179,7 +189,7 @@ function measure(question: ExperimentDefinition, trialRun: TrialRun): Measuremen
 
 const CAUSE_OF_LOSS = { split: 'splitVote', behind: 'oldLog', late: 'lateVotes', kept: 'leaderKept' } as const;
 
-function causeOf(reason: TrialReason, ended: boolean): TrialCause {
+function causeOf(reason: TrialTimeExplanation, ended: boolean): TrialExplanationCategory {
   switch (reason.kind) {
     case 'failover': {
       const { lost, won } = reason.elections;

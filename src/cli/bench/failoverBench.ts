@@ -2,7 +2,7 @@
 import { summarizeTrials } from '../../experiments/experimentResult.ts';
 import { runTrials, planExperiment } from '../../experiments/trials.ts';
 import { builtInExperiment } from '../../experiments/builtInExperiments.ts';
-import type { ModelledSystem } from '../../experiments/systems.ts';
+import type { ModelledRaftSystem } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { type BenchRow, formatCount, median, formatRatio } from './benchTable.ts';
 import { isEtcdInstalled } from './etcdCluster.ts';
@@ -10,7 +10,7 @@ import { hasGoLibrary } from './goProgram.ts';
 import { measureEtcdFailovers, measureHashicorpFailovers } from './realFailover.ts';
 
 interface Comparison {
-  readonly system: ModelledSystem;
+  readonly system: ModelledRaftSystem;
   readonly nodes: number;
   readonly preVote: boolean;
   /** Measures failover times of the real system, in ms. Null if it isn't installed. */

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type ReplayableTrial, planExperiment, runTrial } from '../../experiments/trials.ts';
-import { builtInExperiment, experimentDocuments } from '../../experiments/builtInExperiments.ts';
-import type { MeasureName } from '../../experiments/experimentDefinition.ts';
+import { builtInExperiment, builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
+import type { ExperimentMetricName } from '../../experiments/experimentDefinition.ts';
 import { experimentSettingNames } from '../../experiments/experimentSettings.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -33,7 +33,7 @@ async function call(...args: string[]) {
 const says = (event: TraceEvent, what: string): boolean => event.notes.some((note) => note.what === what);
 
 /** Recomputes each measure from the events of the replayed run alone. */
-const MEASURED: Record<MeasureName, (events: readonly TraceEvent[], simulation: Simulation, played: ReplayableTrial) => number> = {
+const MEASURED: Record<ExperimentMetricName, (events: readonly TraceEvent[], simulation: Simulation, played: ReplayableTrial) => number> = {
   failover: (events) =>
     assertDefined(events.at(-1), 'an event').time - (events.find(({ command }) => command?.type === 'crash')?.time ?? 0),
   write(_events, { requests }) {
@@ -69,7 +69,7 @@ function gapsOf(events: readonly TraceEvent[]): number {
 }
 
 describe('a trial', () => {
-  it.each(Object.keys(experimentDocuments))('of %s plays as a scenario with the same measure, and breaks no invariant', async (id) => {
+  it.each(Object.keys(builtInExperimentJson))('of %s plays as a scenario with the same measure, and breaks no invariant', async (id) => {
     const plan = planExperiment(assertDefined(builtInExperiment(id), id));
     for (const column of sampleOf([1, plan.columns.length - 1], 1))
       for (const number of sweep([1], [1, 2, 3])) {
@@ -102,7 +102,7 @@ describe('a trial', () => {
 });
 
 describe('experiment', () => {
-  it.each(Object.keys(experimentDocuments))('reports %s in complete sentences', async (id) => {
+  it.each(Object.keys(builtInExperimentJson))('reports %s in complete sentences', async (id) => {
     const { code, out } = await call(id, '--times', sweep('1', '2'));
     expect([code, out]).toEqual([0, expect.stringContaining('What this leaves out')]);
     expect(out).not.toMatch(/undefined|NaN|null|nobody|Infinity|Counting/);
@@ -158,7 +158,7 @@ describe('experiment', () => {
       }),
     );
     expect(answers).toEqual(saved.map(() => ({ code: 0, out: answers[0]?.out, err: '' })));
-    expect([...experimentSettingNames, ...Object.keys(experimentDocuments)].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
+    expect([...experimentSettingNames, ...Object.keys(builtInExperimentJson)].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
   });
 
   it.each([

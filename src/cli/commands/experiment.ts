@@ -3,17 +3,17 @@ import { didYouMean } from '../../base/spelling.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { summarizeTrials, type ExperimentResult } from '../../experiments/experimentResult.ts';
 import { type ExperimentPlan, planExperiment, runTrial } from '../../experiments/trials.ts';
-import { experimentDocuments } from '../../experiments/builtInExperiments.ts';
+import { builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
 import {
-  advisesTimeout,
+  recommendsElectionTimeout,
   type ExperimentDefinition,
   decodeExperiment,
   TRIAL_COUNT_RANGE,
-  parseFieldInput,
+  parseExperimentFieldInput,
 } from '../../experiments/experimentDefinition.ts';
-import type { SettingValues } from '../../experiments/experimentSettings.ts';
-import { advisedSystemConfig } from '../../experiments/systemConfig.ts';
-import { MODELLED_SYSTEMS } from '../../experiments/systems.ts';
+import type { PartialExperimentSettings } from '../../experiments/experimentSettings.ts';
+import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
+import { MODELLED_RAFT_SYSTEMS } from '../../experiments/systems.ts';
 import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
 import { plainText } from '../../i18n/text.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
@@ -30,8 +30,8 @@ import { experimentJson, experimentList, experimentText } from '../reports/exper
 const OPTIONS = {
   for: {
     value: 'SYSTEM',
-    parse: oneOf(MODELLED_SYSTEMS),
-    help: `Use the timers of ${MODELLED_SYSTEMS.join(', ')}. Without an output format, print the advised settings, and their basis on standard error`,
+    parse: oneOf(MODELLED_RAFT_SYSTEMS),
+    help: `Use the timers of ${MODELLED_RAFT_SYSTEMS.join(', ')}. Without an output format, print the advised settings, and their basis on standard error`,
   },
   json: { help: 'Print the advice and each column’s statistics, such as its median, as JSON' },
   csv: { help: 'Print every trial as CSV' },
@@ -67,15 +67,15 @@ export const experimentCommand = defineCommand(
       return EXIT.ok;
     };
     if (options.list || name === 'list') return done(experimentList());
-    if (name === undefined) throw new ArgumentError(`Name an experiment: ${Object.keys(experimentDocuments).join(', ')}, or a file.`);
+    if (name === undefined) throw new ArgumentError(`Name an experiment: ${Object.keys(builtInExperimentJson).join(', ')}, or a file.`);
     const outputs = ['csv', 'json', 'play', 'source'].filter((option) => given.includes(option));
     if (outputs.length > 1) throw new ArgumentError(`Choose one of --${outputs.join(' and --')}.`);
-    const source = await readFileOrName(name, 'experiment', () => Object.keys(experimentDocuments).map((id) => ({ id })));
-    const text = typeof source === 'string' ? source : `${JSON.stringify(experimentDocuments[source.id], null, 2)}\n`;
+    const source = await readFileOrName(name, 'experiment', () => Object.keys(builtInExperimentJson).map((id) => ({ id })));
+    const text = typeof source === 'string' ? source : `${JSON.stringify(builtInExperimentJson[source.id], null, 2)}\n`;
     const experiment = parseExperimentFile(name, text);
     if (options.source) return done(text);
     const system = options.for ?? null;
-    if (system !== null && !advisesTimeout(experiment))
+    if (system !== null && !recommendsElectionTimeout(experiment))
       throw new UsageError('--for needs an experiment that advises a timeout, such as election-timeout.');
     const plan = planExperiment({ ...experiment, times: options.trials ?? experiment.times }, fieldValues(experiment, assignments), system);
     if (options.play !== undefined) return done(trialAsScenario(plan, options.play));
@@ -90,7 +90,7 @@ export const experimentCommand = defineCommand(
 /** Prints the advised settings to standard output, so that a script can use them, and their explanation to standard error. */
 function printAdvisedSettings(plan: ExperimentPlan, result: ExperimentResult, { print, printError }: Terminal): number {
   const { headline, detail } = words.advice(plan, result);
-  const flags = advisedSystemConfig(plan, result);
+  const flags = buildAdvisedConfigSnippet(plan, result);
   const lines = [headline, detail];
   if (flags !== null) {
     const { warnings, notes } = words.flagNotes(plan, flags);
@@ -115,7 +115,7 @@ function parseExperimentFile(name: string, text: string): ExperimentDefinition {
   }
 }
 
-function fieldValues({ fields }: ExperimentDefinition, assignments: readonly string[]): SettingValues {
+function fieldValues({ fields }: ExperimentDefinition, assignments: readonly string[]): PartialExperimentSettings {
   const names = fields.map(({ name }) => name);
   return Object.fromEntries(
     assignments.map((each) => {
@@ -125,7 +125,7 @@ function fieldValues({ fields }: ExperimentDefinition, assignments: readonly str
         throw new UsageError(
           `This experiment has no field ${escapeAndTruncate(name, 40)}${didYouMean(name, names)}. It has ${names.join(', ') || 'none'}.`,
         );
-      const value = parseFieldInput(field, text);
+      const value = parseExperimentFieldInput(field, text);
       if (value === null) throw new UsageError(`${name} takes ${words.fieldTakes(field)}, not “${escapeAndTruncate(text, 40)}”.`);
       return [name, value];
     }),

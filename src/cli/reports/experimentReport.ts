@@ -4,14 +4,14 @@ import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { ExperimentResult } from '../../experiments/experimentResult.ts';
 import type { ExperimentPlan } from '../../experiments/trials.ts';
-import { builtInExperiment, experimentDocuments } from '../../experiments/builtInExperiments.ts';
-import { advisedSystemConfig } from '../../experiments/systemConfig.ts';
+import { builtInExperiment, builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
+import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
 import type { Style } from '../io/style.ts';
 
 /** Lists the bundled experiments, with the defaults of their fields. */
 export function experimentList(): string {
-  return Object.keys(experimentDocuments)
+  return Object.keys(builtInExperimentJson)
     .map((id) => {
       const { name, fields } = assertDefined(builtInExperiment(id), id);
       const values = fields.map((field) => `${field.name}=${[field.value].flat().join('-')}`);
@@ -57,7 +57,7 @@ export function experimentText(plan: ExperimentPlan, result: ExperimentResult, s
 
 export function experimentJson(plan: ExperimentPlan, result: ExperimentResult): string {
   const { name, measure, times } = plan.question;
-  const flags = advisedSystemConfig(plan, result);
+  const flags = buildAdvisedConfigSnippet(plan, result);
   const exported = plan.system !== null && {
     system: plan.system,
     flags: flags && { text: flags.text, timeoutMs: flags.timeoutMs, ...words.flagNotes(plan, flags) },

@@ -1,10 +1,10 @@
 /** Defines the labels of the experiments page. The text that it shares with the command line is in experimentWords.ts. */
-import type { ExperimentResult, ColumnSummary } from '../../experiments/experimentResult.ts';
+import type { ExperimentResult, ColumnTrialStatistics } from '../../experiments/experimentResult.ts';
 import type { ExperimentPlan, ReplayableTrial } from '../../experiments/trials.ts';
-import type { MeasureName } from '../../experiments/experimentDefinition.ts';
+import type { ExperimentMetricName } from '../../experiments/experimentDefinition.ts';
 import type { ExperimentSettingName, ExperimentSettings } from '../../experiments/experimentSettings.ts';
-import { advisedSystemConfig } from '../../experiments/systemConfig.ts';
-import type { ModelledSystem } from '../../experiments/systems.ts';
+import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
+import type { ModelledRaftSystem } from '../../experiments/systems.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { LeaderReport } from '../../importers/why/leaderReport.ts';
 import type { LogExperimentWords } from '../../session/experiments/experimentFromLogs.ts';
@@ -34,7 +34,7 @@ const TIMER_CAPTIONS: Record<ExperimentSettings['timers'], string> = {
 };
 
 /** Labels of the measured interval on the timeline, for each measure. */
-const SPANS: Record<MeasureName, string> = {
+const SPANS: Record<ExperimentMetricName, string> = {
   failover: 'without a leader',
   stall: 'without a working leader',
   write: 'until it’s committed',
@@ -90,7 +90,7 @@ export const experimentPageWords = {
   },
   /** Returns the warnings that must accompany any advice for a real system. */
   warnings(plan: ExperimentPlan, answer: ExperimentResult): string[] {
-    const flags = advisedSystemConfig(plan, answer);
+    const flags = buildAdvisedConfigSnippet(plan, answer);
     return flags === null ? [] : systemConfigWarnings(flags);
   },
   ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderReport): LogExperimentWords => ({
@@ -98,7 +98,7 @@ export const experimentPageWords = {
     caveat: `These logs ${isTimed && until > from ? `cover ${formatLogSpan(until - from)}` : 'may cover little time'}. Over months, a disk or a process will stand still for longer than they show. Enter the longest stall that you know of.`,
   }),
   alwaysLeftOut: 'Processors and bandwidth have no limit here, and all nodes are equally far apart.',
-  neverAt: (plan: ExperimentPlan, column: number, summary: ColumnSummary) =>
+  neverAt: (plan: ExperimentPlan, column: number, summary: ColumnTrialStatistics) =>
     `${capitalize(experimentWords.column(plan, column))}: ${measures[plan.question.measure].never}. ${experimentWords.whyNever(plan, column, summary)}`,
   answer: 'Answer',
   views: { label: 'Shown as', dots: 'Dots', curves: 'Curves', table: 'Table' },
@@ -136,12 +136,12 @@ export const experimentPageWords = {
   },
   runTitle: (plan: ExperimentPlan, dot: TrialId) => capitalize(experimentWords.whichDot(plan, dot)),
   flags: {
-    button: (system: ModelledSystem) => `For ${system}…`,
+    button: (system: ModelledRaftSystem) => `For ${system}…`,
     buttonTitle: 'Settings for etcd, Consul, Vault, Nomad or TiKV',
     title: 'Settings for your system',
     system: 'System',
     text: 'Settings to copy',
-    counting: (system: ModelledSystem) => `Making the runs with ${system}’s timers…`,
+    counting: (system: ModelledRaftSystem) => `Making the runs with ${system}’s timers…`,
     warning: 'Warning:',
   },
   save: {

@@ -5,23 +5,23 @@
  * An experiment runs many trials for each column of its plot, and a column is one combination of settings. The parameter `place`
  * is always the index of a column.
  */
-import type { ExperimentAdvice, ExperimentResult, ColumnSummary } from '../../experiments/experimentResult.ts';
+import type { ExperimentAdvice, ExperimentResult, ColumnTrialStatistics } from '../../experiments/experimentResult.ts';
 import {
   type ExperimentTrial,
   type ExperimentPlan,
   baselineIsSystemDefault,
-  type TrialCause,
+  type TrialExplanationCategory,
   type ReplayableTrial,
 } from '../../experiments/trials.ts';
-import type { ExperimentField, MeasureName, PublishedStatistics } from '../../experiments/experimentDefinition.ts';
+import type { ExperimentInputField, ExperimentMetricName, PublishedReferenceStatistics } from '../../experiments/experimentDefinition.ts';
 import {
   settingDefinitions,
   type ExperimentSettingName,
-  type SettingValue,
+  type ExperimentSettingValue,
   hasLeaderLease,
-  resolveTiming,
+  resolveClusterTiming,
 } from '../../experiments/experimentSettings.ts';
-import type { AdvisedSystemConfig } from '../../experiments/systemConfig.ts';
+import type { AdvisedTimeoutConfigSnippet } from '../../experiments/systemConfig.ts';
 import { usesTimeoutMultiplier, minAdvisedTimeout } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
@@ -49,7 +49,7 @@ function formatNumber(value: number): string {
 }
 
 /** Formats a setting's value the way its field shows and accepts it: `5–95 ms`, `on`. */
-function formatSettingValue(name: ExperimentSettingName, is: SettingValue): string {
+function formatSettingValue(name: ExperimentSettingName, is: ExperimentSettingValue): string {
   const [kind] = settingDefinitions[name];
   if (typeof is === 'boolean') return is ? 'on' : 'off';
   if (typeof is === 'string') return is;
@@ -58,7 +58,7 @@ function formatSettingValue(name: ExperimentSettingName, is: SettingValue): stri
 }
 
 /** Describes the values that a field accepts, for its validation error. */
-function describeAllowedValues(field: ExperimentField): string {
+function describeAllowedValues(field: ExperimentInputField): string {
   if (field.kind === 'switch') return 'on or off';
   if (field.kind === 'choice') return field.choices.join(', ').replace(/, (?!.*, )/, ' or ');
   const range = `from ${formatNumber(field.range.low)} to ${formatSettingValue(field.name, field.range.high)}`;
@@ -141,7 +141,7 @@ interface MeasureWords {
   readonly figure: string | null;
 }
 
-const MEASURES: Record<MeasureName, MeasureWords> = {
+const MEASURES: Record<ExperimentMetricName, MeasureWords> = {
   failover: { dot: 'failure', dots: 'failures', axis: 'Time without a leader', never: 'never elected', figure: null },
   stall: { dot: 'stall', dots: 'stalls', axis: 'Time without a working leader', never: 'never elected', figure: 'elections a day' },
   write: { dot: 'write', dots: 'writes', axis: 'Time until a write is committed', never: 'never committed', figure: 'commands a second' },
@@ -155,7 +155,7 @@ const MEASURES: Record<MeasureName, MeasureWords> = {
   read: { dot: 'read', dots: 'reads', axis: 'Time since the value was overwritten', never: 'no answer', figure: 'ms to answer' },
 };
 
-const CAUSES: Record<TrialCause, string> = {
+const CAUSES: Record<TrialExplanationCategory, string> = {
   firstTry: 'won at the first try',
   splitVote: 'split vote',
   oldLog: 'a candidate’s log was too old',
@@ -178,15 +178,15 @@ const CAUSES: Record<TrialCause, string> = {
   tooLong: 'too long to simulate',
 };
 
-const STATISTIC_LABELS: Record<keyof PublishedStatistics, string> = {
+const STATISTIC_LABELS: Record<keyof PublishedReferenceStatistics, string> = {
   half: 'median',
   mean: 'mean',
   p999: '99.9th percentile',
   longest: 'longest time',
 };
 
-function publishedKeys(printed: PublishedStatistics): (keyof PublishedStatistics)[] {
-  return Object.keys(printed) as (keyof PublishedStatistics)[];
+function publishedKeys(printed: PublishedReferenceStatistics): (keyof PublishedReferenceStatistics)[] {
+  return Object.keys(printed) as (keyof PublishedReferenceStatistics)[];
 }
 
 /** An experiment's advice: a short headline, and a detail paragraph with the supporting figures. */
@@ -216,7 +216,7 @@ function edgeOfPlot({ columns, system }: ExperimentPlan, best: number): string {
 function belowMinimum(plan: ExperimentPlan, place: number): string {
   const { values, settings } = assertDefined(plan.columns[place], 'the column');
   const minimum = minAdvisedTimeout(settings);
-  if (values.timeoutMs === undefined || resolveTiming(settings).nominalMs >= minimum.ms) return '';
+  if (values.timeoutMs === undefined || resolveClusterTiming(settings).nominalMs >= minimum.ms) return '';
   return ` That’s too short for a real cluster: ${describeMinTimeout(null, minimum)}.`;
 }
 
@@ -224,7 +224,7 @@ function belowMinimum(plan: ExperimentPlan, place: number): string {
 function adviceContext(plan: ExperimentPlan, answer: ExperimentResult) {
   const { measure } = plan.question;
   const { dots } = MEASURES[measure];
-  const at = (place: number): ColumnSummary => assertDefined(answer.columns[place], 'the column');
+  const at = (place: number): ColumnTrialStatistics => assertDefined(answer.columns[place], 'the column');
   const name = (place: number): string => columnLabel(plan, place);
   const figures = (place: number): string =>
     `half of the ${dots} are over in ${formatMeasuredTime(at(place).half)}, and 95 of 100 in ${formatMeasuredTime(at(place).p95)}`;
@@ -270,7 +270,8 @@ const ADVICE: {
     };
     const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);
     const isUsualTooShort =
-      plan.usual !== null && resolveTiming(assertDefined(plan.columns[plan.usual], 'the column').settings).nominalMs < given.minimum.ms;
+      plan.usual !== null &&
+      resolveClusterTiming(assertDefined(plan.columns[plan.usual], 'the column').settings).nominalMs < given.minimum.ms;
     const against = other?.trippedByStalls
       ? ', your longest stall can set off an election.'
       : other?.p95 === null
@@ -414,7 +415,7 @@ const ADVICE: {
  * often.
  */
 function explainRetries(plan: ExperimentPlan, { columns }: ExperimentResult, advised: number): string {
-  const timeoutAt = (place: number): number => resolveTiming(assertDefined(plan.columns[place], 'the column').settings).timeout[0];
+  const timeoutAt = (place: number): number => resolveClusterTiming(assertDefined(plan.columns[place], 'the column').settings).timeout[0];
   const shorter = Math.max(
     0,
     plan.columns.findLastIndex((_, place) => 3 * timeoutAt(place) <= timeoutAt(advised)),
@@ -433,9 +434,9 @@ function advice(plan: ExperimentPlan, answer: ExperimentResult): AdviceText {
 }
 
 /** Explains why the trials of a column never end. */
-function explainUnfinished(plan: ExperimentPlan, place: number, { causes, dots }: ColumnSummary): string {
+function explainUnfinished(plan: ExperimentPlan, place: number, { causes, dots }: ColumnTrialStatistics): string {
   const { settings } = assertDefined(plan.columns[place], 'the column');
-  const { roundTrip, write, timeout, heartbeatMs } = resolveTiming(settings);
+  const { roundTrip, write, timeout, heartbeatMs } = resolveClusterTiming(settings);
   if (causes.noMajority === dots) return 'Too few nodes are up to elect a leader.';
   if (2 * (causes.tooLong ?? 0) > dots) return 'These runs need too many events to simulate.';
   if (plan.question.measure === 'read') return 'The node can’t confirm that it leads, so it doesn’t answer.';
@@ -459,7 +460,7 @@ function listLimitations(plan: ExperimentPlan): string[] {
  * Returns the warnings and notes that accompany an exported system configuration. `assumed` names the fields whose values were
  * neither entered by the user nor presets.
  */
-function systemConfigNotes(plan: ExperimentPlan, flags: AdvisedSystemConfig, assumed: readonly string[] = []) {
+function systemConfigNotes(plan: ExperimentPlan, flags: AdvisedTimeoutConfigSnippet, assumed: readonly string[] = []) {
   const inputs = plan.question.fields.map(({ name, label, value: preset }) => {
     const is = plan.values[name] ?? preset;
     const origin = assumed.includes(name) ? ' (assumed)' : JSON.stringify(is) === JSON.stringify(preset) ? ' (preset)' : '';

@@ -3,14 +3,14 @@
  * the warnings that accompany an exported configuration.
  */
 import type { ExperimentPlan } from '../../experiments/trials.ts';
-import { advisesTimeout } from '../../experiments/experimentDefinition.ts';
+import { recommendsElectionTimeout } from '../../experiments/experimentDefinition.ts';
 import { type ExperimentSettings, maxToleratedStallMs } from '../../experiments/experimentSettings.ts';
-import type { AdvisedSystemConfig } from '../../experiments/systemConfig.ts';
+import type { AdvisedTimeoutConfigSnippet } from '../../experiments/systemConfig.ts';
 import {
-  type ModelledSystem,
+  type ModelledRaftSystem,
   usesTimeoutMultiplier,
   configuredRoundTripMs,
-  systemProfiles,
+  realSystemProfiles,
   type MinAdvisedTimeout,
 } from '../../experiments/systems.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
@@ -19,16 +19,16 @@ import { formatMeasuredTime } from './trialReasons.ts';
 const ms = (count: number): string => `${formatWithCommas(count)} ms`;
 
 /** Cites the source of the minimum recommended timeout, as a clause: `etcd’s tuning guide asks for at least ten round trips, 1,300 ms`. */
-export function describeMinTimeout(system: ModelledSystem | null, minimum: MinAdvisedTimeout): string {
+export function describeMinTimeout(system: ModelledRaftSystem | null, minimum: MinAdvisedTimeout): string {
   if (minimum.by === 'paper') return `the Raft paper recommends at least ${ms(minimum.ms)}`;
   const who = system === 'etcd' ? 'etcd’s tuning guide asks' : 'the Raft paper and etcd’s tuning guide ask';
   return `${who} for ${system === 'etcd' ? 'at least' : 'a margin of'} ten round trips, ${ms(minimum.ms)}`;
 }
 
 /** States the longest election timeout that a system allows, as a sentence. Empty if `system` is null or has no limit. */
-export function describeMaxTimeout(system: ModelledSystem | null): string {
-  if (system === null || systemProfiles[system].maxMs === Infinity) return '';
-  const max = ms(systemProfiles[system].maxMs);
+export function describeMaxTimeout(system: ModelledRaftSystem | null): string {
+  if (system === null || realSystemProfiles[system].maxMs === Infinity) return '';
+  const max = ms(realSystemProfiles[system].maxMs);
   return usesTimeoutMultiplier(system)
     ? `${system}’s documentation allows a multiplier of at most 10, which gives ${max}.`
     : `${system} allows at most ${max}.`;
@@ -47,7 +47,7 @@ export function formatToleratedStall(settings: ExperimentSettings): string {
  */
 export function listModelAssumptions({ system, question, columns }: ExperimentPlan): string[] {
   const [first] = columns;
-  if (first === undefined || !advisesTimeout(question)) return [];
+  if (first === undefined || !recommendsElectionTimeout(question)) return [];
   const { timers, preVote, heartbeatShare } = first.settings;
   const asks = `PreVote is ${preVote ? 'on' : 'off'}`;
   if (system === null)
@@ -67,15 +67,21 @@ export function listModelAssumptions({ system, question, columns }: ExperimentPl
   ];
 }
 
-function describeDefault(system: ModelledSystem): string {
-  const { defaultMs, stepMs } = systemProfiles[system];
+function describeDefault(system: ModelledRaftSystem): string {
+  const { defaultMs, stepMs } = realSystemProfiles[system];
   if (usesTimeoutMultiplier(system)) return `a multiplier of ${defaultMs / stepMs}, or ${ms(defaultMs)}`;
   return `${ms(defaultMs)}${system === 'etcd' ? ', with a heartbeat of 100 ms' : system === 'TiKV' ? ', in ticks of 1 s' : ''}`;
 }
 
 /** Lists the risks of an advised configuration that an operator should know before applying it. */
-export function systemConfigWarnings({ system, settings, timeoutMs, isFarBelowDefault, isTooFarApart }: AdvisedSystemConfig): string[] {
-  const { defaultMs, roundTripBelowMs } = systemProfiles[system];
+export function systemConfigWarnings({
+  system,
+  settings,
+  timeoutMs,
+  isFarBelowDefault,
+  isTooFarApart,
+}: AdvisedTimeoutConfigSnippet): string[] {
+  const { defaultMs, roundTripBelowMs } = realSystemProfiles[system];
   const [own, usual] = [timeoutMs, defaultMs].map((each) => formatToleratedStall({ ...settings, timeoutMs: each }));
   const ticks = system === 'TiKV' ? ' Every region ticks more often too, which costs processor time and messages.' : '';
   return [
@@ -96,11 +102,11 @@ export function systemConfigWarnings({ system, settings, timeoutMs, isFarBelowDe
 }
 
 /** Describes a system's default election timeout and its rules for tuning it. */
-export function describeTuningRules({ system }: AdvisedSystemConfig): string {
+export function describeTuningRules({ system }: AdvisedTimeoutConfigSnippet): string {
   const rule =
     system === 'etcd'
       ? ' Its tuning guide asks for a timeout of at least ten round trips, and a heartbeat of 0.5 to 1.5 round trips. Below a round trip of 10 ms, this heartbeat may be as long as the default.'
-      : systemProfiles[system].model.timers === 'hashicorp'
+      : realSystemProfiles[system].model.timers === 'hashicorp'
         ? ' Its leader steps down after half the timeout without answers, so a pause has to fit into that.'
         : '';
   return `${system}’s default is ${describeDefault(system)}.${rule} Give all nodes the same values.`;

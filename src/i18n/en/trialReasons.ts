@@ -1,6 +1,6 @@
 /** Explains why one trial of an experiment took as long as it did, for example because of a split vote or a slow disk. */
-import type { TrialReason } from '../../experiments/measures.ts';
-import type { ElectionHistory, LostElection } from '../../experiments/trialRun.ts';
+import type { TrialTimeExplanation } from '../../experiments/measures.ts';
+import type { ElectionHistory, ElectionWithoutWinner } from '../../experiments/trialRun.ts';
 import { unreachable } from '../../base/assert.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
 import { pluralize, joinWithAnd, node, nodes, term } from './nouns.ts';
@@ -13,7 +13,7 @@ export function formatMeasuredTime(ms: number | null): string {
 }
 
 /** Lists the terms of failed elections, as in `terms 2, 3 and 4`. More than four are only counted. */
-function terms(lost: readonly LostElection[]): RichText {
+function terms(lost: readonly ElectionWithoutWinner[]): RichText {
   return lost.length > 4
     ? say`${lost.length} terms`
     : say`${pluralize(lost.length, 'term', 'terms')} ${joinWithAnd(lost.map((each) => ({ ...term(each.term), text: String(each.term) })))}`;
@@ -21,7 +21,7 @@ function terms(lost: readonly LostElection[]): RichText {
 
 function describeElections({ waitedMs, lost, won, slowestWrite }: ElectionHistory, ms: number | null): RichText {
   if (waitedMs === null) return say`No node got as far as an election.`;
-  const describeLost = (by: LostElection['by'], sentence: (who: RichText, when: RichText) => RichText): RichText => {
+  const describeLost = (by: ElectionWithoutWinner['by'], sentence: (who: RichText, when: RichText) => RichText): RichText => {
     const some = lost.filter((each) => each.by === by);
     return some.length === 0 ? [] : sentence(nodes([...new Set(some.flatMap(({ candidates }) => candidates))].sort()), terms(some));
   };
@@ -50,7 +50,7 @@ function describeElections({ waitedMs, lost, won, slowestWrite }: ElectionHistor
 }
 
 /** Explains a trial's measured time `ms`, which is null if the trial never ended. */
-export function explainTrial(reason: TrialReason, ms: number | null): RichText {
+export function explainTrial(reason: TrialTimeExplanation, ms: number | null): RichText {
   switch (reason.kind) {
     case 'noMajority':
       if (reason.up === 0) return say`No node is up.`;

@@ -2,9 +2,9 @@
  * Prepares the election-timeout experiment with values taken from a real cluster's imported logs, to answer "Would a shorter
  * timeout do?".
  */
-import { experimentDocuments } from '../../experiments/builtInExperiments.ts';
+import { builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
 import type { ExperimentSettingName } from '../../experiments/experimentSettings.ts';
-import type { ModelledSystem } from '../../experiments/systems.ts';
+import type { ModelledRaftSystem } from '../../experiments/systems.ts';
 import type { LeaderReport, ServerProduct, LeaderLossCause } from '../../importers/why/leaderReport.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { type ExperimentInput, createExperimentInput, DEFAULT_EXPERIMENT_ID, type FieldValueOrigin } from './experimentInput.ts';
@@ -16,7 +16,7 @@ export interface LogExperimentWords {
   readonly caveat: string;
 }
 
-const SYSTEMS: Partial<Record<ServerProduct, ModelledSystem>> = {
+const SYSTEMS: Partial<Record<ServerProduct, ModelledRaftSystem>> = {
   etcd: 'etcd',
   consul: 'Consul',
   vault: 'Vault',
@@ -36,7 +36,7 @@ export function experimentFromLogs(
   { members, electionTimeout, changes, timing, program }: LeaderReport,
   words: LogExperimentWords,
 ): ExperimentInput {
-  const builtIn = experimentDocuments[DEFAULT_EXPERIMENT_ID] as {
+  const builtIn = builtInExperimentJson[DEFAULT_EXPERIMENT_ID] as {
     readonly vary: { readonly timeoutMs: number[] };
     readonly leavesOut: string[];
   };

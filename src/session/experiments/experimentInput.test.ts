@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ExperimentTrial, runTrials } from '../../experiments/trials.ts';
-import { experimentDocuments } from '../../experiments/builtInExperiments.ts';
+import { builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
 import { importSamples } from '../../importers/read.testkit.ts';
 import { mostSevereReport } from '../../importers/why/leaderReport.ts';
 import { assertDefined } from '../../base/assert.ts';
@@ -161,6 +161,6 @@ describe('a question from elsewhere', () => {
       ask === null ? [] : [[number, experimentFromLessonCard(ask).source] as [number, Json]],
     );
     expect(asked.map(([number]) => number)).toEqual([3, 18]);
-    for (const [, source] of asked) expect(Object.keys(experimentDocuments)).toContain(source);
+    for (const [, source] of asked) expect(Object.keys(builtInExperimentJson)).toContain(source);
   });
 });

@@ -3,16 +3,16 @@
  * to and from a URL hash.
  */
 import { type ExperimentPlan, planExperiment } from '../../experiments/trials.ts';
-import { builtInExperiment, experimentDocuments } from '../../experiments/builtInExperiments.ts';
+import { builtInExperiment, builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
 import {
   type ExperimentDefinition,
-  validateFieldValue,
+  validateExperimentFieldValue,
   reproducesPublication,
-  readExperiment,
-  readFieldValues,
+  readExperimentDefinition,
+  readExperimentFieldValues,
 } from '../../experiments/experimentDefinition.ts';
-import type { ExperimentSettingName, SettingValues } from '../../experiments/experimentSettings.ts';
-import { MODELLED_SYSTEMS, type ModelledSystem } from '../../experiments/systems.ts';
+import type { ExperimentSettingName, PartialExperimentSettings } from '../../experiments/experimentSettings.ts';
+import { MODELLED_RAFT_SYSTEMS, type ModelledRaftSystem } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { type DocumentValue, readNullable, readInteger, readList, readEnum } from '../../scenarios/decode/reader.ts';
 import type { CardExperimentLink } from '../../scenarios/lesson/lessonDocument.ts';
@@ -27,7 +27,7 @@ export interface ExperimentInput {
   /** The definition that `source` names or contains. */
   readonly question: ExperimentDefinition;
   /** The values of the fields that were changed from their presets. */
-  readonly values: SettingValues;
+  readonly values: PartialExperimentSettings;
   /**
    * Says for each field whether its value came from a cluster's logs or was assumed. Fields that the user has edited since aren't
    * listed. Null if no logs were used.
@@ -36,7 +36,7 @@ export interface ExperimentInput {
   /** The trial that the user has selected in the plot, if any. */
   readonly trial: TrialId | null;
   /** The real system to model: the user's choice, or the system that wrote the imported logs. */
-  readonly system?: ModelledSystem;
+  readonly system?: ModelledRaftSystem;
   /** The user's values from earlier experiments, including settings for which this experiment has no field. */
   readonly carried?: Pick<ExperimentInput, 'values' | 'origins'>;
 }
@@ -54,8 +54,8 @@ export const DEFAULT_EXPERIMENT_ID = 'election-timeout';
 export function createExperimentInput(source: Json): ExperimentInput {
   const question =
     typeof source === 'string'
-      ? assertDefined(builtInExperiment(readEnum({ path: 'question', value: source }, Object.keys(experimentDocuments))), 'the question')
-      : readExperiment(source);
+      ? assertDefined(builtInExperiment(readEnum({ path: 'question', value: source }, Object.keys(builtInExperimentJson))), 'the question')
+      : readExperimentDefinition(source);
   return { source, question, values: {}, origins: null, trial: null };
 }
 
@@ -71,7 +71,7 @@ export function switchExperiment(before: ExperimentInput, id: string): Experimen
   const next = { ...createExperimentInput(id), carried, ...(before.system && { system: before.system }) };
   if (reproducesPublication(next.question)) return next;
   const fitting = next.question.fields.flatMap((field) => {
-    const value = validateFieldValue(field, carried.values[field.name] ?? null);
+    const value = validateExperimentFieldValue(field, carried.values[field.name] ?? null);
     return value === null ? [] : [[field.name, value] as const];
   });
   const origins = Object.entries(carried.origins).filter(([name]) => fitting.some(([field]) => field === name));
@@ -84,7 +84,7 @@ export function switchExperiment(before: ExperimentInput, id: string): Experimen
  */
 export function experimentFromLessonCard({ question, values }: CardExperimentLink): ExperimentInput {
   const input = createExperimentInput(question);
-  return { ...input, values: readFieldValues(input.question, { path: 'values', value: values }) };
+  return { ...input, values: readExperimentFieldValues(input.question, { path: 'values', value: values }) };
 }
 
 /**
@@ -142,9 +142,9 @@ export function parseExperimentHash(hash: string): ExperimentInput {
 
 function readInputV1(place: DocumentValue): ExperimentInput {
   const { at } = readTuple(place, 'a question', 6);
-  const system = readNullable(at(5, 'system'), (name) => readEnum(name, MODELLED_SYSTEMS));
+  const system = readNullable(at(5, 'system'), (name) => readEnum(name, MODELLED_RAFT_SYSTEMS));
   const input = { ...createExperimentInput(at(0, 'question').value ?? null), ...(system && { system }) };
-  const values = readFieldValues(input.question, at(1, 'fields'));
+  const values = readExperimentFieldValues(input.question, at(1, 'fields'));
   const { columns, question } = planForPage({ ...input, values });
   const trial = readNullable(at(2, 'dot'), (given) => {
     const parts = readTuple(given, 'a dot', 2);

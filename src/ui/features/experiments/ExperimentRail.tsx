@@ -4,10 +4,15 @@
  */
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
-import { builtInExperiment, experimentDocuments } from '../../../experiments/builtInExperiments.ts';
-import { advisesTimeout, type ExperimentField, reproducesPublication, parseFieldInput } from '../../../experiments/experimentDefinition.ts';
-import type { SettingValue } from '../../../experiments/experimentSettings.ts';
-import { MODELLED_SYSTEMS } from '../../../experiments/systems.ts';
+import { builtInExperiment, builtInExperimentJson } from '../../../experiments/builtInExperiments.ts';
+import {
+  recommendsElectionTimeout,
+  type ExperimentInputField,
+  reproducesPublication,
+  parseExperimentFieldInput,
+} from '../../../experiments/experimentDefinition.ts';
+import type { ExperimentSettingValue } from '../../../experiments/experimentSettings.ts';
+import { MODELLED_RAFT_SYSTEMS } from '../../../experiments/systems.ts';
 import { assertDefined } from '../../../base/assert.ts';
 import { switchExperiment } from '../../../session/experiments/experimentInput.ts';
 import { Button } from '../../components/Button.tsx';
@@ -30,7 +35,7 @@ export function ExperimentHeader({ onFile }: { onFile: () => void }) {
   const words = useExperimentWords().questions;
   const { source, question } = useExperiment((state) => state.input);
   const entries = (): MenuEntry[] => {
-    const all = Object.keys(experimentDocuments).flatMap((id) => {
+    const all = Object.keys(builtInExperimentJson).flatMap((id) => {
       const other = assertDefined(builtInExperiment(id), id);
       const run = (): void => startExperiment(switchExperiment(experimentStore.getState().input, id));
       return { published: reproducesPublication(other), label: pageTranslation(other.name), checked: id === source, run };
@@ -70,11 +75,11 @@ export function ExperimentFields({ collapsible }: { collapsible: boolean }) {
   const { question, origins } = useExperiment((state) => state.input);
   const values = useExperiment((state) => state.plan.values);
   const system = useExperiment((state) => state.plan.system);
-  if (question.fields.length === 0 && !advisesTimeout(question)) return null;
-  const valueOf = (field: ExperimentField): SettingValue => values[field.name] ?? field.value;
+  if (question.fields.length === 0 && !recommendsElectionTimeout(question)) return null;
+  const valueOf = (field: ExperimentInputField): ExperimentSettingValue => values[field.name] ?? field.value;
   const fields = (
     <div className={styles.fields} role="group" aria-label={words.fields.label}>
-      {advisesTimeout(question) && <SystemRow />}
+      {recommendsElectionTimeout(question) && <SystemRow />}
       {question.fields.map((field) => (
         <FieldRow key={`${question.name} ${field.name}`} field={field} value={valueOf(field)} />
       ))}
@@ -114,10 +119,10 @@ function SystemRow() {
       <select
         id={id}
         value={system ?? ''}
-        onChange={(event) => setExperimentSystem(MODELLED_SYSTEMS.find((each) => each === event.target.value) ?? null)}
+        onChange={(event) => setExperimentSystem(MODELLED_RAFT_SYSTEMS.find((each) => each === event.target.value) ?? null)}
       >
         <option value="">{words.none}</option>
-        {MODELLED_SYSTEMS.map((each) => (
+        {MODELLED_RAFT_SYSTEMS.map((each) => (
           <option key={each}>{each}</option>
         ))}
       </select>
@@ -128,7 +133,7 @@ function SystemRow() {
 /** Typed text is applied after this long without a key press, or immediately on Enter. */
 const TYPING_DEBOUNCE_MS = 600;
 
-function FieldRow({ field, value }: { field: ExperimentField; value: SettingValue }) {
+function FieldRow({ field, value }: { field: ExperimentInputField; value: ExperimentSettingValue }) {
   const words = useExperimentWords();
   const id = useId();
   const origin = useExperiment(({ input }) => input.origins?.[field.name]);
@@ -136,7 +141,7 @@ function FieldRow({ field, value }: { field: ExperimentField; value: SettingValu
   const [typed, setTyped] = useState<string | null>(null);
   const [isValidated, setValidated] = useState(false);
   const applyText = (text: string): boolean => {
-    const parsed = parseFieldInput(field, text);
+    const parsed = parseExperimentFieldInput(field, text);
     if (parsed !== null) setExperimentField(field.name, parsed);
     setValidated(true);
     return parsed !== null;
@@ -149,14 +154,15 @@ function FieldRow({ field, value }: { field: ExperimentField; value: SettingValu
   const finish = (): void => {
     if (typed !== null && applyText(typed)) setTyped(null);
   };
-  const isWrong = isValidated && typed !== null && parseFieldInput(field, typed) === null;
+  const isWrong = isValidated && typed !== null && parseExperimentFieldInput(field, typed) === null;
   useEffect(() => (isWrong ? markFieldInvalid(field.name) : undefined), [isWrong, field.name]);
   const onlyPauses = useExperiment(({ plan }) => field.name === 'stallMs' && plan.columns[0]?.settings.timers === 'hashicorp');
   const defaultHint = onlyPauses ? words.fields.onlyPauses : words.fields.hints[field.name];
   const meaning = origin === 'logs' && field.name === 'roundTripMs' ? words.fields.loggedRoundTrip : defaultHint;
   const hint = isWrong ? words.fields.wrong(words.fieldTakes(field)) : meaning;
   const text = typed ?? words.value(field.name, value);
-  const choices = field.kind === 'switch' ? [true, false] : field.kind === 'choice' ? (field.choices as readonly SettingValue[]) : null;
+  const choices =
+    field.kind === 'switch' ? [true, false] : field.kind === 'choice' ? (field.choices as readonly ExperimentSettingValue[]) : null;
   return (
     <div className={styles.field}>
       <label htmlFor={id}>

@@ -1,7 +1,7 @@
 /** Shows the result of an experiment: the advice, the plot or table, and buttons to export or link to them. */
 import { Copy, Download, Link } from 'lucide-react';
 import { Suspense, useState } from 'react';
-import { advisesTimeout, reproducesPublication } from '../../../experiments/experimentDefinition.ts';
+import { recommendsElectionTimeout, reproducesPublication } from '../../../experiments/experimentDefinition.ts';
 import { experimentLink } from '../../../session/experiments/experimentInput.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
@@ -73,7 +73,7 @@ function ExportButtons({ form }: { form: PlotForm }) {
   const words = useExperimentWords();
   const [open, setOpen] = useState<'flags' | { readonly link: string } | null>(null);
   const isComplete = useExperiment(({ count }) => count === 'complete' || count === 'stopped');
-  const hasFlags = useExperiment(({ plan }) => advisesTimeout(plan.question));
+  const hasFlags = useExperiment(({ plan }) => recommendsElectionTimeout(plan.question));
   const system = useExperiment(({ plan }) => plan.system ?? 'etcd');
   const isInvalid = useExperiment(({ invalid }) => invalid.length > 0);
   const close = (): void => setOpen(null);

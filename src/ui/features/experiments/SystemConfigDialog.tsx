@@ -4,8 +4,8 @@
  */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { advisedSystemConfig } from '../../../experiments/systemConfig.ts';
-import { MODELLED_SYSTEMS, type ModelledSystem } from '../../../experiments/systems.ts';
+import { buildAdvisedConfigSnippet } from '../../../experiments/systemConfig.ts';
+import { MODELLED_RAFT_SYSTEMS, type ModelledRaftSystem } from '../../../experiments/systems.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -14,7 +14,7 @@ import { pageTranslation, useExperimentWords } from '../../state/language.tsx';
 import { setExperimentSystem, useExperiment } from '../../state/experiments/experimentStore.ts';
 import styles from './Experiments.module.css';
 
-export function SystemConfigDialog({ system, onClose }: { system: ModelledSystem; onClose: () => void }) {
+export function SystemConfigDialog({ system, onClose }: { system: ModelledRaftSystem; onClose: () => void }) {
   const words = useExperimentWords();
   const plan = useExperiment((state) => state.plan);
   const result = useExperiment((state) => state.answer);
@@ -22,7 +22,7 @@ export function SystemConfigDialog({ system, onClose }: { system: ModelledSystem
   const origins = useExperiment(({ input }) => input.origins);
   // The advice can change until all trials have finished, so offer nothing to copy while they are running.
   const isBusy = count === 'counting' || count === 'waiting';
-  const config = isBusy ? null : advisedSystemConfig(plan, result);
+  const config = isBusy ? null : buildAdvisedConfigSnippet(plan, result);
   const text = config?.text ?? '';
   const { headline, detail } = isBusy ? { headline: words.flags.counting(system), detail: '' } : words.status(plan, result, count);
   const assumed = Object.entries(origins ?? {}).flatMap(([name, origin]) => (origin === 'assumed' ? [name] : []));
@@ -50,7 +50,7 @@ export function SystemConfigDialog({ system, onClose }: { system: ModelledSystem
         <SegmentedControl
           label={words.flags.system}
           value={system}
-          options={MODELLED_SYSTEMS.map((value) => ({ value, label: value }))}
+          options={MODELLED_RAFT_SYSTEMS.map((value) => ({ value, label: value }))}
           onChange={setExperimentSystem}
         />
         <textarea ref={field} value={text} rows={Math.max(2, text.split('\n').length)} readOnly aria-label={words.flags.text} />

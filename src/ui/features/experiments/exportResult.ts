@@ -2,7 +2,7 @@
  * Exports an experiment as a file: all trials as CSV, the plot with its advice and assumptions as SVG or PNG, or the experiment's
  * definition as JSON. Images embed a link to the experiment.
  */
-import { experimentDocuments } from '../../../experiments/builtInExperiments.ts';
+import { builtInExperimentJson } from '../../../experiments/builtInExperiments.ts';
 import { embedRunInPng } from '../../../session/links/runInImage.ts';
 import { experimentLink } from '../../../session/experiments/experimentInput.ts';
 import type { Json } from '../../../trace/scenario.ts';
@@ -58,7 +58,9 @@ export async function downloadResult(
 
 /** Returns the experiment's JSON document with the user's values in its fields. */
 function experimentDocument({ input: { source }, plan }: ExperimentState): unknown {
-  const document = (typeof source === 'string' ? experimentDocuments[source] : source) as { fields?: Record<string, Record<string, Json>> };
+  const document = (typeof source === 'string' ? builtInExperimentJson[source] : source) as {
+    fields?: Record<string, Record<string, Json>>;
+  };
   const values: Readonly<Record<string, unknown>> = plan.values;
   const fields = Object.entries(document.fields ?? {}).map(([name, field]) => [name, { ...field, value: values[name] }] as const);
   return { ...document, fields: Object.fromEntries(fields) };

@@ -1,6 +1,6 @@
 /** Draws the plot of an experiment onto a canvas or into an SVG. Both use this code, so exported images look like the page. */
-import type { ColumnSummary } from '../../../experiments/experimentResult.ts';
-import type { PublishedStatistics } from '../../../experiments/experimentDefinition.ts';
+import type { ColumnTrialStatistics } from '../../../experiments/experimentResult.ts';
+import type { PublishedReferenceStatistics } from '../../../experiments/experimentDefinition.ts';
 import type { WordsOf } from '../../../i18n/catalogue.ts';
 import { advisedColumn } from '../../state/experiments/experimentStore.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
@@ -106,7 +106,7 @@ function paintBackground(context: PlotPaintContext, geometry: PlotGeometry): voi
 }
 
 /** Returns whether a column has trials and all of them gave up waiting. */
-export function noTrialEnded(summary: ColumnSummary | undefined): boolean {
+export function noTrialEnded(summary: ColumnTrialStatistics | undefined): boolean {
   return summary !== undefined && summary.dots > 0 && summary.never === summary.dots;
 }
 
@@ -194,8 +194,8 @@ function paintLabels(context: PlotPaintContext, geometry: PlotGeometry): void {
   );
 }
 
-function publishedInRange({ plan, answer }: PlotGeometry, column: number): [keyof PublishedStatistics, number][] {
-  const printed = Object.entries(plan.columns[column]?.printed ?? {}) as [keyof PublishedStatistics, number][];
+function publishedInRange({ plan, answer }: PlotGeometry, column: number): [keyof PublishedReferenceStatistics, number][] {
+  const printed = Object.entries(plan.columns[column]?.printed ?? {}) as [keyof PublishedReferenceStatistics, number][];
   return printed.filter(([, ms]) => ms <= answer.axisMs);
 }
 
@@ -203,7 +203,7 @@ function publishedInRange({ plan, answer }: PlotGeometry, column: number): [keyo
 function paintPublished(
   context: PlotPaintContext,
   { box, isNarrow }: PlotGeometry,
-  key: keyof PublishedStatistics,
+  key: keyof PublishedReferenceStatistics,
   ms: number,
   { x, y }: Point,
 ): void {

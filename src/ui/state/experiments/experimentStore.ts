@@ -7,8 +7,8 @@ import { createStore } from 'zustand/vanilla';
 import { summarizeTrials, type ExperimentResult } from '../../../experiments/experimentResult.ts';
 import type { ExperimentTrial, ExperimentPlan, ReplayableTrial } from '../../../experiments/trials.ts';
 import { parseExperimentJson } from '../../../experiments/experimentDefinition.ts';
-import type { ExperimentSettingName, SettingValue } from '../../../experiments/experimentSettings.ts';
-import type { ModelledSystem } from '../../../experiments/systems.ts';
+import type { ExperimentSettingName, ExperimentSettingValue } from '../../../experiments/experimentSettings.ts';
+import type { ModelledRaftSystem } from '../../../experiments/systems.ts';
 import type { LeaderReport } from '../../../importers/why/leaderReport.ts';
 import type { CardExperimentLink } from '../../../scenarios/lesson/lessonDocument.ts';
 import { experimentFromLogs } from '../../../session/experiments/experimentFromLogs.ts';
@@ -103,14 +103,14 @@ export function startExperiment(input: ExperimentInput): void {
   else activate(activePage);
 }
 
-export function setExperimentField(name: ExperimentSettingName, value: SettingValue): void {
+export function setExperimentField(name: ExperimentSettingName, value: ExperimentSettingValue): void {
   const { input, plan } = experimentStore.getState();
   if (JSON.stringify(plan.values[name]) === JSON.stringify(value)) return;
   const origins = input.origins && Object.fromEntries(Object.entries(input.origins).filter(([field]) => field !== name));
   startExperiment({ ...input, values: { ...input.values, [name]: value }, origins, trial: null });
 }
 
-export function setExperimentSystem(system: ModelledSystem | null): void {
+export function setExperimentSystem(system: ModelledRaftSystem | null): void {
   const { system: before = null, ...input } = experimentStore.getState().input;
   if (system !== before) startExperiment({ ...input, trial: null, ...(system && { system }) });
 }
