@@ -9,15 +9,15 @@ export type ArchiveLimit = keyof typeof ARCHIVE_LIMITS;
  * Returns the marker that is put in front of an archive that exceeds a limit. The reason has to be stored in the bytes, because
  * only a file's name and bytes are sent to the worker, saved for a reload, and unpacked again when more files are added.
  */
-export function archiveLimitMarker(limit: ArchiveLimit): string {
+export function archiveLimitExceededMarker(limit: ArchiveLimit): string {
   return `\0archive past the limit of ${limit}\0`;
 }
 
 /** Each row has a kind of archive, a byte offset, and the bytes that are found at that offset. */
 const MAGIC_BYTES = [
-  ['tooManyEntries', 0, archiveLimitMarker('entries')],
-  ['tooLarge', 0, archiveLimitMarker('bytes')],
-  ['tooDeep', 0, archiveLimitMarker('depth')],
+  ['tooManyEntries', 0, archiveLimitExceededMarker('entries')],
+  ['tooLarge', 0, archiveLimitExceededMarker('bytes')],
+  ['tooDeep', 0, archiveLimitExceededMarker('depth')],
   ['gzip', 0, '\u001F\u008B'],
   ['zip', 0, 'PK\u0003\u0004'],
   ['tar', 257, 'ustar\0'],

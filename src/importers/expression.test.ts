@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../base/resumable.ts';
-import { validateExpression, LogLineRegex } from './formats/expression.ts';
+import { validateLogRegex, LogLineRegex } from './formats/expression.ts';
 import { importLogs } from './read.ts';
 import { decode, checkResults, describeMessages, describeSpans } from './read.testkit.ts';
 import type { ImportedTrace } from './importedTrace.ts';
@@ -51,9 +51,9 @@ describe('an expression of the user’s own', () => {
   });
 
   it('is told what is wrong with it', () => {
-    expect(validateExpression(SOURCE)).toBeNull();
-    expect(validateExpression('(?<term>')).toEqual({ fault: 'invalid', why: 'Unterminated group' });
-    expect(validateExpression('(?<trem>.)')).toEqual({ fault: 'unknownGroup', group: 'trem', meant: 'term' });
-    expect([validateExpression('term (.)'), validateExpression('(?<node>.)')]).toEqual([{ fault: 'noGroup' }, { fault: 'noGroup' }]);
+    expect(validateLogRegex(SOURCE)).toBeNull();
+    expect(validateLogRegex('(?<term>')).toEqual({ fault: 'invalid', why: 'Unterminated group' });
+    expect(validateLogRegex('(?<trem>.)')).toEqual({ fault: 'unknownGroup', group: 'trem', meant: 'term' });
+    expect([validateLogRegex('term (.)'), validateLogRegex('(?<node>.)')]).toEqual([{ fault: 'noGroup' }, { fault: 'noGroup' }]);
   });
 });

@@ -9,12 +9,12 @@
 import type { CallAnswer, DictCall, RegisterCall } from '../checking/linearizability/objectModel.ts';
 import type { Message } from '../raft/messages.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { StateCheckFindings } from './checks/traceStates.ts';
-import type { LogClockKind, LogTimeMs } from './timestamps.ts';
+import type { TraceStateCheckResult } from './checks/traceStates.ts';
+import type { TimestampCompleteness, LogTimeMs } from './timestamps.ts';
 import type { LogFormatId, LineRef } from './references.ts';
-import type { TermRun } from './termRuns.ts';
+import type { SameTermEntryRun } from './termRuns.ts';
 import type { ImportWarning } from './importWarnings.ts';
-import type { LeaderReport } from './why/leaderReport.ts';
+import type { LeaderChangeReport } from './why/leaderReport.ts';
 
 /** Describes one input file of an import: its format, its line offsets and the time span that it covers. */
 export interface ImportedFile {
@@ -33,7 +33,7 @@ export interface ImportedFile {
   /** The number of lines that yielded an event or a client operation. The name is part of the JSON that `judge` prints. */
   readonly told: number;
   /** The kind of clock that the timestamps use. Null if no line has a timestamp. */
-  readonly clock: LogClockKind | null;
+  readonly clock: TimestampCompleteness | null;
   /** The precision of the timestamps in ms, such as 1,000 for whole seconds. Times that are closer than this can't be ordered. */
   readonly resolution: number;
   /** The earliest timestamp among the parsed lines (`last` is the latest). Null if they have none. */
@@ -78,7 +78,7 @@ export interface ReportedState {
   /** The candidate that the node voted for in `term`. Null if it hasn't voted yet. */
   readonly vote?: NodeId | null;
   readonly commit?: LogIndex;
-  readonly log?: ReportedLog;
+  readonly log?: ReportedRaftLogTerms;
   readonly leader?: NodeId | null;
   readonly voters?: readonly NodeId[];
   readonly tally?: { readonly granted: number; readonly refused: number };
@@ -88,12 +88,12 @@ export interface ReportedState {
  * The part of a node's Raft log that one line reports. The log ends at index `last`, and `terms` lists the terms of the entries
  * from index `from` on. A null in `terms` is an entry whose term is unknown.
  */
-export interface ReportedLog {
+export interface ReportedRaftLogTerms {
   readonly last: LogIndex;
   readonly from: LogIndex;
   readonly terms: readonly (Term | null)[];
   /** Everything that is known about the log at this line, if that is more than `terms` holds. */
-  readonly runs?: readonly TermRun[];
+  readonly runs?: readonly SameTermEntryRun[];
 }
 
 /** One event at one node, parsed from a log line. */
@@ -127,7 +127,7 @@ export interface ImportedMessage {
 export type ImportedMessageType = Message['type'] | 'other';
 
 /** A period in which a node kept the same role and term. */
-export interface LaneSpan {
+export interface RoleAndTermPeriod {
   readonly role: Role | null;
   readonly term: Term | null;
   /** The index of the event that started the span. */
@@ -155,7 +155,7 @@ export interface NodeLane {
   readonly label: string;
   /** True if no line identifies the node, so that it is named after its file. Such a file may mix the lines of several nodes. */
   readonly isOnlyFile: boolean;
-  readonly spans: readonly LaneSpan[];
+  readonly spans: readonly RoleAndTermPeriod[];
   readonly lives: readonly ProcessLifetime[];
 }
 
@@ -184,9 +184,9 @@ export interface ImportedTrace {
   /** The warnings about problems in the input, such as malformed lines or skipped files. */
   readonly warnings: readonly ImportWarning[];
   /** The results of the checks that run while the playground's own trace files are parsed. */
-  readonly stateFindings: readonly StateCheckFindings[];
+  readonly stateFindings: readonly TraceStateCheckResult[];
   /** For each cluster, the report on its leader changes and their causes. */
-  readonly why: readonly LeaderReport[];
+  readonly why: readonly LeaderChangeReport[];
 }
 
 // Client operations, as client histories report them.
@@ -202,7 +202,7 @@ export type ClientCall =
   | { readonly of: 'unread'; readonly words: string };
 
 /** The position of an invocation or a response in a client history. */
-export interface HistoryPosition extends LineRef {
+export interface ClientHistoryPosition extends LineRef {
   /** The number of invocations and responses that precede this one on the same line. */
   readonly nth?: number;
   readonly time: LogTimeMs | null;
@@ -216,9 +216,9 @@ export interface ImportedOperation {
   readonly key: string;
   readonly what: ClientCall;
   /** The position of the invocation. */
-  readonly asked: HistoryPosition;
+  readonly asked: ClientHistoryPosition;
   /** The position of the response. Null if none was logged. */
-  readonly answered: HistoryPosition | null;
+  readonly answered: ClientHistoryPosition | null;
   /** `refused` means that the operation had no effect. `unknown` means that it may have taken effect at any time after `asked`. */
   readonly outcome: 'ok' | 'refused' | 'unknown';
   /** The value that the client received, if `outcome` is `ok`. */

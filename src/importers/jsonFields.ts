@@ -1,10 +1,10 @@
 /** Reads values from untrusted JSON. No helper here throws: a value of an unexpected type gives undefined, null or an empty list. */
 
 /** A parsed JSON object whose values haven't been validated. */
-export type JsonFields = Readonly<Record<string, unknown>>;
+export type UnvalidatedJsonObject = Readonly<Record<string, unknown>>;
 
 /** Parses `text` as a JSON object. Returns null if it is invalid JSON or not an object. */
-export function parseJsonObject(text: string): JsonFields | null {
+export function parseJsonObject(text: string): UnvalidatedJsonObject | null {
   try {
     return asObject(JSON.parse(text)) ?? null;
   } catch {
@@ -13,8 +13,8 @@ export function parseJsonObject(text: string): JsonFields | null {
 }
 
 /** Returns `value` if it is an object and not an array, else undefined. */
-export function asObject(value: unknown): JsonFields | undefined {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonFields) : undefined;
+export function asObject(value: unknown): UnvalidatedJsonObject | undefined {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as UnvalidatedJsonObject) : undefined;
 }
 
 /** Returns `value` if it is an array, else an empty array. */
@@ -23,7 +23,7 @@ export function asArray(value: unknown): readonly unknown[] {
 }
 
 /** Returns a non-empty string as it is, and a number as a string. Returns undefined for anything else. */
-export function asName(value: unknown): string | undefined {
+export function asNonEmptyString(value: unknown): string | undefined {
   if (typeof value === 'string') return value === '' ? undefined : value;
   return typeof value === 'number' ? String(value) : undefined;
 }

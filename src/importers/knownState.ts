@@ -1,11 +1,11 @@
 // Accumulates the partial state that each log line reports into everything that is known about a node at a given line.
 
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { ImportedTrace, ReportedLog, ReportedState } from './importedTrace.ts';
-import { encodeTermRuns, type TermRun } from './termRuns.ts';
+import type { ImportedTrace, ReportedRaftLogTerms, ReportedState } from './importedTrace.ts';
+import { encodeTermRuns, type SameTermEntryRun } from './termRuns.ts';
 
 /** Everything that the logs have revealed about a node's state up to some line. A null field is unknown, except for `vote`. */
-export interface KnownNodeState {
+export interface InferredNodeState {
   readonly role: Role | null;
   readonly term: Term | null;
   /** The node's vote in `term`. Null if it hasn't voted, and undefined if that is unknown. */
@@ -15,11 +15,11 @@ export interface KnownNodeState {
   readonly leader: NodeId | null;
   readonly voters: readonly NodeId[] | null;
   readonly tally: ReportedState['tally'] | null;
-  readonly log: KnownLog;
+  readonly log: InferredRaftLog;
 }
 
 /** Everything that the logs have revealed about a node's Raft log up to some line. */
-export interface KnownLog {
+export interface InferredRaftLog {
   /** The last index that was logged. The log may have grown since. */
   readonly last: LogIndex | null;
   /** The entry terms that were logged, by log index. An entry is removed when a later line contradicts it. */
@@ -29,7 +29,7 @@ export interface KnownLog {
 type LineContent = Pick<ImportedTrace['events'][number], 'kind' | 'reported'>;
 
 /** Tracks the known state of one node. Pass the node's events to `add` in order. */
-export class NodeStateTracker implements KnownNodeState {
+export class NodeStateTracker implements InferredNodeState {
   role: Role | null = null;
   term: Term | null = null;
   vote: NodeId | null | undefined = undefined;
@@ -64,7 +64,7 @@ export class NodeStateTracker implements KnownNodeState {
   }
 }
 
-function addToLog(log: NodeStateTracker['log'], { last, from, terms }: ReportedLog): void {
+function addToLog(log: NodeStateTracker['log'], { last, from, terms }: ReportedRaftLogTerms): void {
   // The log has become shorter, so forget the entries beyond its new end.
   if (log.last !== null && last < log.last) for (const index of log.terms.keys()) if (index > last) log.terms.delete(index);
   log.last = last;
@@ -82,7 +82,7 @@ function addToLog(log: NodeStateTracker['log'], { last, from, terms }: ReportedL
 interface PrintedLog {
   readonly first: LogIndex;
   readonly terms: readonly (Term | null)[];
-  readonly runs: readonly TermRun[];
+  readonly runs: readonly SameTermEntryRun[];
 }
 
 /** Saves memory for formats that print a node's complete Raft log on every line, by reducing each log to the part that changed. */
@@ -90,7 +90,7 @@ export class RaftLogDiffer {
   readonly #previous = new Map<NodeId, PrintedLog>();
 
   /** Returns the part of `node`'s log that changed since the previous call. `terms` lists the log's terms from index `first` to its end. */
-  diff(node: NodeId, terms: readonly (Term | null)[], first: LogIndex = 1): ReportedLog {
+  diff(node: NodeId, terms: readonly (Term | null)[], first: LogIndex = 1): ReportedRaftLogTerms {
     const before = this.#previous.get(node);
     const last = first + terms.length - 1;
     const runs = encodeTermRuns(terms, first, before?.runs);

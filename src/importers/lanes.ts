@@ -1,14 +1,14 @@
 /** Builds each node's lane from the merged events: its process lifetimes, and its spans of one role and term. */
-import type { ImportedEvent, NodeLane, LaneSpan, ProcessLifetime } from './importedTrace.ts';
+import type { ImportedEvent, NodeLane, RoleAndTermPeriod, ProcessLifetime } from './importedTrace.ts';
 import { NodeStateTracker } from './knownState.ts';
 
 /** The working state of a lane while `buildLanes` divides it into process lifetimes, and those into spans of one role and term. */
 interface OpenLane {
   readonly node: NodeStateTracker;
-  readonly spans: LaneSpan[];
+  readonly spans: RoleAndTermPeriod[];
   readonly lives: ProcessLifetime[];
   life: number | null;
-  span: { readonly from: number; readonly role: LaneSpan['role']; readonly term: LaneSpan['term'] } | null;
+  span: { readonly from: number; readonly role: RoleAndTermPeriod['role']; readonly term: RoleAndTermPeriod['term'] } | null;
   last: ImportedEvent | null;
 }
 

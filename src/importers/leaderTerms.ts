@@ -9,7 +9,11 @@ import type { LogTimeMs } from './timestamps.ts';
  * a server log are proof: a follower names a leader only after hearing from it, and only a leader sends AppendEntries.
  * @param term the term of the event's node after the event
  */
-export function leaderProvenBy(trace: ImportedTrace, event: ImportedEvent, term: Term | null): Pick<LeaderTerm, 'leader' | 'term'> | null {
+export function leaderProvenByEvent(
+  trace: ImportedTrace,
+  event: ImportedEvent,
+  term: Term | null,
+): Pick<LeaderTerm, 'leader' | 'term'> | null {
   const { reported, lane, receives, file } = event;
   if (reported.role === 'leader') return { leader: trace.lanes[lane]?.node ?? '', term };
   if (trace.files[file]?.isServerLog !== true) return null;
@@ -56,7 +60,7 @@ export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
       wasLeader ? node.known.role !== 'leader' : event.reported.role === 'follower' && (node.known.term ?? Infinity) >= (own?.term ?? 0)
     )
       end(own, event.time);
-    const proved = leaderProvenBy(trace, event, node.known.term);
+    const proved = leaderProvenByEvent(trace, event, node.known.term);
     if (proved === null || (proved.term === null && wasLeader)) return;
     const key = `${lane.cluster} ${proved.term ?? `at ${at}`} ${proved.leader}`;
     const leaderTerm = terms.get(key) ?? { cluster: lane.cluster, ...proved, from: event.time, until: null };

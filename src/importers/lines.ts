@@ -10,19 +10,19 @@ import type { TextEncoding, ImportedFile } from './importedTrace.ts';
  * because plain ECMAScript has no decoder. In browsers and Node it can be
  * `(bytes, encoding) => new TextDecoder(encoding).decode(bytes)`.
  */
-export type DecodeBytes = (bytes: Uint8Array, encoding: TextEncoding) => string;
+export type TextDecodeFunction = (bytes: Uint8Array, encoding: TextEncoding) => string;
 
 const BLOCK_BYTES = 1 << 20;
 /** Longer lines can't be log lines, and are skipped. */
 const MAX_LINE_BYTES = 1 << 23;
 /** The maximum number of lines to read. The rest of the input is skipped with a warning. */
-export const MAX_LINES = 5_000_000;
+export const MAX_IMPORTED_LINES = 5_000_000;
 
 const LF = 10;
 const CR = 13;
 
 /** Receives the lines of a file from `scanLines`. Line numbers start at 1. */
-export interface LineHandler {
+export interface ScannedLineHandler {
   /** Called for each line. `text` doesn't include the line break (LF or CR LF). */
   line(text: string, number: number): void;
   /** Called when a line has a problem. `tooMuch` means that this line and all later ones are skipped. */
@@ -70,8 +70,8 @@ function isUtf8(bytes: Uint8Array): boolean {
 export function* scanLines(
   bytes: Uint8Array,
   encoding: TextEncoding,
-  decode: DecodeBytes,
-  handler: LineHandler,
+  decode: TextDecodeFunction,
+  handler: ScannedLineHandler,
 ): Resumable<number, LineOffsets> {
   const starts = new OffsetList();
   let from = 0;
@@ -82,7 +82,7 @@ export function* scanLines(
       handler.warn('longLine', starts.count);
     } else scanBlock(bytes.subarray(from, end), from, encoding, decode, handler, starts);
     from = end;
-    if (starts.count >= MAX_LINES && from < bytes.length) {
+    if (starts.count >= MAX_IMPORTED_LINES && from < bytes.length) {
       handler.warn('tooMuch', starts.count + 1);
       break;
     }
@@ -97,7 +97,7 @@ export function lineText(
   { lineStarts, firstLine, encoding }: Pick<ImportedFile, 'lineStarts' | 'firstLine' | 'encoding'>,
   bytes: Uint8Array,
   line: number,
-  decode: DecodeBytes,
+  decode: TextDecodeFunction,
 ): string {
   const from = lineStarts[line - firstLine];
   const to = lineStarts[line - firstLine + 1];
@@ -146,8 +146,8 @@ function scanBlock(
   block: Uint8Array,
   offset: number,
   encoding: TextEncoding,
-  decode: DecodeBytes,
-  handler: LineHandler,
+  decode: TextDecodeFunction,
+  handler: ScannedLineHandler,
   starts: OffsetList,
 ): void {
   const text = decode(block, encoding);

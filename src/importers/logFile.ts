@@ -4,12 +4,12 @@
  */
 import type { Resumable } from '../base/resumable.ts';
 import { detectArchiveKind } from './archiveKind.ts';
-import type { LineFormat, LineReader, LogRecorder } from './recorder.ts';
+import type { LogFormatDefinition, LogLineParser, ParsedEventCollector } from './recorder.ts';
 import type { LogLineRegex } from './formats/expression.ts';
-import { logFormats, firstLinesOf, detectFormat, formatOfSignificantLine } from './sniff.ts';
-import { clockKindOf, type Timestamp } from './timestamps.ts';
+import { logFormats, firstLinesOfFile, detectFormat, detectSignificantLineFormat } from './sniff.ts';
+import { timestampCompletenessOf, type Timestamp } from './timestamps.ts';
 import type { LogFormatId } from './references.ts';
-import { type DecodeBytes, scanLines, detectEncoding, lastLineNumber, lineText } from './lines.ts';
+import { type TextDecodeFunction, scanLines, detectEncoding, lastLineNumber, lineText } from './lines.ts';
 import type { ImportedEvent, ImportedFile, ProcessLifetime } from './importedTrace.ts';
 import type { FileTimeZoneInfo } from './timeZones.ts';
 import type { WarningCollector } from './importWarnings.ts';
@@ -17,7 +17,7 @@ import type { UnwrappedLine } from './wrappers/storeRecords.ts';
 import { LogFileLayout } from './wrappers/fileLayout.ts';
 
 /** One input file for `importLogs`, with options for reading it. */
-export interface LogSource {
+export interface LogInputFile {
   readonly name: string;
   readonly bytes: Uint8Array;
   /** The format that the user chose. If absent, the format is detected. */
@@ -42,14 +42,14 @@ const FILE_HEADING = /^==> (?:.*[/\\])?([^/\\]+) <==$/;
 
 /** Reads one file into a `LogRecorder`. Call `read` on every file first, and then `end` on each. */
 export class LogFileReader {
-  readonly record: LogRecorder;
+  readonly record: ParsedEventCollector;
   /** Undefined if the file can't be read in any format. */
-  readonly format: LineFormat | undefined;
-  readonly #source: LogSource;
+  readonly format: LogFormatDefinition | undefined;
+  readonly #source: LogInputFile;
   readonly #warnings: WarningCollector;
-  readonly #decode: DecodeBytes;
+  readonly #decode: TextDecodeFunction;
   readonly #layout: LogFileLayout | undefined;
-  readonly #reader: LineReader | undefined;
+  readonly #reader: LogLineParser | undefined;
   #lines: Pick<ImportedFile, 'lineStarts' | 'firstLine' | 'encoding' | 'isOpen'>;
   /** The number of the newest line of each writer (host, pod or container). */
   readonly #lastLineByWriter = new Map<string, number>();
@@ -57,7 +57,7 @@ export class LogFileReader {
   readonly #headings: { readonly line: number; readonly writer: string }[] = [];
   #checksForOtherFormat = false;
 
-  constructor(source: LogSource, record: LogRecorder, warnings: WarningCollector, decode: DecodeBytes) {
+  constructor(source: LogInputFile, record: ParsedEventCollector, warnings: WarningCollector, decode: TextDecodeFunction) {
     const { bytes, firstLine = 1 } = source;
     this.record = record;
     this.#source = source;
@@ -66,7 +66,7 @@ export class LogFileReader {
     this.#lines = { lineStarts: new Uint32Array(1), firstLine, encoding: detectEncoding(bytes), isOpen: false };
     this.format = this.#chooseFormat();
     if (this.format === undefined) return;
-    this.#layout = new LogFileLayout(source.head ?? firstLinesOf(bytes, decode), this.format);
+    this.#layout = new LogFileLayout(source.head ?? firstLinesOfFile(bytes, decode), this.format);
     this.#reader = this.format.reader(record);
   }
 
@@ -137,7 +137,7 @@ export class LogFileReader {
 
   /** Warns once if a line belongs to another format. Detection looks only at the start of a file, so it can miss such lines. */
   #noteOtherFormat(text: string): void {
-    const format = formatOfSignificantLine(text);
+    const format = detectSignificantLineFormat(text);
     if (format === undefined || format === this.format?.id) return;
     this.#warnings.add('mixed', this.record, { format });
     this.#checksForOtherFormat = false;
@@ -159,7 +159,7 @@ export class LogFileReader {
       isServerLog: this.format?.isServerLog === true,
       beginning,
       told: parsedLines,
-      clock: first === null ? null : clockKindOf(first),
+      clock: first === null ? null : timestampCompletenessOf(first),
       resolution: first === null ? 0 : resolution,
       first,
       last,
@@ -227,7 +227,7 @@ export class LogFileReader {
     }
   }
 
-  #chooseFormat(): LineFormat | undefined {
+  #chooseFormat(): LogFormatDefinition | undefined {
     const { name, bytes, format, expression, firstLine } = this.#source;
     const place = { file: this.record.file, line: firstLine ?? 1 };
     const archive = detectArchiveKind(bytes);

@@ -2,16 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { runToCompletion } from '../base/resumable.ts';
 import { checkImportedTrace } from './checks/checkImportedTrace.ts';
-import type { CheckVerdict } from './checks/checkVerdict.ts';
+import type { LogCheckVerdict } from './checks/checkVerdict.ts';
 import { importLogs } from './read.ts';
 import { findLeaderTerms } from './leaderTerms.ts';
 import { groupBy } from '../base/groupBy.ts';
-import type { DecodeBytes } from './lines.ts';
+import type { TextDecodeFunction } from './lines.ts';
 import type { ImportedTrace } from './importedTrace.ts';
-import { type KnownNodeState, NodeStateTracker } from './knownState.ts';
+import { type InferredNodeState, NodeStateTracker } from './knownState.ts';
 
 const decoders = new Map(['utf-8', 'utf-16le', 'utf-16be', 'windows-1252'].map((encoding) => [encoding, new TextDecoder(encoding)]));
-export const decode: DecodeBytes = (bytes, encoding) => decoders.get(encoding)?.decode(bytes) ?? '';
+export const decode: TextDecodeFunction = (bytes, encoding) => decoders.get(encoding)?.decode(bytes) ?? '';
 
 /** Returns the bytes of a file in `samples/`. */
 export function sampleBytes(name: string): Uint8Array {
@@ -84,12 +84,12 @@ export function describeMessages(trace: ImportedTrace, type: string): string[] {
   return trace.messages.filter((message) => message.type === type).map(({ sent, received }) => `${place(sent)} → ${place(received)}`);
 }
 
-export function verdictOf(trace: ImportedTrace, check: CheckVerdict['check']): CheckVerdict | undefined {
+export function verdictOf(trace: ImportedTrace, check: LogCheckVerdict['check']): LogCheckVerdict | undefined {
   return runToCompletion(checkImportedTrace(trace)).find((verdict) => verdict.check === check);
 }
 
 /** Returns the known state of each lane's node after the first `count` events. */
-export function nodeStatesAfter({ lanes, events }: Pick<ImportedTrace, 'lanes' | 'events'>, count: number): readonly KnownNodeState[] {
+export function nodeStatesAfter({ lanes, events }: Pick<ImportedTrace, 'lanes' | 'events'>, count: number): readonly InferredNodeState[] {
   const nodes = lanes.map(() => new NodeStateTracker());
   for (let i = 0; i < Math.min(count, events.length); i += 1) {
     const event = events[i];

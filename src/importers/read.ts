@@ -3,16 +3,16 @@
 
 import type { Resumable } from '../base/resumable.ts';
 import type { ImportedEvent, ImportedFile, ImportedMessage, ImportedTrace, NodeLane, ProcessLifetime } from './importedTrace.ts';
-import type { DecodeBytes } from './lines.ts';
-import { type LogSource, LogFileReader, parseRotatedName } from './logFile.ts';
+import type { TextDecodeFunction } from './lines.ts';
+import { type LogInputFile, LogFileReader, parseRotatedName } from './logFile.ts';
 import { mergeStreams, pairMessageEndpoints, type EventStream, buildNodeStream } from './merge.ts';
 import { buildLanes } from './lanes.ts';
-import { type ImportedEventDraft, SharedImportState, type KeyedMessageEndpoint, LogRecorder } from './recorder.ts';
-import { shareTimeZones } from './timeZones.ts';
+import { type ImportedEventDraft, CrossFileImportState, type KeyedMessageEndpoint, ParsedEventCollector } from './recorder.ts';
+import { inferMissingTimeZones } from './timeZones.ts';
 import { WarningCollector } from './importWarnings.ts';
 import { explainLeaderChanges } from './why/explainLeaders.ts';
 import { groupBy } from '../base/groupBy.ts';
-import { splitClusters } from './splitClusters.ts';
+import { splitLogsIntoClusters } from './splitClusters.ts';
 
 /**
  * The progress of an import: `bytes` of the `of` bytes in file number `file` have been read. After the last file, while the
@@ -30,16 +30,16 @@ export interface ImportProgress {
  * Parses log files into one trace, and yields its progress on the way. Never throws: input that can't be read is skipped, with a
  * warning in the trace's `warnings`.
  */
-export function* importLogs(sources: readonly LogSource[], decode: DecodeBytes): Resumable<ImportProgress, ImportedTrace> {
+export function* importLogs(sources: readonly LogInputFile[], decode: TextDecodeFunction): Resumable<ImportProgress, ImportedTrace> {
   const warnings = new WarningCollector();
-  const shared = new SharedImportState();
+  const shared = new CrossFileImportState();
   const logs = sources.map((source, file) => {
     // Files with the same name come from different folders, so they get distinct paths.
     const sameNameCount = sources.slice(0, file).filter(({ name }) => name === source.name).length;
     const path = parseRotatedName(source.name).path + (sameNameCount > 0 ? ` (${sameNameCount + 1})` : '');
-    return new LogFileReader(source, new LogRecorder(file, path, shared, warnings), warnings, decode);
+    return new LogFileReader(source, new ParsedEventCollector(file, path, shared, warnings), warnings, decode);
   });
-  shareTimeZones(logs.flatMap(({ timeZoneInfo }) => timeZoneInfo ?? []));
+  inferMissingTimeZones(logs.flatMap(({ timeZoneInfo }) => timeZoneInfo ?? []));
   for (const [file, log] of logs.entries())
     for (const bytes of log.read()) yield { file, bytes, of: sources[file]?.bytes.length ?? 0, line: log.record.line };
   const files = logs.map((log) => log.end());
@@ -50,7 +50,7 @@ export function* importLogs(sources: readonly LogSource[], decode: DecodeBytes):
   const messageOf = pairMessageEndpoints(streams, shared.endpoints);
   yield done;
   const merged = mergeStreams(streams, messageOf, (a, b) => a.file - b.file || (a.line - b.line) * (logs[a.file]?.step ?? 1));
-  const clusters = splitClusters(
+  const clusters = splitLogsIntoClusters(
     shared,
     merged.filter(({ file }) => files[file]?.isServerLog === true),
   );
@@ -146,7 +146,7 @@ function warnOfClockSkew(
  * name is used only if no other node has it.
  */
 function labelLanes(
-  shared: SharedImportState,
+  shared: CrossFileImportState,
   events: readonly ImportedEventDraft[],
   logs: readonly LogFileReader[],
 ): Omit<NodeLane, 'spans' | 'lives'>[] {

@@ -2,7 +2,7 @@
 // client operations and problems that it finds in a file to that file's `LogRecorder`.
 
 import type { NodeId, Term } from '../raft/types.ts';
-import type { StateCheckFindings } from './checks/traceStates.ts';
+import type { TraceStateCheckResult } from './checks/traceStates.ts';
 import type {
   ImportedCluster,
   ImportedEventKind,
@@ -63,12 +63,12 @@ interface NodeInfo {
 }
 
 /** The state that the recorders of all files share during one import: clusters, lanes, message endpoints and client operations. */
-export class SharedImportState {
+export class CrossFileImportState {
   readonly clusters: ImportedCluster[] = [];
   readonly lanes: { readonly cluster: number; readonly node: NodeId }[] = [];
   readonly endpoints: KeyedMessageEndpoint[] = [];
   readonly operations: ImportedOperation[] = [];
-  readonly stateFindings: StateCheckFindings[] = [];
+  readonly stateFindings: TraceStateCheckResult[] = [];
   readonly #laneOf: Map<NodeId, number>[] = [];
   readonly #nodeInfos = new Map<NodeId, NodeInfo>();
   readonly #clusterOf = new Map<string, number>();
@@ -121,9 +121,9 @@ const NO_SENDS: readonly number[] = [];
 const NO_STATE: ReportedState = {};
 
 /** Collects the events, client operations and warnings that a format's reader finds in one file, in the order of reading. */
-export class LogRecorder {
+export class ParsedEventCollector {
   readonly events: ImportedEventDraft[] = [];
-  readonly shared: SharedImportState;
+  readonly shared: CrossFileImportState;
   readonly file: number;
   /** The file's path without its extension and its rotation number. */
   readonly path: string;
@@ -148,7 +148,7 @@ export class LogRecorder {
   #lastParsedLine = 0;
   readonly #clocks = new Map<string, LogTimeMs>();
 
-  constructor(file: number, path: string, shared: SharedImportState, warnings: WarningCollector) {
+  constructor(file: number, path: string, shared: CrossFileImportState, warnings: WarningCollector) {
     this.file = file;
     this.path = path;
     this.collector = new EvidenceCollector(file, (name) => shared.intern(name));
@@ -265,9 +265,9 @@ export class LogRecorder {
 // The interfaces that a log format implements.
 
 /** A log format: creates a reader for each file, and extracts the timestamp of a line. */
-export interface LineFormat {
+export interface LogFormatDefinition {
   readonly id: LogFormatId;
-  readonly reader: (record: LogRecorder) => LineReader;
+  readonly reader: (record: ParsedEventCollector) => LogLineParser;
   /** Returns the timestamp of any line in this format, including lines that yield no event. */
   readonly stampOf: (line: string) => Timestamp | null;
   /** Matches the lines that a new process logs before its first Raft line. The previous lifetime ends before the first match. */
@@ -280,13 +280,13 @@ export interface LineFormat {
 }
 
 /** A log format that can be detected from a file's contents. */
-export interface DetectableFormat extends LineFormat {
+export interface DetectableFormat extends LogFormatDefinition {
   /** Matches lines that identify this format, and that no other format has. */
   readonly signature: RegExp;
 }
 
 /** Parses the lines of one file, and reports what it finds to a `LogRecorder`. */
-export interface LineReader {
+export interface LogLineParser {
   /** Parses one line, whose wrapper has already been removed. */
   line(text: string): void;
   /** Called once, after the lines of all files have been read. */

@@ -7,12 +7,12 @@ import { hashicorpFormat } from './formats/hashicorp.ts';
 import { jepsenFormat } from './formats/jepsen.ts';
 import { mitLabFormat } from './formats/mitLab.ts';
 import { playgroundTraceFormat } from './formats/playgroundTrace.ts';
-import { raftLineFormat } from './formats/raftLine.ts';
-import { type DecodeBytes, scanLines, detectEncoding } from './lines.ts';
+import { genericRaftLogFormat } from './formats/raftLine.ts';
+import { type TextDecodeFunction, scanLines, detectEncoding } from './lines.ts';
 import type { DetectableFormat } from './recorder.ts';
 import type { LogFormatId } from './references.ts';
-import { unwrapLine } from './wrappers/unwrap.ts';
-import { detectTableColumns } from './wrappers/fileLayout.ts';
+import { stripLogLineWrappers } from './wrappers/unwrap.ts';
+import { detectLogTableColumns } from './wrappers/fileLayout.ts';
 
 /** The result of format detection: the format, and the line that identified it. */
 export interface DetectedFormat {
@@ -27,7 +27,7 @@ export interface DetectedFormat {
 }
 
 /** The number of bytes that format detection examines closely, both at the start of a file and after the first matching line. */
-export const SNIFFED_BYTES = 1 << 16;
+export const FORMAT_DETECTION_BYTES = 1 << 16;
 
 /** Only this many characters of a line are searched. Signatures occur near the start, and a pattern can be slow on a huge line. */
 const MAX_SIGNATURE_OFFSET = 2000;
@@ -41,35 +41,35 @@ const SIGNIFICANT_LINE = /@raft|:invoke|became leader|entering leader|"nid":/;
  * Returns the format of a line that could affect a verdict, such as "became leader", and undefined for any other line. It is fast
  * enough to call on every line of a file.
  */
-export function formatOfSignificantLine(text: string): LogFormatId | undefined {
+export function detectSignificantLineFormat(text: string): LogFormatId | undefined {
   return SIGNIFICANT_LINE.test(text)
     ? logFormats.find(({ signature }) => signature.test(text.slice(0, MAX_SIGNATURE_OFFSET)))?.id
     : undefined;
 }
 
 /** Returns the lines in the first `SNIFFED_BYTES` of a file. */
-export function firstLinesOf(bytes: Uint8Array, decode: DecodeBytes): string[] {
-  return decode(bytes.subarray(0, SNIFFED_BYTES), detectEncoding(bytes)).split(/\r?\n/);
+export function firstLinesOfFile(bytes: Uint8Array, decode: TextDecodeFunction): string[] {
+  return decode(bytes.subarray(0, FORMAT_DETECTION_BYTES), detectEncoding(bytes)).split(/\r?\n/);
 }
 
 /** Returns the format that matches most of the examined lines. Returns null if no line matches any format, or if the file is an archive. */
-export function detectFormat(bytes: Uint8Array, decode: DecodeBytes): DetectedFormat | null {
+export function detectFormat(bytes: Uint8Array, decode: TextDecodeFunction): DetectedFormat | null {
   if (detectArchiveKind(bytes) !== null) return null;
-  const columns = detectTableColumns(firstLinesOf(bytes, decode));
+  const columns = detectLogTableColumns(firstLinesOfFile(bytes, decode));
   const matches = new Map<DetectableFormat, { count: number; line: number; text: string; from: number; to: number }>();
   let [read, until] = [0, Infinity];
   const examine = (whole: string, line: number): void => {
     const at = read;
     read += whole.length + 1;
-    if (at > until || (at > SNIFFED_BYTES && !CANDIDATE_LINE.test(whole))) return;
-    const text = unwrapLine(whole, columns).text.slice(0, MAX_SIGNATURE_OFFSET);
+    if (at > until || (at > FORMAT_DETECTION_BYTES && !CANDIDATE_LINE.test(whole))) return;
+    const text = stripLogLineWrappers(whole, columns).text.slice(0, MAX_SIGNATURE_OFFSET);
     for (const format of logFormats) {
       const found = format.signature.exec(text);
       if (found === null) continue;
       const match = matches.get(format);
       if (match === undefined) matches.set(format, { count: 1, line, text, from: found.index, to: found.index + found[0].length });
       else match.count += 1;
-      until = Math.min(until, at + SNIFFED_BYTES);
+      until = Math.min(until, at + FORMAT_DETECTION_BYTES);
       break;
     }
   };
@@ -83,7 +83,7 @@ export function detectFormat(bytes: Uint8Array, decode: DecodeBytes): DetectedFo
 
 /** All supported formats, the most specific first. A line belongs to the first format whose signature it matches. */
 export const logFormats: readonly DetectableFormat[] = [
-  raftLineFormat,
+  genericRaftLogFormat,
   playgroundTraceFormat,
   etcdTlaFormat,
   jepsenFormat,

@@ -3,7 +3,7 @@
  * same hosts.
  */
 import type { NodeId } from '../raft/types.ts';
-import type { ImportedEventDraft, SharedImportState } from './recorder.ts';
+import type { ImportedEventDraft, CrossFileImportState } from './recorder.ts';
 import { groupBy } from '../base/groupBy.ts';
 
 /** A group of nodes that are connected because their lines mention each other. */
@@ -24,7 +24,7 @@ interface NodeGroup {
  * @param events the events from server logs
  * @returns the number of clusters that the default cluster has become
  */
-export function splitClusters(shared: SharedImportState, events: readonly ImportedEventDraft[]): number {
+export function splitLogsIntoClusters(shared: CrossFileImportState, events: readonly ImportedEventDraft[]): number {
   const only = shared.clusters.findIndex(({ title }) => title === null);
   const nodeGroups = findNodeGroups(
     shared,
@@ -66,7 +66,7 @@ export function splitClusters(shared: SharedImportState, events: readonly Import
 }
 
 /** Groups the nodes that mention each other or share a cluster id, using union-find. */
-function findNodeGroups(shared: SharedImportState, events: readonly ImportedEventDraft[]): NodeGroup[] {
+function findNodeGroups(shared: CrossFileImportState, events: readonly ImportedEventDraft[]): NodeGroup[] {
   const parents = new Map<string, string>();
   const rootOf = (name: string): string => {
     let found = name;

@@ -8,7 +8,7 @@ import { partitionPoint } from '../base/partitionPoint.ts';
 import type { LogIndex, Term } from '../raft/types.ts';
 
 /** Consecutive entries with the same term, from index `from` up to the next run or the end of the log. `term` is null if it is unknown. */
-export interface TermRun {
+export interface SameTermEntryRun {
   readonly from: LogIndex;
   readonly term: Term | null;
 }
@@ -18,13 +18,17 @@ export interface TermRun {
  * raises `last`, so `runs` stays the same array.
  */
 export interface RunLengthLog {
-  readonly runs: readonly TermRun[];
+  readonly runs: readonly SameTermEntryRun[];
   readonly last: LogIndex;
 }
 
 /** Run-length encodes `terms`, whose first element is at log index `first`. Returns `before` itself if the result equals it. */
-export function encodeTermRuns(terms: readonly (Term | null)[], first: LogIndex, before: readonly TermRun[] = []): readonly TermRun[] {
-  const runs: TermRun[] = [];
+export function encodeTermRuns(
+  terms: readonly (Term | null)[],
+  first: LogIndex,
+  before: readonly SameTermEntryRun[] = [],
+): readonly SameTermEntryRun[] {
+  const runs: SameTermEntryRun[] = [];
   terms.forEach((term, i) => {
     if (term !== (runs.at(-1)?.term ?? null)) runs.push({ from: first + i, term });
   });
@@ -33,7 +37,7 @@ export function encodeTermRuns(terms: readonly (Term | null)[], first: LogIndex,
 }
 
 /** Returns the position of the run that contains `index`, or -1 if `index` is before the first run. */
-function runAt(runs: readonly TermRun[], index: LogIndex): number {
+function runAt(runs: readonly SameTermEntryRun[], index: LogIndex): number {
   return partitionPoint(runs, ({ from }) => from <= index) - 1;
 }
 
@@ -43,15 +47,15 @@ export function termOfEntry({ runs, last }: RunLengthLog, index: LogIndex): Term
 }
 
 /** The log entries from `from` to `to` inclusive, which all have the same known term. */
-export interface TermSpan {
+export interface SameTermIndexRange {
   readonly from: LogIndex;
   readonly to: LogIndex;
   readonly term: Term;
 }
 
 /** Returns the spans of entries from `from` to `to` whose terms are known, in ascending order. */
-export function knownTermSpans({ runs, last }: RunLengthLog, from: LogIndex, to: LogIndex): TermSpan[] {
-  const spans: TermSpan[] = [];
+export function knownTermIndexRanges({ runs, last }: RunLengthLog, from: LogIndex, to: LogIndex): SameTermIndexRange[] {
+  const spans: SameTermIndexRange[] = [];
   const end = Math.min(to, last);
   for (let i = Math.max(0, runAt(runs, from)); from <= end; i += 1) {
     const run = runs[i];
@@ -91,7 +95,7 @@ export function firstConflictIndex(a: RunLengthLog, b: RunLengthLog, to: LogInde
 }
 
 /** Returns the lowest index from which `log` may have a known term that `before` didn't have. */
-export function firstNewTermIndex(before: RunLengthLog, log: RunLengthLog): LogIndex {
+export function firstNewlyKnownIndex(before: RunLengthLog, log: RunLengthLog): LogIndex {
   return firstWhere(before, log, Infinity, (was, is) => is !== null && was !== is) ?? Math.min(before.last, log.last) + 1;
 }
 
@@ -101,7 +105,7 @@ export function firstChangedIndex(before: RunLengthLog, log: RunLengthLog): LogI
 }
 
 /** Returns `log` with the entries from `from` to `to` set to `term`. The log is extended if it ends before `to`. */
-export function withTermInRange(log: RunLengthLog, from: LogIndex, to: LogIndex, term: Term | null): RunLengthLog {
+export function withEntryTermsSet(log: RunLengthLog, from: LogIndex, to: LogIndex, term: Term | null): RunLengthLog {
   if (to < from) return log;
   const last = Math.max(log.last, to);
   const tail = log.runs.at(-1) ?? { from: 1, term: null };

@@ -1,7 +1,7 @@
 // Infers the time zone and year of timestamps that lack them, from nearby lines or from the other files. This is needed because a
 // Raft library and the program that embeds it often use different timestamp formats.
 
-import { clockKindOf, moveToNearestYear, type LogTimeMs, type Timestamp } from './timestamps.ts';
+import { timestampCompletenessOf, moveToNearestYear, type LogTimeMs, type Timestamp } from './timestamps.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -42,7 +42,7 @@ export class TimeZoneResolver {
         ? stamp
         : { ms: stamp.ms - this.#fallbackZone * MINUTE_MS, resolution: stamp.resolution, zone: this.#fallbackZone };
     const { ms: near, zone } = this.#neighbour;
-    const asUtc = clockKindOf(stamp.ms) === 'year' ? moveToNearestYear(near, stamp.ms) : stamp.ms;
+    const asUtc = timestampCompletenessOf(stamp.ms) === 'year' ? moveToNearestYear(near, stamp.ms) : stamp.ms;
     const asLocal = asUtc - (zone ?? 0) * MINUTE_MS;
     if (Math.abs(asLocal - near) < MINUTE_MS) this.#writesUtc = false;
     else if (Math.abs(asUtc - near) < MINUTE_MS) this.#writesUtc = true;
@@ -50,7 +50,7 @@ export class TimeZoneResolver {
   }
 }
 
-const hasZone = ({ zone, ms }: Timestamp): boolean => typeof zone === 'number' && clockKindOf(ms) === 'date';
+const hasZone = ({ zone, ms }: Timestamp): boolean => typeof zone === 'number' && timestampCompletenessOf(ms) === 'date';
 
 /** The information about one file that `shareTimeZones` needs. */
 export interface FileTimeZoneInfo {
@@ -64,7 +64,7 @@ export interface FileTimeZoneInfo {
  * they all agree. The file stays in UTC if that puts it closer in time to the others, because containers often log UTC on hosts
  * that don't.
  */
-export function shareTimeZones(files: readonly FileTimeZoneInfo[]): void {
+export function inferMissingTimeZones(files: readonly FileTimeZoneInfo[]): void {
   if (files.every(({ zone }) => zone.minutes !== undefined)) return;
   const stamps = files.map((file) => file.outerStamps());
   const zoned = stamps.flat().filter(hasZone);
@@ -73,7 +73,7 @@ export function shareTimeZones(files: readonly FileTimeZoneInfo[]): void {
   files.forEach(({ zone }, i) => {
     const own = stamps[i] ?? [];
     const minutes = own.find(hasZone)?.zone ?? (another === undefined ? common : undefined) ?? 0;
-    const [first, last] = timeSpanOf(own.filter((stamp) => stamp.zone === null && clockKindOf(stamp.ms) === 'date'));
+    const [first, last] = timeSpanOf(own.filter((stamp) => stamp.zone === null && timestampCompletenessOf(stamp.ms) === 'date'));
     const apart = (shift: number): number => Math.max(0, from - (last - shift), first - shift - to);
     if (first <= last && apart(minutes * MINUTE_MS) <= apart(0)) zone.setFallbackZone(minutes);
   });

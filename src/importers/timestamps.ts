@@ -16,7 +16,7 @@ export interface Timestamp {
  * The kind of time that a log has: a full date (`date`), a date without a year (`year`), only a time of day (`day`), or the time
  * since the start of a run (`run`).
  */
-export type LogClockKind = 'date' | 'year' | 'day' | 'run';
+export type TimestampCompleteness = 'date' | 'year' | 'day' | 'run';
 
 const DATE_TIME = /\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?/y;
 const ZONE = / ?[+-]\d\d:?\d\d/y;
@@ -54,7 +54,7 @@ const PLACEHOLDER_YEAR = 1996;
 const DAY_MS = 86_400_000;
 
 /** Returns the kind of clock that a time comes from, by testing for the placeholder date and year. */
-export function clockKindOf(ms: LogTimeMs): LogClockKind {
+export function timestampCompletenessOf(ms: LogTimeMs): TimestampCompleteness {
   // A run starts at 0, and no real log is from the early 1970s.
   if (ms < 1e11) return 'run';
   if (ms < daysSince1970(PLACEHOLDER_YEAR + 1, 1, 1) * DAY_MS) return 'year';

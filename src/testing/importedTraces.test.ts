@@ -9,7 +9,7 @@ import { runToCompletion } from '../base/resumable.ts';
 import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import { checkImportedTrace } from '../importers/checks/checkImportedTrace.ts';
-import type { CheckVerdict } from '../importers/checks/checkVerdict.ts';
+import type { LogCheckVerdict } from '../importers/checks/checkVerdict.ts';
 import { nodeStatesAfter } from '../importers/read.testkit.ts';
 import { importLogs } from '../importers/read.ts';
 import type { ImportedTrace } from '../importers/importedTrace.ts';
@@ -25,7 +25,7 @@ function read(text: string): ImportedTrace {
   return runToCompletion(importLogs([{ name: 'a.log', bytes: new TextEncoder().encode(text) }], (bytes) => decoder.decode(bytes)));
 }
 
-function wrong(trace: ImportedTrace): CheckVerdict['check'][] {
+function wrong(trace: ImportedTrace): LogCheckVerdict['check'][] {
   return runToCompletion(checkImportedTrace(trace)).flatMap(({ check, result }) => (result === 'violated' ? [check] : []));
 }
 

@@ -3,7 +3,7 @@
  * filtered and truncated versions of a cluster's logs, and compares each diagnosis with the known fault.
  */
 import { type NamedText, importNamedTexts } from '../importers/read.testkit.ts';
-import type { LeaderChange, LeaderReport, LeaderLossCause, StatementKind } from '../importers/why/leaderReport.ts';
+import type { LeaderChange, LeaderChangeReport, LeaderLossCause, LeaderLossStatementKind } from '../importers/why/leaderReport.ts';
 
 export interface ReducedLogs {
   /** How the logs were reduced, written like a shell command. */
@@ -103,12 +103,12 @@ export function findFalseClaims({ how, files }: ReducedLogs, truth: KnownFault, 
   return claims.map((claim) => `${how}: ${claim}`);
 }
 
-function falseClaimsOfChange({ electionTimeout }: LeaderReport, change: LeaderChange, truth: KnownFault): string[] {
+function falseClaimsOfChange({ electionTimeout }: LeaderChangeReport, change: LeaderChange, truth: KnownFault): string[] {
   const { cause, certain, isTie, rivals = [], withoutLeaderMs, leaderlessUntil, until, from } = change;
   const named = isTie === true ? [cause, ...rivals] : [cause];
   const isTrue = cause === 'unknown' || named.some((each) => truth.causes.includes(each));
   const [least = 0] = withoutLeaderMs ?? [];
-  const rulesOut = (kind: StatementKind): boolean => change.wasnt.some((each) => each.kind === kind);
+  const rulesOut = (kind: LeaderLossStatementKind): boolean => change.wasnt.some((each) => each.kind === kind);
   const suspects = (other: LeaderLossCause): boolean => [cause, ...rivals].includes(other) && change.who.includes(from ?? '');
   // Allow extra time for the first election, with which every recording begins.
   const claims = {
@@ -129,7 +129,7 @@ const STAMP_MS = 1000;
 const HEARTBEAT_MS = 100;
 
 /** Returns the places where a report on reduced logs contradicts itself, or contradicts the leaderless times from the complete logs. */
-export function findContradictions({ changes, coverage }: LeaderReport, whole: readonly LeaderChange[]): string[] {
+export function findContradictions({ changes, coverage }: LeaderChangeReport, whole: readonly LeaderChange[]): string[] {
   const silences = changes
     .flatMap(({ went }) => went)
     .filter(({ kind, who }) => (kind === 'silent' || kind === 'logStops') && who.some((name) => coverage.filtered.includes(name)));

@@ -9,8 +9,8 @@ import { importerWords, importDialogWords } from '../../i18n/en/importerWords.ts
 import { checkImportedTrace } from '../../importers/checks/checkImportedTrace.ts';
 import { overallLogOutcome } from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
-import { validateExpression } from '../../importers/formats/expression.ts';
-import type { LogSource } from '../../importers/logFile.ts';
+import { validateLogRegex } from '../../importers/formats/expression.ts';
+import type { LogInputFile } from '../../importers/logFile.ts';
 import { importLogs } from '../../importers/read.ts';
 import { logFormats } from '../../importers/sniff.ts';
 import { type NamedFile, unpackArchives } from '../../session/importedLogs/archives.ts';
@@ -84,8 +84,8 @@ async function openSources(
   names: readonly string[],
   { format, expression, from, to }: OptionValues<typeof OPTIONS>,
   terminal: Terminal,
-): Promise<readonly LogSource[]> {
-  const fault = expression === undefined ? null : validateExpression(expression);
+): Promise<readonly LogInputFile[]> {
+  const fault = expression === undefined ? null : validateLogRegex(expression);
   if (fault !== null) throw new ArgumentError(importerWords.expressionFault(fault));
   if (format !== undefined && expression !== undefined) throw new ArgumentError('Choose either --format or --expression.');
   const choice = expression === undefined ? (format === undefined ? {} : { format }) : { expression };
@@ -142,7 +142,7 @@ function endsOf({ of, from, to }: LogRange): [from: string, to: string] {
 /** How long a user's regular expression may take for one chunk of a file. */
 const EXPRESSION_TIMEOUT_MS = 2000;
 
-function readTrace(sources: readonly LogSource[], terminal: Terminal): ImportedTrace {
+function readTrace(sources: readonly LogInputFile[], terminal: Terminal): ImportedTrace {
   const work = importLogs(sources, decodeBytes);
   const describe = ({ file, bytes, of }: ImportProgress): string =>
     file < sources.length

@@ -3,24 +3,24 @@ import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { importerWords } from '../../i18n/en/importerWords.ts';
 import { lostLeaderWords as leaderWords } from '../../i18n/en/lostLeader.ts';
-import { type CheckVerdict, linesOfViolation } from '../../importers/checks/checkVerdict.ts';
+import { type LogCheckVerdict, logLinesProvingViolation } from '../../importers/checks/checkVerdict.ts';
 import { overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { findLeaderTerms } from '../../importers/leaderTerms.ts';
-import { clockKindOf } from '../../importers/timestamps.ts';
+import { timestampCompletenessOf } from '../../importers/timestamps.ts';
 import {
   groupChangesByCause,
   type LeaderChange,
-  type LeaderReport,
-  type LogStatement,
-  mostSevereReport,
+  type LeaderChangeReport,
+  type LeaderLossStatement,
+  mostSevereLeaderReport,
 } from '../../importers/why/leaderReport.ts';
 import { formatLogTime } from '../../session/importedLogs/fileRanges.ts';
 import { statusLine, type Style } from '../io/style.ts';
 import { joinLines } from '../io/terminal.ts';
 
 /** Returns the sentences that accompany the JSON, on standard error. The most important one comes last, where it stays visible. */
-export function logFindings(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): string[] {
+export function logFindings(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const outcome = overallLogOutcome(trace, verdicts);
   const [summary, changes] = [importerWords.summary(trace, verdicts), leaderChangeLines(trace)];
   return outcome === 'violated' || outcome === 'undecided' ? [...changes, ...summary] : [...summary, ...changes];
@@ -29,7 +29,7 @@ export function logFindings(trace: ImportedTrace, verdicts: readonly CheckVerdic
 const STATUS = { holds: 'passed', partial: 'undecided', unchecked: 'undecided', undecided: 'undecided', violated: 'failed' } as const;
 
 /** Formats the summary that replaces the JSON on a terminal: the input's size, why leaders changed, and finally the verdict. */
-export function logSummary(trace: ImportedTrace, verdicts: readonly CheckVerdict[], style: Style): string {
+export function logSummary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[], style: Style): string {
   const lineCount = trace.files.reduce((sum, { lineStarts }) => sum + lineStarts.length - 1, 0);
   const sizes = [
     countWithNoun(trace.files.length, 'file'),
@@ -49,7 +49,7 @@ export function logSummary(trace: ImportedTrace, verdicts: readonly CheckVerdict
   ]);
 }
 
-export function logDocument(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): object {
+export function logDocument(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): object {
   return {
     files: trace.files.map(({ name, format, firstLine, lineStarts, told }) => ({
       name,
@@ -78,7 +78,7 @@ export function logDocument(trace: ImportedTrace, verdicts: readonly CheckVerdic
         ? {
             violations: verdict.found.map((found) => ({
               says: importerWords.violation(trace, found),
-              lines: linesOfViolation(trace, found).map((line) => importerWords.place(trace, line)),
+              lines: logLinesProvingViolation(trace, found).map((line) => importerWords.place(trace, line)),
             })),
           }
         : {}),
@@ -89,7 +89,7 @@ export function logDocument(trace: ImportedTrace, verdicts: readonly CheckVerdic
 function termsOf(trace: ImportedTrace): object[] {
   const labels = new Map(trace.lanes.map(({ cluster, node, label }) => [`${cluster} ${node}`, label]));
   const when = (ms: number | null): string | null =>
-    ms === null ? null : clockKindOf(ms) === 'date' ? new Date(ms).toJSON() : formatLogTime(ms);
+    ms === null ? null : timestampCompletenessOf(ms) === 'date' ? new Date(ms).toJSON() : formatLogTime(ms);
   return findLeaderTerms(trace).map(({ cluster, term, leader, from, until }) => ({
     term,
     leader,
@@ -106,7 +106,7 @@ function termsOf(trace: ImportedTrace): object[] {
 const LISTED_MAX = 8;
 
 function whyJson(trace: ImportedTrace): object {
-  const main = mostSevereReport(trace.why);
+  const main = mostSevereLeaderReport(trace.why);
   return {
     cause: main?.changes[main.main]?.cause ?? 'none',
     ...(main === undefined
@@ -120,10 +120,10 @@ function whyJson(trace: ImportedTrace): object {
   };
 }
 
-const labelOf = ({ members }: LeaderReport, member: string | null): string | null =>
+const labelOf = ({ members }: LeaderChangeReport, member: string | null): string | null =>
   members.find(({ name }) => name === member)?.label ?? member;
 
-function changeJson(trace: ImportedTrace, report: LeaderReport, change: LeaderChange): object {
+function changeJson(trace: ImportedTrace, report: LeaderChangeReport, change: LeaderChange): object {
   const { from, to, withoutLeaderMs, cause, certain, wanted, went, wasnt } = change;
   return {
     ...(trace.clusters.length > 1 ? { cluster: trace.clusters[report.cluster]?.title ?? null } : {}),
@@ -139,30 +139,34 @@ function changeJson(trace: ImportedTrace, report: LeaderReport, change: LeaderCh
   };
 }
 
-function timeOf({ isTimed }: LeaderReport, { at }: LeaderChange): string | number | null {
+function timeOf({ isTimed }: LeaderChangeReport, { at }: LeaderChange): string | number | null {
   if (!isTimed) return null;
-  return clockKindOf(at) === 'date' ? new Date(at).toJSON() : clockKindOf(at) === 'day' ? new Date(at).toJSON().slice(11, -1) : at;
+  return timestampCompletenessOf(at) === 'date'
+    ? new Date(at).toJSON()
+    : timestampCompletenessOf(at) === 'day'
+      ? new Date(at).toJSON().slice(11, -1)
+      : at;
 }
 
 /** Formats a change's time for people. Where the JSON has a bare number, this uses the log's own timestamp format or adds the unit. */
-function timeText(report: LeaderReport, change: LeaderChange): string {
+function timeText(report: LeaderChangeReport, change: LeaderChange): string {
   const time = timeOf(report, change) ?? '';
   if (typeof time === 'string') return time;
-  return clockKindOf(time) === 'run' ? `${Number(time.toFixed(3))} ms` : formatLogTime(time);
+  return timestampCompletenessOf(time) === 'run' ? `${Number(time.toFixed(3))} ms` : formatLogTime(time);
 }
 
-function placesOf(trace: ImportedTrace, statements: readonly LogStatement[]): string[] {
+function placesOf(trace: ImportedTrace, statements: readonly LeaderLossStatement[]): string[] {
   return [...new Set(statements.flatMap(({ lines }) => lines.map((line) => importerWords.place(trace, line))))];
 }
 
 /** Explains the leader changes. The evidence comes first and the conclusion last, where it stays visible in a terminal. */
 function leaderChangeLines(trace: ImportedTrace): string[] {
-  const report = mostSevereReport(trace.why);
+  const report = mostSevereLeaderReport(trace.why);
   if (report === undefined) return [];
   const change = report.changes[report.main];
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
-  const withPlaces = (statements: readonly LogStatement[]): string[] =>
+  const withPlaces = (statements: readonly LeaderLossStatement[]): string[] =>
     statements.map((each) => `${leaderWords.statement(each)}${each.count === 0 ? '' : ` (${placesOf(trace, [each]).join(', ')})`}`);
   const open = leaderWords.open(report, change);
   const title = trace.why.length > 1 ? trace.clusters[report.cluster]?.title : null;
@@ -184,7 +188,7 @@ function leaderChangeLines(trace: ImportedTrace): string[] {
   ];
 }
 
-function changeRows(report: LeaderReport): string[] {
+function changeRows(report: LeaderChangeReport): string[] {
   const { changes } = report;
   if (changes.length <= LISTED_MAX)
     return changes.map(

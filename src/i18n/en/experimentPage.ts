@@ -6,7 +6,7 @@ import type { ExperimentSettingName, ExperimentSettings } from '../../experiment
 import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import type { ModelledRaftSystem } from '../../experiments/systems.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import type { LeaderReport } from '../../importers/why/leaderReport.ts';
+import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import type { LogExperimentWords } from '../../session/experiments/experimentFromLogs.ts';
 import type { FieldValueOrigin } from '../../session/experiments/experimentInput.ts';
 import type { TrialId } from '../../session/experiments/trialProtocol.ts';
@@ -93,7 +93,7 @@ export const experimentPageWords = {
     const flags = buildAdvisedConfigSnippet(plan, answer);
     return flags === null ? [] : systemConfigWarnings(flags);
   },
-  ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderReport): LogExperimentWords => ({
+  ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderChangeReport): LogExperimentWords => ({
     timeout: electionTimeout.isLogged ? 'your timeout' : 'the assumed timeout',
     caveat: `These logs ${isTimed && until > from ? `cover ${formatLogSpan(until - from)}` : 'may cover little time'}. Over months, a disk or a process will stand still for longer than they show. Enter the longest stall that you know of.`,
   }),

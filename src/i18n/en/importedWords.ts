@@ -4,7 +4,7 @@
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { DictCall } from '../../checking/linearizability/objectModel.ts';
-import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
+import type { LogCheckVerdict } from '../../importers/checks/checkVerdict.ts';
 import type { LogCheckOutcome } from '../../importers/checks/coverage.ts';
 import type {
   ImportedEvent,
@@ -13,7 +13,7 @@ import type {
   ImportedMessageType,
   ImportedOperation,
 } from '../../importers/importedTrace.ts';
-import type { KnownNodeState } from '../../importers/knownState.ts';
+import type { InferredNodeState } from '../../importers/knownState.ts';
 import type { Role } from '../../raft/types.ts';
 import { logReplayWords } from './logReplayWords.ts';
 import { importerWords, importDialogWords } from './importerWords.ts';
@@ -102,7 +102,7 @@ export interface ImportedEventContext {
   readonly event: ImportedEvent;
   readonly message: ImportedMessage | null;
   readonly node: string;
-  readonly known: KnownNodeState | null;
+  readonly known: InferredNodeState | null;
   readonly label: (node: string) => string;
 }
 
@@ -223,7 +223,7 @@ function title(files: readonly ImportedFile[]): string {
 }
 
 /** Summarises the verdicts of all checks for the status badge. */
-function statusBadge(verdicts: readonly CheckVerdict[], outcome: LogCheckOutcome, short: boolean): string {
+function statusBadge(verdicts: readonly LogCheckVerdict[], outcome: LogCheckOutcome, short: boolean): string {
   const asked = verdicts.filter(({ result }) => result !== 'unasked').length;
   const violated = verdicts.filter(({ result }) => result === 'violated');
   const held = `${asked} of ${asked}${short ? '' : ' checked rules'} hold`;
@@ -258,7 +258,7 @@ export const importedWords = {
   term: (term: number | null) => (term === null ? 'term unknown' : `term ${term}`),
   unknownTerm: '?',
   /** Describes a node on the stage for screen readers. */
-  node: (label: string, { role, term }: Pick<KnownNodeState, 'role' | 'term'>) =>
+  node: (label: string, { role, term }: Pick<InferredNodeState, 'role' | 'term'>) =>
     `${label}, ${role === null ? 'role unknown' : roles[role]}, ${term === null ? 'term unknown' : `term ${term}`}`,
   noEvent: 'Nothing has happened yet.',
   votedFor: (label: string) => `voted for ${label}`,

@@ -5,17 +5,17 @@ import { escapeAndTruncate, quote, quoteList } from '../../base/quote.ts';
 import { ARCHIVE_LIMITS } from '../../importers/archiveKind.ts';
 import type {
   LogCheckId,
-  CheckVerdict,
+  LogCheckVerdict,
   NonLinearizableHistory,
   InitialRegisterValue,
   LogViolation,
-  StateViolation,
-  UncheckedReason,
-  UndecidedReason,
+  TraceStateViolation,
+  CheckSkippedReason,
+  CheckUndecidedReason,
 } from '../../importers/checks/checkVerdict.ts';
 import { firstLogViolation, overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
 import type { ImportedOperation, ImportedTrace } from '../../importers/importedTrace.ts';
-import { type ExpressionError, type ExpressionGroupName, EXPRESSION_GROUP_NAMES } from '../../importers/formats/expression.ts';
+import { type LogRegexError, type LogRegexGroupName, LOG_REGEX_GROUP_NAMES } from '../../importers/formats/expression.ts';
 import type { LogFormatId, LineRef } from '../../importers/references.ts';
 import type { ImportWarning } from '../../importers/importWarnings.ts';
 import { countWithNoun } from './nouns.ts';
@@ -52,7 +52,7 @@ const checks: Readonly<Record<LogCheckId, string>> = {
   runInvariants: 'The run’s own checks',
 };
 
-const uncheckedReasons: Readonly<Record<UncheckedReason, string>> = {
+const uncheckedReasons: Readonly<Record<CheckSkippedReason, string>> = {
   notSaid: 'No line says anything of the kind.',
   noPair: 'It compares two values, and the lines give no two that belong together.',
   needsEntries: 'It needs the terms of log entries, and no line gives them.',
@@ -63,7 +63,7 @@ const uncheckedReasons: Readonly<Record<UncheckedReason, string>> = {
   needsBeginning: 'Only a part of the history was read: what came before it may explain any answer.',
 };
 
-const shortUncheckedReasons: Readonly<Record<UncheckedReason, string>> = {
+const shortUncheckedReasons: Readonly<Record<CheckSkippedReason, string>> = {
   notSaid: 'no line says it',
   noPair: 'nothing to compare',
   needsEntries: 'needs terms of entries',
@@ -74,7 +74,7 @@ const shortUncheckedReasons: Readonly<Record<UncheckedReason, string>> = {
   needsBeginning: 'needs the beginning',
 };
 
-const undecided: Readonly<Record<UndecidedReason, (compared: string) => string>> = {
+const undecided: Readonly<Record<CheckUndecidedReason, (compared: string) => string>> = {
   searchLimit: (compared) => `Not decided: ${compared} are more than could be put in order.`,
   inputUnread: (compared) => `Not decided: a part of the input couldn’t be checked. No violation is certain in the rest (${compared}).`,
   lastLineOpen: () =>
@@ -180,12 +180,12 @@ function duration(ms = 0): string {
   return ms >= 1000 ? `${Number((ms / 1000).toFixed(3))} s` : `${Number(ms.toFixed(3))} ms`;
 }
 
-function describeExpressionError(found: ExpressionError): string {
+function describeExpressionError(found: LogRegexError): string {
   switch (found.fault) {
     case 'invalid':
       return `This is no regular expression: ${escapeAndTruncate(found.why, 100)}.`;
     case 'unknownGroup':
-      return `There is no group ${quote(found.group)}. ${found.meant === null ? `There are ${quoteList(EXPRESSION_GROUP_NAMES)}.` : `Did you mean ${quote(found.meant)}?`}`;
+      return `There is no group ${quote(found.group)}. ${found.meant === null ? `There are ${quoteList(LOG_REGEX_GROUP_NAMES)}.` : `Did you mean ${quote(found.meant)}?`}`;
     case 'noGroup':
       return 'It needs a named group that tells something of a node, such as (?<role>leader|follower).';
   }
@@ -195,7 +195,7 @@ function slowExpression(where: string): string {
   return `${where}: here the expression didn’t come to an end within 2 s. Some part of it can match the same text in many ways, as (a+)+ does.`;
 }
 
-function verdict(verdict: CheckVerdict): string {
+function verdict(verdict: LogCheckVerdict): string {
   switch (verdict.result) {
     case 'holds':
       return `Holds${verdict.isPartial === true ? ' in the lines that were read' : ''}: ${basis(verdict)}.${describeAssumptions(verdict.initial)}`;
@@ -221,7 +221,7 @@ function describeAssumptions(initial: readonly InitialRegisterValue[] = []): str
 }
 
 /** Says in a few words how much evidence a check examined, or why it couldn't run. */
-function basis(verdict: CheckVerdict): string {
+function basis(verdict: LogCheckVerdict): string {
   return verdict.result === 'unasked' ? shortUncheckedReasons[verdict.why] : countWithNoun(verdict.asked, ...evidenceUnits[verdict.check]);
 }
 
@@ -283,7 +283,7 @@ function violation(trace: ImportedTrace, found: LogViolation): string {
   }
 }
 
-function describeStateViolation({ detail }: StateViolation): string {
+function describeStateViolation({ detail }: TraceStateViolation): string {
   const [one = '', other = ''] = detail.nodes.map(name);
   switch (detail.is) {
     case 'recorded':
@@ -320,7 +320,7 @@ function violationHeading(check: LogCheckId): string {
 const DATA_LOSS_CHECKS: ReadonlySet<LogCheckId> = new Set(['leaderCompleteness', 'stateMachineSafety', 'truncationSafety']);
 
 /** Answers the question "Was any data lost?" in one sentence. */
-function lostEntries(verdicts: readonly CheckVerdict[]): string {
+function lostEntries(verdicts: readonly LogCheckVerdict[]): string {
   const rules = verdicts.filter(({ check }) => DATA_LOSS_CHECKS.has(check));
   if (rules.some(({ result }) => result === 'violated')) return 'These lines show that a node lost, or led without, a committed entry.';
   const held = rules.filter(({ result }) => result === 'holds');
@@ -333,8 +333,8 @@ function lostEntries(verdicts: readonly CheckVerdict[]): string {
 }
 
 /** Summarises all verdicts as lines for a terminal. The last line is the overall result, which is the first violation if there is one. */
-function summary(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): string[] {
-  const named = (result: CheckVerdict['result']): string[] =>
+function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
+  const named = (result: LogCheckVerdict['result']): string[] =>
     verdicts.flatMap((each) => (each.result === result ? checks[each.check] : []));
   const main = firstLogViolation(verdicts);
   if (main !== null) {
@@ -431,7 +431,7 @@ export const importerWords = {
 
 // Labels of the import dialog: progress, the choice of format, custom regular expressions, and the range to read.
 
-const groups: Readonly<Record<ExpressionGroupName, string>> = {
+const groups: Readonly<Record<LogRegexGroupName, string>> = {
   time: 'when: with a date or without one, or in ms',
   node: 'whose line it is; without this group each file is one node’s',
   role: 'what the node is now: leader, candidate or follower',

@@ -11,14 +11,15 @@ import {
   importTexts,
   sampleBytes,
 } from '../../importers/read.testkit.ts';
-import type { LeaderReport } from '../../importers/why/leaderReport.ts';
+import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import { lostLeaderWords as words } from './lostLeader.ts';
 
 const cases = loadExcerpts('partial.txt');
 const traceOf = (name: string) => importNamedTexts(assertDefined(cases.get(name), name));
-const reportOf = (name: string): LeaderReport => assertDefined(traceOf(name).why[0], 'a report');
-const answer = (report: LeaderReport): string => `${words.headline(report)} ${words.summary(report)}`;
-const kindsOf = ({ changes }: LeaderReport): string[] => changes.flatMap(({ went, wasnt }) => [...went, ...wasnt].map(({ kind }) => kind));
+const reportOf = (name: string): LeaderChangeReport => assertDefined(traceOf(name).why[0], 'a report');
+const answer = (report: LeaderChangeReport): string => `${words.headline(report)} ${words.summary(report)}`;
+const kindsOf = ({ changes }: LeaderChangeReport): string[] =>
+  changes.flatMap(({ went, wasnt }) => [...went, ...wasnt].map(({ kind }) => kind));
 const containing = (fields: object): unknown => expect.arrayContaining([expect.objectContaining(fields)]);
 
 describe('the facts', () => {

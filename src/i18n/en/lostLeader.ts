@@ -7,11 +7,11 @@
  */
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { clockKindOf } from '../../importers/timestamps.ts';
+import { timestampCompletenessOf } from '../../importers/timestamps.ts';
 import {
   isInitialElection,
   type LeaderChange,
-  type LeaderReport,
+  type LeaderChangeReport,
   type ServerProduct,
   type LeaderLossCause,
 } from '../../importers/why/leaderReport.ts';
@@ -48,17 +48,17 @@ const joinSentences = (...parts: readonly string[]): string =>
     .replaceAll('….', '…');
 
 /** Formats a time of day: `10:00:00 UTC`. Empty if the logs have no wall-clock times. */
-function clock({ isTimed, isUtc }: LeaderReport, ms: number): string {
-  const time = isTimed && clockKindOf(ms) !== 'run' ? new Date(ms).toJSON() : null;
+function clock({ isTimed, isUtc }: LeaderChangeReport, ms: number): string {
+  const time = isTimed && timestampCompletenessOf(ms) !== 'run' ? new Date(ms).toJSON() : null;
   return time === null ? '' : `${time.slice(11, 19)}${isUtc ? ' UTC' : ''}`;
 }
 
 /** Names the members whose logs are missing, as the subject of a sentence. */
-function membersWithoutLogs({ coverage: { missing, hasUnnamed } }: LeaderReport): string {
+function membersWithoutLogs({ coverage: { missing, hasUnnamed } }: LeaderChangeReport): string {
   return missing.length === 0 || hasUnnamed ? 'Other members' : formatMemberNames(missing);
 }
 
-function withoutLeader(report: LeaderReport, change: LeaderChange): string {
+function withoutLeader(report: LeaderChangeReport, change: LeaderChange): string {
   const { to, withoutLeaderMs, leaderlessUntil, leaderless, until, at } = change;
   const [least = 0] = withoutLeaderMs ?? [];
   const isSkipping = hasStatement(change, 'termsSkipped');
@@ -77,13 +77,13 @@ function withoutLeader(report: LeaderReport, change: LeaderChange): string {
   return joinSentences(known, othersMayLead(report, change) || 'No line shows a new leader.');
 }
 
-function othersMayLead(report: LeaderReport, { loss }: LeaderChange): string {
+function othersMayLead(report: LeaderChangeReport, { loss }: LeaderChange): string {
   if (!report.coverage.lacksMajority) return '';
   return `${membersWithoutLogs(report)}, whose logs are missing, may have ${loss === 'reported' ? 'kept it or elected another' : 'elected a leader'}.`;
 }
 
 /** Returns the headline for logs without a leader change: who led, and for how long the logs prove it. */
-function noChangeHeadline(report: LeaderReport): string {
+function noChangeHeadline(report: LeaderChangeReport): string {
   const { firstLeader, ledUntil, isSingleServer } = report;
   if (firstLeader === null) return 'No line says which member was elected.';
   const [leader, { at, term }] = [formatMemberNames(firstLeader.who), firstLeader];
@@ -96,7 +96,7 @@ function noChangeHeadline(report: LeaderReport): string {
 }
 
 /** Returns the headline for logs that begin without a leader. */
-function openingHeadline(report: LeaderReport, change: LeaderChange): string {
+function openingHeadline(report: LeaderChangeReport, change: LeaderChange): string {
   const { to, term, cause, withoutLeaderMs, leaderless } = change;
   const [least = 0] = withoutLeaderMs ?? [];
   const gap = least < 1 ? '' : `No node led for at least ${formatDuration(least)}.`;
@@ -113,10 +113,10 @@ function openingHeadline(report: LeaderReport, change: LeaderChange): string {
   return joinSentences(none, gap === '' ? othersMayLead(report, change) : gap, sentence(describeLeaderChangeCause(change)));
 }
 
-const twoLeadersOf = ({ twoLeaders: [first] }: LeaderReport): string =>
+const twoLeadersOf = ({ twoLeaders: [first] }: LeaderChangeReport): string =>
   first === undefined ? '' : `${describeLogStatement(first)} That is no change of leader: Raft allows one leader in a term.`;
 
-function headline(report: LeaderReport, change = report.changes[report.main]): string {
+function headline(report: LeaderChangeReport, change = report.changes[report.main]): string {
   if (change === undefined) return twoLeadersOf(report) || joinSentences(noChangeHeadline(report));
   const { from, certain, loss, went } = change;
   if (from === null) return openingHeadline(report, change);
@@ -148,7 +148,7 @@ function headline(report: LeaderReport, change = report.changes[report.main]): s
 }
 
 /** Returns the summary for logs that show no lost leader: the limits of that finding, and the worst problem that they do show. */
-function noChangeSummary(report: LeaderReport): string {
+function noChangeSummary(report: LeaderChangeReport): string {
   const { firstLeader, remarks, closeCalls, coverage, ledUntil, isSingleServer, electionTimeout } = report;
   const [longest] = closeCalls.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
   const remark = remarks.find(({ lines, kind }) => lines.length > 0 && kind !== 'notRaft');
@@ -175,7 +175,7 @@ function wantedChanges(changes: readonly LeaderChange[], lost: number): string {
 }
 
 /** Returns the summary shown below the headline. */
-function summary(report: LeaderReport): string {
+function summary(report: LeaderChangeReport): string {
   const { changes, remarks, twoLeaders } = report;
   if (twoLeaders.length > 0 && changes.length === 0) return '';
   if (changes.every(isInitialElection)) return joinSentences(noChangeSummary(report), twoLeadersOf(report));
@@ -270,7 +270,7 @@ const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerP
   }),
 };
 
-function openQuestion({ program, closeCalls: [call] }: LeaderReport, change: LeaderChange | undefined): OpenQuestion | null {
+function openQuestion({ program, closeCalls: [call] }: LeaderChangeReport, change: LeaderChange | undefined): OpenQuestion | null {
   if (change === undefined || isInitialElection(change)) {
     if (call === undefined) return null;
     return {
@@ -297,7 +297,7 @@ function openQuestion({ program, closeCalls: [call] }: LeaderReport, change: Lea
 }
 
 /** Says which logs are missing or filtered, and what can't be concluded as a result. Empty if every member's log is complete. */
-function describeMissingLogs(report: LeaderReport, change = report.changes[report.main]): string {
+function describeMissingLogs(report: LeaderChangeReport, change = report.changes[report.main]): string {
   const { missing, hasUnnamed, lacksMajority, filtered } = report.coverage;
   const logsOf = (all: readonly string[]): string => `The ${pluralize(all.length, 'log', 'logs')} of ${formatMemberNames(all)}`;
   const leader = change === undefined ? report.firstLeader?.who[0] : change.from;
@@ -359,7 +359,7 @@ export const lostLeaderWords = {
     close: 'How close was it?',
     looked: 'What else the lines show',
   },
-  closeness: ({ electionTimeout: { ms, isLogged } }: LeaderReport) =>
+  closeness: ({ electionTimeout: { ms, isLogged } }: LeaderChangeReport) =>
     `After ${formatDuration(ms)} without a heartbeat, a follower may ask for votes${isLogged ? '' : ', unless you changed the election timeout'}. These silences came closest.`,
   left: (ms: number) => (ms > 0 ? `${formatDuration(ms, 1000)} left` : 'too long'),
   table: {
@@ -380,7 +380,7 @@ export const lostLeaderWords = {
     more: (count: number) => `${count > 99 ? 'many' : count} more of this kind`,
     keys: '↑ ↓ choose a change, 1–9 a sentence. Enter or A shows the lines around it. Times with a zone are shown in UTC.',
   },
-  otherTimeout: ({ electionTimeout: { ms, isLogged } }: LeaderReport, change: LeaderChange | undefined) => ({
+  otherTimeout: ({ electionTimeout: { ms, isLogged } }: LeaderChangeReport, change: LeaderChange | undefined) => ({
     text: `${isLogged ? 'The election timeout is' : 'No line names the election timeout. It’s probably'} ${formatWithCommas(Math.round(ms))} ms.`,
     ask: ['disk', 'cpu', 'stalled', 'blocked', 'timeouts'].includes(change?.cause ?? '')
       ? 'Would a longer timeout help?'

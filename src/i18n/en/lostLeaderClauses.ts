@@ -4,7 +4,7 @@
  */
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { LeaderChange, LogStatement, LeaderLossCause, StatementKind } from '../../importers/why/leaderReport.ts';
+import type { LeaderChange, LeaderLossStatement, LeaderLossCause, LeaderLossStatementKind } from '../../importers/why/leaderReport.ts';
 import { plainText } from '../text.ts';
 import { pluralize, spellNumber, joinWithAnd } from './nouns.ts';
 
@@ -63,7 +63,7 @@ interface StatementParts {
   readonly count: number;
 }
 
-const statements: Readonly<Record<StatementKind, (parts: StatementParts) => string>> = {
+const statements: Readonly<Record<LeaderLossStatementKind, (parts: StatementParts) => string>> = {
   led: ({ who, term }) => `${who} was the leader${term}.`,
   missed: ({ who, whom }) => `${who} heard nothing from ${whom} for an election timeout, and asked for votes.`,
   stood: ({ who, count }) =>
@@ -128,7 +128,7 @@ const statements: Readonly<Record<StatementKind, (parts: StatementParts) => stri
 };
 
 /** Describes one fact found in the logs, in full sentences. */
-export function describeLogStatement({ kind, who, whom, ms, term, lastTerm, count }: LogStatement): string {
+export function describeLogStatement({ kind, who, whom, ms, term, lastTerm, count }: LeaderLossStatement): string {
   const text = statements[kind]({
     who: formatMemberNames(who, 'The leader'),
     whom: formatMemberNames(whom, 'another member'),
@@ -143,7 +143,7 @@ export function describeLogStatement({ kind, who, whom, ms, term, lastTerm, coun
 }
 
 /** Returns whether the course of a leader change includes a statement of this kind. */
-export const hasStatement = ({ went }: LeaderChange, kind: StatementKind): boolean => went.some((each) => each.kind === kind);
+export const hasStatement = ({ went }: LeaderChange, kind: LeaderLossStatementKind): boolean => went.some((each) => each.kind === kind);
 
 /** A clause for each cause of a lost leader. */
 const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChange) => string>> = {

@@ -9,14 +9,14 @@ import type { Resumable } from '../../base/resumable.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../importedTrace.ts';
 import { NodeStateTracker } from '../knownState.ts';
-import { leaderProvenBy } from '../leaderTerms.ts';
-import type { CheckVerdict } from './checkVerdict.ts';
+import { leaderProvenByEvent } from '../leaderTerms.ts';
+import type { LogCheckVerdict } from './checkVerdict.ts';
 import { firstUnreadLines, downgradeForUnreadInput } from './coverage.ts';
-import { CheckFindings } from './findings.ts';
+import { LogCheckAccumulator } from './findings.ts';
 import { checkClientHistories } from './histories.ts';
-import { type LogRuleFindings, createLogRuleFindings, LogRuleChecker } from './logRules.ts';
+import { type RaftLogCheckResults, createLogCheckResults, RaftLogSafetyChecker } from './logRules.ts';
 import { NodeLogTracker } from './nodeLogs.ts';
-import type { StateCheckFindings } from './traceStates.ts';
+import type { TraceStateCheckResult } from './traceStates.ts';
 
 /** A vote, as logged either by the voter or by the candidate that received it. */
 export interface ReportedVote {
@@ -56,7 +56,7 @@ const EVENTS_PER_YIELD = 20_000;
 const MAX_CLOCK_SKEW_MS = 1000;
 
 /** Runs all checks on the trace and returns their verdicts. Yields the fraction of the work that is done. */
-export function* checkImportedTrace(trace: ImportedTrace): Resumable<number, readonly CheckVerdict[]> {
+export function* checkImportedTrace(trace: ImportedTrace): Resumable<number, readonly LogCheckVerdict[]> {
   const checker = new EventChecker(trace);
   for (let i = 0; i < trace.events.length; i += 1) {
     const event = trace.events[i];
@@ -72,11 +72,14 @@ export function* checkImportedTrace(trace: ImportedTrace): Resumable<number, rea
  * Merges in a result that was found while one of the playground's own traces was parsed. A check that is already violated keeps
  * its violations.
  */
-function withStateFindings(verdicts: readonly CheckVerdict[], { check, asked, count, found }: StateCheckFindings): readonly CheckVerdict[] {
+function withStateFindings(
+  verdicts: readonly LogCheckVerdict[],
+  { check, asked, count, found }: TraceStateCheckResult,
+): readonly LogCheckVerdict[] {
   const known = verdicts.find((verdict) => verdict.check === check);
   if (known?.result === 'violated' || (count === 0 && (asked === 0 || known?.result === 'undecided'))) return verdicts;
   const all = asked + (known === undefined || known.result === 'unasked' ? 0 : known.asked);
-  const merged: CheckVerdict =
+  const merged: LogCheckVerdict =
     count === 0 ? { check, result: 'holds', asked: all } : { check, result: 'violated', asked: all, count, found };
   return known === undefined ? [...verdicts, merged] : verdicts.with(verdicts.indexOf(known), merged);
 }
@@ -120,17 +123,17 @@ class EventChecker {
   readonly #firstVotes = new Map<string, number>();
   /** The links (cluster, sender and receiver) that have delivered a message whose send is logged. */
   readonly #links = new Set<string>();
-  readonly #electionSafety: CheckFindings;
-  readonly #oneVote: CheckFindings;
-  readonly #monotoneTerm: CheckFindings;
-  readonly #monotoneCommit: CheckFindings;
-  readonly #commitWithinLog: CheckFindings;
-  readonly #receiveHasSend: CheckFindings;
+  readonly #electionSafety: LogCheckAccumulator;
+  readonly #oneVote: LogCheckAccumulator;
+  readonly #monotoneTerm: LogCheckAccumulator;
+  readonly #monotoneCommit: LogCheckAccumulator;
+  readonly #commitWithinLog: LogCheckAccumulator;
+  readonly #receiveHasSend: LogCheckAccumulator;
   readonly #hasUnreadLines: boolean;
   readonly #nodeLogs: NodeLogTracker;
-  readonly #logFindings: LogRuleFindings;
+  readonly #logFindings: RaftLogCheckResults;
   /** By cluster. A cluster that restarts with empty disks gets a new checker. */
-  readonly #logRules: (LogRuleChecker | undefined)[] = [];
+  readonly #logRules: (RaftLogSafetyChecker | undefined)[] = [];
 
   constructor(trace: ImportedTrace) {
     this.#trace = trace;
@@ -155,25 +158,25 @@ class EventChecker {
       life: 0,
     }));
     this.#laneOf = new Map(trace.lanes.map(({ cluster, node }, i) => [`${cluster} ${node}`, i]));
-    this.#electionSafety = new CheckFindings('electionSafety', trace, { needsPair: true });
-    this.#oneVote = new CheckFindings('oneVote', trace, { needsPair: true });
-    this.#monotoneTerm = new CheckFindings('monotoneTerm', trace, { needsPair: true });
-    this.#monotoneCommit = new CheckFindings('monotoneCommit', trace, { needsPair: true });
-    this.#commitWithinLog = new CheckFindings('commitWithinLog', trace);
-    this.#receiveHasSend = new CheckFindings('receiveHasSend', trace);
+    this.#electionSafety = new LogCheckAccumulator('electionSafety', trace, { needsPair: true });
+    this.#oneVote = new LogCheckAccumulator('oneVote', trace, { needsPair: true });
+    this.#monotoneTerm = new LogCheckAccumulator('monotoneTerm', trace, { needsPair: true });
+    this.#monotoneCommit = new LogCheckAccumulator('monotoneCommit', trace, { needsPair: true });
+    this.#commitWithinLog = new LogCheckAccumulator('commitWithinLog', trace);
+    this.#receiveHasSend = new LogCheckAccumulator('receiveHasSend', trace);
     this.#hasUnreadLines = firstUnreadLines(trace).some((line) => line < Infinity);
     this.#nodeLogs = new NodeLogTracker(trace);
-    this.#logFindings = createLogRuleFindings(trace);
+    this.#logFindings = createLogCheckResults(trace);
   }
 
-  get verdicts(): CheckVerdict[] {
+  get verdicts(): LogCheckVerdict[] {
     return [this.#electionSafety, this.#oneVote, this.#monotoneTerm, this.#monotoneCommit, this.#commitWithinLog, this.#receiveHasSend].map(
       ({ verdict }) => verdict,
     );
   }
 
   /** Returns the verdicts on Raft logs. Call it once, after the last event. */
-  logVerdicts(): CheckVerdict[] {
+  logVerdicts(): LogCheckVerdict[] {
     for (const rules of this.#logRules) rules?.end();
     return Object.values(this.#logFindings).map(({ verdict }) => verdict);
   }
@@ -199,7 +202,7 @@ class EventChecker {
     this.#checkMonotonicity(event, lane, at);
     this.#trackDurableTerms(event, lane, cluster, at);
     this.#checkReceiveHasSend(event, cluster, at);
-    this.#nodeLogs.add(event, at, (this.#logRules[cluster] ??= new LogRuleChecker(this.#trace, this.#logFindings)));
+    this.#nodeLogs.add(event, at, (this.#logRules[cluster] ??= new RaftLogSafetyChecker(this.#trace, this.#logFindings)));
   }
 
   /**
@@ -260,7 +263,7 @@ class EventChecker {
 
   /** Checks Election Safety: a term has at most one leader (paper §5.2). */
   #checkElectionSafety(event: ImportedEvent, { node }: CheckedLane, cluster: number, at: number): void {
-    const { leader, term = null } = leaderProvenBy(this.#trace, event, node.term) ?? {};
+    const { leader, term = null } = leaderProvenByEvent(this.#trace, event, node.term) ?? {};
     if (leader === undefined || term === null) return;
     const key = `${cluster} ${this.#generations[cluster]} ${term}`;
     const known = this.#leaders.get(key);

@@ -26,7 +26,7 @@ export type LogCheckId =
 export const MAX_STORED_VIOLATIONS = 20;
 
 /** The result of one check on imported logs. `unasked` means that the logs don't have the information to run it. */
-export type CheckVerdict =
+export type LogCheckVerdict =
   /** `asked` is the number of items (leaders, votes, terms, …) that the check compared. */
   | {
       readonly check: LogCheckId;
@@ -45,8 +45,8 @@ export type CheckVerdict =
       readonly count: number;
       readonly found: readonly LogViolation[];
     }
-  | { readonly check: LogCheckId; readonly result: 'undecided'; readonly asked: number; readonly why: UndecidedReason }
-  | { readonly check: LogCheckId; readonly result: 'unasked'; readonly why: UncheckedReason };
+  | { readonly check: LogCheckId; readonly result: 'undecided'; readonly asked: number; readonly why: CheckUndecidedReason }
+  | { readonly check: LogCheckId; readonly result: 'unasked'; readonly why: CheckSkippedReason };
 
 /** The value that a register held before a client history started. */
 export interface InitialRegisterValue {
@@ -55,7 +55,7 @@ export interface InitialRegisterValue {
 }
 
 /** The reason why a check ran but couldn't reach a result. */
-export type UndecidedReason =
+export type CheckUndecidedReason =
   /** The search for a linearization reached its limit. */
   | 'searchLimit'
   /** A part of the logs couldn't be read. */
@@ -64,7 +64,7 @@ export type UndecidedReason =
   | 'lastLineOpen';
 
 /** The reason why the logs don't allow a check to run. */
-export type UncheckedReason =
+export type CheckSkippedReason =
   /** No line has the kind of information that the check needs. */
   | 'notSaid'
   /** The check compares two values, such as two commit indexes of one process, and the logs have only single values. */
@@ -176,19 +176,19 @@ export type LogViolation =
       readonly entryTerm: Term;
       readonly events: readonly number[];
     }
-  | StateViolation
+  | TraceStateViolation
   | { readonly kind: 'notLinearizable'; readonly history: NonLinearizableHistory };
 
 /** A violation that was found in the node states of one of the playground's own traces, while the trace was parsed. */
-export interface StateViolation {
+export interface TraceStateViolation {
   readonly kind: 'state';
   /** The details of the violation. */
-  readonly detail: StateViolationDetail;
+  readonly detail: TraceStateViolationDetail;
   readonly lines: readonly LineRef[];
 }
 
 /** Describes a `StateViolation`: the rule that was broken and the nodes involved. */
-export type StateViolationDetail = { readonly nodes: readonly NodeId[] } &
+export type TraceStateViolationDetail = { readonly nodes: readonly NodeId[] } &
   /** `recorded` means that the run that wrote the trace had itself reported a violation of this invariant. */
   (
     | { readonly is: 'recorded'; readonly property: string }
@@ -205,7 +205,7 @@ interface TraceLineRefs {
 }
 
 /** Returns the log lines that prove a violation, in the order in which they happened. */
-export function linesOfViolation({ events, operations }: TraceLineRefs, found: LogViolation): LineRef[] {
+export function logLinesProvingViolation({ events, operations }: TraceLineRefs, found: LogViolation): LineRef[] {
   if (found.kind === 'state') return [...found.lines];
   if (found.kind !== 'notLinearizable') return found.events.flatMap((event) => events[event] ?? []);
   return found.history.part

@@ -3,11 +3,11 @@
 
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { LogIndex, Term } from '../../raft/types.ts';
-import type { TermSpan } from '../termRuns.ts';
-import type { CheckFindings } from './findings.ts';
+import type { SameTermIndexRange } from '../termRuns.ts';
+import type { LogCheckAccumulator } from './findings.ts';
 
 /** Committed entries of one term, with the lane and the event that first reported the commit. */
-interface CommittedSpan extends TermSpan {
+interface CommittedSpan extends SameTermIndexRange {
   readonly lane: number;
   readonly at: number;
   /** The entries up to this index have already been compared with another node's. */
@@ -16,11 +16,11 @@ interface CommittedSpan extends TermSpan {
 
 /** Remembers the term with which each log index was first committed, and reports a commit of the same index with another term. */
 export class CommittedEntriesChecker {
-  readonly #findings: CheckFindings;
+  readonly #findings: LogCheckAccumulator;
   /** Sorted and disjoint. New spans are nearly always appended, so inserting is cheap. */
   readonly #spans: CommittedSpan[] = [];
 
-  constructor(findings: CheckFindings) {
+  constructor(findings: LogCheckAccumulator) {
     this.#findings = findings;
   }
 
@@ -30,7 +30,7 @@ export class CommittedEntriesChecker {
     return span !== undefined && span.from <= index ? span.term : null;
   }
 
-  add({ from, to, term }: TermSpan, lane: number, at: number): void {
+  add({ from, to, term }: SameTermIndexRange, lane: number, at: number): void {
     for (let [index, i] = [from, this.#firstReaching(from)]; index <= to; i += 1) {
       const known = this.#spans[i];
       if (known === undefined || known.from > index) {

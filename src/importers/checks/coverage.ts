@@ -3,7 +3,7 @@
 import type { ImportedTrace } from '../importedTrace.ts';
 import { lastLineNumber } from '../lines.ts';
 import type { ImportWarning, ImportWarningKind } from '../importWarnings.ts';
-import type { CheckVerdict, LogViolation } from './checkVerdict.ts';
+import type { LogCheckVerdict, LogViolation } from './checkVerdict.ts';
 
 /**
  * The effect of each kind of warning on the verdicts:
@@ -59,10 +59,10 @@ export function unreadInputWarnings(trace: ImportedTrace): ImportWarning[] {
  * Weakens each `holds` verdict if some input wasn't read. The verdict becomes `undecided` if the logs have a gap, and is
  * otherwise marked as partial.
  */
-export function downgradeForUnreadInput(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): readonly CheckVerdict[] {
+export function downgradeForUnreadInput(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): readonly LogCheckVerdict[] {
   const [worst] = unreadInputWarnings(trace);
   if (worst === undefined) return verdicts;
-  return verdicts.map((verdict): CheckVerdict => {
+  return verdicts.map((verdict): LogCheckVerdict => {
     if (verdict.result !== 'holds') return verdict;
     return effectOf(trace, worst) === 'gap'
       ? { check: verdict.check, result: 'undecided', asked: verdict.asked, why: 'inputUnread' }
@@ -83,9 +83,9 @@ export type LogCheckOutcome =
   | 'holds';
 
 /** Combines the verdicts of all checks and the trace's warnings into one outcome. */
-export function overallLogOutcome(trace: ImportedTrace, verdicts: readonly CheckVerdict[]): LogCheckOutcome {
+export function overallLogOutcome(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): LogCheckOutcome {
   if (verdicts.some(({ result }) => result === 'violated')) return 'violated';
-  const isOpen = (verdict: CheckVerdict): boolean =>
+  const isOpen = (verdict: LogCheckVerdict): boolean =>
     verdict.result === 'undecided' ||
     (verdict.result === 'unasked' && verdict.check === 'linearizability' && verdict.why !== 'onlyWrites' && trace.operations.length > 0);
   if (verdicts.some(isOpen) || trace.warnings.some((warning) => effectOf(trace, warning) === 'gap')) return 'undecided';
@@ -95,8 +95,8 @@ export function overallLogOutcome(trace: ImportedTrace, verdicts: readonly Check
 
 /** Returns the first violation of the first violated check, which is the one to show first. Returns null if nothing is violated. */
 export function firstLogViolation(
-  verdicts: readonly CheckVerdict[],
-): { readonly check: CheckVerdict['check']; readonly found: LogViolation } | null {
+  verdicts: readonly LogCheckVerdict[],
+): { readonly check: LogCheckVerdict['check']; readonly found: LogViolation } | null {
   for (const verdict of verdicts)
     if (verdict.result === 'violated' && verdict.found[0] !== undefined) return { check: verdict.check, found: verdict.found[0] };
   return null;

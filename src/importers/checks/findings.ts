@@ -2,14 +2,20 @@
 
 import type { ImportedTrace } from '../importedTrace.ts';
 import { lastLineNumber } from '../lines.ts';
-import { type LogCheckId, type CheckVerdict, MAX_STORED_VIOLATIONS, type LogViolation, type UncheckedReason } from './checkVerdict.ts';
+import {
+  type LogCheckId,
+  type LogCheckVerdict,
+  MAX_STORED_VIOLATIONS,
+  type LogViolation,
+  type CheckSkippedReason,
+} from './checkVerdict.ts';
 
 /** The running result of one check. A checker adds to `asked` and calls `add`, and reads `verdict` at the end. */
-export class CheckFindings {
+export class LogCheckAccumulator {
   /** The number of items that the check has compared. */
   asked = 0;
   /** The reason that the verdict gives if `asked` is still 0. */
-  uncheckedReason: UncheckedReason = 'notSaid';
+  uncheckedReason: CheckSkippedReason = 'notSaid';
   /** False while a check that compares two values hasn't yet seen such a pair. */
   hasPair: boolean;
   #count = 0;
@@ -40,7 +46,7 @@ export class CheckFindings {
     if (this.#found.length < MAX_STORED_VIOLATIONS) this.#found.push(violation);
   }
 
-  get verdict(): CheckVerdict {
+  get verdict(): LogCheckVerdict {
     const asked = Math.max(this.asked, this.#count);
     const check = this.#check;
     if (this.#count > 0) return { check, result: 'violated', asked, count: this.#count, found: this.#found };

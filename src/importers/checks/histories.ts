@@ -8,8 +8,8 @@
 import type { Resumable } from '../../base/resumable.ts';
 import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { dictModel, type ObjectModel } from '../../checking/linearizability/objectModel.ts';
-import type { ImportedFile, ImportedOperation, ImportedTrace, HistoryPosition, VersionedRegisterCall } from '../importedTrace.ts';
-import type { CheckVerdict, NonLinearizableHistory, InitialRegisterValue, LogViolation, UndecidedReason } from './checkVerdict.ts';
+import type { ImportedFile, ImportedOperation, ImportedTrace, ClientHistoryPosition, VersionedRegisterCall } from '../importedTrace.ts';
+import type { LogCheckVerdict, NonLinearizableHistory, InitialRegisterValue, LogViolation, CheckUndecidedReason } from './checkVerdict.ts';
 import { firstUnreadLines } from './coverage.ts';
 import { jepsenRegisterModel } from './historyRegister.ts';
 
@@ -17,7 +17,7 @@ import { jepsenRegisterModel } from './historyRegister.ts';
 const STEPS_PER_YIELD = 200;
 
 /** Checks the client operations of a trace for linearizability and returns the verdict. Yields its progress. */
-export function* checkClientHistories(trace: ImportedTrace): Resumable<number, CheckVerdict> {
+export function* checkClientHistories(trace: ImportedTrace): Resumable<number, LogCheckVerdict> {
   const { operations, files } = trace;
   const check = 'linearizability';
   if (operations.length === 0) return { check, result: 'unasked', why: 'notSaid' };
@@ -43,7 +43,7 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, C
   const found: LogViolation[] = [];
   const initial: InitialRegisterValue[] = [];
   const firstUnread = firstUnreadLines(trace);
-  let why: UndecidedReason | null = null;
+  let why: CheckUndecidedReason | null = null;
   for (const { register, dict } of histories.values()) {
     const { key = '', asked } = (register[0] ?? dict[0])?.operation ?? {};
     const beginning = files[asked?.file ?? -1]?.beginning ?? 'there';
@@ -53,7 +53,7 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, C
     const start = yield* inferInitialValue(register, beginning, modelOf);
     if (start !== null && beginning !== 'missing') initial.push({ key, value: start });
     const model = modelOf(start);
-    const held = (steps: readonly HistoryStep<VersionedRegisterCall>[], from: number): NonLinearizableHistory['held'] =>
+    const held = (steps: readonly InvocationOrResponse<VersionedRegisterCall>[], from: number): NonLinearizableHistory['held'] =>
       possibleValuesByLine(model, start, steps, from);
     const result = register.length > 0 ? yield* checkHistory(model, register, held) : yield* checkHistory(dictModel, dict, () => []);
     if (result === null) continue;
@@ -119,7 +119,7 @@ function* inferInitialValue(
 function* checkHistory<Call>(
   model: ObjectModel<Call>,
   numbered: readonly IndexedOperation<Call>[],
-  held: (steps: readonly HistoryStep<Call>[], fromLine: number) => NonLinearizableHistory['held'],
+  held: (steps: readonly InvocationOrResponse<Call>[], fromLine: number) => NonLinearizableHistory['held'],
 ): Resumable<number, NonLinearizableHistory | 'undecided' | null> {
   const steps = stepsOf(numbered);
   const check = createLinearizabilityChecker(model);
@@ -150,7 +150,7 @@ const MAX_POSSIBLE_VALUES = 24;
 function possibleValuesByLine(
   model: ObjectModel<VersionedRegisterCall>,
   start: string | null,
-  steps: readonly HistoryStep<VersionedRegisterCall>[],
+  steps: readonly InvocationOrResponse<VersionedRegisterCall>[],
   from: number,
 ): NonLinearizableHistory['held'] {
   const check = createLinearizabilityChecker(model);
@@ -184,7 +184,7 @@ export interface IndexedOperation<Call> {
 }
 
 /** One step of a client history: the invocation of an operation, or its response. */
-export interface HistoryStep<Call> {
+export interface InvocationOrResponse<Call> {
   readonly line: number;
   readonly place: number;
   readonly of: IndexedOperation<Call>;
@@ -192,24 +192,28 @@ export interface HistoryStep<Call> {
 }
 
 /** Returns a sort key for an invocation or a response. It also orders those that share a line. */
-function sortKeyOf({ line, nth = 0 }: HistoryPosition): number {
+function sortKeyOf({ line, nth = 0 }: ClientHistoryPosition): number {
   return line + nth / 2 ** 24;
 }
 
 /** Returns the invocations and responses of the operations in file order. */
-function stepsOf<Call>(numbered: readonly IndexedOperation<Call>[]): HistoryStep<Call>[] {
-  const steps = numbered.flatMap((of): HistoryStep<Call>[] => {
+function stepsOf<Call>(numbered: readonly IndexedOperation<Call>[]): InvocationOrResponse<Call>[] {
+  const steps = numbered.flatMap((of): InvocationOrResponse<Call>[] => {
     const { asked, answered } = of.operation;
     const begins = { line: asked.line, place: sortKeyOf(asked), of, isAnswer: false };
     return answered === null ? [begins] : [begins, { line: answered.line, place: sortKeyOf(answered), of, isAnswer: true }];
   });
   // In the playground's own traces, one event can both invoke and answer an operation. The invocation comes first.
-  const isAtOnce = ({ isAnswer, of, place }: HistoryStep<Call>): number => Number(isAnswer && sortKeyOf(of.operation.asked) === place);
+  const isAtOnce = ({ isAnswer, of, place }: InvocationOrResponse<Call>): number =>
+    Number(isAnswer && sortKeyOf(of.operation.asked) === place);
   return steps.toSorted((a, b) => a.place - b.place || isAtOnce(a) - isAtOnce(b));
 }
 
 /** Feeds one step to the checker. Returns true if the step is a response that no linearization explains. */
-function feedStep<Call>(check: LinearizabilityChecker<Call>, { of: { id, call, operation }, isAnswer }: HistoryStep<Call>): boolean {
+function feedStep<Call>(
+  check: LinearizabilityChecker<Call>,
+  { of: { id, call, operation }, isAnswer }: InvocationOrResponse<Call>,
+): boolean {
   if (!isAnswer) {
     check.invoke(id, 'it', call);
     return false;
@@ -224,7 +228,7 @@ function feedStep<Call>(check: LinearizabilityChecker<Call>, { of: { id, call, o
 const MAX_SHRINK_WORK = 400_000;
 
 /** A shrunk history that still isn't linearizable. `isSmallest` is false if shrinking stopped at its work limit. */
-export interface ShrunkHistory<Call> {
+export interface ShrunkNonLinearizableHistory<Call> {
   readonly part: readonly IndexedOperation<Call>[];
   readonly isSmallest: boolean;
 }
@@ -240,7 +244,7 @@ function* shrinkHistory<Call>(
   model: ObjectModel<Call>,
   history: readonly IndexedOperation<Call>[],
   failing: IndexedOperation<Call>,
-): Resumable<number, ShrunkHistory<Call>> {
+): Resumable<number, ShrunkNonLinearizableHistory<Call>> {
   const kept = new Set<IndexedOperation<Call>>([failing, ...findExplainingOperations(model, history, failing)]);
   let part = history;
   let work = 0;

@@ -9,8 +9,8 @@
 // For example, the logs 1 1 3 and 1 2 3 both have term 3 at index 3. They are compared at index 2, where they differ.
 
 import type { LogIndex, Term } from '../../raft/types.ts';
-import { type ObservedRaftLog, knownTermSpans, lastIndexWithKnownTerm, type RunLengthLog, termOfEntry } from '../termRuns.ts';
-import type { CheckFindings } from './findings.ts';
+import { type ObservedRaftLog, knownTermIndexRanges, lastIndexWithKnownTerm, type RunLengthLog, termOfEntry } from '../termRuns.ts';
+import type { LogCheckAccumulator } from './findings.ts';
 
 interface SeenRun {
   readonly log: ObservedRaftLog;
@@ -25,17 +25,17 @@ const MAX_RUNS_PER_TERM = 16;
 
 /** Checks the Log Matching property across all Raft logs that are passed to `add`. */
 export class LogMatchingChecker {
-  readonly #findings: CheckFindings;
+  readonly #findings: LogCheckAccumulator;
   readonly #terms = new Map<Term, { readonly seen: SeenRun[]; comparedTo: LogIndex }>();
 
-  constructor(findings: CheckFindings) {
+  constructor(findings: LogCheckAccumulator) {
     this.#findings = findings;
   }
 
   /** Compares those runs of `log` that have an entry at or after index `changed` with the logs seen so far. */
   add(log: ObservedRaftLog, changed: LogIndex): void {
     const first = log.runs.findLast(({ from }) => from <= changed)?.from ?? changed;
-    for (const { from, to, term } of changed > log.last ? [] : knownTermSpans(log, first, log.last)) {
+    for (const { from, to, term } of changed > log.last ? [] : knownTermIndexRanges(log, first, log.last)) {
       const run = { log, from, to, isOpen: from > 1 && lastIndexWithKnownTerm(log, from - 1) === 0 };
       const known = this.#terms.get(term) ?? { seen: [], comparedTo: 0 };
       this.#terms.set(term, known);

@@ -11,15 +11,15 @@ import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ImportedTrace } from '../importedTrace.ts';
 import {
   firstConflictIndex,
-  firstNewTermIndex,
+  firstNewlyKnownIndex,
   type ObservedRaftLog,
-  knownTermSpans,
+  knownTermIndexRanges,
   lastIndexWithKnownTerm,
   type RunLengthLog,
   termOfEntry,
 } from '../termRuns.ts';
 import { CommittedEntriesChecker } from './committedEntries.ts';
-import { CheckFindings } from './findings.ts';
+import { LogCheckAccumulator } from './findings.ts';
 import { LogMatchingChecker } from './logMatching.ts';
 
 /** A report by a node in `term` that its log is committed up to `index`. */
@@ -67,22 +67,22 @@ const LOG_CHECKS = [
 ] as const;
 
 /** The running results of the checks on Raft logs, by check. All clusters of a trace share them. */
-export type LogRuleFindings = Readonly<Record<(typeof LOG_CHECKS)[number], CheckFindings>>;
+export type RaftLogCheckResults = Readonly<Record<(typeof LOG_CHECKS)[number], LogCheckAccumulator>>;
 
-export function createLogRuleFindings(trace: ImportedTrace): LogRuleFindings {
+export function createLogCheckResults(trace: ImportedTrace): RaftLogCheckResults {
   const hasTerms = trace.events.some(({ reported }) => reported.log?.terms.some((term) => term !== null));
   const entries = LOG_CHECKS.map((check) => {
-    const findings = new CheckFindings(check, trace);
+    const findings = new LogCheckAccumulator(check, trace);
     findings.uncheckedReason = hasTerms ? 'nothingToCompare' : 'needsEntries';
     return [check, findings];
   });
-  return Object.fromEntries(entries) as LogRuleFindings;
+  return Object.fromEntries(entries) as RaftLogCheckResults;
 }
 
 /** Checks the rules about Raft logs for one cluster. Report what the lines show through the `on…` methods, then call `end`. */
-export class LogRuleChecker {
+export class RaftLogSafetyChecker {
   readonly #trace: ImportedTrace;
-  readonly #findings: LogRuleFindings;
+  readonly #findings: RaftLogCheckResults;
   readonly #matching: LogMatchingChecker;
   readonly #committed: CommittedEntriesChecker;
   /** By lane: the node's latest log, and the index up to which its committed entries have been compared. */
@@ -97,7 +97,7 @@ export class LogRuleChecker {
   readonly #changesAt: LogIndex[] = [];
   readonly #oldTermCommits: SeenCommit[] = [];
 
-  constructor(trace: ImportedTrace, findings: LogRuleFindings) {
+  constructor(trace: ImportedTrace, findings: RaftLogCheckResults) {
     this.#trace = trace;
     this.#findings = findings;
     this.#matching = new LogMatchingChecker(findings.logMatching);
@@ -107,7 +107,7 @@ export class LogRuleChecker {
   /** Records that a node has this log. */
   onLog(log: ObservedRaftLog): void {
     const before = this.#lanes.get(log.lane);
-    const changed = before === undefined ? 1 : firstNewTermIndex(before.log, log);
+    const changed = before === undefined ? 1 : firstNewlyKnownIndex(before.log, log);
     this.#lanes.set(log.lane, { log, commitsTo: Math.min(before?.commitsTo ?? 0, changed - 1) });
     this.#matching.add(log, changed);
   }
@@ -119,7 +119,7 @@ export class LogRuleChecker {
     // A commit index beyond the log is reported by another check, and proves nothing about the entries.
     if (index === 0 || (log !== null && index > log.last)) return;
     if (log !== null && own !== undefined && index > own.commitsTo) {
-      for (const span of knownTermSpans(log, own.commitsTo + 1, index)) this.#committed.add(span, lane, at);
+      for (const span of knownTermIndexRanges(log, own.commitsTo + 1, index)) this.#committed.add(span, lane, at);
       own.commitsTo = index;
     }
     if (commit.term === null) return;
@@ -248,7 +248,7 @@ function firstMissing(log: RunLengthLog, commit: SeenCommit): LogIndex | null {
 function provesPresence(log: RunLengthLog, commit: SeenCommit): boolean {
   const index = knownIndex(commit);
   const term = commit.log === null ? null : termOfEntry(commit.log, index);
-  return term !== null && knownTermSpans(log, index, log.last)[0]?.term === term;
+  return term !== null && knownTermIndexRanges(log, index, log.last)[0]?.term === term;
 }
 
 function distinct(...events: readonly number[]): number[] {

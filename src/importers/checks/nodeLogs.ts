@@ -10,10 +10,10 @@
 // - Nothing is carried across a restart, which may lose unsynced entries, or from one file to the next.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { ImportedEvent, ImportedTrace, ReportedLog } from '../importedTrace.ts';
+import type { ImportedEvent, ImportedTrace, ReportedRaftLogTerms } from '../importedTrace.ts';
 import { firstConflictIndex, type ObservedRaftLog, type RunLengthLog, encodeTermRuns } from '../termRuns.ts';
 import { firstUnreadLines } from './coverage.ts';
-import type { LogRuleChecker } from './logRules.ts';
+import type { RaftLogSafetyChecker } from './logRules.ts';
 
 /** The state that a node certainly has after a line. A null field is unknown. */
 interface CertainState {
@@ -44,7 +44,7 @@ export class NodeLogTracker {
     this.#skipsChanges = lanesThatSkipChanges(trace);
   }
 
-  add(event: ImportedEvent, at: number, rules: LogRuleChecker): void {
+  add(event: ImportedEvent, at: number, rules: RaftLogSafetyChecker): void {
     if (this.#trace.files[event.file]?.isServerLog === true) return this.#addServerLine(event, at, rules);
     const { lane, file, reported } = event;
     const before = this.#stateBefore(event);
@@ -79,7 +79,7 @@ export class NodeLogTracker {
     return isFresh ? undefined : before;
   }
 
-  #compare({ log: was, commit, file }: CertainState, log: ObservedRaftLog, rules: LogRuleChecker): void {
+  #compare({ log: was, commit, file }: CertainState, log: ObservedRaftLog, rules: RaftLogSafetyChecker): void {
     if (was === null || (was.runs === log.runs && was.last === log.last)) return;
     const cut = firstConflictIndex(was, log) ?? (log.last < was.last ? log.last + 1 : null);
     // The playground's own traces have every step. In other logs, the truncation may have happened in any term since the log was
@@ -88,7 +88,7 @@ export class NodeLogTracker {
     rules.onLogChange({ was, log, cut, term, ownCommit: commit?.index ?? 0 });
   }
 
-  #addServerLine({ lane, kind, reported, sends }: ImportedEvent, at: number, rules: LogRuleChecker): void {
+  #addServerLine({ lane, kind, reported, sends }: ImportedEvent, at: number, rules: RaftLogSafetyChecker): void {
     const term = reported.term ?? null;
     const candidacy = this.#candidacies.get(lane);
     if (reported.role === 'leader' && term !== null && candidacy?.log.nodeTerm === term)
@@ -111,7 +111,7 @@ export class NodeLogTracker {
   }
 }
 
-function toRunLengthLog({ runs, from, terms, last }: ReportedLog): RunLengthLog {
+function toRunLengthLog({ runs, from, terms, last }: ReportedRaftLogTerms): RunLengthLog {
   return { runs: runs ?? encodeTermRuns(terms, from), last };
 }
 

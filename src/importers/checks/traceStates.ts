@@ -2,19 +2,19 @@
 // leader's `matchIndex`. Each line is checked while it is parsed, so that the node states needn't be stored.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import { asWholeNumber, asObject, type JsonFields, asArray, asName } from '../jsonFields.ts';
+import { asWholeNumber, asObject, type UnvalidatedJsonObject, asArray, asNonEmptyString } from '../jsonFields.ts';
 import type { LineRef } from '../references.ts';
-import { type LogCheckId, MAX_STORED_VIOLATIONS, type StateViolationDetail, type StateViolation } from './checkVerdict.ts';
+import { type LogCheckId, MAX_STORED_VIOLATIONS, type TraceStateViolationDetail, type TraceStateViolation } from './checkVerdict.ts';
 
 /**
  * The result of one check in one trace file: the number of comparisons (`asked`), the number of violations (`count`) and the
  * first violations (`found`).
  */
-export interface StateCheckFindings {
+export interface TraceStateCheckResult {
   readonly check: LogCheckId;
   asked: number;
   count: number;
-  readonly found: StateViolation[];
+  readonly found: TraceStateViolation[];
 }
 
 /** A value as JSON, with the node and the line at which it was first seen. */
@@ -41,9 +41,9 @@ const CHECK_BY_INVARIANT: ReadonlyMap<string, LogCheckId> = new Map([
 
 /** Checks the node states in one of the playground's trace files. Pass each parsed line to `add`, then read `findings`. */
 export class TraceStateChecker {
-  readonly #findings = new Map<LogCheckId, StateCheckFindings>();
+  readonly #findings = new Map<LogCheckId, TraceStateCheckResult>();
   readonly #reported = new Set<string>();
-  readonly #before = new Map<NodeId, { readonly state: JsonFields; readonly place: LineRef }>();
+  readonly #before = new Map<NodeId, { readonly state: UnvalidatedJsonObject; readonly place: LineRef }>();
   readonly #commands = new Map<string, FirstSeen>();
   readonly #dicts = new Map<LogIndex, FirstSeen>();
   readonly #configs = new Map<string, FirstSeen>();
@@ -51,7 +51,7 @@ export class TraceStateChecker {
   #isRecorded = false;
   #hasRecordedViolation = false;
 
-  get findings(): readonly StateCheckFindings[] {
+  get findings(): readonly TraceStateCheckResult[] {
     // Don't report that the run's invariants held if one of them is reported as violated under its own check.
     return [...this.#findings.values()].filter(({ check, count }) => check !== 'runInvariants' || count > 0 || !this.#hasRecordedViolation);
   }
@@ -61,10 +61,10 @@ export class TraceStateChecker {
     return this.#isRecorded;
   }
 
-  add(line: JsonFields, place: LineRef): void {
+  add(line: UnvalidatedJsonObject, place: LineRef): void {
     this.#addRecorded(line, place);
     const nodes = asObject(line['nodes']) ?? {};
-    const acting = asName(line['node']);
+    const acting = asNonEmptyString(line['node']);
     // An event changes only the node at which it happens.
     for (const node of this.#before.size === 0 || acting === undefined ? Object.keys(nodes) : [acting]) {
       const state = asObject(nodes[node]);
@@ -88,31 +88,31 @@ export class TraceStateChecker {
    * Checks that all successful retries of a session's command have the same result, since the command takes effect only once
    * (linearizability, thesis §6.3).
    */
-  #checkRetries(line: JsonFields, place: LineRef): void {
+  #checkRetries(line: UnvalidatedJsonObject, place: LineRef): void {
     for (const request of asArray(line['requests'])) {
       const { status, command, result, to } = asObject(request) ?? {};
-      const [client, seq] = [asName(asObject(command)?.['client']), asWholeNumber(asObject(command)?.['seq']) ?? 0];
+      const [client, seq] = [asNonEmptyString(asObject(command)?.['client']), asWholeNumber(asObject(command)?.['seq']) ?? 0];
       if (status !== 'ok' || client === undefined) continue;
-      const node = asName(to) ?? '';
+      const node = asNonEmptyString(to) ?? '';
       const other = findConflict(this.#results, `${client} ${seq}`, { text: JSON.stringify(result), node, place });
       if (other !== null)
         this.#report('linearizability', { is: 'resultsDiffer', nodes: [other.node, node], client, seq }, [other.place, place]);
     }
   }
 
-  #addRecorded(line: JsonFields, place: LineRef): void {
+  #addRecorded(line: UnvalidatedJsonObject, place: LineRef): void {
     this.#isRecorded ||= Array.isArray(line['violations']);
     if (this.#isRecorded) this.#findingsFor('runInvariants').asked += 1;
     for (const value of asArray(line['violations'])) {
-      const property = asName(asObject(value)?.['property']) ?? '';
-      const nodes = asArray(asObject(value)?.['nodes']).flatMap((node) => asName(node) ?? []);
+      const property = asNonEmptyString(asObject(value)?.['property']) ?? '';
+      const nodes = asArray(asObject(value)?.['nodes']).flatMap((node) => asNonEmptyString(node) ?? []);
       this.#hasRecordedViolation = true;
       this.#report(CHECK_BY_INVARIANT.get(property) ?? 'runInvariants', { is: 'recorded', property, nodes }, [place]);
     }
   }
 
   /** Checks Log Matching: entries with the same index and term have the same command. */
-  #checkCommands(node: NodeId, line: JsonFields, place: LineRef): void {
+  #checkCommands(node: NodeId, line: UnvalidatedJsonObject, place: LineRef): void {
     for (const entry of asArray(line['persist']).flatMap((write) => asArray(asObject(write)?.['append']))) {
       const { index, term, command } = asObject(entry) ?? {};
       if (typeof index !== 'number' || typeof term !== 'number') continue;
@@ -123,7 +123,7 @@ export class TraceStateChecker {
   }
 
   /** Checks State Machine Safety: nodes that have applied the same entries have the same dictionary. */
-  #checkDict(node: NodeId, state: JsonFields, before: JsonFields | undefined, place: LineRef): void {
+  #checkDict(node: NodeId, state: UnvalidatedJsonObject, before: UnvalidatedJsonObject | undefined, place: LineRef): void {
     const index = asWholeNumber(state['lastApplied']);
     if (index === undefined || index === before?.['lastApplied']) return;
     const text = JSON.stringify(Object.entries(asObject(state['state']) ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1)));
@@ -132,7 +132,7 @@ export class TraceStateChecker {
   }
 
   /** Checks that logs with the same last entry give the same configuration, since a node uses the latest one in its log (paper §6). */
-  #checkConfig(node: NodeId, state: JsonFields, before: JsonFields | undefined, place: LineRef): void {
+  #checkConfig(node: NodeId, state: UnvalidatedJsonObject, before: UnvalidatedJsonObject | undefined, place: LineRef): void {
     const index = lastIndexOf(state);
     const text = JSON.stringify(state['config']);
     const isSame = before !== undefined && lastIndexOf(before) === index && termAt(before, index) === termAt(state, index);
@@ -145,20 +145,20 @@ export class TraceStateChecker {
   }
 
   /** Checks Election Safety: a majority has voted for the new leader in its term. */
-  #checkElected(node: NodeId, state: JsonFields, before: JsonFields, place: LineRef): void {
-    const voters = asArray(state['votesGranted']).flatMap((voter) => asName(voter) ?? []);
+  #checkElected(node: NodeId, state: UnvalidatedJsonObject, before: UnvalidatedJsonObject, place: LineRef): void {
+    const voters = asArray(state['votesGranted']).flatMap((voter) => asNonEmptyString(voter) ?? []);
     if (voters.length > 0 && !isQuorum(before, voters) && !isQuorum(state, voters))
       this.#report('electionSafety', { is: 'electedByMinority', nodes: [node], term: asWholeNumber(state['term']) ?? 0 }, [place]);
   }
 
   #checkLeader(
     node: NodeId,
-    state: JsonFields,
-    before: { readonly state: JsonFields; readonly place: LineRef },
-    processes: JsonFields,
+    state: UnvalidatedJsonObject,
+    before: { readonly state: UnvalidatedJsonObject; readonly place: LineRef },
+    processes: UnvalidatedJsonObject,
     place: LineRef,
   ): void {
-    const diskOf = (id: NodeId): JsonFields => asObject(asObject(processes[id])?.['disk']) ?? {};
+    const diskOf = (id: NodeId): UnvalidatedJsonObject => asObject(asObject(processes[id])?.['disk']) ?? {};
     const hasOnDisk = (id: NodeId, index: LogIndex): boolean => {
       const [own, theirs] = [termAt(state, index), termAt(diskOf(id), index)];
       return index <= lastIndexOf(diskOf(id)) && (own === null || theirs === null || own === theirs);
@@ -183,20 +183,20 @@ export class TraceStateChecker {
     }
   }
 
-  #findingsFor(check: LogCheckId): StateCheckFindings {
+  #findingsFor(check: LogCheckId): TraceStateCheckResult {
     const findings = this.#findings.get(check) ?? { check, asked: 0, count: 0, found: [] };
     this.#findings.set(check, findings);
     return findings;
   }
 
   /** Records a violation, once for each combination of kind and nodes. */
-  #report(check: LogCheckId, detail: StateViolationDetail, lines: readonly LineRef[]): void {
+  #report(check: LogCheckId, detail: TraceStateViolationDetail, lines: readonly LineRef[]): void {
     const key = JSON.stringify([check, detail.is, detail.is === 'recorded' ? detail.property : '', detail.nodes]);
     if (this.#reported.has(key)) return;
     this.#reported.add(key);
     const findings = this.#findingsFor(check);
     findings.count += 1;
-    if (findings.found.length < MAX_STORED_VIOLATIONS) findings.found.push({ kind: 'state', detail: detail, lines });
+    if (findings.found.length < MAX_STORED_VIOLATIONS) findings.found.push({ kind: 'state', detail, lines });
   }
 }
 
@@ -208,22 +208,22 @@ function findConflict<Key>(firsts: Map<Key, FirstSeen>, key: Key, seen: FirstSee
 }
 
 /** Returns the last log index in the state of a node or of its disk. */
-function lastIndexOf(state: JsonFields): LogIndex {
+function lastIndexOf(state: UnvalidatedJsonObject): LogIndex {
   return (asWholeNumber(state['snapshotIndex']) ?? 0) + asArray(state['logTerms']).length;
 }
 
 /** Returns the term at `index`, or null if the entry is compacted or beyond the end of the log. */
-function termAt(state: JsonFields, index: LogIndex): Term | null {
+function termAt(state: UnvalidatedJsonObject, index: LogIndex): Term | null {
   const after = index - (asWholeNumber(state['snapshotIndex']) ?? 0);
   return asWholeNumber(after === 0 ? state['snapshotTerm'] : asArray(state['logTerms'])[after - 1]) ?? null;
 }
 
-function votersOf(state: JsonFields, half: 'voters' | 'votersOutgoing' = 'voters'): readonly unknown[] {
+function votersOf(state: UnvalidatedJsonObject, half: 'voters' | 'votersOutgoing' = 'voters'): readonly unknown[] {
   return asArray(asObject(state['config'])?.[half]);
 }
 
 /** Returns whether `nodes` are a quorum. A joint configuration needs a majority of both the old and the new voters. */
-function isQuorum(state: JsonFields, nodes: readonly NodeId[]): boolean {
+function isQuorum(state: UnvalidatedJsonObject, nodes: readonly NodeId[]): boolean {
   return [votersOf(state), votersOf(state, 'votersOutgoing')].every(
     (voters) => voters.length === 0 || 2 * nodes.filter((node) => voters.includes(node)).length > voters.length,
   );

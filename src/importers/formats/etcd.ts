@@ -3,10 +3,10 @@
  * heartbeats, AppendEntries or commits, so only the last entry of a node's Raft log is known, and only at elections and starts.
  */
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
-import type { ImportedEventDraft, MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
+import type { ImportedEventDraft, MessageEndpoint, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import { parseJsonObject } from '../jsonFields.ts';
-import type { ImportedMessageType, ReportedLog, ReportedState } from '../importedTrace.ts';
-import { extractRaftMessage, etcdLineTimestamp } from './etcdMessages.ts';
+import type { ImportedMessageType, ReportedRaftLogTerms, ReportedState } from '../importedTrace.ts';
+import { extractRaftLogText, etcdLineTimestamp } from './etcdMessages.ts';
 
 export const etcdFormat: DetectableFormat = {
   id: 'etcd',
@@ -76,8 +76,8 @@ const RESTORED_SNAPSHOT = /^restored snapshot \[index: (\d+), term: (\d+)\]/;
 const START_MS = 2000;
 const START_EVENTS = 50;
 
-class EtcdReader implements LineReader {
-  readonly #record: LogRecorder;
+class EtcdReader implements LogLineParser {
+  readonly #record: ParsedEventCollector;
   /** By node: the request that it is handling. Several lines can report the same arrival. */
   readonly #pendingRequests = new Map<NodeId, MessageEndpoint>();
   /** By writer: the node that logs under that name. Null if several nodes do. */
@@ -85,13 +85,13 @@ class EtcdReader implements LineReader {
   readonly #termOf = new Map<NodeId, Term>();
   readonly #configurations = new Map<string, ReportedState>();
 
-  constructor(record: LogRecorder) {
+  constructor(record: ParsedEventCollector) {
     this.#record = record;
   }
 
   line(text: string): void {
     const record = this.#record;
-    const found = extractRaftMessage(text);
+    const found = extractRaftLogText(text);
     if (found === null && text.startsWith('{') && text.includes(' at term ') && parseJsonObject(text) === null)
       return record.warnMalformed();
     if (found === null) return this.#readClusterId(text);
@@ -285,7 +285,7 @@ function parseNumbers(text: string | undefined): EtcdNumbers {
   return numbers;
 }
 
-function endOfLog(last: LogIndex, term: Term | undefined): ReportedLog {
+function endOfLog(last: LogIndex, term: Term | undefined): ReportedRaftLogTerms {
   return last === 0 ? { last: 0, from: 1, terms: [] } : { last, from: last, terms: [term === undefined || term === 0 ? null : term] };
 }
 

@@ -2,7 +2,7 @@
  * Extracts the Raft library's message and the timestamp from a log line. Each program that embeds etcd's Raft or its Rust port
  * raft-rs uses a different logger, so this file normalises them all to etcd's wording.
  */
-import { asName, parseJsonObject } from '../jsonFields.ts';
+import { asNonEmptyString, parseJsonObject } from '../jsonFields.ts';
 import { parseUnixTimestamp, timestampFromParts, type Timestamp, parseDateTimeAt } from '../timestamps.ts';
 
 /** The text that etcd's Raft library or raft-rs logged in one line, without the logger's additions. */
@@ -24,7 +24,7 @@ const MESSAGE_START =
 const MAX_EXAMINED_LENGTH = 2000;
 
 /** Returns the Raft library's message in a log line, or null if another part of the program wrote the line. */
-export function extractRaftMessage(whole: string): EtcdLogMessage | null {
+export function extractRaftLogText(whole: string): EtcdLogMessage | null {
   const line = whole.length > MAX_EXAMINED_LENGTH ? whole.slice(0, MAX_EXAMINED_LENGTH) : whole;
   if (line.startsWith('{')) return fromJsonLine(line);
   // Most lines aren't from the Raft library, and this is the fastest way to reject them.
@@ -51,7 +51,7 @@ function fromJsonLine(line: string): EtcdLogMessage | null {
   if (message !== undefined) return { message, group: null };
   const fields = line.includes('"raft_id"') ? parseJsonObject(line) : null;
   if (fields === null) return null;
-  const value = (key: string): string => (fields[key] === true ? 'true' : (asName(fields[key]) ?? ''));
+  const value = (key: string): string => (fields[key] === true ? 'true' : (asNonEmptyString(fields[key]) ?? ''));
   return fromRaftRs(value('message') || value('msg'), value);
 }
 

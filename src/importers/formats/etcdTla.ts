@@ -3,8 +3,16 @@
  * line, in event order.
  */
 import type { NodeId, Role } from '../../raft/types.ts';
-import type { MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
-import { asWholeNumber, asObject, type JsonFields, omitUndefined, asArray, asName, parseJsonObject } from '../jsonFields.ts';
+import type { MessageEndpoint, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
+import {
+  asWholeNumber,
+  asObject,
+  type UnvalidatedJsonObject,
+  omitUndefined,
+  asArray,
+  asNonEmptyString,
+  parseJsonObject,
+} from '../jsonFields.ts';
 import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../importedTrace.ts';
 import { etcdLineTimestamp } from './etcdMessages.ts';
 import { TlaLogTracker } from './etcdTlaLogs.ts';
@@ -46,19 +54,19 @@ const messageTypes: ReadonlyMap<string, ImportedMessageType> = new Map([
   ['MsgSnap', 'InstallSnapshot'],
 ]);
 
-class TlaReader implements LineReader {
-  readonly #record: LogRecorder;
+class TlaReader implements LogLineParser {
+  readonly #record: ParsedEventCollector;
   readonly #logs = new TlaLogTracker();
 
-  constructor(record: LogRecorder) {
+  constructor(record: ParsedEventCollector) {
     this.#record = record;
   }
 
   line(text: string): void {
     if (text === '') return;
     const event = asObject(parseJsonObject(text)?.['event']);
-    const node = asName(event?.['nid']);
-    const name = asName(event?.['name']);
+    const node = asNonEmptyString(event?.['nid']);
+    const name = asNonEmptyString(event?.['name']);
     const state = asObject(event?.['state']);
     if (event === undefined || node === undefined || name === undefined || state === undefined) {
       // Ignore other valid JSON, since other parts of the program may write to the same log.
@@ -68,12 +76,12 @@ class TlaReader implements LineReader {
     this.#record.setTime(etcdLineTimestamp(text));
     const message = asObject(event['msg']);
     const last = asWholeNumber(event['log']);
-    const role = roles.get(asName(event['role']) ?? '');
+    const role = roles.get(asNonEmptyString(event['role']) ?? '');
     const term = asWholeNumber(state['term']);
     const commit = asWholeNumber(state['commit']);
     const log = last === undefined ? undefined : this.#logs.update({ name, node, role, term, commit, last, message });
-    const vote = asName(state['vote']);
-    const voters = asArray(asArray(event['conf'])[0]).flatMap((id) => asName(id) ?? []);
+    const vote = asNonEmptyString(state['vote']);
+    const voters = asArray(asArray(event['conf'])[0]).flatMap((id) => asNonEmptyString(id) ?? []);
     const reported: ReportedState = {
       ...omitUndefined<ReportedState>({ role, term, commit, log }),
       ...(vote === undefined ? {} : { vote: vote === '0' ? null : vote }),
@@ -82,7 +90,7 @@ class TlaReader implements LineReader {
     this.#addEvent(name, node, reported, message);
   }
 
-  #addEvent(name: string, node: NodeId, reported: ReportedState, message: JsonFields | undefined): void {
+  #addEvent(name: string, node: NodeId, reported: ReportedState, message: UnvalidatedJsonObject | undefined): void {
     const endpoint = message === undefined ? null : makeEndpoint(message);
     // A node's reply to itself is a local step, not a network message.
     const isNetworkMessage = endpoint !== null && endpoint.from !== endpoint.to;
@@ -92,8 +100,8 @@ class TlaReader implements LineReader {
   }
 }
 
-function makeEndpoint(message: JsonFields): MessageEndpoint | null {
-  const [type = '', from, to] = [message['type'], message['from'], message['to']].map(asName);
+function makeEndpoint(message: UnvalidatedJsonObject): MessageEndpoint | null {
+  const [type = '', from, to] = [message['type'], message['from'], message['to']].map(asNonEmptyString);
   if (from === undefined || to === undefined) return null;
   const isReply = type.endsWith('Resp');
   // Put every logged field into the key, to distinguish messages as well as possible.

@@ -8,9 +8,16 @@
 // If a log changes in any other way, the terms of its uncommitted entries become unknown.
 
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
-import type { ReportedLog } from '../importedTrace.ts';
-import { asName, asWholeNumber, type JsonFields } from '../jsonFields.ts';
-import { firstChangedIndex, knownTermSpans, type RunLengthLog, termOfEntry, truncateLogAfter, withTermInRange } from '../termRuns.ts';
+import type { ReportedRaftLogTerms } from '../importedTrace.ts';
+import { asNonEmptyString, asWholeNumber, type UnvalidatedJsonObject } from '../jsonFields.ts';
+import {
+  firstChangedIndex,
+  knownTermIndexRanges,
+  type RunLengthLog,
+  termOfEntry,
+  truncateLogAfter,
+  withEntryTermsSet,
+} from '../termRuns.ts';
 
 interface TlaLine {
   readonly name: string;
@@ -19,7 +26,7 @@ interface TlaLine {
   readonly term: Term | undefined;
   readonly commit: LogIndex | undefined;
   readonly last: LogIndex;
-  readonly message: JsonFields | undefined;
+  readonly message: UnvalidatedJsonObject | undefined;
 }
 
 interface TlaNode {
@@ -27,7 +34,7 @@ interface TlaNode {
   readonly term: Term | undefined;
   readonly commit: LogIndex;
   /** The last MsgApp that the node received, until it has replied. */
-  readonly offer: JsonFields | undefined;
+  readonly offer: UnvalidatedJsonObject | undefined;
 }
 
 const EMPTY: RunLengthLog = { runs: [], last: 0 };
@@ -44,13 +51,13 @@ export class TlaLogTracker {
   #listBudget = 1_000_000;
 
   /** Applies one line of the trace, and returns the resulting log of the line's node. */
-  update(line: TlaLine): ReportedLog {
+  update(line: TlaLine): ReportedRaftLogTerms {
     const { name, node, role, term, commit = 0, last, message } = line;
     const before = this.#nodes.get(node);
     const isSent = name.startsWith('Send');
     const type = message?.['type'];
     const isReply = isSent && type === 'MsgAppResp';
-    let log = before === undefined ? withTermInRange(EMPTY, 1, last, null) : this.#nextLog(before, line, isReply);
+    let log = before === undefined ? withEntryTermsSet(EMPTY, 1, last, null) : this.#nextLog(before, line, isReply);
     if (isSent && (type === 'MsgApp' || type === 'MsgVote')) log = withNamedEntry(log, message);
     if (role === 'leader') this.#leaders.set(`${node} ${term}`, log);
     const offer = name.startsWith('Receive') ? (type === 'MsgApp' ? message : undefined) : isReply ? undefined : before?.offer;
@@ -66,7 +73,7 @@ export class TlaLogTracker {
     { name, role, term, last, message }: TlaLine,
     isReply: boolean,
   ): RunLengthLog {
-    if (role === 'leader' && term === termBefore) return withTermInRange(truncateLogAfter(log, last), log.last + 1, last, term ?? null);
+    if (role === 'leader' && term === termBefore) return withEntryTermsSet(truncateLogAfter(log, last), log.last + 1, last, term ?? null);
     const after = asWholeNumber(offer?.['index']) ?? 0;
     const end = after + (asWholeNumber(offer?.['entries']) ?? 0);
     // A MsgApp below the commit index is answered with the commit index, and changes nothing.
@@ -77,24 +84,26 @@ export class TlaLogTracker {
     const isSame = last === log.last && name !== 'InitState' && !(isReply && offer === undefined && message?.['reject'] !== true);
     if (isSame) return log;
     const kept = truncateLogAfter(log, Math.min(commit, last));
-    return withTermInRange(kept, kept.last + 1, last, null);
+    return withEntryTermsSet(kept, kept.last + 1, last, null);
   }
 
-  #withAppend(before: RunLengthLog, offer: JsonFields, after: LogIndex, end: LogIndex): RunLengthLog {
+  #withAppend(before: RunLengthLog, offer: UnvalidatedJsonObject, after: LogIndex, end: LogIndex): RunLengthLog {
     const term = asWholeNumber(offer['term']) ?? null;
     const log = withNamedEntry(before, offer);
     // All entries after one from the leader's own term have that term too.
-    if (offer['logTerm'] === term) return withTermInRange(log, after + 1, end, term);
-    const theirs = this.#leaders.get(`${asName(offer['from'])} ${term}`) ?? EMPTY;
-    return knownTermSpans(theirs, after + 1, end).reduce(
-      (known, span) => withTermInRange(known, span.from, span.to, span.term),
-      withTermInRange(log, after + 1, end, null),
+    if (offer['logTerm'] === term) return withEntryTermsSet(log, after + 1, end, term);
+    const theirs = this.#leaders.get(`${asNonEmptyString(offer['from'])} ${term}`) ?? EMPTY;
+    return knownTermIndexRanges(theirs, after + 1, end).reduce(
+      (known, span) => withEntryTermsSet(known, span.from, span.to, span.term),
+      withEntryTermsSet(log, after + 1, end, null),
     );
   }
 }
 
 /** Returns `log` with the term that a request states for the entry at its `index`. */
-function withNamedEntry(log: RunLengthLog, request: JsonFields | undefined): RunLengthLog {
+function withNamedEntry(log: RunLengthLog, request: UnvalidatedJsonObject | undefined): RunLengthLog {
   const [index = 0, term = 0] = [asWholeNumber(request?.['index']), asWholeNumber(request?.['logTerm'])];
-  return index === 0 || term === 0 || index > log.last || termOfEntry(log, index) === term ? log : withTermInRange(log, index, index, term);
+  return index === 0 || term === 0 || index > log.last || termOfEntry(log, index) === term
+    ? log
+    : withEntryTermsSet(log, index, index, term);
 }

@@ -4,18 +4,18 @@
  * in either order. The first match of each group counts. See docs/operate/log-formats.md.
  */
 import { closestWord } from '../../base/spelling.ts';
-import type { MessageEndpoint, LineFormat, LineReader, LogRecorder } from '../recorder.ts';
+import type { MessageEndpoint, LogFormatDefinition, LogLineParser, ParsedEventCollector } from '../recorder.ts';
 import { asWholeNumber, omitUndefined } from '../jsonFields.ts';
 import { parseTimestamp } from '../timestamps.ts';
 import type { ReportedState } from '../importedTrace.ts';
-import { chooseEventKind, parseRole, parseMessageType } from './raftLine.ts';
+import { chooseLineEventKind, parseRole, parseMessageType } from './raftLine.ts';
 
 /** The group names that a user's regular expression may use. */
-export const EXPRESSION_GROUP_NAMES = ['time', 'node', 'role', 'term', 'vote', 'commit', 'to', 'from', 'message'] as const;
-export type ExpressionGroupName = (typeof EXPRESSION_GROUP_NAMES)[number];
+export const LOG_REGEX_GROUP_NAMES = ['time', 'node', 'role', 'term', 'vote', 'commit', 'to', 'from', 'message'] as const;
+export type LogRegexGroupName = (typeof LOG_REGEX_GROUP_NAMES)[number];
 
 /** The reason why a user's regular expression can't be used. */
-export type ExpressionError =
+export type LogRegexError =
   /** The expression has a syntax error. `why` is the JavaScript engine's message. */
   | { readonly fault: 'invalid'; readonly why: string }
   | { readonly fault: 'unknownGroup'; readonly group: string; readonly meant: string | null }
@@ -23,16 +23,16 @@ export type ExpressionError =
   | { readonly fault: 'noGroup' };
 
 /** The range of characters in a line that one named group matched. */
-export interface ExpressionMatch {
-  readonly group: ExpressionGroupName;
+export interface LogRegexGroupMatch {
+  readonly group: LogRegexGroupName;
   readonly from: number;
   readonly to: number;
 }
 
-type MatchedGroups = { [K in ExpressionGroupName]?: string };
+type MatchedGroups = { [K in LogRegexGroupName]?: string };
 
 /** Returns the problem with a user's regular expression, or null if it can be used. */
-export function validateExpression(source: string): ExpressionError | null {
+export function validateLogRegex(source: string): LogRegexError | null {
   let groups: string[];
   try {
     // With an empty alternative added, the expression always matches, and the match lists all group names.
@@ -41,7 +41,7 @@ export function validateExpression(source: string): ExpressionError | null {
     return { fault: 'invalid', why: error instanceof Error ? error.message.replace(/^.*: /s, '') : '' };
   }
   const unknown = groups.find((group) => !isGroup(group));
-  if (unknown !== undefined) return { fault: 'unknownGroup', group: unknown, meant: closestWord(unknown, EXPRESSION_GROUP_NAMES) };
+  if (unknown !== undefined) return { fault: 'unknownGroup', group: unknown, meant: closestWord(unknown, LOG_REGEX_GROUP_NAMES) };
   return groups.some((group) => group !== 'time' && group !== 'node') ? null : { fault: 'noGroup' };
 }
 
@@ -56,7 +56,7 @@ export class LogLineRegex {
   /** @throws SyntaxError if `source` isn't a valid regular expression; call `validateExpression` first */
   constructor(source: string) {
     this.#pattern = new RegExp(toJavaScriptSyntax(source), 'dg');
-    this.#groups = EXPRESSION_GROUP_NAMES.filter((group) => source.includes(`<${group}>`)).length;
+    this.#groups = LOG_REGEX_GROUP_NAMES.filter((group) => source.includes(`<${group}>`)).length;
     this.#namesNodes = source.includes('<node>');
   }
 
@@ -64,8 +64,8 @@ export class LogLineRegex {
    * Returns the first match of each group. Returns an empty list if the line lacks the expected node, or has nothing but a node
    * and a time.
    */
-  matchGroups(line: string): readonly ExpressionMatch[] {
-    const matches = new Map<string, ExpressionMatch>();
+  matchGroups(line: string): readonly LogRegexGroupMatch[] {
+    const matches = new Map<string, LogRegexGroupMatch>();
     this.#pattern.lastIndex = 0;
     while (matches.size < this.#groups) {
       const match = this.#pattern.exec(line);
@@ -87,12 +87,12 @@ export class LogLineRegex {
    * Returns a log format that parses lines with this expression.
    * @param file the file's name, which is used as the node's name if the expression has no `node` group
    */
-  format(file: string): LineFormat {
+  format(file: string): LogFormatDefinition {
     const groupsOf = (line: string): MatchedGroups =>
       Object.fromEntries(this.matchGroups(line).map(({ group, from, to }) => [group, line.slice(from, to)]));
     return {
       id: 'expression',
-      reader: (record): LineReader => ({
+      reader: (record): LogLineParser => ({
         line: (text) => {
           this.linesStarted += 1;
           recordMatch(record, groupsOf(text), file.replace(/^.*[\\/]/, '').replace(/\.\w+$/, ''));
@@ -103,7 +103,7 @@ export class LogLineRegex {
   }
 }
 
-function recordMatch(record: LogRecorder, found: MatchedGroups, file: string): void {
+function recordMatch(record: ParsedEventCollector, found: MatchedGroups, file: string): void {
   if (Object.keys(found).length === 0) return;
   const { node = file, from, to, message = '' } = found;
   if (found.time !== undefined) record.setTime(parseTimestamp(found.time));
@@ -125,15 +125,18 @@ function recordMatch(record: LogRecorder, found: MatchedGroups, file: string): v
   });
   const sends = to === undefined || to === node ? [] : [endpoint(node, to)];
   const arrived = from === undefined || from === node ? null : endpoint(from, node);
-  record.addEvent(node, chooseEventKind(reported, sends, arrived), reported, { sends, ...(arrived === null ? {} : { receives: arrived }) });
+  record.addEvent(node, chooseLineEventKind(reported, sends, arrived), reported, {
+    sends,
+    ...(arrived === null ? {} : { receives: arrived }),
+  });
 }
 
 function parseWholeNumber(text: string | undefined): number | undefined {
   return text === undefined || !/^\d+$/.test(text) ? undefined : asWholeNumber(Number(text));
 }
 
-function isGroup(name: string): name is ExpressionGroupName {
-  return EXPRESSION_GROUP_NAMES.includes(name as ExpressionGroupName);
+function isGroup(name: string): name is LogRegexGroupName {
+  return LOG_REGEX_GROUP_NAMES.includes(name as LogRegexGroupName);
 }
 
 /** Converts named groups from the syntax of Python, Go and Rust, `(?P<name>`, to that of JavaScript. */

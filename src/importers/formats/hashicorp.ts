@@ -6,33 +6,33 @@
 
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEventKind } from '../importedTrace.ts';
-import { type JsonFields, asName, parseJsonObject } from '../jsonFields.ts';
-import type { SharedImportState, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
+import { type UnvalidatedJsonObject, asNonEmptyString, parseJsonObject } from '../jsonFields.ts';
+import type { CrossFileImportState, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import { type LogTimeMs, type Timestamp, parseDateTimeAt } from '../timestamps.ts';
 
 /** The text that hashicorp/raft logged in one line, split into the message and its key-value pairs. */
 export interface HashicorpLogMessage {
   readonly message: string;
   /** The line's text or JSON object, in which `valueOfKey` looks up values. */
-  readonly keys: string | JsonFields;
+  readonly keys: string | UnvalidatedJsonObject;
 }
 
 /** A stored line of hashicorp/raft, with its position and its source. */
-export interface HashicorpLine extends HashicorpLogMessage {
+export interface HashicorpLogLine extends HashicorpLogMessage {
   readonly line: number;
   readonly time: LogTimeMs | null;
-  readonly origin: HashicorpLineSource;
+  readonly origin: HashicorpLoggerLines;
   /** The logging node's own address, if the line has one that can identify it. */
   readonly address: string | undefined;
 }
 
 /** The lines that one logger wrote under one writer name in one file. */
-export interface HashicorpLineSource {
+export interface HashicorpLoggerLines {
   /** The file's path without its rotation number. */
   readonly path: string;
   readonly writer: string;
   readonly logger: string;
-  readonly lines: HashicorpLine[];
+  readonly lines: HashicorpLogLine[];
 }
 
 /** Matches a prefix such as `[INFO] raft/raft.go:152: agent.server.raft: `. */
@@ -46,9 +46,9 @@ function extractMessage(text: string): (HashicorpLogMessage & { readonly logger:
   if (text.startsWith('{')) {
     if (!JSON_SIGNATURE.test(text)) return null;
     const fields = parseJsonObject(text);
-    const message = asName(fields?.['@message'])?.slice(0, MAX_EXAMINED_LENGTH);
+    const message = asNonEmptyString(fields?.['@message'])?.slice(0, MAX_EXAMINED_LENGTH);
     if (fields === null || message === undefined) return 'half';
-    return { logger: asName(fields['@module']) ?? '', message, keys: fields };
+    return { logger: asNonEmptyString(fields['@module']) ?? '', message, keys: fields };
   }
   const found = TEXT_SIGNATURE.exec(text);
   if (found === null) return null;
@@ -59,7 +59,7 @@ function extractMessage(text: string): (HashicorpLogMessage & { readonly logger:
 }
 
 function valueOfKey({ keys: text }: HashicorpLogMessage, key: string): string | undefined {
-  if (typeof text !== 'string') return asName(text[key]);
+  if (typeof text !== 'string') return asNonEmptyString(text[key]);
   const at = text.indexOf(` ${key}=`);
   const [, quoted, plain] = (at < 0 ? null : /^(?:"([^"]+)"|([^\s"]+))/.exec(text.slice(at + key.length + 2))) ?? [];
   return quoted ?? plain;
@@ -82,15 +82,15 @@ const NAMES_SERVERS = /^(?:initial|updating|asking|entering f|pipelining|(?:pre-
  */
 class NodeResolver {
   /** The name of each source. Sources that belong to the same process share a name. */
-  readonly #names = new Map<HashicorpLineSource, string>();
+  readonly #names = new Map<HashicorpLoggerLines, string>();
   readonly #addresses = new Map<string, Set<string>>();
   readonly #nodeOfId = new Map<string, NodeId>();
 
-  constructor(origins: readonly HashicorpLineSource[]) {
+  constructor(origins: readonly HashicorpLoggerLines[]) {
     this.#assignNames(origins);
     const users = new Map<string, Set<string>>();
     const idsAt = new Map<string, Set<string>>();
-    const ownIds = new Map<HashicorpLineSource, string>();
+    const ownIds = new Map<HashicorpLoggerLines, string>();
     for (const [origin, name] of this.#names) {
       for (const line of origin.lines) {
         if (line.address !== undefined) addTo(users, line.address, name);
@@ -116,14 +116,14 @@ class NodeResolver {
   }
 
   /** Returns the node that wrote a source's lines, or null if several nodes did. */
-  nodeOf(origin: HashicorpLineSource): NodeId | null {
+  nodeOf(origin: HashicorpLoggerLines): NodeId | null {
     const name = this.#names.get(origin) ?? '';
     const [address = name, other] = this.#addresses.get(name) ?? [];
     return other === undefined ? address : null;
   }
 
   /** Returns whether only the name of its file identifies a source. */
-  isOnlyFile(origin: HashicorpLineSource): boolean {
+  isOnlyFile(origin: HashicorpLoggerLines): boolean {
     return origin.writer === '' && !this.#addresses.has(this.#names.get(origin) ?? '');
   }
 
@@ -136,14 +136,14 @@ class NodeResolver {
    * Gives each source the shortest name that is unique. Two sources that become leader at exactly the same time are copies of one
    * log, and share a name.
    */
-  #assignNames(origins: readonly HashicorpLineSource[]): void {
-    const candidateNames = ({ path, writer, logger }: HashicorpLineSource): string[] => {
+  #assignNames(origins: readonly HashicorpLoggerLines[]): void {
+    const candidateNames = ({ path, writer, logger }: HashicorpLoggerLines): string[] => {
       const short = writer || path.replace(/^.*[\\/]/, '');
       return [short, `${path} ${writer}`.trim(), `${short} ${logger}`, `${path} ${writer} ${logger}`];
     };
     const sourcesByName = new Map<string, Set<string>>();
     for (const all of origins.map(candidateNames)) for (const name of all) addTo(sourcesByName, name, all.join());
-    const first = new Map<string, HashicorpLineSource>();
+    const first = new Map<string, HashicorpLoggerLines>();
     for (const origin of origins) {
       const marks = origin.lines
         .filter(({ message, time }) => time !== null && /entering leader/i.test(message))
@@ -193,24 +193,24 @@ function stampOf(line: string): Timestamp | null {
 
 /** The state that the readers of all files in one import share. */
 interface SharedSources {
-  readonly origins: HashicorpLineSource[];
+  readonly origins: HashicorpLoggerLines[];
   names?: NodeResolver;
 }
-const sourcesByImport = new WeakMap<SharedImportState, SharedSources>();
+const sourcesByImport = new WeakMap<CrossFileImportState, SharedSources>();
 
 const ENTERING = /entering (follower|candidate|leader) state/i;
 /** With default settings, another election can start after this time. A later win may then belong to a term whose line is missing. */
 const ELECTION_MS = 5000;
 
-class HashicorpReader implements LineReader {
-  readonly #record: LogRecorder;
+class HashicorpReader implements LogLineParser {
+  readonly #record: ParsedEventCollector;
   readonly #all: SharedSources;
-  readonly #origins = new Map<string, HashicorpLineSource>();
-  #last: HashicorpLineSource | undefined;
+  readonly #origins = new Map<string, HashicorpLoggerLines>();
+  #last: HashicorpLoggerLines | undefined;
   /** By node: the election in which it is a candidate. */
   readonly #candidacies = new Map<NodeId, { readonly term: Term; readonly time: number; readonly isPreVote: boolean }>();
 
-  constructor(record: LogRecorder) {
+  constructor(record: ParsedEventCollector) {
     this.#record = record;
     this.#all = sourcesByImport.get(record.shared) ?? { origins: [] };
     sourcesByImport.set(record.shared, this.#all);
@@ -234,7 +234,7 @@ class HashicorpReader implements LineReader {
     });
   }
 
-  #originOf(writer: string, logger: string): HashicorpLineSource {
+  #originOf(writer: string, logger: string): HashicorpLoggerLines {
     if (this.#last?.writer === writer && this.#last.logger === logger) return this.#last;
     const key = `${writer} ${logger}`;
     this.#last = this.#origins.get(key) ?? { path: this.#record.path, writer, logger, lines: [] };
@@ -275,7 +275,7 @@ class HashicorpReader implements LineReader {
    * Records a role change. A candidate logs its new term. A leader logs none, but has the term of its candidacy. A follower may
    * be in any later term.
    */
-  #recordRoleChange(self: NodeId, role: string, line: HashicorpLine, isPreVote: boolean): void {
+  #recordRoleChange(self: NodeId, role: string, line: HashicorpLogLine, isPreVote: boolean): void {
     const candidacy = this.#candidacies.get(self);
     const [term = null, time] = [termIn(line), line.time ?? 0];
     this.#candidacies.delete(self);
@@ -295,7 +295,7 @@ class HashicorpReader implements LineReader {
     }
   }
 
-  #recordLine(self: NodeId, line: HashicorpLine): void {
+  #recordLine(self: NodeId, line: HashicorpLogLine): void {
     const { message } = line;
     const kind = kindOf(message);
     if (kind === 'start' || kind === 'timeout') this.#candidacies.delete(self);
@@ -317,7 +317,7 @@ class HashicorpReader implements LineReader {
     }
   }
 
-  #recordElectionLine(self: NodeId, kind: ImportedEventKind, line: HashicorpLine): void {
+  #recordElectionLine(self: NodeId, kind: ImportedEventKind, line: HashicorpLogLine): void {
     const { message } = line;
     const candidacy = this.#candidacies.get(self);
     const hasBegun = message.startsWith('pre-vote successful');
@@ -368,7 +368,7 @@ function kindOf(message: string): ImportedEventKind {
   return eventKinds.find(([pattern]) => pattern.test(message))?.[1] ?? 'note';
 }
 
-function termIn(line: HashicorpLine): Term | undefined {
+function termIn(line: HashicorpLogLine): Term | undefined {
   const text = valueOfKey(line, 'term') ?? /in term (\d+)/.exec(line.message)?.[1];
   return text === undefined || !/^\d{1,15}$/.test(text) ? undefined : Number(text);
 }
@@ -377,9 +377,9 @@ function termIn(line: HashicorpLine): Term | undefined {
  * Returns the `entering candidate state` lines that start only a pre-vote. A pre-vote is recognised from lines that mention it,
  * or from the node proposing the same term again.
  */
-function preVoteRounds(lines: readonly HashicorpLine[]): ReadonlySet<HashicorpLine> {
-  const preVoteLines = new Set<HashicorpLine>();
-  let round: HashicorpLine | undefined;
+function preVoteRounds(lines: readonly HashicorpLogLine[]): ReadonlySet<HashicorpLogLine> {
+  const preVoteLines = new Set<HashicorpLogLine>();
+  let round: HashicorpLogLine | undefined;
   let usesPreVote = false;
   for (const line of lines) {
     if (/^(?:asking for )?pre-vot/.test(line.message)) {
@@ -398,11 +398,11 @@ function preVoteRounds(lines: readonly HashicorpLine[]): ReadonlySet<HashicorpLi
 }
 
 /** Returns the `election won` lines that aren't followed by `entering leader state`, because the log was truncated or filtered. */
-function unconfirmedWins(lines: readonly HashicorpLine[]): ReadonlySet<HashicorpLine> {
-  const isWin = ({ message }: HashicorpLine): boolean => /^election won/i.test(message);
+function unconfirmedWins(lines: readonly HashicorpLogLine[]): ReadonlySet<HashicorpLogLine> {
+  const isWin = ({ message }: HashicorpLogLine): boolean => /^election won/i.test(message);
   const roles = lines.filter((line) => isWin(line) || ENTERING.test(line.message));
   // A log store may swap two lines that have the same timestamp.
-  const confirms = (line: HashicorpLine | undefined): boolean => /entering leader/i.test(line?.message ?? '');
+  const confirms = (line: HashicorpLogLine | undefined): boolean => /entering leader/i.test(line?.message ?? '');
   return new Set(
     roles.filter((line, i) => isWin(line) && !confirms(roles[i + 1]) && !(roles[i - 1]?.time === line.time && confirms(roles[i - 1]))),
   );
@@ -412,8 +412,8 @@ function unconfirmedWins(lines: readonly HashicorpLine[]): ReadonlySet<Hashicorp
  * Divides the lines of several nodes that have no writer prefix. A line without an address is assigned to the node of a
  * neighbouring line, but only for display: the checks ignore it.
  */
-function byNearestAddress(lines: readonly HashicorpLine[]): ReadonlyMap<NodeId, readonly HashicorpLine[]> {
-  const nodes = new Map<NodeId, HashicorpLine[]>();
+function byNearestAddress(lines: readonly HashicorpLogLine[]): ReadonlyMap<NodeId, readonly HashicorpLogLine[]> {
+  const nodes = new Map<NodeId, HashicorpLogLine[]>();
   let above = lines.find(({ address }) => address !== undefined)?.address;
   lines.forEach((line, i) => {
     above = line.address ?? above;

@@ -1,6 +1,6 @@
 // Tests that every layout of a Jepsen history gives the same operations and verdicts, and that nothing is skipped without a warning.
 import { describe, expect, it } from 'vitest';
-import type { CheckVerdict } from '../checks/checkVerdict.ts';
+import type { LogCheckVerdict } from '../checks/checkVerdict.ts';
 import { importTexts, verdictOf } from '../read.testkit.ts';
 import { splitHistoryIntoLines, isHistoryOnOneLine } from './jepsen.ts';
 
@@ -24,7 +24,7 @@ function objects(entries: readonly Entry[]): object[] {
   return entries.map(([process, type, f, value]) => ({ process, type, f, value: value === 'nil' ? null : Number(value) }));
 }
 
-function verdict(text: string): CheckVerdict | undefined {
+function verdict(text: string): LogCheckVerdict | undefined {
   return verdictOf(importTexts(text), 'linearizability');
 }
 

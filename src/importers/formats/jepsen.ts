@@ -1,11 +1,11 @@
 // Parses the client histories of Jepsen and Maelstrom, and pairs each invocation with its completion. A history can consist of
 // text lines, or of EDN or JSON maps in any layout.
 
-import type { HistoryPosition } from '../importedTrace.ts';
-import type { LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
+import type { ClientHistoryPosition } from '../importedTrace.ts';
+import type { LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import { type Timestamp, parseDateTimeAt } from '../timestamps.ts';
 import { type EdnValue, type EdnMap, EdnReader, formatEdn, isEdnList, isEdnMap, toEdnKeyword } from './edn.ts';
-import { type JepsenEntry, type JepsenEntryPair, decodeJepsenOperations } from './jepsenOperations.ts';
+import { type JepsenEntry, type JepsenInvocationAndCompletion, decodeJepsenOperations } from './jepsenOperations.ts';
 
 export const jepsenFormat: DetectableFormat = {
   id: 'jepsen',
@@ -55,22 +55,22 @@ export function splitHistoryIntoLines(text: string): string[] {
     .split(/\r?\n/);
 }
 
-class JepsenReader implements LineReader {
-  readonly #record: LogRecorder;
-  readonly #pairs: JepsenEntryPair[] = [];
-  readonly #open = new Map<string, JepsenEntryPair>();
+class JepsenReader implements LogLineParser {
+  readonly #record: ParsedEventCollector;
+  readonly #pairs: JepsenInvocationAndCompletion[] = [];
+  readonly #open = new Map<string, JepsenInvocationAndCompletion>();
   readonly #seen = new Set<string>();
   readonly #maps = new EdnReader();
   /** The line on which the unclosed map started. */
   #mapLine = 0;
   /** True if a line of the unclosed map looks like part of an operation. */
   #mapHasType = false;
-  #first: HistoryPosition | null = null;
-  #last: HistoryPosition | null = null;
+  #first: ClientHistoryPosition | null = null;
+  #last: ClientHistoryPosition | null = null;
   #isText = false;
   #isAnalysis = false;
 
-  constructor(record: LogRecorder) {
+  constructor(record: ParsedEventCollector) {
     this.#record = record;
   }
 

@@ -4,7 +4,7 @@
 // Jepsen's etcd test adds `[version …]` in between, with nil as the version in requests. The layout of a history is inferred from
 // all its requests together.
 
-import type { ClientCall, ImportedOperation, HistoryPosition } from '../importedTrace.ts';
+import type { ClientCall, ImportedOperation, ClientHistoryPosition } from '../importedTrace.ts';
 import { type EdnValue, formatEdn, isEdnList } from './edn.ts';
 
 /** One entry of a Jepsen history: an invocation or a completion. `f` is Jepsen's name for the operation, such as `read` or `cas`. */
@@ -17,12 +17,12 @@ export interface JepsenEntry {
 }
 
 /** An invocation from a Jepsen history, paired with its completion. */
-export interface JepsenEntryPair {
+export interface JepsenInvocationAndCompletion {
   readonly client: string;
   /** Null if the operation was invoked before the file's first line. */
   readonly request: JepsenEntry | null;
-  readonly asked: HistoryPosition;
-  completion: { readonly entry: JepsenEntry; readonly at: HistoryPosition } | null;
+  readonly asked: ClientHistoryPosition;
+  completion: { readonly entry: JepsenEntry; readonly at: ClientHistoryPosition } | null;
 }
 
 interface ValueLayout {
@@ -38,7 +38,7 @@ interface ValueParts {
 }
 
 /** Converts all paired entries of one Jepsen history to client operations. */
-export function decodeJepsenOperations(pairs: readonly JepsenEntryPair[]): ImportedOperation[] {
+export function decodeJepsenOperations(pairs: readonly JepsenInvocationAndCompletion[]): ImportedOperation[] {
   const layout = inferLayout(pairs.flatMap(({ request }) => request ?? []));
   return pairs.flatMap((pair) => decodeOperation(pair, layout) ?? []);
 }
@@ -70,7 +70,10 @@ function hasFailureReason({ type, value }: JepsenEntry): boolean {
 }
 
 /** Converts one pair. Returns null if neither entry reveals what the operation was. */
-function decodeOperation({ client, request, asked, completion }: JepsenEntryPair, layout: ValueLayout): ImportedOperation | null {
+function decodeOperation(
+  { client, request, asked, completion }: JepsenInvocationAndCompletion,
+  layout: ValueLayout,
+): ImportedOperation | null {
   const entry = request ?? completion?.entry;
   if (entry === undefined || (request === null && hasFailureReason(entry))) return null;
   const { f } = entry;

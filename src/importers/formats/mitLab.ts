@@ -4,7 +4,7 @@
  * phrases in the text are interpreted, and other lines become notes. Each test of the lab becomes a separate cluster.
  */
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
+import type { MessageEndpoint, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import type { Timestamp } from '../timestamps.ts';
 import type { ImportedEventKind, ReportedState } from '../importedTrace.ts';
 
@@ -23,11 +23,11 @@ function stampOf(line: string): Timestamp | null {
   return digits === undefined ? null : { ms: Number(digits) / 10, resolution: 0.1 };
 }
 
-class LabReader implements LineReader {
-  readonly #record: LogRecorder;
+class LabReader implements LogLineParser {
+  readonly #record: ParsedEventCollector;
   #tests = 0;
 
-  constructor(record: LogRecorder) {
+  constructor(record: ParsedEventCollector) {
     this.#record = record;
   }
 

@@ -1,9 +1,9 @@
 // Extracts the client operations from one of the playground's own full traces, so that they can be checked for linearizability.
 
 import { type CallAnswer, type DictCall, dictModel, encodeKeyState } from '../../checking/linearizability/objectModel.ts';
-import type { ImportedOperation, HistoryPosition } from '../importedTrace.ts';
-import { asWholeNumber, asObject, type JsonFields, asArray, asName } from '../jsonFields.ts';
-import type { LogRecorder } from '../recorder.ts';
+import type { ImportedOperation, ClientHistoryPosition } from '../importedTrace.ts';
+import { asWholeNumber, asObject, type UnvalidatedJsonObject, asArray, asNonEmptyString } from '../jsonFields.ts';
+import type { ParsedEventCollector } from '../recorder.ts';
 
 type OpenDictCall = Pick<ImportedOperation, 'client' | 'key' | 'asked'> & { readonly call: DictCall };
 
@@ -11,15 +11,15 @@ type OpenDictCall = Pick<ImportedOperation, 'client' | 'key' | 'asked'> & { read
  * Collects the client operations of a playground trace. Call `begin` with the first line, `add` with every line in order, and
  * then `end`.
  */
-export class PlaygroundOperationReader {
-  readonly #record: LogRecorder;
+export class TraceClientOperationReader {
+  readonly #record: ParsedEventCollector;
   readonly #open = new Map<string, OpenDictCall>();
   readonly #done = new Set<string>();
   readonly #closed: ImportedOperation[] = [];
   /** The keys that clients have accessed. The run's initial entries matter only for these keys. */
   readonly #keys = new Set<string>();
 
-  constructor(record: LogRecorder) {
+  constructor(record: ParsedEventCollector) {
     this.#record = record;
   }
 
@@ -27,13 +27,13 @@ export class PlaygroundOperationReader {
    * Turns the log entries that the run starts with into earlier operations, whose responses no client sees. The committed ones
    * have taken effect in log order, and the others may take effect later.
    */
-  begin(first: JsonFields): void {
+  begin(first: UnvalidatedJsonObject): void {
     if (first['kind'] !== 'start') {
       this.#record.beginning = first['nodes'] === undefined ? 'there' : 'missing';
       return;
     }
     const nodes = Object.values(asObject(first['nodes']) ?? {}).map((node) => asObject(node) ?? {});
-    const commitOf = (node: JsonFields): number => asWholeNumber(node['commitIndex']) ?? 0;
+    const commitOf = (node: UnvalidatedJsonObject): number => asWholeNumber(node['commitIndex']) ?? 0;
     const seen = new Set<string>();
     const states = new Map<string, string | null>();
     const committed = Math.max(0, ...nodes.map(commitOf));
@@ -57,7 +57,7 @@ export class PlaygroundOperationReader {
     }
   }
 
-  add(line: JsonFields): void {
+  add(line: UnvalidatedJsonObject): void {
     for (const value of asArray(line['requests'])) {
       const request = asObject(value);
       const call = request === undefined ? null : callOf(request);
@@ -70,9 +70,9 @@ export class PlaygroundOperationReader {
     for (const operation of this.#closed) if (this.#keys.has(operation.key)) this.#record.addOperation(operation);
   }
 
-  #add(request: JsonFields, { call, key }: { readonly call: DictCall; readonly key: string }): void {
+  #add(request: UnvalidatedJsonObject, { call, key }: { readonly call: DictCall; readonly key: string }): void {
     const command = asObject(request['command']);
-    const client = asName(command?.['client']);
+    const client = asNonEmptyString(command?.['client']);
     // All retries of a session's command are one operation, which ends with the first `ok`.
     const id = sessionOf(command) ?? `#${asWholeNumber(request['id'])}`;
     if (this.#done.has(id)) return;
@@ -86,7 +86,7 @@ export class PlaygroundOperationReader {
     else if (status === 'unknown' && client === undefined) this.#close(id, open, this.#now, 'unknown', null);
   }
 
-  get #now(): HistoryPosition {
+  get #now(): ClientHistoryPosition {
     const { file, line, time } = this.#record;
     return { file, line, time };
   }
@@ -94,7 +94,7 @@ export class PlaygroundOperationReader {
   #close(
     id: string,
     { client, key, asked, call }: OpenDictCall,
-    answered: HistoryPosition | null,
+    answered: ClientHistoryPosition | null,
     outcome: ImportedOperation['outcome'],
     answer: CallAnswer,
   ): void {
@@ -105,14 +105,14 @@ export class PlaygroundOperationReader {
 }
 
 /** Returns an id made of the command's client and sequence number, or undefined if the command has no session. */
-function sessionOf(command: JsonFields | undefined): string | undefined {
-  const client = asName(command?.['client']);
+function sessionOf(command: UnvalidatedJsonObject | undefined): string | undefined {
+  const client = asNonEmptyString(command?.['client']);
   return client === undefined ? undefined : `${client} ${asWholeNumber(command?.['seq'])}`;
 }
 
 /** Converts a request to a dictionary call. Returns null if the request is unknown or needn't be linearizable, like a local read. */
-function callOf(request: JsonFields): { readonly call: DictCall; readonly key: string } | null {
-  const read = asName(request['key']);
+function callOf(request: UnvalidatedJsonObject): { readonly call: DictCall; readonly key: string } | null {
+  const read = asNonEmptyString(request['key']);
   if (request['op'] === 'read') return read === undefined || request['mode'] === 'local' ? null : { call: { read }, key: read };
   const command = asObject(request['command']);
   if (request['op'] !== 'propose' || command === undefined) return null;

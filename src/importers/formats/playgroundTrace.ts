@@ -4,10 +4,19 @@
 import type { NodeId, Role } from '../../raft/types.ts';
 import { TraceStateChecker } from '../checks/traceStates.ts';
 import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../importedTrace.ts';
-import { asWholeNumber, asObject, type JsonFields, omitUndefined, asArray, asName, asNumber, parseJsonObject } from '../jsonFields.ts';
+import {
+  asWholeNumber,
+  asObject,
+  type UnvalidatedJsonObject,
+  omitUndefined,
+  asArray,
+  asNonEmptyString,
+  asNumber,
+  parseJsonObject,
+} from '../jsonFields.ts';
 import { RaftLogDiffer } from '../knownState.ts';
-import type { MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
-import { PlaygroundOperationReader } from './playgroundOperations.ts';
+import type { MessageEndpoint, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
+import { TraceClientOperationReader } from './playgroundOperations.ts';
 
 export const playgroundTraceFormat: DetectableFormat = {
   id: 'playground',
@@ -32,21 +41,21 @@ const messageTypes: ReadonlySet<string> = new Set<ImportedMessageType>([
 ]);
 const roles: ReadonlySet<string> = new Set<Role>(['follower', 'preCandidate', 'candidate', 'leader', 'learner']);
 
-class PlaygroundReader implements LineReader {
-  readonly #record: LogRecorder;
+class PlaygroundReader implements LogLineParser {
+  readonly #record: ParsedEventCollector;
   readonly #logs = new RaftLogDiffer();
   /** By node: its last state as a string, so that only changes produce an event. */
   readonly #last = new Map<NodeId, string>();
   readonly #isUp = new Map<NodeId, boolean>();
   /** Maps the id of a duplicated message to the id of the original. */
   readonly #originals = new Map<number, number>();
-  readonly #operations: PlaygroundOperationReader;
+  readonly #operations: TraceClientOperationReader;
   readonly #states = new TraceStateChecker();
   #lastId: number | undefined;
 
-  constructor(record: LogRecorder) {
+  constructor(record: ParsedEventCollector) {
     this.#record = record;
-    this.#operations = new PlaygroundOperationReader(record);
+    this.#operations = new TraceClientOperationReader(record);
   }
 
   line(text: string): void {
@@ -63,7 +72,7 @@ class PlaygroundReader implements LineReader {
     if (this.#lastId === undefined) this.#operations.begin(line);
     this.#lastId = id;
     this.#operations.add(line);
-    const acting = asName(line['node']) ?? asName(asObject(line['command'])?.['node']);
+    const acting = asNonEmptyString(line['node']) ?? asNonEmptyString(asObject(line['command'])?.['node']);
     // A command that acts on the network belongs to no node, but the duplicates that it creates must be remembered.
     if (acting === undefined) for (const envelope of asArray(line['sent'])) this.#makeEndpoint(envelope);
     const nodes = Object.entries(asObject(line['nodes']) ?? {});
@@ -80,8 +89,8 @@ class PlaygroundReader implements LineReader {
   }
 
   /** Records a node's state. `line` is set if this node acted in the event. Any other node gets an event only if its state changed. */
-  #readNodeState(id: NodeId, state: JsonFields, line: JsonFields | null): void {
-    const role = asName(state['role']);
+  #readNodeState(id: NodeId, state: UnvalidatedJsonObject, line: UnvalidatedJsonObject | null): void {
+    const role = asNonEmptyString(state['role']);
     const isUp = state['up'] !== false;
     const was = this.#isUp.get(id);
     this.#isUp.set(id, isUp);
@@ -91,8 +100,8 @@ class PlaygroundReader implements LineReader {
         term: asWholeNumber(state['term']),
         commit: asWholeNumber(state['commitIndex']),
       }),
-      vote: asName(state['votedFor']) ?? null,
-      leader: asName(state['leader']) ?? null,
+      vote: asNonEmptyString(state['votedFor']) ?? null,
+      leader: asNonEmptyString(state['leader']) ?? null,
     };
     const snapshot = asWholeNumber(state['snapshotIndex']) ?? 0;
     const terms = asArray(state['logTerms']).map((term) => asWholeNumber(term) ?? null);
@@ -109,7 +118,7 @@ class PlaygroundReader implements LineReader {
     else if (isUp) this.#addEvent(id, line, withLog);
   }
 
-  #addEvent(id: NodeId, line: JsonFields | null, reported: ReportedState): void {
+  #addEvent(id: NodeId, line: UnvalidatedJsonObject | null, reported: ReportedState): void {
     const sends = asArray(line?.['sent']).flatMap((envelope) => this.#makeEndpoint(envelope) ?? []);
     // A trace without `--full` doesn't say whether a message was handled, but only a `deliver` event can handle one.
     const arrived = line?.['kind'] === 'deliver' ? this.#makeEndpoint(line['message']) : null;
@@ -120,7 +129,7 @@ class PlaygroundReader implements LineReader {
     const outer = asObject(envelope);
     const message = asObject(outer?.['message']);
     const id = asWholeNumber(outer?.['id']);
-    const [type, from, to] = [message?.['type'], message?.['from'], message?.['to']].map(asName);
+    const [type, from, to] = [message?.['type'], message?.['from'], message?.['to']].map(asNonEmptyString);
     if (id === undefined || from === undefined || to === undefined) return null;
     // The network can duplicate a message. All copies share the original's send.
     const copied = asWholeNumber(outer?.['copyOf']);
@@ -139,7 +148,7 @@ class PlaygroundReader implements LineReader {
   }
 }
 
-function kindOf(line: JsonFields | null, reported: ReportedState): ImportedEventKind {
+function kindOf(line: UnvalidatedJsonObject | null, reported: ReportedState): ImportedEventKind {
   switch (line?.['kind']) {
     case 'deliver':
       return 'receive';

@@ -3,15 +3,24 @@
  * `@raft` is ignored. See docs/operate/log-formats.md.
  */
 import type { NodeId, Role } from '../../raft/types.ts';
-import type { ImportedEventDraft, MessageEndpoint, LineReader, DetectableFormat, LogRecorder } from '../recorder.ts';
-import { asWholeNumber, asObject, type JsonFields, omitUndefined, asArray, asName, asNumber, parseJsonObject } from '../jsonFields.ts';
+import type { ImportedEventDraft, MessageEndpoint, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
+import {
+  asWholeNumber,
+  asObject,
+  type UnvalidatedJsonObject,
+  omitUndefined,
+  asArray,
+  asNonEmptyString,
+  asNumber,
+  parseJsonObject,
+} from '../jsonFields.ts';
 import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../importedTrace.ts';
 import { RaftLogDiffer } from '../knownState.ts';
 
 const MARKER = /@raft\s*(?=\{)/;
 
 /** The playground's own `@raft {…}` line format, for use by any Raft implementation. */
-export const raftLineFormat: DetectableFormat = {
+export const genericRaftLogFormat: DetectableFormat = {
   id: 'raftLine',
   signature: /@raft\s*\{/,
   reader: (record) => new RaftLineReader(record),
@@ -22,27 +31,27 @@ export const raftLineFormat: DetectableFormat = {
 };
 
 /** Parses the JSON of an `@raft` line. Returns undefined if the line isn't one, and null if it is malformed. */
-function parseRaftLine(text: string): JsonFields | null | undefined {
+function parseRaftLine(text: string): UnvalidatedJsonObject | null | undefined {
   const marker = MARKER.exec(text);
   if (marker === null) return /@raft\s*$/.test(text.slice(-10)) ? null : undefined;
   return parseJsonObject(text.slice(marker.index + marker[0].length));
 }
 
-class RaftLineReader implements LineReader {
-  readonly #record: LogRecorder;
+class RaftLineReader implements LogLineParser {
+  readonly #record: ParsedEventCollector;
   readonly #logs = new RaftLogDiffer();
   readonly #seen = new Set<NodeId>();
   /** By node: its first event in this file, if that line has `start`. */
   readonly #firstStarts = new Map<NodeId, ImportedEventDraft>();
 
-  constructor(record: LogRecorder) {
+  constructor(record: ParsedEventCollector) {
     this.#record = record;
   }
 
   line(text: string): void {
     const line = parseRaftLine(text);
     if (line === undefined) return;
-    const node = asName(line?.['n']);
+    const node = asNonEmptyString(line?.['n']);
     if (line === null || node === undefined) return this.#record.warnMalformed();
     const time = asNumber(line['t']);
     if (time !== undefined) this.#record.setTime({ ms: time, resolution: 1 });
@@ -50,7 +59,7 @@ class RaftLineReader implements LineReader {
     const reported = omitUndefined<ReportedState>({
       role: parseRole(line['role']),
       term: asWholeNumber(line['term']),
-      vote: NO_VOTE.has(line['vote']) ? null : asName(line['vote']),
+      vote: NO_VOTE.has(line['vote']) ? null : asNonEmptyString(line['vote']),
       commit: asWholeNumber(line['commit']),
       log: terms === undefined ? undefined : this.#logs.diff(node, terms),
     });
@@ -64,7 +73,7 @@ class RaftLineReader implements LineReader {
     if (bad !== undefined) this.#record.warnMissing('badField', bad);
     const isStart = line['start'] === true;
     const isFirst = !this.#seen.has(node);
-    const kind = isStart && !isFirst ? 'start' : chooseEventKind(reported, sends, arrived);
+    const kind = isStart && !isFirst ? 'start' : chooseLineEventKind(reported, sends, arrived);
     const event = this.#record.addEvent(node, kind, reported, { sends, ...(arrived === null ? {} : { receives: arrived }) });
     if (!isFirst) return;
     this.#seen.add(node);
@@ -88,7 +97,7 @@ function isGiven(value: unknown): boolean {
 }
 
 /** Chooses a single event kind for a line that reports several things. A receive takes priority, then a send, then state changes. */
-export function chooseEventKind(
+export function chooseLineEventKind(
   reported: ReportedState,
   sends: readonly MessageEndpoint[],
   arrived: MessageEndpoint | null,
@@ -103,7 +112,7 @@ export function chooseEventKind(
 
 /** Parses the name of a role, ignoring case and punctuation. Returns undefined if it isn't a role. */
 export function parseRole(value: unknown): Role | undefined {
-  const word = asName(value)
+  const word = asNonEmptyString(value)
     ?.toLowerCase()
     .replace(/[^a-z]/g, '');
   if (word === 'precandidate') return 'preCandidate';
@@ -132,15 +141,15 @@ const messageTypes: ReadonlyMap<string, ImportedMessageType> = new Map([
  * otherwise by all its other fields.
  */
 function makeEndpoint(value: unknown, node: NodeId, isSent: boolean): MessageEndpoint | null {
-  const message: JsonFields | undefined = asObject(value);
-  const other = asName(message?.[isSent ? 'to' : 'from']);
+  const message: UnvalidatedJsonObject | undefined = asObject(value);
+  const other = asNonEmptyString(message?.[isSent ? 'to' : 'from']);
   if (message === undefined || other === undefined) return null;
-  const name = asName(message['type']) ?? '';
+  const name = asNonEmptyString(message['type']) ?? '';
   const [from, to] = isSent ? [node, other] : [other, node];
   const rest = Object.entries(message)
     .filter(([key]) => key !== 'to' && key !== 'from')
     .toSorted(([a], [b]) => (a < b ? -1 : 1));
-  const id = asName(message['id']);
+  const id = asNonEmptyString(message['id']);
   const granted = message['ok'];
   return {
     type: parseMessageType(name),

@@ -2,25 +2,25 @@
 // `EvidenceCollector` kept.
 
 import type { ImportedEvent, ImportedTrace } from '../importedTrace.ts';
-import { EvidenceIndex, type MemberEvidence, type TimestampedLines } from './evidenceIndex.ts';
+import { EvidenceIndex, type AttributedLossEvidence, type TimestampedLines } from './evidenceIndex.ts';
 import type { ServerProduct } from './leaderReport.ts';
-import type { LogEvidence, EvidenceKind } from './evidence.ts';
-import type { EvidenceCollector, WriterLog } from './evidenceCollector.ts';
-import { Roster } from './roster.ts';
+import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
+import type { EvidenceCollector, LogLinesOfWriter } from './evidenceCollector.ts';
+import { MemberNameResolver } from './roster.ts';
 
 /** An imported trace before its leader changes have been explained. */
-export type TraceWithoutReports = Omit<ImportedTrace, 'why'>;
+export type TraceBeforeLeaderAnalysis = Omit<ImportedTrace, 'why'>;
 
 /** The evidence from one file: its collector and its Raft events, including those that duplicate events of another file. */
-export interface FileEvidence {
+export interface FileLeaderLossEvidence {
   readonly collector: EvidenceCollector;
   readonly events: readonly ImportedEvent[];
 }
 
 interface ClusterEvidence {
-  readonly roster: Roster;
+  readonly roster: MemberNameResolver;
   /** The evidence so far. Each `peer` is still named as in its line. */
-  readonly items: { -readonly [K in keyof MemberEvidence]: MemberEvidence[K] }[];
+  readonly items: { -readonly [K in keyof AttributedLossEvidence]: AttributedLossEvidence[K] }[];
   readonly linesByMember: Map<string, TimestampedLines[]>;
   /** The members that lines merely mention. */
   readonly mentioned: Set<string>;
@@ -37,14 +37,14 @@ interface EvidenceAuthor {
 
 /** If a process hosts more Raft groups than this, only its starts, signals and crashes are copied to each group. */
 const MAX_GROUPS = 16;
-const PROCESS_WIDE_KINDS: ReadonlySet<EvidenceKind> = new Set(['start', 'signal', 'crash']);
+const PROCESS_WIDE_KINDS: ReadonlySet<LeaderLossEvidenceKind> = new Set(['start', 'signal', 'crash']);
 
 /** Returns one `EvidenceIndex` for each cluster of the trace, in the order of the clusters. */
-export function buildEvidenceIndexes(trace: TraceWithoutReports, records: readonly FileEvidence[]): EvidenceIndex[] {
+export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: readonly FileLeaderLossEvidence[]): EvidenceIndex[] {
   const { files, lanes, events } = trace;
   const addresses = new Map(records.flatMap(({ collector }) => [...collector.addresses]));
   const clusters = Array.from({ length: Math.max(1, trace.clusters.length) }, (): ClusterEvidence => ({
-    roster: new Roster(addresses),
+    roster: new MemberNameResolver(addresses),
     items: [],
     linesByMember: new Map(),
     mentioned: new Set(),
@@ -103,7 +103,7 @@ export function buildEvidenceIndexes(trace: TraceWithoutReports, records: readon
  * Returns, for each cluster, the number of voters in its last logged configuration. Without a configuration, a candidate that
  * asks the same peer twice in a row shows that there are two, because a candidate asks every voter.
  */
-function listedVoters({ events, lanes, messages }: TraceWithoutReports): number[] {
+function listedVoters({ events, lanes, messages }: TraceBeforeLeaderAnalysis): number[] {
   const counts: number[] = [];
   const lastAsked = new Map<number, string>();
   for (const { lane, reported, sends } of events) {
@@ -119,8 +119,11 @@ function listedVoters({ events, lanes, messages }: TraceWithoutReports): number[
   return counts;
 }
 
-function eventsByLog(records: readonly FileEvidence[], lists: readonly (readonly ImportedEvent[])[]): Map<WriterLog, ImportedEvent[]> {
-  const byLog = new Map<WriterLog, ImportedEvent[]>();
+function eventsByLog(
+  records: readonly FileLeaderLossEvidence[],
+  lists: readonly (readonly ImportedEvent[])[],
+): Map<LogLinesOfWriter, ImportedEvent[]> {
+  const byLog = new Map<LogLinesOfWriter, ImportedEvent[]>();
   const listAt = new Map<number, (line: number) => ImportedEvent[] | undefined>();
   for (const { logs } of records.map(({ collector }) => collector)) {
     const byLine = new Map<number, ImportedEvent[]>();
@@ -135,12 +138,16 @@ function eventsByLog(records: readonly FileEvidence[], lists: readonly (readonly
   return byLog;
 }
 
-function nameOf({ writer, file }: WriterLog, { files }: TraceWithoutReports): string {
+function nameOf({ writer, file }: LogLinesOfWriter, { files }: TraceBeforeLeaderAnalysis): string {
   return writer ?? (files[file]?.name ?? '').replace(/^.*[\\/]/, '').replace(/\.(?:log|txt|json|out)\b.*$/, '');
 }
 
 /** Finds the author of a log that has no Raft events. A log at level warn has none, but can still have plenty of evidence. */
-function authorWithoutEvents(log: WriterLog, trace: TraceWithoutReports, clusters: readonly ClusterEvidence[]): EvidenceAuthor[] {
+function authorWithoutEvents(
+  log: LogLinesOfWriter,
+  trace: TraceBeforeLeaderAnalysis,
+  clusters: readonly ClusterEvidence[],
+): EvidenceAuthor[] {
   const name = nameOf(log, trace);
   const id = log.self ?? name;
   const cluster = clusters.length === 1 ? clusters[0] : clusters.find(({ roster }) => roster.resolve(id) !== undefined);
@@ -155,11 +162,11 @@ function authorWithoutEvents(log: WriterLog, trace: TraceWithoutReports, cluster
  * @param authors the member of each lane
  */
 function addWriterLog(
-  log: WriterLog,
+  log: LogLinesOfWriter,
   events: readonly ImportedEvent[],
   all: readonly EvidenceAuthor[],
   authors: readonly EvidenceAuthor[],
-  trace: TraceWithoutReports,
+  trace: TraceBeforeLeaderAnalysis,
 ): void {
   const { file, lines, times, slacks } = log;
   narrowSeconds(log);
@@ -198,7 +205,7 @@ function addWriterLog(
 
 function addEvidence(
   { cluster, name }: EvidenceAuthor,
-  { kind, peer, term, ms, error, detail }: LogEvidence,
+  { kind, peer, term, ms, error, detail }: LeaderLossEvidence,
   file: number,
   line: number,
   at: number,
@@ -212,7 +219,7 @@ function addEvidence(
  * Returns the time of line `i`. Without a timestamp, a startup banner takes the time of the lines below it, and anything else,
  * such as a panic, takes that of the lines above.
  */
-function timeAt({ times, slacks }: WriterLog, i: number, isBanner: boolean): number | undefined {
+function timeAt({ times, slacks }: LogLinesOfWriter, i: number, isBanner: boolean): number | undefined {
   if (!isBanner && !Number.isNaN(times[i])) return times[i];
   for (let below = i; below < i + 60; below += 1) if (!Number.isNaN(slacks[below])) return times[below];
   return undefined;
@@ -222,7 +229,7 @@ function timeAt({ times, slacks }: WriterLog, i: number, isBanner: boolean): num
  * Narrows whole-second timestamps using the precise ones around them. etcd 3.4 logs Raft's lines in whole seconds, but other
  * lines more precisely.
  */
-function narrowSeconds({ times, slacks }: WriterLog): void {
+function narrowSeconds({ times, slacks }: LogLinesOfWriter): void {
   for (let i = 1; i < times.length; i += 1) {
     if (slacks[i] === 0) continue;
     const time = times[i] ?? 0;
@@ -236,7 +243,7 @@ function narrowSeconds({ times, slacks }: WriterLog): void {
   }
 }
 
-function timestampedLines(log: WriterLog): TimestampedLines {
+function timestampedLines(log: LogLinesOfWriter): TimestampedLines {
   const { file, lines, times, slacks } = log;
   if (times.every((time, i) => time >= (times[i - 1] ?? time) && !Number.isNaN(slacks[i]))) return log;
   const order: number[] = [];
@@ -247,12 +254,15 @@ function timestampedLines(log: WriterLog): TimestampedLines {
 }
 
 /** Creates evidence with the same object shape as that from an `EvidenceCollector`. */
-function makeEvidence(kind: EvidenceKind, peer?: string, term?: number): LogEvidence {
+function makeEvidence(kind: LeaderLossEvidenceKind, peer?: string, term?: number): LeaderLossEvidence {
   return { kind, peer, term, ms: undefined, error: undefined, detail: undefined };
 }
 
-function evidenceOfEvent({ kind, reported, sends, receives }: ImportedEvent, { messages }: TraceWithoutReports): LogEvidence[] {
-  const items: LogEvidence[] = [];
+function evidenceOfEvent(
+  { kind, reported, sends, receives }: ImportedEvent,
+  { messages }: TraceBeforeLeaderAnalysis,
+): LeaderLossEvidence[] {
+  const items: LeaderLossEvidence[] = [];
   const term = reported.term ?? undefined;
   if (kind === 'start') items.push({ ...makeEvidence('start'), detail: reported.log?.last === 0 || term === 0 ? 'empty' : undefined });
   else if (reported.role === 'leader') items.push(makeEvidence('won', undefined, term));
@@ -272,8 +282,8 @@ function evidenceOfEvent({ kind, reported, sends, receives }: ImportedEvent, { m
 }
 
 /** Removes evidence that is duplicated because the same lines appear in two files. */
-function removeDuplicates(items: readonly MemberEvidence[]): MemberEvidence[] {
-  const firstOf = new Map<string, MemberEvidence>();
+function removeDuplicates(items: readonly AttributedLossEvidence[]): AttributedLossEvidence[] {
+  const firstOf = new Map<string, AttributedLossEvidence>();
   return items.filter((item) => {
     const first = firstOf.get(item.by);
     if (first?.at === item.at) return first.file === item.file || item.term !== undefined || item.latest > item.at;
@@ -283,8 +293,8 @@ function removeDuplicates(items: readonly MemberEvidence[]): MemberEvidence[] {
 }
 
 /** Resolves each `peer` to a member's name. Gossip and TLS lines can also name clients, so they don't add members. */
-function resolvePeers(items: ClusterEvidence['items'], roster: Roster): MemberEvidence[] {
-  const mayNameClient = ({ kind, detail }: LogEvidence): boolean => kind === 'announced' || detail === 'anyPeer';
+function resolvePeers(items: ClusterEvidence['items'], roster: MemberNameResolver): AttributedLossEvidence[] {
+  const mayNameClient = ({ kind, detail }: LeaderLossEvidence): boolean => kind === 'announced' || detail === 'anyPeer';
   for (const item of items) if (item.peer !== undefined && !mayNameClient(item)) item.peer = roster.resolveOrAdd(item.peer);
   for (const item of items) {
     if (item.peer === undefined || !mayNameClient(item)) continue;

@@ -2,10 +2,10 @@
 // Each kind is found by a fixed phrase in the line. A line's own guess at the cause ("likely from slow disk") is ignored.
 
 import { parseDateTimeAt } from '../timestamps.ts';
-import { phraseFinder } from './phraseSearch.ts';
+import { createPhraseFinder } from './phraseSearch.ts';
 
 /** The kinds of log line that are evidence about a lost leader. */
-export type EvidenceKind =
+export type LeaderLossEvidenceKind =
   // Raft events, which come from any format. `stands` means that the member became a candidate.
   | 'won'
   | 'follows'
@@ -62,8 +62,8 @@ export type EvidenceKind =
 export type ConnectionError = 'refused' | 'closed' | 'timeout' | 'noRoute' | 'address' | 'certificate' | 'removed' | 'other';
 
 /** The facts about a lost leader that one log line provides. `peer` is named as in the line, and `ms` is a duration that it reports. */
-export interface LogEvidence {
-  readonly kind: EvidenceKind;
+export interface LeaderLossEvidence {
+  readonly kind: LeaderLossEvidenceKind;
   readonly peer?: string | undefined;
   readonly term?: number | undefined;
   readonly ms?: number | undefined;
@@ -78,7 +78,7 @@ export interface LogEvidence {
   readonly detail?: 'anyPeer' | 'nonVoter' | 'preVote' | 'asLeader' | 'asCandidate' | 'empty' | 'memory' | 'space' | undefined;
 }
 
-type EvidenceParser = (text: string) => LogEvidence | null;
+type EvidenceParser = (text: string) => LeaderLossEvidence | null;
 
 const firstGroup = (pattern: RegExp, text: string): string | undefined =>
   pattern.exec(text)?.find((group, i) => i > 0 && group !== undefined);
@@ -140,7 +140,7 @@ const connectionErrors: readonly (readonly [RegExp, ConnectionError | null])[] =
   [/EOF|reset by peer|broken pipe|forcibly closed/, 'closed'],
 ];
 
-function parseConnectionError(text: string): LogEvidence | null {
+function parseConnectionError(text: string): LeaderLossEvidence | null {
   const [, error = 'other'] = connectionErrors.find(([pattern]) => pattern.test(text)) ?? [];
   const peer = firstGroup(PEER, text);
   if (error === null || peer === undefined) return null;
@@ -158,22 +158,22 @@ const connectionErrorOf =
   };
 
 const kindOnly =
-  (kind: EvidenceKind): EvidenceParser =>
+  (kind: LeaderLossEvidenceKind): EvidenceParser =>
   () => ({ kind });
 
 const withOptionalPeer =
-  (kind: EvidenceKind, pattern = PEER): EvidenceParser =>
+  (kind: LeaderLossEvidenceKind, pattern = PEER): EvidenceParser =>
   (text) => ({ kind, peer: firstGroup(pattern, text) });
 
 const withRequiredPeer =
-  (kind: EvidenceKind, pattern: RegExp): EvidenceParser =>
+  (kind: LeaderLossEvidenceKind, pattern: RegExp): EvidenceParser =>
   (text) => {
     const peer = firstGroup(pattern, text);
     return peer === undefined ? null : { kind, peer };
   };
 
 const withDuration =
-  (kind: EvidenceKind, pattern = TOOK): EvidenceParser =>
+  (kind: LeaderLossEvidenceKind, pattern = TOOK): EvidenceParser =>
   (text) => {
     const ms = parseDuration(pattern, text);
     return ms === undefined ? null : { kind, ms };
@@ -187,12 +187,12 @@ const withPeer =
   };
 
 /** Reads how long the leader was silent: the expected time, which is two heartbeat intervals, plus the excess. */
-function parseLateHeartbeat(text: string): LogEvidence {
+function parseLateHeartbeat(text: string): LeaderLossEvidence {
   const expected = parseDuration(EXPECTED, text) ?? 2 * (parseDuration(/exceeded the (\w+) timeout/, text) ?? 100);
   return { kind: 'lateHeartbeat', ms: expected + (parseDuration(EXCEEDED, text) ?? 0), detail: 'asLeader' };
 }
 
-function parseLaterTerm(text: string): LogEvidence {
+function parseLaterTerm(text: string): LeaderLossEvidence {
   const term = firstGroup(LATER_TERM, text);
   // This is the only line in which raft-rs reveals which leader a member follows.
   const isOfLeader = /=Msg(?:Append|Heartbeat|Snapshot)\]/.test(text);
@@ -203,7 +203,7 @@ function parseLaterTerm(text: string): LogEvidence {
   };
 }
 
-function parseCrash(text: string): LogEvidence {
+function parseCrash(text: string): LeaderLossEvidence {
   return { kind: 'crash', detail: /memory|oom-kill/i.test(text) ? 'memory' : text.includes('no space left') ? 'space' : undefined };
 }
 
@@ -217,7 +217,7 @@ const onlyForServers =
  * Reads a clock warning from TiKV's Placement Driver, which logs two readings of both the wall clock and the monotonic clock. If
  * both advanced equally, the clock didn't jump, and the process was paused.
  */
-function parseClockOffset(text: string): LogEvidence | null {
+function parseClockOffset(text: string): LeaderLossEvidence | null {
   const [before, now] = Array.from(text.matchAll(/\d{4}-\d\d-\d\d [^m]{8,40}m=\+([\d.]+)/g), (found) => ({
     wall: parseDateTimeAt(text, found.index)?.ms ?? 0,
     monotonic: Number(found[1]) * 1000,
@@ -228,7 +228,7 @@ function parseClockOffset(text: string): LogEvidence | null {
   return jump > 100 ? { kind: 'clockJump', ms: jump } : { kind: 'pause', ms };
 }
 
-function parseConfigurationChange(text: string): LogEvidence | null {
+function parseConfigurationChange(text: string): LeaderLossEvidence | null {
   return withOptionalPeer(text.includes('RemoveServer') ? 'removed' : /AddVoter|AddStaging/.test(text) ? 'added' : 'naming')(text);
 }
 
@@ -306,12 +306,12 @@ const phrases: Readonly<Record<string, EvidenceParser>> = {
 };
 
 const parsers = new Map(Object.entries(phrases).flatMap(([all, read]) => all.split('|').map((phrase) => [phrase, read] as const)));
-const findPhrase = phraseFinder([...parsers.keys()]);
+const findPhrase = createPhraseFinder([...parsers.keys()]);
 /** Only this many characters of a line are parsed for evidence. No relevant line is longer. */
 export const MAX_EVIDENCE_LINE_LENGTH = 4000;
 
 /** Returns the evidence about a lost leader in one log line, or null if it has none. */
-export function parseEvidence(text: string): LogEvidence | null {
+export function parseLeaderLossEvidence(text: string): LeaderLossEvidence | null {
   const phrase = findPhrase(text);
   return phrase === undefined ? null : (parsers.get(phrase)?.(text.slice(0, MAX_EVIDENCE_LINE_LENGTH)) ?? null);
 }

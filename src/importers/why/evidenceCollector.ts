@@ -4,13 +4,13 @@
  */
 import type { LogTimeMs, Timestamp } from '../timestamps.ts';
 import type { ServerProduct } from './leaderReport.ts';
-import { type LogEvidence, MAX_EVIDENCE_LINE_LENGTH, parseEvidence } from './evidence.ts';
+import { type LeaderLossEvidence, MAX_EVIDENCE_LINE_LENGTH, parseLeaderLossEvidence } from './evidence.ts';
 
 /**
  * The lines of one writer (a host, pod or container) in one file, in reading order. `lines`, `times`, `slacks` and `evidence` are
  * parallel arrays.
  */
-export interface WriterLog {
+export interface LogLinesOfWriter {
   readonly file: number;
   /** The name in front of the lines. Null if they have none. */
   readonly writer: string | null;
@@ -19,7 +19,7 @@ export interface WriterLog {
   readonly times: LogTimeMs[];
   /** How much later than its timestamp each line may have been logged, in ms: up to 1,000 for whole seconds. NaN if it has no timestamp. */
   readonly slacks: number[];
-  readonly evidence: (LogEvidence | undefined)[];
+  readonly evidence: (LeaderLossEvidence | undefined)[];
   /** The id or name that the writer uses for itself. */
   self: string | undefined;
   program: ServerProduct | undefined;
@@ -32,7 +32,7 @@ export interface WriterLog {
   hasZone: boolean;
 }
 
-type LineFilter = (text: string, evidence: LogEvidence | null) => boolean;
+type LineFilter = (text: string, evidence: LeaderLossEvidence | null) => boolean;
 
 /**
  * Matches lines about elections. The lookahead excludes etcd's routine startup line, which lists `"election-timeout"` among its
@@ -73,11 +73,11 @@ const FIRST_LINES = 200;
 
 /** Collects the evidence about lost leaders from one server log file, separately for each writer. */
 export class EvidenceCollector {
-  readonly logs = new Map<string | null, WriterLog>();
+  readonly logs = new Map<string | null, LogLinesOfWriter>();
   /** Maps the ids and names of members to their addresses, which include a port if one is known. */
   readonly addresses = new Map<string, string>();
   readonly #file: number;
-  readonly #started = new Set<WriterLog>();
+  readonly #started = new Set<LogLinesOfWriter>();
   readonly #intern: (name: string) => string;
 
   /** @param intern returns the single shared copy of a name */
@@ -88,7 +88,7 @@ export class EvidenceCollector {
 
   /** Examines one line, whose wrapper has been removed. Each line must be passed exactly once, the oldest first. */
   line(text: string, line: number, writer: string | null, stamp: Timestamp | null): void {
-    const evidence = parseEvidence(text);
+    const evidence = parseLeaderLossEvidence(text);
     const log = this.logs.get(writer) ?? this.#addWriter(writer);
     if (evidence !== null) this.#readNames(text.slice(0, MAX_EVIDENCE_LINE_LENGTH), evidence, log);
     log.evidence.push(evidence === null || evidence.kind === 'naming' ? undefined : this.#normalize(evidence));
@@ -106,12 +106,12 @@ export class EvidenceCollector {
   }
 
   /** Copies the evidence into a uniform object shape, which is faster to access. */
-  #normalize({ kind, peer, term, ms, error, detail }: LogEvidence): LogEvidence {
+  #normalize({ kind, peer, term, ms, error, detail }: LeaderLossEvidence): LeaderLossEvidence {
     return { kind, peer: peer === undefined ? peer : this.#intern(peer), term, ms, error, detail };
   }
 
-  #addWriter(writer: string | null): WriterLog {
-    const log: WriterLog = {
+  #addWriter(writer: string | null): LogLinesOfWriter {
+    const log: LogLinesOfWriter = {
       file: this.#file,
       writer,
       lines: [],
@@ -127,7 +127,7 @@ export class EvidenceCollector {
     return log;
   }
 
-  #readNames(text: string, { kind, peer }: LogEvidence, log: WriterLog): void {
+  #readNames(text: string, { kind, peer }: LeaderLossEvidence, log: LogLinesOfWriter): void {
     log.self ??= /"local-member-id": ?"(\w+)"/.exec(text)?.[1];
     // The first member that a new Consul or Nomad server sees joining is the server itself.
     if (text.includes('nitial configuration')) this.#started.add(log);

@@ -4,18 +4,25 @@
  * evidence too.
  */
 import type { LogTimeMs } from '../timestamps.ts';
-import type { EvidenceLine, LeaderReport, ServerProduct, LogStatement, ReportedMember, StatementKind } from './leaderReport.ts';
-import type { LogEvidence, EvidenceKind } from './evidence.ts';
+import type {
+  CitedLogLine,
+  LeaderChangeReport,
+  ServerProduct,
+  LeaderLossStatement,
+  LeaderReportMember,
+  LeaderLossStatementKind,
+} from './leaderReport.ts';
+import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
 
 /** A log line that the member `by` wrote. Timestamps can be coarse, so the real time is somewhere from `at` to `latest`. */
-export interface MemberLine extends EvidenceLine {
+export interface MemberLogLine extends CitedLogLine {
   readonly by: string;
   readonly latest: LogTimeMs;
 }
 
 /** A piece of evidence with its line, time and author. Here `peer` has been resolved to a member's name. */
-export interface MemberEvidence extends LogEvidence, MemberLine {}
+export interface AttributedLossEvidence extends LeaderLossEvidence, MemberLogLine {}
 
 /** The timestamped lines of one writer in one file, as parallel arrays sorted by time. `slacks` has each time's uncertainty in ms. */
 export interface TimestampedLines {
@@ -35,39 +42,39 @@ export interface EvidenceIndexData {
   readonly listedVoters: number;
   /** The members whose logs don't look filtered. Only for these is the absence of a line evidence. */
   readonly unfiltered: ReadonlySet<string>;
-  readonly members: readonly ReportedMember[];
+  readonly members: readonly LeaderReportMember[];
   /** All evidence, sorted by time. */
-  readonly items: readonly MemberEvidence[];
+  readonly items: readonly AttributedLossEvidence[];
   readonly linesByMember: ReadonlyMap<string, readonly TimestampedLines[]>;
 }
 
 /** The evidence of one kind. `times` is a lazy copy of its times, which is several times faster to search than the objects. */
 interface EvidenceList {
-  readonly items: MemberEvidence[];
+  readonly items: AttributedLossEvidence[];
   times: readonly LogTimeMs[] | undefined;
 }
 
 /** The first and the last line that mention a term. */
 interface TermLines {
   readonly term: number;
-  readonly first: MemberEvidence;
-  last: MemberEvidence;
+  readonly first: AttributedLossEvidence;
+  last: AttributedLossEvidence;
 }
 
 /** The maximum number of matches of one kind that a query returns. In a flood of similar lines, only the first and last ones matter. */
-export const MAX_MATCHES_PER_KIND = 400;
+export const MAX_EVIDENCE_PER_KIND = 400;
 const MAX_CITED_LINES = 3;
 
 /** Answers time-range queries about one cluster's evidence, and knows or estimates the cluster's election timeout. */
 export class EvidenceIndex {
   readonly parts: EvidenceIndexData;
-  readonly electionTimeout: LeaderReport['electionTimeout'];
+  readonly electionTimeout: LeaderChangeReport['electionTimeout'];
   readonly from: LogTimeMs;
   readonly until: LogTimeMs;
   /** The evidence by member and kind. The key `undefined` holds that of all members. */
-  readonly #lists = new Map<string | undefined, Map<EvidenceKind, EvidenceList>>();
+  readonly #lists = new Map<string | undefined, Map<LeaderLossEvidenceKind, EvidenceList>>();
   /** The evidence by kind and by the member that it mentions. Few queries need this, so it is built lazily for each kind. */
-  readonly #byPeer = new Map<EvidenceKind, Map<string | undefined, MemberEvidence[]>>();
+  readonly #byPeer = new Map<LeaderLossEvidenceKind, Map<string | undefined, AttributedLossEvidence[]>>();
   /** Sorted by term, and built lazily. */
   #terms: readonly TermLines[] | undefined;
 
@@ -84,9 +91,9 @@ export class EvidenceIndex {
     this.electionTimeout = { ms: logged ?? this.#estimateTimeout(), isLogged: logged !== undefined };
   }
 
-  #addToList(item: MemberEvidence, by: string | undefined): void {
+  #addToList(item: AttributedLossEvidence, by: string | undefined): void {
     let lists = this.#lists.get(by);
-    if (lists === undefined) this.#lists.set(by, (lists = new Map<EvidenceKind, EvidenceList>()));
+    if (lists === undefined) this.#lists.set(by, (lists = new Map<LeaderLossEvidenceKind, EvidenceList>()));
     if (lists.get(item.kind)?.items.push(item) === undefined) lists.set(item.kind, { items: [item], times: undefined });
   }
 
@@ -103,7 +110,7 @@ export class EvidenceIndex {
   }
 
   /** Returns all evidence of one kind in time order, from the member `by` or else from all members. */
-  all(kind: EvidenceKind, by?: string): readonly MemberEvidence[] {
+  all(kind: LeaderLossEvidenceKind, by?: string): readonly AttributedLossEvidence[] {
     return this.#lists.get(by)?.get(kind)?.items ?? [];
   }
 
@@ -111,8 +118,13 @@ export class EvidenceIndex {
    * Returns the evidence of these kinds that may have been logged between two times, by the member `by` or else by any member. Of
    * a flood of one kind, only the two ends are returned.
    */
-  find(kinds: EvidenceKind | readonly EvidenceKind[], from: LogTimeMs, to: LogTimeMs, by?: string): MemberEvidence[] {
-    const found: MemberEvidence[] = [];
+  find(
+    kinds: LeaderLossEvidenceKind | readonly LeaderLossEvidenceKind[],
+    from: LogTimeMs,
+    to: LogTimeMs,
+    by?: string,
+  ): AttributedLossEvidence[] {
+    const found: AttributedLossEvidence[] = [];
     for (const kind of typeof kinds === 'string' ? [kinds] : kinds) {
       const list = this.#lists.get(by)?.get(kind);
       if (list === undefined) continue;
@@ -121,8 +133,8 @@ export class EvidenceIndex {
       if ((times[low] ?? Infinity) > to) continue;
       const high = partitionPoint(times, (at) => at <= to);
       for (let i = low; i < high; i += 1) {
-        if (i === low + MAX_MATCHES_PER_KIND / 2) i = Math.max(i, high - MAX_MATCHES_PER_KIND / 2);
-        const item = list.items[i] as MemberEvidence;
+        if (i === low + MAX_EVIDENCE_PER_KIND / 2) i = Math.max(i, high - MAX_EVIDENCE_PER_KIND / 2);
+        const item = list.items[i] as AttributedLossEvidence;
         if (item.latest >= from) found.push(item);
       }
     }
@@ -130,20 +142,20 @@ export class EvidenceIndex {
   }
 
   /** Returns the newest evidence of one kind, up to time `to`, in which another member mentions `peer`. */
-  mentioning(peer: string, kind: EvidenceKind, to: LogTimeMs): MemberEvidence[] {
+  mentioning(peer: string, kind: LeaderLossEvidenceKind, to: LogTimeMs): AttributedLossEvidence[] {
     let lists = this.#byPeer.get(kind);
     if (lists === undefined) {
-      this.#byPeer.set(kind, (lists = new Map<string | undefined, MemberEvidence[]>()));
+      this.#byPeer.set(kind, (lists = new Map<string | undefined, AttributedLossEvidence[]>()));
       for (const item of this.all(kind))
         if (item.peer !== item.by && lists.get(item.peer)?.push(item) === undefined) lists.set(item.peer, [item]);
     }
     const list = lists.get(peer) ?? [];
     const high = partitionPoint(list, ({ at }) => at <= to);
-    return list.slice(Math.max(0, high - MAX_MATCHES_PER_KIND), high);
+    return list.slice(Math.max(0, high - MAX_EVIDENCE_PER_KIND), high);
   }
 
   /** Returns a member's last evidence of any of these kinds up to time `to`. */
-  lastUpTo(kinds: readonly EvidenceKind[], to: LogTimeMs, by: string): MemberEvidence | undefined {
+  lastUpTo(kinds: readonly LeaderLossEvidenceKind[], to: LogTimeMs, by: string): AttributedLossEvidence | undefined {
     const lasts = kinds.flatMap((kind) => {
       const list = this.all(kind, by);
       return list[partitionPoint(list, ({ at }) => at <= to) - 1] ?? [];
@@ -152,7 +164,7 @@ export class EvidenceIndex {
   }
 
   /** Returns the first evidence of one kind that may have been logged at time `from` or later. */
-  firstFrom(kind: EvidenceKind, from: LogTimeMs, by?: string): MemberEvidence | undefined {
+  firstFrom(kind: LeaderLossEvidenceKind, from: LogTimeMs, by?: string): AttributedLossEvidence | undefined {
     const list = this.#lists.get(by)?.get(kind);
     if (list === undefined) return undefined;
     return this.find(kind, from, from, by)[0] ?? list.items[countBefore(timesOf(list), from)];
@@ -168,17 +180,17 @@ export class EvidenceIndex {
   }
 
   /** Returns a member's last line of any kind before `time`. */
-  lineBefore(by: string, time: LogTimeMs): MemberLine | undefined {
+  lineBefore(by: string, time: LogTimeMs): MemberLogLine | undefined {
     return this.#lines(by, time, -1).at(-1);
   }
 
   /** Returns a member's first line of any kind at or after `time`. */
-  lineFrom(by: string, time: LogTimeMs): MemberLine | undefined {
+  lineFrom(by: string, time: LogTimeMs): MemberLogLine | undefined {
     return this.#lines(by, time, 0)[0];
   }
 
-  #lines(by: string, time: LogTimeMs, step: 0 | -1): MemberLine[] {
-    const found: MemberLine[] = [];
+  #lines(by: string, time: LogTimeMs, step: 0 | -1): MemberLogLine[] {
+    const found: MemberLogLine[] = [];
     for (const { file, lines, times, slacks } of this.parts.linesByMember.get(by) ?? []) {
       const i = countBefore(times, time) + step;
       const at = times[i];
@@ -188,7 +200,7 @@ export class EvidenceIndex {
   }
 }
 
-function termLines(items: readonly MemberEvidence[]): TermLines[] {
+function termLines(items: readonly AttributedLossEvidence[]): TermLines[] {
   const byTerm = new Map<number, TermLines>();
   for (const item of items) {
     if (item.term === undefined) continue;
@@ -204,21 +216,21 @@ const timesOf = (list: EvidenceList): readonly LogTimeMs[] => (list.times ??= li
 const countBefore = (times: readonly LogTimeMs[], time: LogTimeMs): number => partitionPoint(times, (at) => at < time);
 
 /** Returns the time at which a logged activity started. A line that reports a duration is written at the activity's end. */
-export const activityStartTime = ({ at, ms = 0 }: Pick<MemberEvidence, 'at' | 'ms'>): LogTimeMs => at - ms;
+export const loggedActivityStartTime = ({ at, ms = 0 }: Pick<AttributedLossEvidence, 'at' | 'ms'>): LogTimeMs => at - ms;
 
 /** Returns the distinct members that wrote these lines. */
-export const distinctAuthors = (lines: readonly MemberLine[]): string[] => [...new Set(lines.map(({ by }) => by))];
+export const membersThatLoggedLines = (lines: readonly MemberLogLine[]): string[] => [...new Set(lines.map(({ by }) => by))];
 
 /**
  * Builds a statement for the report from the lines that support it. Returns a list with that one statement, or an empty list if
  * there are no lines, so that callers can spread the result. The statement cites up to three lines: the one with the longest
  * duration, and the first line of each member.
  */
-export function buildStatement(
-  kind: StatementKind,
-  given: readonly ((MemberLine & Partial<LogEvidence>) | undefined)[],
-  overrides: Partial<LogStatement> = {},
-): LogStatement[] {
+export function buildLeaderLossStatement(
+  kind: LeaderLossStatementKind,
+  given: readonly ((MemberLogLine & Partial<LeaderLossEvidence>) | undefined)[],
+  overrides: Partial<LeaderLossStatement> = {},
+): LeaderLossStatement[] {
   const all = given.filter((line) => line !== undefined);
   const [first] = all;
   if (first === undefined) return [];
@@ -244,7 +256,7 @@ export function buildStatement(
       kind,
       who: [...who],
       whom: [...whom],
-      at: activityStartTime(first),
+      at: loggedActivityStartTime(first),
       ms: longest.ms ?? null,
       term: first.term ?? null,
       lines,

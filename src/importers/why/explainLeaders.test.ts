@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { importSamples, importTexts } from '../read.testkit.ts';
 import type { ImportedTrace } from '../importedTrace.ts';
-import { groupChangesByCause, mostSevereReport } from './leaderReport.ts';
+import { groupChangesByCause, mostSevereLeaderReport } from './leaderReport.ts';
 
 const filesOf = (name: string): string[] =>
   readdirSync(new URL(`../samples/incidents/${name}`, import.meta.url))
@@ -316,6 +316,6 @@ describe('kinds of loss', () => {
       { cause: 'moved', to: '72' },
       { cause: 'unknown', to: '82' },
     ]);
-    expect(mostSevereReport(trace.why)?.cluster).toBe(1);
+    expect(mostSevereLeaderReport(trace.why)?.cluster).toBe(1);
   });
 });

@@ -13,19 +13,19 @@
  * then reports the cause `disk`. It is certain only if the leader logged other lines during the sync, because a frozen process
  * would also report a slow sync. See docs/operate/leader-loss.md.
  */
-import { type EvidenceIndex, buildStatement } from './evidenceIndex.ts';
+import { type EvidenceIndex, buildLeaderLossStatement } from './evidenceIndex.ts';
 import { detectDownMember } from './downMembers.ts';
-import { buildEvidenceIndexes, type TraceWithoutReports, type FileEvidence } from './buildEvidenceIndexes.ts';
-import { estimateLeaderGap, isChangeUnlogged, type LeaderGap, findVotesForLeader } from './leaderGap.ts';
+import { buildEvidenceIndexes, type TraceBeforeLeaderAnalysis, type FileLeaderLossEvidence } from './buildEvidenceIndexes.ts';
+import { estimateLeaderlessPeriod, isLeaderChangeUnlogged, type LeaderlessPeriod, findVotesForLeader } from './leaderGap.ts';
 import {
   groupChangesByCause,
   isInitialElection,
   type LeaderChange,
-  type LeaderReport,
-  type LogStatement,
+  type LeaderChangeReport,
+  type LeaderLossStatement,
   type LossDiagnosis,
 } from './leaderReport.ts';
-import { membersToBlockMajority, logCoverageOf } from './logCoverage.ts';
+import { membersToBlockMajority, memberLogCoverageOf } from './logCoverage.ts';
 import {
   isElectionLogged,
   isSingleServer,
@@ -34,37 +34,37 @@ import {
   type LeaderTenure,
   findTenures,
   findLeaderLosses,
-  ledSameTerm,
+  twoLeadersShareTerm,
   electionAttempts,
 } from './leaderLosses.ts';
 import { isNoticedAfterSkippedTerms, isStepDownLogged } from './lossEvidence.ts';
-import { longestHeartbeatDelays, findOtherProblems } from './otherFindings.ts';
+import { longestHeartbeatDelays, findOtherClusterProblems } from './otherFindings.ts';
 import * as plain from './explicitCauses.ts';
 import { type SkippedTerms, findSkippedTerms } from './skippedTerms.ts';
 import * as timing from './timingCauses.ts';
 
 /** The cause rules by priority. The first rule that is certain decides. If none is certain, the first that matches does. */
-const rules: readonly plain.CauseRule[] = [
-  plain.leaderStopped,
-  plain.leadershipTransferred,
-  plain.membershipChanged,
-  plain.reportingMemberRemoved,
-  plain.leaderDownOrMisconfigured,
-  plain.majorityMissing,
-  timing.leaderBlockedByMaintenance,
-  timing.leaderDiskSlow,
-  timing.unloggedLeadershipTransfer,
-  timing.disruptiveMember,
-  timing.anyDiskSlow,
-  timing.leaderStalled,
-  timing.followersStalled,
-  timing.leaderLogEndsEarly,
-  timing.membersUnreachable,
-  timing.leaderOverloaded,
-  plain.someMembersMissing,
-  timing.clockJumped,
-  timing.repeatedElections,
-  timing.leaderPartitioned,
+const rules: readonly plain.LeaderLossCauseDetector[] = [
+  plain.diagnoseLeaderStopped,
+  plain.diagnoseLeadershipTransfer,
+  plain.diagnoseMembershipChange,
+  plain.diagnoseReportingMemberRemoved,
+  plain.diagnoseLeaderDown,
+  plain.diagnoseMajorityMissing,
+  timing.diagnoseLeaderMaintenanceStall,
+  timing.diagnoseSlowLeaderDisk,
+  timing.diagnoseUnloggedTransfer,
+  timing.diagnoseDisruptiveMember,
+  timing.diagnoseAnySlowDisk,
+  timing.diagnoseFrozenLeader,
+  timing.diagnoseFrozenFollowers,
+  timing.diagnoseLeaderStoppedLogging,
+  timing.diagnoseUnreachableMembers,
+  timing.diagnoseOverloadedLeader,
+  plain.diagnoseSomeMembersMissing,
+  timing.diagnoseClockJump,
+  timing.diagnoseRepeatedElections,
+  timing.diagnosePartitionedLeader,
 ];
 
 const UNKNOWN: LossDiagnosis = { cause: 'unknown', certain: false, who: [], went: [] };
@@ -74,14 +74,14 @@ const REPORT_DELAY_MS = 12_000;
 const MIN_CLOCK_SKEW_MS = 100;
 
 /** Returns a report on the leader changes of each cluster for which the logs have any evidence. */
-export function explainLeaderChanges(trace: TraceWithoutReports, records: readonly FileEvidence[]): LeaderReport[] {
+export function explainLeaderChanges(trace: TraceBeforeLeaderAnalysis, records: readonly FileLeaderLossEvidence[]): LeaderChangeReport[] {
   const skew = trace.warnings.reduce((max, { kind, ms }) => (kind === 'clocksDiffer' ? Math.max(max, ms ?? 0) : max), 0);
   return buildEvidenceIndexes(trace, records).flatMap((evidence, cluster) =>
     evidence.parts.items.length === 0 ? [] : [buildReport(evidence, cluster, skew)],
   );
 }
 
-function buildReport(evidence: EvidenceIndex, cluster: number, skew: number): LeaderReport {
+function buildReport(evidence: EvidenceIndex, cluster: number, skew: number): LeaderChangeReport {
   const { parts, from, until, electionTimeout } = evidence;
   const tenures = findTenures(evidence);
   const losses = findLeaderLosses(evidence, tenures);
@@ -96,7 +96,7 @@ function buildReport(evidence: EvidenceIndex, cluster: number, skew: number): Le
     members: parts.members,
     isTimed: parts.isTimed,
     isUtc: parts.isUtc,
-    coverage: logCoverageOf(evidence),
+    coverage: memberLogCoverageOf(evidence),
     from,
     until,
     electionTimeout,
@@ -105,13 +105,13 @@ function buildReport(evidence: EvidenceIndex, cluster: number, skew: number): Le
     isSingleServer: isSingleServer(evidence, tenures),
     twoLeaders: tenures.flatMap((one, i) => {
       const other = tenures[i + 1];
-      if (!ledSameTerm(evidence, one, other)) return [];
-      return buildStatement('twoLeaders', [one.proof, other.proof], { who: [one.leader, other.leader], whom: [] });
+      if (!twoLeadersShareTerm(evidence, one, other)) return [];
+      return buildLeaderLossStatement('twoLeaders', [one.proof, other.proof], { who: [one.leader, other.leader], whom: [] });
     }),
     changes,
     main: main === undefined ? 0 : changes.indexOf(main),
     closeCalls: isQuiet ? longestHeartbeatDelays(evidence) : [],
-    remarks: isQuiet ? findOtherProblems(evidence, tenures[0]) : buildStatement('full', evidence.all('full')),
+    remarks: isQuiet ? findOtherClusterProblems(evidence, tenures[0]) : buildLeaderLossStatement('full', evidence.all('full')),
     clocksApartMs: apart < MIN_CLOCK_SKEW_MS ? null : apart,
     timing: measureTiming(evidence),
   };
@@ -130,7 +130,7 @@ function ledUntil(evidence: EvidenceIndex, { leader, proof }: LeaderTenure): num
 /** Timestamps that are coarser than this can't measure a round trip. */
 const FINE_STAMP_MS = 10;
 
-function measureTiming(evidence: EvidenceIndex): LeaderReport['timing'] {
+function measureTiming(evidence: EvidenceIndex): LeaderChangeReport['timing'] {
   const stalls = (['slowSync', 'lateHeartbeat', 'pause'] as const).flatMap((kind) => evidence.all(kind).flatMap(({ ms }) => ms ?? []));
   const votes = (evidence.parts.isTimed ? evidence.all('won') : []).flatMap((won) => {
     const candidacy = evidence.find('stands', won.at - evidence.electionTimeout.ms, won.at, won.by).at(-1);
@@ -143,7 +143,7 @@ function measureTiming(evidence: EvidenceIndex): LeaderReport['timing'] {
 }
 
 /** Gathers the facts about one loss that all cause rules need. */
-function buildLossContext(evidence: EvidenceIndex, loss: LeaderLoss, following: LeaderLoss | undefined): plain.LossContext {
+function buildLossContext(evidence: EvidenceIndex, loss: LeaderLoss, following: LeaderLoss | undefined): plain.LeaderLossFacts {
   const { old, next, noticed, from, until } = loss;
   const timeout = evidence.electionTimeout.ms;
   const to =
@@ -161,36 +161,36 @@ function buildLossContext(evidence: EvidenceIndex, loss: LeaderLoss, following: 
   // Include only members that were down before the search window. One that went down within it may be the cause of this loss, and
   // the rules find it through `links`.
   const down = plain
-    .membersAtLoss({ evidence, noticed })
+    .membersAtLeaderLoss({ evidence, noticed })
     .flatMap((name) => (name === old?.leader || old === undefined ? [] : (detectDownMember(evidence, name, noticed.at) ?? [])))
     .filter(({ proofs }) => proofs[0].at < from);
   const skipped = findSkippedTerms(evidence, loss);
   return { ...loss, evidence, leader: old?.leader, timeout, quorumLost: isPrompt ? old.end : undefined, links, down, skipped };
 }
 
-function diagnose(context: plain.LossContext): LossDiagnosis {
+function diagnose(context: plain.LeaderLossFacts): LossDiagnosis {
   const { linesByMember, isTimed, program, isHashicorp } = context.evidence.parts;
   // The rules compare times, and know only how etcd's Raft and hashicorp/raft behave.
   if (!isTimed || (linesByMember.size === 0 && program === 'other' && !isHashicorp)) return UNKNOWN;
-  if (isChangeUnlogged(context) || (context.old === undefined && context.noticed === context.next?.proof)) return UNKNOWN;
+  if (isLeaderChangeUnlogged(context) || (context.old === undefined && context.noticed === context.next?.proof)) return UNKNOWN;
   if (isNoticedAfterSkippedTerms(context) && context.noticed === context.old?.end && !isStepDownLogged(context)) return UNKNOWN;
   let likeliest: LossDiagnosis | undefined;
   for (const rule of rules) {
     const found = rule(context);
     if (found?.certain === true && context.isInferred === true) return { ...found, certain: false };
-    if (found?.certain === true) return plain.reclassifyAsStopped(context, found) ?? { ...found, rivals: undefined, isTie: false };
+    if (found?.certain === true) return plain.reclassifyLossAsShutdown(context, found) ?? { ...found, rivals: undefined, isTie: false };
     likeliest ??= found;
   }
-  return likeliest === undefined ? UNKNOWN : (plain.reclassifyAsStopped(context, likeliest) ?? likeliest);
+  return likeliest === undefined ? UNKNOWN : (plain.reclassifyLossAsShutdown(context, likeliest) ?? likeliest);
 }
 
-function explainChange(given: plain.LossContext): LeaderChange {
+function explainChange(given: plain.LeaderLossFacts): LeaderChange {
   const { old, next, until, leader } = given;
   const diagnosis = diagnose(given);
   const { cause, certain, rivals, isTie, who } = diagnosis;
   // A disruptive member raised its term on its own while the old leader still led, so the skipped terms had no leader.
   const context = cause === 'disturbed' && isTie !== true ? { ...given, skipped: [] } : given;
-  const gap = estimateLeaderGap(context, diagnosis);
+  const gap = estimateLeaderlessPeriod(context, diagnosis);
   const isIntended =
     isTie !== true && (cause === 'moved' || (leader !== undefined && who.includes(leader) && (cause === 'stopped' || cause === 'members')));
   const isOverlong = isIntended && causedOutage(context, gap);
@@ -226,8 +226,8 @@ function explainChange(given: plain.LossContext): LeaderChange {
  * Returns whether an intended leader change caused an outage. A stop or a transfer justifies an election or two. Shutting down
  * the whole cluster isn't an outage, since no member is left waiting for a leader.
  */
-function causedOutage({ evidence, next, noticed, until, timeout }: plain.LossContext, { withoutLeaderMs }: LeaderGap): boolean {
-  const limit = plain.TOLERATED_ELECTION_TIMEOUTS * timeout;
+function causedOutage({ evidence, next, noticed, until, timeout }: plain.LeaderLossFacts, { withoutLeaderMs }: LeaderlessPeriod): boolean {
+  const limit = plain.TOLERATED_LEADERLESS_TIMEOUTS * timeout;
   if (next !== undefined && (withoutLeaderMs?.[0] ?? 0) > limit) return true;
   return findLeaderlessEvidence(evidence, noticed.latest + limit, until).some(
     ({ by, at }) => detectDownMember(evidence, by, at)?.proofs[0].by !== by,
@@ -236,29 +236,29 @@ function causedOutage({ evidence, next, noticed, until, timeout }: plain.LossCon
 
 /** Reports the members that were already down before the loss. They matter if the leader lost its majority or the election was slow. */
 function alreadyDownStatements(
-  { evidence, down, quorumLost, next, noticed, until, timeout }: plain.LossContext,
+  { evidence, down, quorumLost, next, noticed, until, timeout }: plain.LeaderLossFacts,
   { who }: LossDiagnosis,
-): LogStatement[] {
-  const isSlow = next === undefined || until - noticed.at > plain.TOLERATED_ELECTION_TIMEOUTS * timeout;
+): LeaderLossStatement[] {
+  const isSlow = next === undefined || until - noticed.at > plain.TOLERATED_LEADERLESS_TIMEOUTS * timeout;
   if ((quorumLost === undefined && !isSlow) || down.length + 1 < membersToBlockMajority(evidence)) return [];
   return down
     .filter(({ name }) => !who.includes(name))
     .flatMap(({ name, proofs, certain }) =>
       certain
-        ? buildStatement('alreadyDown', proofs, { who: [name], whom: [], at: proofs[0].at, ms: noticed.at - proofs[0].at })
-        : buildStatement('refused', proofs),
+        ? buildLeaderLossStatement('alreadyDown', proofs, { who: [name], whom: [], at: proofs[0].at, ms: noticed.at - proofs[0].at })
+        : buildLeaderLossStatement('refused', proofs),
     );
 }
 
 /** Reports the longest range of terms that no line mentions, on behalf of all such ranges. */
-function skippedTermStatements({ skipped }: plain.LossContext, { withoutLeaderMs }: LeaderGap): LogStatement[] {
+function skippedTermStatements({ skipped }: plain.LeaderLossFacts, { withoutLeaderMs }: LeaderlessPeriod): LeaderLossStatement[] {
   // A member that jumps several terms in one line has missed only failed elections, if the logs show that no leader had a majority then.
   const isCovered = ({ before, after }: SkippedTerms): boolean =>
     before.file === after.file && before.line === after.line && (withoutLeaderMs?.[0] ?? 0) > 0;
   const [skip] = skipped.filter((each) => !isCovered(each)).toSorted((a, b) => b.last - b.first - (a.last - a.first));
   if (skip === undefined) return [];
   const { first, last, before, after } = skip;
-  return buildStatement('termsSkipped', before.at === after.at ? [after] : [before, after], {
+  return buildLeaderLossStatement('termsSkipped', before.at === after.at ? [after] : [before, after], {
     whom: [],
     term: first,
     lastTerm: last,
@@ -267,14 +267,14 @@ function skippedTermStatements({ skipped }: plain.LossContext, { withoutLeaderMs
   });
 }
 
-function tenureStatement(tenure: LeaderTenure | undefined): LogStatement[] {
+function tenureStatement(tenure: LeaderTenure | undefined): LeaderLossStatement[] {
   if (tenure === undefined) return [];
   const { leader, proof, term = null } = tenure;
-  return buildStatement('led', [proof], { who: [leader], term, at: proof.at });
+  return buildLeaderLossStatement('led', [proof], { who: [leader], term, at: proof.at });
 }
 
 /** Describes what Raft did during the change, whatever the cause: timeouts, candidacies, votes and the result. */
-function electionStatements(context: plain.LossContext, { went, cause }: LossDiagnosis): LogStatement[] {
+function electionStatements(context: plain.LeaderLossFacts, { went, cause }: LossDiagnosis): LeaderLossStatement[] {
   const { evidence, old, next, noticed, until, missed, leader, from } = context;
   const end = old?.end;
   const since = cause === 'disturbed' ? (end?.at ?? 0) : noticed.at;
@@ -288,8 +288,8 @@ function electionStatements(context: plain.LossContext, { went, cause }: LossDia
           .slice(0, 1);
   const outcome =
     next === undefined
-      ? buildStatement('notElected', [findLeaderlessEvidence(evidence, noticed.at, until).at(-1)], { at: until })
-      : buildStatement(
+      ? buildLeaderLossStatement('notElected', [findLeaderlessEvidence(evidence, noticed.at, until).at(-1)], { at: until })
+      : buildLeaderLossStatement(
           next.proof.kind === 'laterRequest' ? 'stoodUnprompted' : 'elected',
           [...findVotesForLeader(evidence, next, noticed.at).slice(0, 2), next.proof],
           {
@@ -304,18 +304,18 @@ function electionStatements(context: plain.LossContext, { went, cause }: LossDia
   const isGivingUp = end?.kind === 'follower' || end?.kind === 'missed' || end?.kind === 'deposed';
   const gaveUp = isGivingUp && isStepDownLogged(context) ? end : undefined;
   return [
-    ...buildStatement('noContact', leader === undefined ? [] : evidence.find('noContact', from, end?.latest ?? until, leader)),
-    ...buildStatement('quorumLost', [end?.kind === 'quorumLost' ? end : undefined]),
-    ...buildStatement('missed', byTimer, { whom: leader === undefined ? [] : [leader] }),
-    ...buildStatement('stood', isCoveredByTimeouts ? [] : candidacies),
-    ...buildStatement('voteRefused', next === undefined ? evidence.find('refuses', noticed.at, until) : []),
+    ...buildLeaderLossStatement('noContact', leader === undefined ? [] : evidence.find('noContact', from, end?.latest ?? until, leader)),
+    ...buildLeaderLossStatement('quorumLost', [end?.kind === 'quorumLost' ? end : undefined]),
+    ...buildLeaderLossStatement('missed', byTimer, { whom: leader === undefined ? [] : [leader] }),
+    ...buildLeaderLossStatement('stood', isCoveredByTimeouts ? [] : candidacies),
+    ...buildLeaderLossStatement('voteRefused', next === undefined ? evidence.find('refuses', noticed.at, until) : []),
     ...outcome,
-    ...buildStatement('gaveUp', [gaveUp], { at: (cause === 'stalled' ? gaveUp?.latest : gaveUp?.at) ?? 0 }),
+    ...buildLeaderLossStatement('gaveUp', [gaveUp], { at: (cause === 'stalled' ? gaveUp?.latest : gaveUp?.at) ?? 0 }),
   ];
 }
 
 /** Returns statements about the causes that the logs rule out. */
-function ruledOutStatements(context: plain.LossContext, { cause, who, rivals = [], wasnt = [] }: LossDiagnosis): LogStatement[] {
+function ruledOutStatements(context: plain.LeaderLossFacts, { cause, who, rivals = [], wasnt = [] }: LossDiagnosis): LeaderLossStatement[] {
   const { evidence, old, from, until } = context;
   const end = old?.end;
   const keptRunning =
@@ -330,8 +330,8 @@ function ruledOutStatements(context: plain.LossContext, { cause, who, rivals = [
     isStepDownLogged(context) &&
     evidence.parts.linesByMember.size > 0;
   return [
-    ...buildStatement('notEnded', keptRunning ? [end] : []),
-    ...buildStatement('notClock', cause === 'clock' ? [] : evidence.find('clockApart', from - 60_000, until + 60_000)),
-    ...buildStatement('notRaft', evidence.find('lock', from, until + 60_000)),
+    ...buildLeaderLossStatement('notEnded', keptRunning ? [end] : []),
+    ...buildLeaderLossStatement('notClock', cause === 'clock' ? [] : evidence.find('clockApart', from - 60_000, until + 60_000)),
+    ...buildLeaderLossStatement('notRaft', evidence.find('lock', from, until + 60_000)),
   ];
 }

@@ -3,34 +3,34 @@
  * process, a wrong address or certificate, and a membership change.
  */
 import type { LogTimeMs } from '../timestamps.ts';
-import { type EvidenceIndex, type MemberEvidence, buildStatement } from './evidenceIndex.ts';
+import { type EvidenceIndex, type AttributedLossEvidence, buildLeaderLossStatement } from './evidenceIndex.ts';
 import type { DownMember } from './downMembers.ts';
-import type { LogStatement, LossDiagnosis } from './leaderReport.ts';
+import type { LeaderLossStatement, LossDiagnosis } from './leaderReport.ts';
 import { membersToBlockMajority, estimateClusterSize, logIncludesStepDowns } from './logCoverage.ts';
 import type { LeaderLoss } from './leaderLosses.ts';
-import type { ConnectionError, EvidenceKind } from './evidence.ts';
+import type { ConnectionError, LeaderLossEvidenceKind } from './evidence.ts';
 import type { SkippedTerms } from './skippedTerms.ts';
 
 /** One loss of a leader, together with the facts about it that all cause rules need. */
-export interface LossContext extends LeaderLoss {
+export interface LeaderLossFacts extends LeaderLoss {
   readonly evidence: EvidenceIndex;
   readonly leader: string | undefined;
   /** The election timeout in ms. */
   readonly timeout: number;
   /** The leader's line about losing its quorum, if that was logged at about the time of the loss. */
-  readonly quorumLost: MemberEvidence | undefined;
+  readonly quorumLost: AttributedLossEvidence | undefined;
   /** The connection errors that may have started before the loss. */
-  readonly links: readonly MemberEvidence[];
+  readonly links: readonly AttributedLossEvidence[];
   /** The other members that were already down before `from`. */
   readonly down: readonly DownMember[];
   readonly skipped: readonly SkippedTerms[];
 }
 
 /** A rule that tests a lost leader for one cause. It returns undefined if the logs don't fit that cause. */
-export type CauseRule = (context: LossContext) => LossDiagnosis | undefined;
+export type LeaderLossCauseDetector = (context: LeaderLossFacts) => LossDiagnosis | undefined;
 
 /** The kinds of line that prove that their author's process is running. Any other line may come from its supervisor. */
-export const PROOF_OF_RUNNING_KINDS: readonly EvidenceKind[] = [
+export const PROCESS_ALIVE_EVIDENCE_KINDS: readonly LeaderLossEvidenceKind[] = [
   'stands',
   'follower',
   'follows',
@@ -43,22 +43,22 @@ export const PROOF_OF_RUNNING_KINDS: readonly EvidenceKind[] = [
 /** The longest time that a shutdown, or a new voter that doesn't answer, can take to cause the loss of the leader. */
 const MAX_EFFECT_DELAY_MS = 60_000;
 /** The time without a leader that an intended change may cause, in election timeouts. It is enough for two elections. */
-export const TOLERATED_ELECTION_TIMEOUTS = 5;
+export const TOLERATED_LEADERLESS_TIMEOUTS = 5;
 
 /** Returns the connection errors of these kinds that others logged about `member` around the loss. */
-export const connectionErrorsTo = (
-  { links }: LossContext,
+export const connectionErrorsToMember = (
+  { links }: LeaderLossFacts,
   member: string | undefined,
   ...errors: readonly ConnectionError[]
-): MemberEvidence[] => links.filter(({ peer, error }) => peer === member && errors.some((each) => each === error));
+): AttributedLossEvidence[] => links.filter(({ peer, error }) => peer === member && errors.some((each) => each === error));
 
 /** Returns the stop signal that a member received between two times, ignoring any from before its last start. */
-function findStopSignal(evidence: EvidenceIndex, member: string, from: LogTimeMs, to: LogTimeMs): MemberEvidence | undefined {
+function findStopSignal(evidence: EvidenceIndex, member: string, from: LogTimeMs, to: LogTimeMs): AttributedLossEvidence | undefined {
   const started = evidence.find('start', from, to - 1, member).at(-1);
   return evidence.find('signal', started?.at ?? from, to, member)[0];
 }
 
-function findTransferLines({ evidence, leader, next, noticed, from, timeout }: LossContext): MemberEvidence[] {
+function findTransferLines({ evidence, leader, next, noticed, from, timeout }: LeaderLossFacts): AttributedLossEvidence[] {
   const [since, to] = [Math.max(from, noticed.at - 2 * timeout), noticed.latest + (evidence.parts.isHashicorp ? 1000 : 0)];
   const taken = evidence.find('takesOver', since, noticed.latest + 100).filter(({ peer = leader }) => peer === leader);
   const isOff = leader === undefined || evidence.find(['handOverFailed', 'quorumLost'], since, noticed.latest, leader).length > 0;
@@ -67,7 +67,7 @@ function findTransferLines({ evidence, leader, next, noticed, from, timeout }: L
 }
 
 /** Describes a leadership transfer. It counts as successful only if its target became leader at once, and no line reports a failure. */
-function transferStatements(context: LossContext, lines: readonly MemberEvidence[]): LogStatement[] {
+function transferStatements(context: LeaderLossFacts, lines: readonly AttributedLossEvidence[]): LeaderLossStatement[] {
   const { evidence, leader, old, next, noticed, until, timeout } = context;
   const who = leader === undefined ? [] : [leader];
   const target = lines.find(({ kind }) => kind === 'takesOver')?.by ?? lines.find(({ peer }) => peer !== undefined)?.peer ?? next?.leader;
@@ -75,21 +75,24 @@ function transferStatements(context: LossContext, lines: readonly MemberEvidence
   const since = Math.max(old?.proof.at ?? -Infinity, noticed.at - 2 * timeout);
   const failed = leader === undefined ? [] : evidence.find('handOverFailed', since, until, leader).slice(0, 1);
   const isPrompt = next !== undefined && (next.proof.at - noticed.latest < timeout || next.term === (old?.term ?? NaN) + 1);
-  if (failed.length === 0 && isPrompt && next.leader === target) return buildStatement('handedOver', lines, { who, whom });
-  return [...buildStatement('handOverBegun', lines, { who, whom }), ...buildStatement('handOverFailed', failed, { who })];
+  if (failed.length === 0 && isPrompt && next.leader === target) return buildLeaderLossStatement('handedOver', lines, { who, whom });
+  return [
+    ...buildLeaderLossStatement('handOverBegun', lines, { who, whom }),
+    ...buildLeaderLossStatement('handOverFailed', failed, { who }),
+  ];
 }
 
 /** Cause rule: the leader was told to stop, for example by a signal. */
-export const leaderStopped: CauseRule = (context) => {
+export const diagnoseLeaderStopped: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, noticed, next, old, until, timeout } = context;
   const signal = leader === undefined ? undefined : findStopSignal(evidence, leader, noticed.at - MAX_EFFECT_DELAY_MS, noticed.latest);
   if (signal === undefined) return undefined;
   // Other members' stops are part of the explanation if they delayed the election.
-  const isHeldUp = next === undefined || until - noticed.at > TOLERATED_ELECTION_TIMEOUTS * timeout;
+  const isHeldUp = next === undefined || until - noticed.at > TOLERATED_LEADERLESS_TIMEOUTS * timeout;
   const others = (
     isHeldUp ? evidence.find('signal', noticed.at - MAX_EFFECT_DELAY_MS, Math.min(until, noticed.at + MAX_EFFECT_DELAY_MS)) : []
   ).filter(({ by, at }) => by !== leader && evidence.find('start', at, noticed.at, by).length === 0);
-  const signals = buildStatement('signal', [signal, ...others]);
+  const signals = buildLeaderLossStatement('signal', [signal, ...others]);
   return {
     cause: 'stopped',
     certain: true,
@@ -97,20 +100,20 @@ export const leaderStopped: CauseRule = (context) => {
     went: [
       ...signals,
       ...transferStatements(context, findTransferLines(context)),
-      ...buildStatement('restarted', [old?.end?.kind === 'start' ? old.end : undefined]),
+      ...buildLeaderLossStatement('restarted', [old?.end?.kind === 'start' ? old.end : undefined]),
     ],
-    wasnt: buildStatement('notFailure', [signal]),
+    wasnt: buildLeaderLossStatement('notFailure', [signal]),
   };
 };
 
 /** Cause rule: the leader transferred its leadership to another member. */
-export const leadershipTransferred: CauseRule = (context) => {
+export const diagnoseLeadershipTransfer: LeaderLossCauseDetector = (context) => {
   const { leader, next } = context;
   const lines = findTransferLines(context);
   const who = leader === undefined ? [] : [leader];
   const went = transferStatements(context, lines);
   // A leader that is told to stop also transfers leadership. Without its log, only its closing connections reveal the stop.
-  const closed = connectionErrorsTo(context, leader, 'closed', 'refused').filter(
+  const closed = connectionErrorsToMember(context, leader, 'closed', 'refused').filter(
     ({ at }) => at >= context.noticed.at && at < context.until + 3000,
   );
   const { evidence, noticed, timeout } = context;
@@ -120,20 +123,20 @@ export const leadershipTransferred: CauseRule = (context) => {
   const isSudden =
     next !== undefined &&
     (closed[0]?.at ?? 0) >= next.proof.at &&
-    connectionErrorsTo(context, leader, 'closed')[0] === closed[0] &&
+    connectionErrorsToMember(context, leader, 'closed')[0] === closed[0] &&
     evidence.find('timerFired', context.from, context.until).length === 0;
   if (closed.length > 0 && isAbsent && (lines.length > 0 || isSudden))
-    return { cause: 'stopped', certain: false, rivals: ['moved'], who, went: [...went, ...buildStatement('closed', closed)] };
+    return { cause: 'stopped', certain: false, rivals: ['moved'], who, went: [...went, ...buildLeaderLossStatement('closed', closed)] };
   if (lines.length === 0) return undefined;
   // Even a log that looks unfiltered can lack that line, as after `grep -v signal`. Only a log with another such line would have shown it.
   if (closed.length > 0 && leader !== undefined && evidence.all('signal', leader).length === 0)
-    return { cause: 'moved', certain: false, rivals: ['stopped'], who, went: [...went, ...buildStatement('closed', closed)] };
-  return { cause: 'moved', certain: true, who, went, wasnt: buildStatement('notFailure', lines.slice(0, 1)) };
+    return { cause: 'moved', certain: false, rivals: ['stopped'], who, went: [...went, ...buildLeaderLossStatement('closed', closed)] };
+  return { cause: 'moved', certain: true, who, went, wasnt: buildLeaderLossStatement('notFailure', lines.slice(0, 1)) };
 };
 
 /** Cause rule: the leader was removed from the cluster, or it lost its majority because a new voter never answered. */
-export const membershipChanged: CauseRule = ({ evidence, leader, noticed, quorumLost, old, until }) => {
-  const near = (kind: EvidenceKind, to: LogTimeMs): MemberEvidence[] =>
+export const diagnoseMembershipChange: LeaderLossCauseDetector = ({ evidence, leader, noticed, quorumLost, old, until }) => {
+  const near = (kind: LeaderLossEvidenceKind, to: LogTimeMs): AttributedLossEvidence[] =>
     evidence
       .find(kind, noticed.at - MAX_EFFECT_DELAY_MS, to)
       // Ignore the membership changes that a member replays from its log at startup.
@@ -144,7 +147,7 @@ export const membershipChanged: CauseRule = ({ evidence, leader, noticed, quorum
       );
   const removed = near('removed', noticed.latest + 100).filter(({ by, peer = by }) => peer === leader);
   if (leader !== undefined && removed.length > 0)
-    return { cause: 'members', certain: true, who: [leader], went: buildStatement('removed', removed, { who: [leader] }) };
+    return { cause: 'members', certain: true, who: [leader], went: buildLeaderLossStatement('removed', removed, { who: [leader] }) };
   if (quorumLost === undefined && old !== undefined) return undefined;
   const silentVoters = near('added', noticed.latest).filter(
     (added) =>
@@ -153,7 +156,7 @@ export const membershipChanged: CauseRule = ({ evidence, leader, noticed, quorum
         .find(['linkUp', 'heard'], added.at - MAX_EFFECT_DELAY_MS, Math.min(until, noticed.at - 1))
         .some(({ peer }) => peer === added.peer),
   );
-  const went = buildStatement('added', silentVoters);
+  const went = buildLeaderLossStatement('added', silentVoters);
   const isPrompt = noticed.at - (silentVoters.at(-1)?.at ?? 0) < 5 * evidence.electionTimeout.ms;
   // The lack of a logged connection to the new voter counts only if other connections are logged, or this one is logged as failing.
   const isShown =
@@ -165,11 +168,14 @@ export const membershipChanged: CauseRule = ({ evidence, leader, noticed, quorum
 };
 
 /** Cause rule: the member that reports the loss was itself removed from the cluster, so the others may still have their leader. */
-export const reportingMemberRemoved: CauseRule = ({ evidence, noticed, next, links, from, until }) => {
+export const diagnoseReportingMemberRemoved: LeaderLossCauseDetector = ({ evidence, noticed, next, links, from, until }) => {
   const rejected = links.filter(({ by, error }) => by === noticed.by && error === 'removed');
   const removed = evidence.find('removed', from, until, noticed.by).filter(({ peer }) => peer === undefined);
   if (next !== undefined || rejected.length + removed.length === 0) return undefined;
-  const went = [...buildStatement('removed', [...removed, ...rejected].slice(0, 1)), ...buildStatement('rejectedAsRemoved', rejected)];
+  const went = [
+    ...buildLeaderLossStatement('removed', [...removed, ...rejected].slice(0, 1)),
+    ...buildLeaderLossStatement('rejectedAsRemoved', rejected),
+  ];
   return { cause: 'members', certain: true, who: [noticed.by], went };
 };
 
@@ -177,7 +183,7 @@ export const reportingMemberRemoved: CauseRule = ({ evidence, noticed, next, lin
  * Changes a diagnosis of `ended` or `moved` to `stopped` if the leader's own log has a stop signal before its end. Clock skew can
  * make the signal appear later than the other members' lines. Returns undefined if the diagnosis should stay.
  */
-export function reclassifyAsStopped({ evidence, old }: LossContext, found: LossDiagnosis): LossDiagnosis | undefined {
+export function reclassifyLossAsShutdown({ evidence, old }: LeaderLossFacts, found: LossDiagnosis): LossDiagnosis | undefined {
   if (old === undefined || (found.cause !== 'ended' && found.cause !== 'moved') || !found.who.includes(old.leader)) return undefined;
   const [signal] = evidence.find('signal', old.proof.at, old.end?.at ?? Infinity, old.leader);
   return (
@@ -186,7 +192,7 @@ export function reclassifyAsStopped({ evidence, old }: LossContext, found: LossD
       certain: false,
       rivals: [found.cause],
       who: found.who,
-      went: [...buildStatement('signal', [signal]), ...found.went],
+      went: [...buildLeaderLossStatement('signal', [signal]), ...found.went],
     }
   );
 }
@@ -195,18 +201,19 @@ export function reclassifyAsStopped({ evidence, old }: LossContext, found: LossD
 const REPEAT_MS = 100;
 
 /** Returns a diagnosis if a member's process had ended by the time the loss was noticed, else undefined. */
-function diagnoseEnded(context: LossContext, member: string): LossDiagnosis | undefined {
+function diagnoseEnded(context: LeaderLossFacts, member: string): LossDiagnosis | undefined {
   const { evidence, noticed, from, timeout } = context;
   const crash = evidence.find('crash', from, noticed.latest, member)[0];
   const start = evidence.firstFrom('start', crash?.at ?? Math.max(from + 1000, noticed.at - 2 * timeout), member);
   const running = evidence
-    .find(PROOF_OF_RUNNING_KINDS, noticed.at, start?.at ?? Infinity, member)
+    .find(PROCESS_ALIVE_EVIDENCE_KINDS, noticed.at, start?.at ?? Infinity, member)
     .filter(({ at }) => at < (start?.at ?? Infinity));
   if (running.some(({ at }) => at > (crash?.at ?? noticed.at - timeout / 2))) return undefined;
   // A later connection from that address shows that a process runs there, even if its certificate was rejected.
-  const reached = context.old === undefined ? (connectionErrorsTo(context, member, 'certificate').at(-1)?.at ?? -Infinity) : -Infinity;
-  const refused = connectionErrorsTo(context, member, 'refused').filter(({ at }) => at > reached);
-  const allClosed = connectionErrorsTo(context, member, 'closed');
+  const reached =
+    context.old === undefined ? (connectionErrorsToMember(context, member, 'certificate').at(-1)?.at ?? -Infinity) : -Infinity;
+  const refused = connectionErrorsToMember(context, member, 'refused').filter(({ at }) => at > reached);
+  const allClosed = connectionErrorsToMember(context, member, 'closed');
   const closed = allClosed.filter(({ at }) => at <= noticed.latest && at >= noticed.at - 4 * timeout);
   const last = evidence.lineBefore(member, start?.at ?? Infinity);
   // One start logs several lines, so an earlier line alone doesn't prove an earlier process.
@@ -225,7 +232,7 @@ function diagnoseEnded(context: LossContext, member: string): LossDiagnosis | un
   // A member that kept running would have logged that it lost its leader, or that it stepped down.
   const isSilenceProof = logIncludesStepDowns(evidence, member);
   const isConfirmed = (hasLogStopped && isSilenceProof) || (evidence.parts.program !== 'vault' && (closed.length > 0 || isRepeated));
-  const hung = connectionErrorsTo(context, member, 'timeout', 'noRoute').filter(({ at }) => at < (refused[0]?.at ?? Infinity));
+  const hung = connectionErrorsToMember(context, member, 'timeout', 'noRoute').filter(({ at }) => at < (refused[0]?.at ?? Infinity));
   const how = crash?.detail === 'memory' ? 'outOfMemory' : crash?.detail === 'space' ? 'outOfSpace' : 'crashed';
   return {
     cause: 'ended',
@@ -233,40 +240,43 @@ function diagnoseEnded(context: LossContext, member: string): LossDiagnosis | un
     rivals: ['network'],
     who: [member],
     went: [
-      ...(crash === undefined ? buildStatement('logStops', [hasLogStopped ? last : undefined]) : buildStatement(how, [crash])),
-      ...buildStatement('closed', closed),
-      ...buildStatement('unreachable', hung),
-      ...buildStatement('refused', refused),
-      ...buildStatement('restarted', [start]),
+      ...(crash === undefined
+        ? buildLeaderLossStatement('logStops', [hasLogStopped ? last : undefined])
+        : buildLeaderLossStatement(how, [crash])),
+      ...buildLeaderLossStatement('closed', closed),
+      ...buildLeaderLossStatement('unreachable', hung),
+      ...buildLeaderLossStatement('refused', refused),
+      ...buildLeaderLossStatement('restarted', [start]),
     ],
-    wasnt: buildStatement('notNetwork', isRefusedAtOnce && isConfirmed ? refused.slice(0, 1) : []),
+    wasnt: buildLeaderLossStatement('notNetwork', isRefusedAtOnce && isConfirmed ? refused.slice(0, 1) : []),
   };
 }
 
 /** Returns a diagnosis if connections to a member failed because of a wrong certificate or address, else undefined. */
-function diagnoseMisconfigured(context: LossContext, member: string | undefined): LossDiagnosis | undefined {
+function diagnoseMisconfigured(context: LeaderLossFacts, member: string | undefined): LossDiagnosis | undefined {
   const { noticed, timeout, old } = context;
   for (const cause of ['certificate', 'address'] as const) {
-    const lines = connectionErrorsTo(context, member, cause);
+    const lines = connectionErrorsToMember(context, member, cause);
     if (lines[0] === undefined) continue;
     // A client on a member's machine has the same address, and a leader's DNS name can disappear because the leader did.
     const isOfMember = member !== undefined && (old === undefined || lines.some(({ detail }) => detail !== 'anyPeer'));
     const isNamed =
-      lines.some(({ detail }) => detail !== 'anyPeer') || (lines.length > 1 && connectionErrorsTo(context, member, 'refused').length === 0);
+      lines.some(({ detail }) => detail !== 'anyPeer') ||
+      (lines.length > 1 && connectionErrorsToMember(context, member, 'refused').length === 0);
     const certain = isOfMember && isNamed && (old === undefined || lines[0].at <= noticed.latest + timeout);
     if (!isOfMember && old !== undefined) continue;
     return {
       cause,
       certain,
       who: member === undefined ? [] : [member],
-      went: buildStatement(cause === 'address' ? 'badAddress' : 'badCertificate', lines),
+      went: buildLeaderLossStatement(cause === 'address' ? 'badAddress' : 'badCertificate', lines),
     };
   }
   return undefined;
 }
 
 /** Cause rule: the leader's process ended, or it couldn't be reached because of a wrong address or certificate. */
-export const leaderDownOrMisconfigured: CauseRule = (context) => {
+export const diagnoseLeaderDown: LeaderLossCauseDetector = (context) => {
   const { leader } = context;
   return leader === undefined ? undefined : (diagnoseEnded(context, leader) ?? diagnoseMisconfigured(context, leader));
 };
@@ -275,21 +285,21 @@ export const leaderDownOrMisconfigured: CauseRule = (context) => {
 const MAX_MEMBERS = 50;
 
 /** Returns the names of the members that hadn't been removed from the cluster when the loss was noticed. */
-export function membersAtLoss({ evidence, noticed }: Pick<LossContext, 'evidence' | 'noticed'>): string[] {
+export function membersAtLeaderLoss({ evidence, noticed }: Pick<LeaderLossFacts, 'evidence' | 'noticed'>): string[] {
   const changes = evidence.find(['added', 'removed'], -Infinity, noticed.at);
   const names = evidence.parts.members.slice(0, MAX_MEMBERS).map(({ name }) => name);
   return names.filter((name) => changes.findLast(({ by, peer = by }) => peer === name)?.kind !== 'removed');
 }
 
 /** Diagnoses why each other member was unavailable to the leader or candidate. The newest fault comes first, since it cost the majority. */
-function diagnoseMissingMembers(context: LossContext): LossDiagnosis[] {
+function diagnoseMissingMembers(context: LeaderLossFacts): LossDiagnosis[] {
   const { evidence, leader, noticed } = context;
-  const others = membersAtLoss(context).filter(
+  const others = membersAtLeaderLoss(context).filter(
     (name) => name !== (leader ?? noticed.by) && !context.down.some((down) => down.name === name),
   );
   const found = others.flatMap((name): LossDiagnosis | [] => {
     const signal = findStopSignal(evidence, name, -Infinity, noticed.latest);
-    if (signal !== undefined) return { cause: 'stopped', certain: true, who: [name], went: buildStatement('signal', [signal]) };
+    if (signal !== undefined) return { cause: 'stopped', certain: true, who: [name], went: buildLeaderLossStatement('signal', [signal]) };
     const wrong = diagnoseMisconfigured(context, name);
     return wrong?.certain === true ? wrong : (diagnoseEnded(context, name) ?? wrong ?? []);
   });
@@ -300,7 +310,7 @@ function diagnoseMissingMembers(context: LossContext): LossDiagnosis[] {
  * Cause rule: so many other members were stopped, dead or misconfigured that no majority was left. Losing one member of three
  * doesn't cost the leader, so fewer don't count.
  */
-export const majorityMissing: CauseRule = (context) => {
+export const diagnoseMajorityMissing: LeaderLossCauseDetector = (context) => {
   const { evidence, quorumLost, old, next } = context;
   if (quorumLost === undefined && old !== undefined) return undefined;
   const found = diagnoseMissingMembers(context);
@@ -313,7 +323,7 @@ export const majorityMissing: CauseRule = (context) => {
     quorumLost && evidence.find('noContact', quorumLost.at - 10, quorumLost.latest, quorumLost.by).map(({ peer }) => peer),
   );
   const isExplained = missing.size > 0 && [...missing].every((name) => found.some(({ who }) => who[0] === name));
-  const removed = evidence.parts.members.length - membersAtLoss(context).length;
+  const removed = evidence.parts.members.length - membersAtLeaderLoss(context).length;
   const blocking = removed > 0 ? Math.ceil((estimateClusterSize(evidence) - removed) / 2) : membersToBlockMajority(evidence);
   const needed = isExplained ? missing.size : blocking - context.down.length;
   const isEnough = found.length >= needed;
@@ -324,13 +334,15 @@ export const majorityMissing: CauseRule = (context) => {
     who: found.filter(({ cause }) => cause === newest.cause).flatMap(({ who }) => who),
     went: [
       ...found.flatMap(({ went }) => went),
-      ...buildStatement('twoVoters', estimateClusterSize(evidence) - removed === 2 ? [quorumLost] : [], { at: context.until + 1 }),
+      ...buildLeaderLossStatement('twoVoters', estimateClusterSize(evidence) - removed === 2 ? [quorumLost] : [], {
+        at: context.until + 1,
+      }),
     ],
   };
 };
 
 /** Cause rule: a weaker form of `majorityMissing`, for when the logs explain only some of the missing members. It is never certain. */
-export const someMembersMissing: CauseRule = (context) => {
+export const diagnoseSomeMembersMissing: LeaderLossCauseDetector = (context) => {
   const [newest] = context.quorumLost === undefined ? [] : diagnoseMissingMembers(context);
   return newest && { ...newest, certain: false, wasnt: [] };
 };

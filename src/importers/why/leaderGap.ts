@@ -8,24 +8,24 @@
  * and skipped terms reduce the lower bound, because an unseen leader may have led in between.
  */
 import type { LogTimeMs } from '../timestamps.ts';
-import { type EvidenceIndex, type MemberEvidence, distinctAuthors } from './evidenceIndex.ts';
+import { type EvidenceIndex, type AttributedLossEvidence, membersThatLoggedLines } from './evidenceIndex.ts';
 import { detectDownMember, type DownMember } from './downMembers.ts';
-import type { LeaderChange, LogStatement, LossDiagnosis } from './leaderReport.ts';
-import { membersToBlockMajority, logCoverageOf } from './logCoverage.ts';
+import type { LeaderChange, LeaderLossStatement, LossDiagnosis } from './leaderReport.ts';
+import { membersToBlockMajority, memberLogCoverageOf } from './logCoverage.ts';
 import { isElectionLogged, type LeaderLoss, findLeaderlessEvidence, type LeaderTenure } from './leaderLosses.ts';
 import { isNoticedAfterSkippedTerms, isLossNoticedPromptly, lastKnownLeadingTime } from './lossEvidence.ts';
-import { type LossContext, membersAtLoss } from './explicitCauses.ts';
+import { type LeaderLossFacts, membersAtLeaderLoss } from './explicitCauses.ts';
 
 /** The fields of a `LeaderChange` that describe the time without a leader. */
-export type LeaderGap = Pick<LeaderChange, 'at' | 'withoutLeaderMs' | 'isDated' | 'leaderlessUntil' | 'leaderless'>;
+export type LeaderlessPeriod = Pick<LeaderChange, 'at' | 'withoutLeaderMs' | 'isDated' | 'leaderlessUntil' | 'leaderless'>;
 
 /** Returns whether no line shows the leader change itself, and another member merely turns out to be leading. */
-export const isChangeUnlogged = ({ next, noticed }: LeaderLoss): boolean => next?.proof === noticed && !isElectionLogged(next);
+export const isLeaderChangeUnlogged = ({ next, noticed }: LeaderLoss): boolean => next?.proof === noticed && !isElectionLogged(next);
 
 /** Works out when the leader was lost, and the shortest and longest possible time without a leader. */
-export function estimateLeaderGap(context: LossContext, diagnosis: LossDiagnosis): LeaderGap {
+export function estimateLeaderlessPeriod(context: LeaderLossFacts, diagnosis: LossDiagnosis): LeaderlessPeriod {
   const { evidence, old, next, noticed, until, missed, skipped } = context;
-  const dated = isChangeUnlogged(context) ? undefined : lossTimeRange(context, diagnosis);
+  const dated = isLeaderChangeUnlogged(context) ? undefined : lossTimeRange(context, diagnosis);
   const [earliest, latest] = dated ?? [lastKnownLeadingTime(context, maxNoticeDelay(context)), latestLoss(context, diagnosis)];
   const blocked = next === undefined || mayHideLeader(context) ? blockedUntil(context) : Infinity;
   // A single member that keeps timing out may be the only one without a leader.
@@ -55,8 +55,8 @@ export function estimateLeaderGap(context: LossContext, diagnosis: LossDiagnosis
  * Returns whether the members without a log may have elected their own leader, in a term that the logs skip, while the others
  * were partitioned from them.
  */
-function mayHideLeader({ evidence, old, next, noticed, until, links }: LossContext): boolean {
-  if (!logCoverageOf(evidence).lacksMajority || next?.term === (old?.term ?? NaN) + 1) return false;
+function mayHideLeader({ evidence, old, next, noticed, until, links }: LeaderLossFacts): boolean {
+  if (!memberLogCoverageOf(evidence).lacksMajority || next?.term === (old?.term ?? NaN) + 1) return false;
   return old === undefined || links.length > 0 || evidence.find('timerFired', noticed.at, until).length > 1;
 }
 
@@ -65,9 +65,9 @@ function mayHideLeader({ evidence, old, next, noticed, until, links }: LossConte
  * logs never show that. A member counts only up to its last line that shows it in that state, because a log may be truncated or
  * filtered, and a refused connection proves nothing about later times.
  */
-function blockedUntil(context: LossContext): LogTimeMs {
+function blockedUntil(context: LeaderLossFacts): LogTimeMs {
   const { evidence, noticed, until, missed, old } = context;
-  const outUntil = membersAtLoss(context).map((name) => {
+  const outUntil = membersAtLeaderLoss(context).map((name) => {
     const down = detectDownMember(evidence, name, until);
     if (down !== undefined && staysDown(context, down)) return until;
     const lines = [
@@ -86,14 +86,14 @@ function blockedUntil(context: LossContext): LogTimeMs {
  * Returns whether a restart of this member would be visible. That needs its own log, either unfiltered or at least with the lines
  * about leaders.
  */
-function staysDown({ evidence, until }: LossContext, { name, proofs }: DownMember): boolean {
+function staysDown({ evidence, until }: LeaderLossFacts, { name, proofs }: DownMember): boolean {
   return proofs[0].by === name || evidence.parts.unfiltered.has(name) || evidence.lastUpTo(['won', 'follows'], until, name) !== undefined;
 }
 
 /** Returns the member that was without a leader for the longest time, according to its own lines. */
-function longestLeaderless({ evidence, noticed, until, old }: LossContext): LeaderChange['leaderless'] {
+function longestLeaderless({ evidence, noticed, until, old }: LeaderLossFacts): LeaderChange['leaderless'] {
   const items = findLeaderlessEvidence(evidence, noticed.at, until);
-  const spans = distinctAuthors(items).map((who) => {
+  const spans = membersThatLoggedLines(items).map((who) => {
     const own = items.filter(({ by }) => by === who);
     const since = old?.end?.by === who ? old.end.at : (own[0]?.at ?? 0);
     return { who, ms: evidence.parts.isTimed ? Math.max(0, (own.at(-1)?.at ?? 0) - since) : 0 };
@@ -105,10 +105,10 @@ function longestLeaderless({ evidence, noticed, until, old }: LossContext): Lead
  * Returns the earliest and the latest time at which the cluster can have lost its working leader. The loss happens before any
  * member notices it. Returns undefined if no line shows how long before.
  */
-function lossTimeRange(context: LossContext, diagnosis: LossDiagnosis): [number, number] | undefined {
+function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [number, number] | undefined {
   const { evidence, noticed, old, leader, timeout, missed, until } = context;
   const { cause, went, who } = diagnosis;
-  const findStatement = (...kinds: readonly LogStatement['kind'][]): LogStatement | undefined =>
+  const findStatement = (...kinds: readonly LeaderLossStatement['kind'][]): LeaderLossStatement | undefined =>
     went.find(({ kind }) => kinds.includes(kind));
   const slack = noticed.latest - noticed.at;
   if (cause === 'disturbed' && old?.end !== undefined) return [old.end.at, old.end.latest];
@@ -149,13 +149,13 @@ function lossTimeRange(context: LossContext, diagnosis: LossDiagnosis): [number,
  * Returns the longest time that a member takes to notice a loss. A leader checks the last election timeout (half of one in
  * hashicorp/raft). A follower waits for one or two timeouts (up to three in hashicorp/raft).
  */
-function maxNoticeDelay({ evidence, noticed, timeout }: LossContext): number {
+function maxNoticeDelay({ evidence, noticed, timeout }: LeaderLossFacts): number {
   const { isHashicorp } = evidence.parts;
   return timeout * (noticed.kind === 'quorumLost' ? (isHashicorp ? 0.5 : 1) : isHashicorp ? 3 : 2);
 }
 
 /** Returns the time by which the leader was certainly lost, judging only by the members' reactions. */
-function latestLoss({ evidence, noticed, old, timeout, missed }: LossContext, { cause, certain }: LossDiagnosis): LogTimeMs {
+function latestLoss({ evidence, noticed, old, timeout, missed }: LeaderLossFacts, { cause, certain }: LossDiagnosis): LogTimeMs {
   // The first member to lose the leader may have been the only one that was disconnected.
   if (noticed.kind === 'missed' && (cause === 'unknown' || (evidence.parts.isHashicorp && !certain))) {
     const enough = missed[membersToBlockMajority(evidence) - 1] ?? missed.at(-1) ?? noticed;
@@ -169,13 +169,13 @@ function latestLoss({ evidence, noticed, old, timeout, missed }: LossContext, { 
 }
 
 /** Returns the time up to which the next leader certainly didn't lead yet. */
-function notYetElectedUntil({ evidence, next, noticed, until }: LossContext): number {
+function notYetElectedUntil({ evidence, next, noticed, until }: LeaderLossFacts): number {
   if (next === undefined) return until;
   if (next.proof.kind === 'won') return next.proof.at;
   return findVotesForLeader(evidence, next, noticed.at)[0]?.at ?? -Infinity;
 }
 
 /** Returns the votes that other members gave a leader for its term, from time `from` up to the line that shows it leading. */
-export function findVotesForLeader(evidence: EvidenceIndex, { leader, term, proof }: LeaderTenure, from: number): MemberEvidence[] {
+export function findVotesForLeader(evidence: EvidenceIndex, { leader, term, proof }: LeaderTenure, from: number): AttributedLossEvidence[] {
   return evidence.find('votes', from, proof.latest).filter((vote) => vote.peer === leader && vote.by !== leader && vote.term === term);
 }

@@ -8,25 +8,25 @@
  */
 import type { LogTimeMs } from '../timestamps.ts';
 import {
-  activityStartTime,
+  loggedActivityStartTime,
   type EvidenceIndex,
-  MAX_MATCHES_PER_KIND,
-  type MemberLine,
-  type MemberEvidence,
-  distinctAuthors,
+  MAX_EVIDENCE_PER_KIND,
+  type MemberLogLine,
+  type AttributedLossEvidence,
+  membersThatLoggedLines,
 } from './evidenceIndex.ts';
-import type { EvidenceKind } from './evidence.ts';
+import type { LeaderLossEvidenceKind } from './evidence.ts';
 
 /** One member's period as leader, as far as the logs show it. */
 export interface LeaderTenure {
   readonly leader: string;
   term: number | undefined;
   /** The leader's own line about winning the election, or else the first line that shows it leading. */
-  proof: MemberEvidence;
+  proof: AttributedLossEvidence;
   /** The leader's first own line that shows it no longer leading. */
-  end?: MemberEvidence;
+  end?: AttributedLossEvidence;
   /** By member: the line in which it reported losing this leader. A member that found the leader again is removed. */
-  readonly missedBy: Map<string, MemberEvidence>;
+  readonly missedBy: Map<string, AttributedLossEvidence>;
 }
 
 /** The period between one leader's tenure and the next. `old` or `next` is undefined if the logs show no such leader. */
@@ -34,9 +34,9 @@ export interface LeaderLoss {
   readonly old: LeaderTenure | undefined;
   readonly next: LeaderTenure | undefined;
   /** The first line that shows the loss. */
-  readonly noticed: MemberLine & { readonly kind?: EvidenceKind };
+  readonly noticed: MemberLogLine & { readonly kind?: LeaderLossEvidenceKind };
   /** The lines in which other members report losing the leader. */
-  readonly missed: readonly MemberEvidence[];
+  readonly missed: readonly AttributedLossEvidence[];
   /** The start of the window in which lines may explain the loss. `until` is when the next leader is known, or the end of the logs. */
   readonly from: LogTimeMs;
   readonly until: LogTimeMs;
@@ -44,7 +44,7 @@ export interface LeaderLoss {
   readonly isInferred?: boolean;
 }
 
-const TENURE_END_KINDS: ReadonlySet<EvidenceKind> = new Set(['quorumLost', 'follower', 'stands', 'start', 'crash', 'deposed']);
+const TENURE_END_KINDS: ReadonlySet<LeaderLossEvidenceKind> = new Set(['quorumLost', 'follower', 'stands', 'start', 'crash', 'deposed']);
 /** Gossip announces an election within this time. */
 const GOSSIP_MS = 10_000;
 
@@ -72,7 +72,7 @@ class TenureBuilder {
     this.#evidence = evidence;
   }
 
-  add(item: MemberEvidence): void {
+  add(item: AttributedLossEvidence): void {
     const { kind, by, peer } = item;
     if (kind === 'stands') this.#candidacyTerms.set(by, item.term);
     if (kind === 'won') this.#onLeaderShown(by, item.term ?? this.#candidacyTerms.get(by), item);
@@ -89,7 +89,7 @@ class TenureBuilder {
    * Detects the end of a tenure in a log at level warn, which has no lines about roles. The leader must have stepped down if it
    * saw a later term, or if its election timer fired.
    */
-  #endsWithoutRoles({ kind, by, at, latest, detail }: MemberEvidence): boolean {
+  #endsWithoutRoles({ kind, by, at, latest, detail }: AttributedLossEvidence): boolean {
     if (kind === 'timerFired') return at > (this.#lastOf.get(by)?.proof.latest ?? Infinity);
     return (
       kind === 'laterAnswer' && detail !== undefined && this.#evidence.find('follower', at - GOSSIP_MS, latest + 1000, by).length === 0
@@ -100,7 +100,7 @@ class TenureBuilder {
    * Returns whether this request comes from the target of a leadership transfer. raft-rs never logs that the target won, so its
    * request is the last evidence.
    */
-  #isTransferTarget({ by, peer, at }: MemberEvidence): boolean {
+  #isTransferTarget({ by, peer, at }: AttributedLossEvidence): boolean {
     const { parts, electionTimeout } = this.#evidence;
     return parts.program === 'tikv' && this.#evidence.find('handsOver', at - electionTimeout.ms, at, by).some((item) => item.peer === peer);
   }
@@ -109,7 +109,7 @@ class TenureBuilder {
    * Returns whether a line that only leaders write proves a new tenure. Most such lines can appear after the leader has stepped
    * down, so they count only if the member's role is unknown.
    */
-  #showsNewLeader(item: MemberEvidence): boolean {
+  #showsNewLeader(item: AttributedLossEvidence): boolean {
     const { kind, by, detail, at } = item;
     const last = this.#lastOf.get(by);
     if (kind === 'quorumLost') return last === undefined || (last.end !== undefined && last.end.latest < at);
@@ -123,19 +123,19 @@ class TenureBuilder {
    * Returns whether this line's author may be a leader that others already know by id or address. A log without any line about
    * roles may not identify its own member.
    */
-  #mayBeKnownLeader({ by, at }: MemberEvidence): boolean {
+  #mayBeKnownLeader({ by, at }: AttributedLossEvidence): boolean {
     const { members } = this.#evidence.parts;
     if (members.find(({ name }) => name === by)?.ids.length !== 1) return false;
     const announced = this.#evidence.find('announced', -Infinity, at).at(-1);
     if (announced !== undefined && !members.some(({ name, hasLog }) => name === announced.peer && hasLog)) return true;
     const named = [
-      ...this.#evidence.all('follows').slice(-MAX_MATCHES_PER_KIND),
+      ...this.#evidence.all('follows').slice(-MAX_EVIDENCE_PER_KIND),
       ...this.#evidence.find('missed', at - 6 * GOSSIP_MS, at + GOSSIP_MS),
     ];
     return named.some((item) => item.by !== by && members.some(({ name, hasLog }) => name === item.peer && !hasLog));
   }
 
-  #onLeaderShown(leader: string, term: number | undefined, item: MemberEvidence): void {
+  #onLeaderShown(leader: string, term: number | undefined, item: AttributedLossEvidence): void {
     const last = this.#lastOf.get(leader);
     if (last === undefined || !this.#isSameTenure(last, term, item)) return void this.#addTenure(leader, term, item);
     last.term ??= term;
@@ -145,7 +145,7 @@ class TenureBuilder {
     delete last.end;
   }
 
-  #isSameTenure(last: LeaderTenure, term: number | undefined, item: MemberEvidence): boolean {
+  #isSameTenure(last: LeaderTenure, term: number | undefined, item: AttributedLossEvidence): boolean {
     if (term !== undefined && last.term !== undefined) return term === last.term || (term < last.term && item.kind !== 'won');
     if (item.kind === 'won')
       return last.proof.by === item.by ? last.end === undefined : last.missedBy.size === 0 && item.at - last.proof.at < GOSSIP_MS;
@@ -159,7 +159,7 @@ class TenureBuilder {
     return this.#evidence.lineBefore(member, time) !== undefined && this.#evidence.lineFrom(member, time) !== undefined;
   }
 
-  #onAnnounced(leader: string, item: MemberEvidence): void {
+  #onAnnounced(leader: string, item: AttributedLossEvidence): void {
     const last = this.all.at(-1);
     // Ignore gossip if the leader's own log reports these elections, since that uses the leader's own clock.
     const announcements = this.#evidence.find('announced', -Infinity, Infinity, item.by).filter(({ peer }) => peer === leader);
@@ -175,7 +175,7 @@ class TenureBuilder {
     this.#addTenure(leader, undefined, item);
   }
 
-  #onLeaderLost(leader: string, item: MemberEvidence): void {
+  #onLeaderLost(leader: string, item: AttributedLossEvidence): void {
     let last = this.#lastOf.get(leader);
     // A hashicorp/raft follower names a leader only when it loses it, so a second such line means a new tenure.
     const before = last?.missedBy.get(item.by);
@@ -186,7 +186,7 @@ class TenureBuilder {
   }
 
   /** Treats a timeout as the loss of the current leader. raft-rs and most other formats don't log which leader a member lost. */
-  #onTimerFired(item: MemberEvidence): void {
+  #onTimerFired(item: AttributedLossEvidence): void {
     const last = this.all.at(-1);
     if (last?.end !== undefined || this.#evidence.all('missed').length > 0) return;
     // The previous leader may still be partitioned, and may never have heard of this one.
@@ -196,7 +196,7 @@ class TenureBuilder {
     last.missedBy.set(item.by, item);
   }
 
-  #onTenureEnd(item: MemberEvidence): void {
+  #onTenureEnd(item: AttributedLossEvidence): void {
     this.#hasRole.add(item.by);
     const own = this.#lastOf.get(item.by);
     if (own === undefined) return;
@@ -211,7 +211,7 @@ class TenureBuilder {
    * Adds a new tenure. Terms decide the order where the clocks disagree with them. A leader that is known only from its end is
    * placed before one that still leads.
    */
-  #addTenure(leader: string, term: number | undefined, proof: MemberEvidence): LeaderTenure {
+  #addTenure(leader: string, term: number | undefined, proof: AttributedLossEvidence): LeaderTenure {
     const tenure: LeaderTenure = { leader, term, proof, missedBy: new Map() };
     const last = this.all.at(-1);
     const isByItsEnd = !isElectionLogged(tenure);
@@ -227,7 +227,7 @@ class TenureBuilder {
  * Returns whether two different members led the same term. It doesn't count if the cluster was recreated in between, since its
  * terms then start again.
  */
-export function ledSameTerm(evidence: EvidenceIndex, one: LeaderTenure, other: LeaderTenure | undefined): other is LeaderTenure {
+export function twoLeadersShareTerm(evidence: EvidenceIndex, one: LeaderTenure, other: LeaderTenure | undefined): other is LeaderTenure {
   if (other === undefined || one.proof.term === undefined || one.proof.term !== other.proof.term || one.leader === other.leader)
     return false;
   if ([one, other].some(({ proof }) => proof.kind !== 'won' && proof.kind !== 'follows')) return false;
@@ -243,22 +243,22 @@ export function ledSameTerm(evidence: EvidenceIndex, one: LeaderTenure, other: L
 /** Returns every loss of a leader in order, including a period without a leader at the start of the logs. */
 export function findLeaderLosses(evidence: EvidenceIndex, tenures: readonly LeaderTenure[]): LeaderLoss[] {
   const later = tenures.flatMap((old, i) =>
-    ledSameTerm(evidence, old, tenures[i + 1]) ? [] : (lossOf(evidence, old, tenures[i + 1]) ?? []),
+    twoLeadersShareTerm(evidence, old, tenures[i + 1]) ? [] : (lossOf(evidence, old, tenures[i + 1]) ?? []),
   );
   const first = lossAtStart(evidence, tenures[0], later.length === 0 && tenures.length === 1);
   return first === undefined ? later : [first, ...later];
 }
 
 /** Returns the lines that show members without a leader. At level warn, a failed vote request may be the only such line. */
-export function findLeaderlessEvidence(evidence: EvidenceIndex, from: LogTimeMs, to: LogTimeMs, by?: string): MemberEvidence[] {
+export function findLeaderlessEvidence(evidence: EvidenceIndex, from: LogTimeMs, to: LogTimeMs, by?: string): AttributedLossEvidence[] {
   const items = evidence.find(['stands', 'timerFired', 'leaderless'], from, to, by);
   // A vote request can fail long after its election was won, so it counts only if there is no other evidence.
   return items.length > 0 ? items : evidence.find('link', from, to, by).filter(({ detail }) => detail === 'asCandidate');
 }
 
 /** Returns one candidacy per election attempt, counting a pre-vote and the real vote that follows it as one. */
-export function electionAttempts(candidacies: readonly MemberEvidence[]): MemberEvidence[] {
-  const lastOf = new Map<string, MemberEvidence>();
+export function electionAttempts(candidacies: readonly AttributedLossEvidence[]): AttributedLossEvidence[] {
+  const lastOf = new Map<string, AttributedLossEvidence>();
   return candidacies.filter((item) => {
     const follows = item.detail !== 'preVote' && lastOf.get(item.by)?.detail === 'preVote';
     lastOf.set(item.by, item);
@@ -278,11 +278,14 @@ export function isSingleServer(evidence: EvidenceIndex, tenures: readonly Leader
  * Returns the first item of the last unbroken sequence in this evidence. A leaderless member retries within two election
  * timeouts, so a longer pause may hide a leader whose lines were filtered out.
  */
-function startOfLastSequence({ electionTimeout, parts }: EvidenceIndex, items: readonly MemberEvidence[]): MemberEvidence | undefined {
+function startOfLastSequence(
+  { electionTimeout, parts }: EvidenceIndex,
+  items: readonly AttributedLossEvidence[],
+): AttributedLossEvidence | undefined {
   const pause = 2.2 * electionTimeout.ms;
-  const isBreak = (item: MemberEvidence, i: number): boolean => item.at - (items[i - 1]?.latest ?? -Infinity) > pause;
+  const isBreak = (item: AttributedLossEvidence, i: number): boolean => item.at - (items[i - 1]?.latest ?? -Infinity) > pause;
   // Of a flood, only the two ends are returned, and the gap between them isn't a real pause.
-  return parts.isTimed && items.length < MAX_MATCHES_PER_KIND ? items.findLast(isBreak) : items[0];
+  return parts.isTimed && items.length < MAX_EVIDENCE_PER_KIND ? items.findLast(isBreak) : items[0];
 }
 
 /** Members that start one after another may need this many election timeouts to elect their first leader. */
@@ -315,7 +318,7 @@ function inferredLoss(evidence: EvidenceIndex, old: LeaderTenure): LeaderLoss | 
   const late = evidence.all('lateHeartbeat', old.leader).find(({ ms = 0, at }) => ms >= 2 * timeout && at >= old.proof.at);
   if (late === undefined) return undefined;
   if ([...evidence.parts.unfiltered].some((name) => evidence.lineFrom(name, late.latest + timeout) !== undefined)) return undefined;
-  const at = activityStartTime(late) + timeout;
+  const at = loggedActivityStartTime(late) + timeout;
   const noticed = { file: late.file, line: late.line, by: late.by, at, latest: at };
   return { old, next: undefined, noticed, missed: [], from: at - lookBackMs(evidence), until: evidence.until, isInferred: true };
 }
@@ -355,11 +358,11 @@ function lossOf(evidence: EvidenceIndex, old: LeaderTenure, next: LeaderTenure |
  * Returns whether the last leader was lost although it never says so. Unless a majority reports the loss, it wasn't lost if it
  * keeps logging or a member still hears it.
  */
-function isLostByFollowers(evidence: EvidenceIndex, old: LeaderTenure, missed: readonly MemberEvidence[]): boolean {
+function isLostByFollowers(evidence: EvidenceIndex, old: LeaderTenure, missed: readonly AttributedLossEvidence[]): boolean {
   const last = missed.at(-1);
   if (last === undefined) return false;
   const { members } = evidence.parts;
-  if (distinctAuthors(missed).length > Math.max(3, members.length) / 2) return true;
+  if (membersThatLoggedLines(missed).length > Math.max(3, members.length) / 2) return true;
   const later = last.latest + 2 * evidence.electionTimeout.ms;
   if (evidence.find('content', later, Infinity).length > 0 || evidence.find('content', last.at, Infinity, old.leader).length > 0)
     return false;

@@ -24,7 +24,7 @@ export type LeaderLossCause =
   | 'unknown';
 
 /** The kinds of sentence that a report on a lost leader can contain. */
-export type StatementKind =
+export type LeaderLossStatementKind =
   // Actions of Raft itself.
   | 'led'
   | 'missed'
@@ -82,13 +82,13 @@ export type StatementKind =
   | 'noSlowSync';
 
 /** A log line that is cited as evidence, with its time. */
-export interface EvidenceLine extends LineRef {
+export interface CitedLogLine extends LineRef {
   readonly at: LogTimeMs;
 }
 
 /** One sentence of the report, as data, with the log lines that support it. */
-export interface LogStatement {
-  readonly kind: StatementKind;
+export interface LeaderLossStatement {
+  readonly kind: LeaderLossStatementKind;
   /** The members that the statement is about. These are normally the authors of its lines. */
   readonly who: readonly string[];
   /** The other members that its lines mention. */
@@ -101,7 +101,7 @@ export interface LogStatement {
   /** For a statement about a range of terms: the last of them. */
   readonly lastTerm?: number;
   /** A sample of the `count` supporting lines. In a flood of similar lines, `count` stops at a few hundred. */
-  readonly lines: readonly EvidenceLine[];
+  readonly lines: readonly CitedLogLine[];
   readonly count: number;
 }
 
@@ -117,9 +117,9 @@ export interface LossDiagnosis {
   /** The members that the cause affected. */
   readonly who: readonly string[];
   /** The statements that describe what happened. */
-  readonly went: readonly LogStatement[];
+  readonly went: readonly LeaderLossStatement[];
   /** The statements that rule out other causes. */
-  readonly wasnt?: readonly LogStatement[];
+  readonly wasnt?: readonly LeaderLossStatement[];
 }
 
 /** One change of leader in imported logs, with its diagnosis and the time without a leader. */
@@ -156,11 +156,11 @@ export interface LeaderChange extends LossDiagnosis {
   readonly leaderlessUntil: LogTimeMs | null;
   /** The member that reports the longest time without a leader, and that time. Null if no member reports any. */
   readonly leaderless: { readonly who: string; readonly ms: number } | null;
-  readonly wasnt: readonly LogStatement[];
+  readonly wasnt: readonly LeaderLossStatement[];
 }
 
 /** A cluster member as it appears in a report on lost leaders. */
-export interface ReportedMember {
+export interface LeaderReportMember {
   /** The most readable name that the logs have for the member. */
   readonly name: string;
   /** The label of the member's lane, or its id or address if it has no lane. */
@@ -171,7 +171,7 @@ export interface ReportedMember {
 }
 
 /** Describes which members' logs a report is based on, and which are missing or filtered. */
-export interface LogCoverage {
+export interface MemberLogCoverage {
   /** The members that lines mention, but whose own logs weren't imported. */
   readonly missing: readonly string[];
   /** True if the logs name fewer than three members, and nothing shows that the cluster is really that small. */
@@ -186,33 +186,33 @@ export interface LogCoverage {
 export type ServerProduct = 'etcd' | 'consul' | 'vault' | 'nomad' | 'tikv' | 'other';
 
 /** The report on one cluster's leader changes, their causes, and other problems in its logs. */
-export interface LeaderReport {
+export interface LeaderChangeReport {
   readonly cluster: number;
   readonly program: ServerProduct;
-  readonly members: readonly ReportedMember[];
+  readonly members: readonly LeaderReportMember[];
   /** False if the logs have no comparable times. All times in the report are then just event numbers. */
   readonly isTimed: boolean;
   /** True if the timestamps name a time zone, so that the report's times are in UTC. */
   readonly isUtc: boolean;
-  readonly coverage: LogCoverage;
+  readonly coverage: MemberLogCoverage;
   readonly from: LogTimeMs;
   readonly until: LogTimeMs;
   /** The shortest time that a follower waits before it starts an election. It is an estimate unless `isLogged` is true. */
   readonly electionTimeout: { readonly ms: number; readonly isLogged: boolean };
   /** The first leader. Null if no line names one, or if the logs have no lines about roles. */
-  readonly firstLeader: LogStatement | null;
+  readonly firstLeader: LeaderLossStatement | null;
   /** If the logs show no end of `firstLeader`: the time of the last line in its own log. Null if that log is missing or filtered. */
   readonly ledUntil: LogTimeMs | null;
   /** True if the only leader was elected by its own vote alone, and no line mentions another member. */
   readonly isSingleServer: boolean;
   /** The terms that had two leaders. Each is a safety violation, and isn't counted as a leader change. */
-  readonly twoLeaders: readonly LogStatement[];
+  readonly twoLeaders: readonly LeaderLossStatement[];
   readonly changes: readonly LeaderChange[];
   /** The index in `changes` of the most severe change. */
   readonly main: number;
   /** If no leader was lost: the leader's longest heartbeat delays. `remarks` then lists other problems in the logs, the worst first. */
-  readonly closeCalls: readonly LogStatement[];
-  readonly remarks: readonly LogStatement[];
+  readonly closeCalls: readonly LeaderLossStatement[];
+  readonly remarks: readonly LeaderLossStatement[];
   /** The largest difference between two members' clocks, as a line reports it or as a message shows by arriving before it was sent. */
   readonly clocksApartMs: number | null;
   /** Durations measured from the logs. Each is null if no line allows the measurement. */
@@ -225,7 +225,7 @@ export interface LeaderReport {
 }
 
 /** Returns the report to show first: that of the cluster with the most unintended time without a leader. */
-export function mostSevereReport(reports: readonly LeaderReport[]): LeaderReport | undefined {
+export function mostSevereLeaderReport(reports: readonly LeaderChangeReport[]): LeaderChangeReport | undefined {
   const weights = reports.map(({ changes }) => totalSeverity(changes));
   return reports[weights.indexOf(weights.reduce((a, b) => Math.max(a, b), 0))];
 }

@@ -3,7 +3,7 @@
  * block a majority.
  */
 import type { EvidenceIndex } from './evidenceIndex.ts';
-import type { LogCoverage } from './leaderReport.ts';
+import type { MemberLogCoverage } from './leaderReport.ts';
 
 /** Returns the number of voters. If the logs name fewer than three, three are assumed unless a line shows that the cluster is smaller. */
 export function estimateClusterSize(evidence: EvidenceIndex): number {
@@ -25,7 +25,7 @@ export const membersToBlockMajority = (evidence: EvidenceIndex): number => Math.
 export const logIncludesStepDowns = (evidence: EvidenceIndex, member: string): boolean => evidence.all('follower', member).length > 0;
 
 /** Returns which members' logs are missing or filtered, and whether the missing members could form a majority. */
-export function logCoverageOf(evidence: EvidenceIndex): LogCoverage {
+export function memberLogCoverageOf(evidence: EvidenceIndex): MemberLogCoverage {
   const { members, unfiltered } = evidence.parts;
   const logged = members.filter(({ hasLog }) => hasLog).map(({ name }) => name);
   return {

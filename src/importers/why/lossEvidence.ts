@@ -3,29 +3,29 @@
  * the loss can have started.
  */
 import type { LogTimeMs } from '../timestamps.ts';
-import type { MemberEvidence } from './evidenceIndex.ts';
+import type { AttributedLossEvidence } from './evidenceIndex.ts';
 import { membersToBlockMajority } from './logCoverage.ts';
 import { isElectionLogged } from './leaderLosses.ts';
-import type { LossContext } from './explicitCauses.ts';
+import type { LeaderLossFacts } from './explicitCauses.ts';
 
 /** The lines about one event are all logged within this time. */
 const SAME_EVENT_MS = 100;
 
 /** Returns whether the loss first shows after terms that the logs skip. The surrounding lines then belong to a later election. */
-export const isNoticedAfterSkippedTerms = ({ skipped: [skip], noticed }: LossContext): boolean =>
+export const isNoticedAfterSkippedTerms = ({ skipped: [skip], noticed }: LeaderLossFacts): boolean =>
   skip !== undefined && noticed.latest >= skip.after.at;
 
 /**
  * Returns whether the old leader's `end` line marks the moment at which it stopped leading. A defeated candidate and a new
  * process also log "became follower", so that line counts only if the log shows that the member led until then.
  */
-export function isStepDownLogged({ evidence, old, noticed, timeout, skipped }: LossContext): boolean {
+export function isStepDownLogged({ evidence, old, noticed, timeout, skipped }: LeaderLossFacts): boolean {
   const end = old?.end;
   if (old === undefined || end === undefined) return false;
   if ((end.kind !== 'follower' && end.kind !== 'stands' && end.kind !== 'timerFired') || evidence.parts.linesByMember.size === 0)
     return true;
   if (end.kind !== 'follower') return false;
-  const near = (...kinds: MemberEvidence['kind'][]): MemberEvidence[] =>
+  const near = (...kinds: AttributedLossEvidence['kind'][]): AttributedLossEvidence[] =>
     evidence.find(kinds, end.at - SAME_EVENT_MS, end.latest + SAME_EVENT_MS, end.by);
   if (near('missed').some(({ peer }) => peer === end.by) || near('quorumLost', 'deposed').length > 0) return true;
   const isCovered = old.proof.by === end.by || evidence.lineBefore(end.by, noticed.at - timeout) !== undefined;
@@ -40,13 +40,13 @@ export function isStepDownLogged({ evidence, old, noticed, timeout, skipped }: L
  * matters only if so many others were down that the majority depended on this member, because the cluster then had no leader
  * while it was frozen.
  */
-export function isLossNoticedPromptly(context: LossContext): boolean {
+export function isLossNoticedPromptly(context: LeaderLossFacts): boolean {
   const { evidence, old, noticed, missed, down } = context;
   if (old === undefined || noticed.kind === 'quorumLost') return true;
   if (isNoticedAfterSkippedTerms(context)) return false;
   const needed = membersToBlockMajority(evidence);
   if (missed.length >= needed) return true;
-  const isByTimer = ({ kind, term, at, latest, by }: MemberEvidence): boolean =>
+  const isByTimer = ({ kind, term, at, latest, by }: AttributedLossEvidence): boolean =>
     kind === 'timerFired' ||
     // With pre-vote, a member whose timer fires loses its leader but stays in the same term.
     (term !== undefined && term === old.term) ||
@@ -59,7 +59,7 @@ export function isLossNoticedPromptly(context: LossContext): boolean {
  * either its election, or an unfiltered log that continued for longer than an election timer runs without reporting the loss.
  * @param waitedMs the longest time that a running member takes to notice a loss
  */
-export function lastKnownLeadingTime(context: LossContext, waitedMs: number): LogTimeMs {
+export function lastKnownLeadingTime(context: LeaderLossFacts, waitedMs: number): LogTimeMs {
   const { evidence, old, noticed, timeout } = context;
   if (old === undefined) return -Infinity;
   // Any other proof, such as a line saying that the leader was lost, can be logged long after it stopped leading.

@@ -1,6 +1,6 @@
 /** Finds what is worth reporting in logs that show no lost leader: the longest heartbeat delays, and other problems. */
-import { activityStartTime, type EvidenceIndex, type MemberEvidence, buildStatement } from './evidenceIndex.ts';
-import type { LogStatement } from './leaderReport.ts';
+import { loggedActivityStartTime, type EvidenceIndex, type AttributedLossEvidence, buildLeaderLossStatement } from './evidenceIndex.ts';
+import type { LeaderLossStatement } from './leaderReport.ts';
 import { type LeaderTenure, electionAttempts } from './leaderLosses.ts';
 
 const MAX_HEARTBEAT_DELAYS = 5;
@@ -8,17 +8,17 @@ const MAX_HEARTBEAT_DELAYS = 5;
 const REPLAY_MS = 10_000;
 
 /** Returns the leader's five longest heartbeat delays in time order. etcd logs each delay once per follower, so those lines are merged. */
-export function longestHeartbeatDelays(evidence: EvidenceIndex): LogStatement[] {
-  const delays: MemberEvidence[][] = [];
+export function longestHeartbeatDelays(evidence: EvidenceIndex): LeaderLossStatement[] {
+  const delays: AttributedLossEvidence[][] = [];
   for (const item of evidence.all('lateHeartbeat')) {
     const delay = delays.at(-1);
-    if (delay?.[0] !== undefined && Math.abs(activityStartTime(item) - activityStartTime(delay[0])) < 50) delay.push(item);
+    if (delay?.[0] !== undefined && Math.abs(loggedActivityStartTime(item) - loggedActivityStartTime(delay[0])) < 50) delay.push(item);
     else delays.push([item]);
   }
   return delays
     .toSorted((a, b) => (b[0]?.ms ?? 0) - (a[0]?.ms ?? 0))
     .slice(0, MAX_HEARTBEAT_DELAYS)
-    .flatMap((delay) => buildStatement('lateHeartbeat', delay))
+    .flatMap((delay) => buildLeaderLossStatement('lateHeartbeat', delay))
     .toSorted((a, b) => a.at - b.at);
 }
 
@@ -26,12 +26,13 @@ export function longestHeartbeatDelays(evidence: EvidenceIndex): LogStatement[] 
  * Returns statements about other problems in the logs, such as a full disk or a crash. The worst comes first, because the summary
  * repeats it.
  */
-export function findOtherProblems(evidence: EvidenceIndex, tenure: LeaderTenure | undefined): LogStatement[] {
+export function findOtherClusterProblems(evidence: EvidenceIndex, tenure: LeaderTenure | undefined): LeaderLossStatement[] {
   const { program, members, unfiltered } = evidence.parts;
   const since = tenure?.proof.kind === 'won' || tenure?.proof.kind === 'follows' ? tenure.proof.latest : -Infinity;
-  const later = (kind: MemberEvidence['kind']): MemberEvidence[] => evidence.all(kind).filter(({ at }) => at > since);
+  const later = (kind: AttributedLossEvidence['kind']): AttributedLossEvidence[] => evidence.all(kind).filter(({ at }) => at > since);
   const links = later('link').filter(({ peer, error }) => peer !== undefined && error !== 'removed');
-  const failed = (error: MemberEvidence['error']): MemberEvidence[] => evidence.all('link').filter((link) => link.error === error);
+  const failed = (error: AttributedLossEvidence['error']): AttributedLossEvidence[] =>
+    evidence.all('link').filter((link) => link.error === error);
   const removed = later('removed').filter(
     ({ by, at, peer }) => peer === undefined || evidence.find('start', at - REPLAY_MS, at, by).length === 0,
   );
@@ -42,30 +43,30 @@ export function findOtherProblems(evidence: EvidenceIndex, tenure: LeaderTenure 
   // In a filtered log, the absence of a line proves nothing.
   const hasNoSlowSync = syncs.length === 0 && program === 'etcd' && members.every(({ name, hasLog }) => !hasLog || unfiltered.has(name));
   return [
-    ...buildStatement('full', evidence.all('full')),
-    ...buildStatement('crashed', later('crash')),
-    ...buildStatement('removed', removed, { who: [...new Set(removed.map(({ by, peer = by }) => peer))] }),
-    ...buildStatement('rejectedAsRemoved', failed('removed')),
-    ...buildStatement('badCertificate', failed('certificate')),
-    ...buildStatement('signal', later('signal')),
-    ...buildStatement('laterElection', elections.slice(-1)),
-    ...buildStatement('stood', electionAttempts(later('stands'))),
-    ...buildStatement('slowSync', syncs),
-    ...buildStatement('noContact', later('noContact')),
+    ...buildLeaderLossStatement('full', evidence.all('full')),
+    ...buildLeaderLossStatement('crashed', later('crash')),
+    ...buildLeaderLossStatement('removed', removed, { who: [...new Set(removed.map(({ by, peer = by }) => peer))] }),
+    ...buildLeaderLossStatement('rejectedAsRemoved', failed('removed')),
+    ...buildLeaderLossStatement('badCertificate', failed('certificate')),
+    ...buildLeaderLossStatement('signal', later('signal')),
+    ...buildLeaderLossStatement('laterElection', elections.slice(-1)),
+    ...buildLeaderLossStatement('stood', electionAttempts(later('stands'))),
+    ...buildLeaderLossStatement('slowSync', syncs),
+    ...buildLeaderLossStatement('noContact', later('noContact')),
     ...members
       .slice(0, 9)
       .flatMap(({ name }) =>
-        buildStatement(
+        buildLeaderLossStatement(
           'unreachable',
           links.filter(({ peer }) => peer === name),
         ),
       )
       .toSorted((a, b) => b.who.length - a.who.length),
-    ...buildStatement('turnedDown', later('content')),
-    ...buildStatement('paused', evidence.all('pause')),
-    ...buildStatement('clockJump', evidence.all('clockJump')),
-    ...buildStatement('slowRequest', evidence.all('slowRequest')),
-    ...buildStatement('notRaft', evidence.all('lock')),
+    ...buildLeaderLossStatement('turnedDown', later('content')),
+    ...buildLeaderLossStatement('paused', evidence.all('pause')),
+    ...buildLeaderLossStatement('clockJump', evidence.all('clockJump')),
+    ...buildLeaderLossStatement('slowRequest', evidence.all('slowRequest')),
+    ...buildLeaderLossStatement('notRaft', evidence.all('lock')),
     ...(hasNoSlowSync ? [{ kind: 'noSlowSync', who: [], whom: [], at: 0, ms: null, term: null, lines: [], count: 0 } as const] : []),
   ];
 }

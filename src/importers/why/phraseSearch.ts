@@ -21,7 +21,7 @@ const WIDE_WINDOW = 13;
  * skip. If they occur in no phrase, it skips nearly its whole width. This matters because every log line is searched, and a
  * regular expression with a hundred alternatives would have to stop at each character.
  */
-export function phraseFinder(phrases: readonly string[]): PhraseSearch {
+export function createPhraseFinder(phrases: readonly string[]): PhraseSearch {
   const short = phrases.filter(({ length }) => length < WIDE_WINDOW);
   const hasShort = new RegExp(short.map((phrase) => phrase.replaceAll(/[^\w ]/g, String.raw`\$&`)).join('|'));
   const [narrow, wide] = [windowSearch(phrases), windowSearch(phrases.filter(({ length }) => length >= WIDE_WINDOW))];

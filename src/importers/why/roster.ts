@@ -1,8 +1,8 @@
 /** Gives each member of a cluster a single name, whether lines refer to it by id, address or host. */
-import type { ReportedMember } from './leaderReport.ts';
+import type { LeaderReportMember } from './leaderReport.ts';
 
 /** A member in the `Roster`, with all the ids, addresses and hosts by which lines refer to it. */
-interface ListedMember extends ReportedMember {
+interface ListedMember extends LeaderReportMember {
   readonly ids: string[];
   hasLog: boolean;
 }
@@ -11,7 +11,7 @@ const IS_ID = /^[0-9a-f-]{12,}$|:\d+$/;
 const hostOf = (address: string): string => address.replace(/:\d+$/, '');
 
 /** Gives each member of a cluster one name, whether a line refers to it by id, address or host. */
-export class Roster {
+export class MemberNameResolver {
   readonly members: ListedMember[] = [];
   readonly #byId = new Map<string, ListedMember>();
   readonly #taken = new Set<string>();

@@ -6,11 +6,17 @@
  * a slow disk, it keeps logging other lines during the sync. If it is frozen, it logs nothing and steps down far too late. If it
  * is partitioned, it steps down on time, and both sides report connection errors.
  */
-import { activityStartTime, type MemberLine, type MemberEvidence, buildStatement, distinctAuthors } from './evidenceIndex.ts';
-import type { LogStatement } from './leaderReport.ts';
+import {
+  loggedActivityStartTime,
+  type MemberLogLine,
+  type AttributedLossEvidence,
+  buildLeaderLossStatement,
+  membersThatLoggedLines,
+} from './evidenceIndex.ts';
+import type { LeaderLossStatement } from './leaderReport.ts';
 import { membersToBlockMajority, logIncludesStepDowns } from './logCoverage.ts';
-import { type CauseRule, connectionErrorsTo, type LossContext, membersAtLoss } from './explicitCauses.ts';
-import type { EvidenceKind } from './evidence.ts';
+import { type LeaderLossCauseDetector, connectionErrorsToMember, type LeaderLossFacts, membersAtLeaderLoss } from './explicitCauses.ts';
+import type { LeaderLossEvidenceKind } from './evidence.ts';
 
 /** A line that explains a loss can be logged up to this long after it. */
 const MAX_REPORT_DELAY_MS = 600_000;
@@ -21,40 +27,42 @@ const MARGIN_MS = 200;
 const SHORT_TIMEOUT_MS = 200;
 
 /** Returns the slow activities of one kind that started before the loss, and ended shortly before it or after it. */
-function slowActivities({ evidence, from, noticed }: LossContext, kind: EvidenceKind, by?: string): MemberEvidence[] {
-  return evidence.find(kind, from, noticed.latest + MAX_REPORT_DELAY_MS, by).filter((item) => activityStartTime(item) < noticed.latest);
+function slowActivities({ evidence, from, noticed }: LeaderLossFacts, kind: LeaderLossEvidenceKind, by?: string): AttributedLossEvidence[] {
+  return evidence
+    .find(kind, from, noticed.latest + MAX_REPORT_DELAY_MS, by)
+    .filter((item) => loggedActivityStartTime(item) < noticed.latest);
 }
 
 /** Returns a member's slow activities that lasted throughout the silence that the others noticed. */
-function coveringActivities(context: LossContext, kind: EvidenceKind, by: string | undefined): MemberEvidence[] {
+function coveringActivities(context: LeaderLossFacts, kind: LeaderLossEvidenceKind, by: string | undefined): AttributedLossEvidence[] {
   const { noticed, timeout } = context;
-  const covers = (item: MemberEvidence): boolean =>
-    activityStartTime(item) <= noticed.latest - timeout / 2 && item.latest >= noticed.at - MARGIN_MS;
+  const covers = (item: AttributedLossEvidence): boolean =>
+    loggedActivityStartTime(item) <= noticed.latest - timeout / 2 && item.latest >= noticed.at - MARGIN_MS;
   return by === undefined ? [] : slowActivities(context, kind, by).filter((item) => (item.ms ?? 0) >= 0.8 * timeout && covers(item));
 }
 
 /** Returns a line that the same process logged during a slow activity, which proves that it wasn't frozen. */
-function lineDuring({ evidence }: LossContext, item: MemberEvidence): MemberLine | undefined {
+function lineDuring({ evidence }: LeaderLossFacts, item: AttributedLossEvidence): MemberLogLine | undefined {
   const line = evidence.lineFrom(item.by, item.latest - (item.ms ?? 0) + MARGIN_MS);
   return line !== undefined && line.latest < item.at - MARGIN_MS ? line : undefined;
 }
 
-const lateHeartbeatStatement = (context: LossContext): LogStatement[] =>
-  buildStatement('lateHeartbeat', slowActivities(context, 'lateHeartbeat', context.leader));
+const lateHeartbeatStatement = (context: LeaderLossFacts): LeaderLossStatement[] =>
+  buildLeaderLossStatement('lateHeartbeat', slowActivities(context, 'lateHeartbeat', context.leader));
 
 /** Cause rule: a slow disk sync on the leader lasted throughout its silence. */
-export const leaderDiskSlow: CauseRule = (context) => {
+export const diagnoseSlowLeaderDisk: LeaderLossCauseDetector = (context) => {
   const [sync] = coveringActivities(context, 'slowSync', context.leader);
   if (sync === undefined) return undefined;
   const during = lineDuring(context, sync);
-  const went = [...buildStatement('slowSync', [sync]), ...lateHeartbeatStatement(context)];
+  const went = [...buildLeaderLossStatement('slowSync', [sync]), ...lateHeartbeatStatement(context)];
   return {
     cause: 'disk',
     certain: during !== undefined,
     rivals: ['stalled'],
     who: [sync.by],
     went,
-    wasnt: buildStatement('notStalled', [during]),
+    wasnt: buildLeaderLossStatement('notStalled', [during]),
   };
 };
 
@@ -62,19 +70,19 @@ export const leaderDiskSlow: CauseRule = (context) => {
  * Cause rule: some member logged a slow sync near the loss. A follower's slow disk delays its replies, and a disk that was slow
  * once is often slow again. It is never certain.
  */
-export const anyDiskSlow: CauseRule = (context) => {
+export const diagnoseAnySlowDisk: LeaderLossCauseDetector = (context) => {
   const syncs = slowActivities(context, 'slowSync');
   if (syncs.length === 0) return undefined;
   return {
     cause: 'disk',
     certain: false,
-    who: distinctAuthors(syncs),
-    went: [...buildStatement('slowSync', syncs), ...lateHeartbeatStatement(context)],
+    who: membersThatLoggedLines(syncs),
+    went: [...buildLeaderLossStatement('slowSync', syncs), ...lateHeartbeatStatement(context)],
   };
 };
 
 /** Cause rule: a snapshot, compaction or defragmentation blocked the leader. */
-export const leaderBlockedByMaintenance: CauseRule = (context) => {
+export const diagnoseLeaderMaintenanceStall: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, noticed, timeout } = context;
   if (leader === undefined) return undefined;
   const last = evidence.find(['choreBegins', 'choreEnds'], noticed.at - 60_000, noticed.latest - timeout / 2, leader).at(-1);
@@ -82,27 +90,27 @@ export const leaderBlockedByMaintenance: CauseRule = (context) => {
   const ends =
     begins === undefined ? coveringActivities(context, 'choreEnds', leader)[0] : evidence.firstFrom('choreEnds', begins.at, leader);
   if (ends === undefined || ends.latest < noticed.at - MARGIN_MS) return undefined;
-  const at = begins?.at ?? activityStartTime(ends);
+  const at = begins?.at ?? loggedActivityStartTime(ends);
   // Raft usually keeps running during maintenance. It was blocked if heartbeats stopped when the work started and resumed when it ended.
   const isHeldUp = coveringActivities(context, 'lateHeartbeat', leader).some(
-    (late) => Math.abs(late.at - ends.at) < timeout && Math.abs(activityStartTime(late) - at) < timeout,
+    (late) => Math.abs(late.at - ends.at) < timeout && Math.abs(loggedActivityStartTime(late) - at) < timeout,
   );
-  const went = [...buildStatement('chore', [begins, ends], { at, ms: ends.at - at }), ...lateHeartbeatStatement(context)];
+  const went = [...buildLeaderLossStatement('chore', [begins, ends], { at, ms: ends.at - at }), ...lateHeartbeatStatement(context)];
   return { cause: 'blocked', certain: begins !== undefined && isHeldUp, rivals: ['disk'], who: [leader], went };
 };
 
 /** Returns a member's lines just before and after the period in which the others lost contact with it, if it logged nothing in between. */
 function silenceOf(
-  { evidence, noticed, timeout }: LossContext,
+  { evidence, noticed, timeout }: LeaderLossFacts,
   member: string,
-): { last: MemberLine | undefined; woke: MemberLine } | undefined {
+): { last: MemberLogLine | undefined; woke: MemberLogLine } | undefined {
   const woke = evidence.lineFrom(member, noticed.at - timeout / 2);
   if (woke === undefined || woke.latest < noticed.at - MARGIN_MS) return undefined;
   return { last: evidence.lineBefore(member, woke.at), woke };
 }
 
 /** Cause rule: the leader's process or machine was frozen. */
-export const leaderStalled: CauseRule = (context) => {
+export const diagnoseFrozenLeader: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, old, noticed, timeout, quorumLost, next } = context;
   const silence = leader === undefined ? undefined : silenceOf(context, leader);
   if (leader === undefined || silence === undefined) return undefined;
@@ -122,7 +130,9 @@ export const leaderStalled: CauseRule = (context) => {
     (isOverdue ? end.kind !== 'timerFired' && end.kind !== 'stands' : isUnfiltered && last !== undefined && sawHigherTerm(context, end));
   if (!seemsAsleep && !late.some((item) => lineDuring(context, item) === undefined)) return undefined;
   // A running leader that hears nobody steps down within two timeouts. This one didn't, although the others logged errors about it.
-  const connectionErrors = connectionErrorsTo(context, leader, 'timeout', 'other', 'noRoute').filter(({ latest }) => latest < woke.at);
+  const connectionErrors = connectionErrorsToMember(context, leader, 'timeout', 'other', 'noRoute').filter(
+    ({ latest }) => latest < woke.at,
+  );
   const isSilenceProof = isUnfiltered && logIncludesStepDowns(evidence, leader);
   const certain =
     isSilenceProof &&
@@ -132,10 +142,10 @@ export const leaderStalled: CauseRule = (context) => {
     connectionErrors.length > 0 &&
     slowActivities(context, 'slowSync', leader).length === 0;
   const went = [
-    ...buildStatement('silent', last === undefined || !isUnfiltered ? [] : [last, woke], { ms: woke.at - (last?.at ?? 0) }),
+    ...buildLeaderLossStatement('silent', last === undefined || !isUnfiltered ? [] : [last, woke], { ms: woke.at - (last?.at ?? 0) }),
     ...lateHeartbeatStatement(context),
-    ...buildStatement('paused', coveringActivities(context, 'pause', leader)),
-    ...buildStatement('unreachable', connectionErrors),
+    ...buildLeaderLossStatement('paused', coveringActivities(context, 'pause', leader)),
+    ...buildLeaderLossStatement('unreachable', connectionErrors),
   ];
   // In a filtered log, a slow disk or a busy machine also leaves nothing but a late heartbeat.
   if (!isUnfiltered && late.length > 0) return { cause: 'stalled', certain, rivals: ['disk', 'cpu'], isTie: true, who: [leader], went };
@@ -143,22 +153,22 @@ export const leaderStalled: CauseRule = (context) => {
 };
 
 /** Returns whether the leader stepped down because it saw a higher term, rather than because it lost its quorum. */
-function sawHigherTerm({ evidence, timeout }: LossContext, { by, at, latest }: MemberEvidence): boolean {
+function sawHigherTerm({ evidence, timeout }: LeaderLossFacts, { by, at, latest }: AttributedLossEvidence): boolean {
   return evidence.find(['laterAnswer', 'laterRequest', 'follows'], at - timeout, latest + MARGIN_MS, by).length > 0;
 }
 
 /** Returns whether the leader learned of the election only after it was over, having taken no part in it. */
-function missedElection({ evidence, leader, next, noticed, timeout }: LossContext, end: MemberEvidence): boolean {
+function missedElection({ evidence, leader, next, noticed, timeout }: LeaderLossFacts, end: AttributedLossEvidence): boolean {
   if (next === undefined || end.latest < next.proof.at - MARGIN_MS) return end.at > noticed.latest + 2 * timeout;
   const votes = evidence.find('votes', noticed.at, next.proof.latest, leader).filter(({ peer }) => peer === next.leader);
   return votes.length === 0 || (next.proof.kind === 'won' && end.at > next.proof.latest);
 }
 
 /** Cause rule: the followers were frozen. The leader kept running and heard from nobody, and the followers didn't even notice. */
-export const followersStalled: CauseRule = (context) => {
+export const diagnoseFrozenFollowers: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, quorumLost, timeout, down } = context;
   if (quorumLost === undefined) return undefined;
-  const went = membersAtLoss(context).flatMap((name) => {
+  const went = membersAtLeaderLoss(context).flatMap((name) => {
     // Silence in a filtered log proves nothing. But if the filter keeps lines about a lost leader, a running member would have logged one.
     const isUnfiltered = evidence.parts.unfiltered.has(name);
     const wouldLogLoss = isUnfiltered || evidence.all('missed', name).length > 0;
@@ -167,8 +177,8 @@ export const followersStalled: CauseRule = (context) => {
     if (last === undefined || woke === undefined || woke.at < quorumLost.latest + 3 * timeout) return [];
     // The first line of a new process isn't the end of a freeze.
     if (evidence.find('start', woke.at, woke.latest + timeout, name).length > 0) return [];
-    if (isUnfiltered) return buildStatement('silent', [last, woke], { ms: woke.at - last.at });
-    return buildStatement('lossUnreported', [last, woke], { at: quorumLost.latest + 1, ms: woke.at - quorumLost.latest });
+    if (isUnfiltered) return buildLeaderLossStatement('silent', [last, woke], { ms: woke.at - last.at });
+    return buildLeaderLossStatement('lossUnreported', [last, woke], { at: quorumLost.latest + 1, ms: woke.at - quorumLost.latest });
   });
   return went.length === 0 || went.length + down.length < membersToBlockMajority(evidence)
     ? undefined
@@ -176,7 +186,7 @@ export const followersStalled: CauseRule = (context) => {
 };
 
 /** Cause rule: the network separated the leader from the others. Both sides kept running, and each lost contact with the other. */
-export const leaderPartitioned: CauseRule = (context) => {
+export const diagnosePartitionedLeader: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, quorumLost, missed, links, timeout, noticed } = context;
   const [other] = missed;
   if (leader === undefined || quorumLost === undefined || other === undefined) return undefined;
@@ -195,14 +205,14 @@ export const leaderPartitioned: CauseRule = (context) => {
   const isMutual = other.at < quorumLost.latest + (evidence.parts.isHashicorp ? 3 : 1) * timeout;
   const certain = !isSlow && isMutual && candidacies.length > 0 && outward.length > 0 && inward.length > 0;
   if (!certain && (isSlow || !isMutual)) return undefined;
-  const went = [...buildStatement('unreachable', outward), ...buildStatement('unreachable', inward)];
+  const went = [...buildLeaderLossStatement('unreachable', outward), ...buildLeaderLossStatement('unreachable', inward)];
   return {
     cause: 'network',
     certain,
     rivals: ['stalled'],
     who: [leader],
     went,
-    wasnt: buildStatement('notStalled', certain ? [quorumLost, candidacies[0]] : []),
+    wasnt: buildLeaderLossStatement('notStalled', certain ? [quorumLost, candidacies[0]] : []),
   };
 };
 
@@ -210,7 +220,7 @@ export const leaderPartitioned: CauseRule = (context) => {
  * Cause rule: connections between members failed. It is never certain, because a timeout can be the fault of the network or of
  * the machine at the other end.
  */
-export const membersUnreachable: CauseRule = (context) => {
+export const diagnoseUnreachableMembers: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, quorumLost, noticed, until, down, missed, timeout } = context;
   if (coveringActivities(context, 'lateHeartbeat', leader).length > 0) return undefined;
   // A closed or refused connection is reported at once, so a later line is about something else.
@@ -223,13 +233,13 @@ export const membersUnreachable: CauseRule = (context) => {
   const refusing = new Set(
     context.links.filter(({ error, at }) => error === 'refused' && at <= noticed.latest + timeout).map(({ peer }) => peer),
   );
-  const isOfOwn = ({ by, peer }: MemberEvidence): boolean => by === own && !refusing.has(peer);
+  const isOfOwn = ({ by, peer }: AttributedLossEvidence): boolean => by === own && !refusing.has(peer);
   const lines = links.filter(
     (link) =>
       link.error !== 'certificate' && link.error !== 'removed' && (link.peer === leader || (isOfOwn(link) && link.error !== 'refused')),
   );
-  const went = distinctAuthors(lines).flatMap((writer) =>
-    buildStatement(
+  const went = membersThatLoggedLines(lines).flatMap((writer) =>
+    buildLeaderLossStatement(
       'unreachable',
       lines.filter(({ by }) => by === writer),
     ),
@@ -241,7 +251,7 @@ export const membersUnreachable: CauseRule = (context) => {
   const who = [...new Set(lines.flatMap(({ peer }) => peer ?? []))];
   const heard =
     own === undefined ? [] : evidence.find('heard', lines[0]?.at ?? until, until, own).filter(({ peer }) => !who.includes(peer ?? ''));
-  const stillHeard = buildStatement('stillHeard', context.next === undefined ? heard : []);
+  const stillHeard = buildLeaderLossStatement('stillHeard', context.next === undefined ? heard : []);
   // A dead process doesn't make connections time out, because its machine closes them.
   const rivals = lines.some(({ error }) => error === 'timeout') ? (['stalled'] as const) : (['stalled', 'ended'] as const);
   return { cause: 'network', certain: false, rivals, isTie: true, who, went: [...went, ...stillHeard] };
@@ -251,23 +261,23 @@ export const membersUnreachable: CauseRule = (context) => {
  * Cause rule: the leader's log ends before the loss, although a leader that was only partitioned would have logged stepping down.
  * It is never certain, because that log may simply have been copied earlier than the others.
  */
-export const leaderLogEndsEarly: CauseRule = (context) => {
+export const diagnoseLeaderStoppedLogging: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, noticed, old } = context;
   if (leader === undefined || !evidence.parts.unfiltered.has(leader) || (old?.end?.kind ?? 'start') !== 'start') return undefined;
   const last = evidence.lineBefore(leader, old?.end?.at ?? Infinity);
   if (last === undefined || last.at >= noticed.at || context.isInferred === true) return undefined;
   const went = [
-    ...buildStatement('logStops', [last]),
-    ...buildStatement('unreachable', connectionErrorsTo(context, leader, 'timeout', 'noRoute', 'other')),
+    ...buildLeaderLossStatement('logStops', [last]),
+    ...buildLeaderLossStatement('unreachable', connectionErrorsToMember(context, leader, 'timeout', 'noRoute', 'other')),
   ];
   // Connections that closed only after the loss were still open during it.
-  const wasOpen = connectionErrorsTo(context, leader, 'closed').length > 0;
+  const wasOpen = connectionErrorsToMember(context, leader, 'closed').length > 0;
   const rivals = wasOpen ? (['network'] as const) : (['stalled', 'network'] as const);
   return { cause: wasOpen ? 'stalled' : 'ended', certain: false, rivals, isTie: true, who: [leader], went };
 };
 
 /** Cause rule: a member with a higher term forced a working leader to step down (Raft's "disruptive server"). */
-export const disruptiveMember: CauseRule = (context) => {
+export const diagnoseDisruptiveMember: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, old, next, missed, timeout } = context;
   const end = old?.end;
   if (end === undefined || end.kind === 'quorumLost' || end.kind === 'start') return undefined;
@@ -275,7 +285,7 @@ export const disruptiveMember: CauseRule = (context) => {
   const peer = later?.peer;
   if (later === undefined || peer === undefined) return undefined;
   if (later.detail === 'nonVoter')
-    return { cause: 'disturbed', certain: true, who: [peer], went: buildStatement('laterTermOfNonVoter', [later]) };
+    return { cause: 'disturbed', certain: true, who: [peer], went: buildLeaderLossStatement('laterTermOfNonVoter', [later]) };
   // If the higher term has a leader, a majority had already lost the old one.
   const isWon = next !== undefined && (next.proof.latest < end.at || (later.term !== undefined && later.term === next.term));
   const isOwnFault =
@@ -297,7 +307,11 @@ export const disruptiveMember: CauseRule = (context) => {
     return undefined;
   const isLost =
     next !== undefined && (later.term === undefined ? next.leader !== peer && next.proof.kind === 'won' : (next.term ?? 0) > later.term);
-  const went = [...buildStatement('stood', alone), ...buildStatement('turnedDown', turnedDown), ...buildStatement('laterTerm', [later])];
+  const went = [
+    ...buildLeaderLossStatement('stood', alone),
+    ...buildLeaderLossStatement('turnedDown', turnedDown),
+    ...buildLeaderLossStatement('laterTerm', [later]),
+  ];
   // If the higher term has a leader that these logs don't show, the old leader hears from it and never starts an election.
   const isOpen =
     next === undefined && !wasLeading && !wasAway && evidence.find(['timerFired', 'stands'], end.at, context.until, leader).length === 0;
@@ -306,11 +320,11 @@ export const disruptiveMember: CauseRule = (context) => {
 };
 
 /** Cause rule: the leader's heartbeats or requests were late, which suggests an overloaded CPU. It is never certain. */
-export const leaderOverloaded: CauseRule = (context) => {
+export const diagnoseOverloadedLeader: LeaderLossCauseDetector = (context) => {
   const { leader, noticed, timeout } = context;
   // Every request is slow while there is no leader, so count only those that finished before the loss.
   const requests = slowActivities(context, 'slowRequest', leader).filter(({ at }) => at < noticed.at - timeout);
-  const went = [...lateHeartbeatStatement(context), ...buildStatement('slowRequest', requests.length > 2 ? requests : [])];
+  const went = [...lateHeartbeatStatement(context), ...buildLeaderLossStatement('slowRequest', requests.length > 2 ? requests : [])];
   // A process that logged lines while its heartbeat was late wasn't frozen.
   const ran =
     requests.length > 2 || slowActivities(context, 'lateHeartbeat', leader).some((late) => lineDuring(context, late) !== undefined);
@@ -318,8 +332,8 @@ export const leaderOverloaded: CauseRule = (context) => {
 };
 
 /** Cause rule: a member's wall clock jumped near the loss. It is never certain, because Raft's timers don't use the wall clock. */
-export const clockJumped: CauseRule = ({ evidence, from, until }) => {
-  const went = buildStatement('clockJump', evidence.find('clockJump', from, until), { at: from });
+export const diagnoseClockJump: LeaderLossCauseDetector = ({ evidence, from, until }) => {
+  const went = buildLeaderLossStatement('clockJump', evidence.find('clockJump', from, until), { at: from });
   return went[0] && { cause: 'clock', certain: false, rivals: ['stalled'], who: went[0].who, went };
 };
 
@@ -327,18 +341,18 @@ export const clockJumped: CauseRule = ({ evidence, from, until }) => {
  * Cause rule: a leadership transfer in hashicorp/raft, which doesn't log transfers at level info. The evidence is that the next
  * leader became a candidate although its timer hadn't fired.
  */
-export const unloggedLeadershipTransfer: CauseRule = ({ evidence, old, next, noticed, until }) => {
+export const diagnoseUnloggedTransfer: LeaderLossCauseDetector = ({ evidence, old, next, noticed, until }) => {
   if (!evidence.parts.isHashicorp || old?.end?.kind !== 'follower' || next === undefined || until - noticed.at > 1000) return undefined;
   const [candidacies] = evidence.find(['timerFired', 'stands'], noticed.at - 1000, until, next.leader);
   return candidacies?.kind === 'stands'
-    ? { cause: 'moved', certain: false, who: [old.leader], went: buildStatement('stoodUnprompted', [candidacies]) }
+    ? { cause: 'moved', certain: false, who: [old.leader], went: buildLeaderLossStatement('stoodUnprompted', [candidacies]) }
     : undefined;
 };
 
 /** Cause rule: elections keep repeating although the members reach each other, which suggests that the timeouts are too short. */
-export const repeatedElections: CauseRule = ({ evidence, noticed, until, timeout, links }) => {
+export const diagnoseRepeatedElections: LeaderLossCauseDetector = ({ evidence, noticed, until, timeout, links }) => {
   const [from, to] = [noticed.at - 60 * timeout, Math.max(until, noticed.at + 60 * timeout)];
-  const terms = (items: readonly MemberEvidence[]): number => new Set(items.map(({ term, at }) => term ?? at)).size;
+  const terms = (items: readonly AttributedLossEvidence[]): number => new Set(items.map(({ term, at }) => term ?? at)).size;
   const rounds = terms(evidence.find('stands', noticed.at, until).filter(({ detail }) => detail !== 'preVote'));
   const isAnswered = evidence.find('heard', noticed.at, until).length >= rounds;
   const isOften = terms(evidence.find(['won', 'follows'], from, to)) >= 4 || evidence.find('quorumLost', from, to).length >= 3;

@@ -1,19 +1,19 @@
 /** Detects the properties of a whole log file that affect how it is read, such as table columns, reversed order and hard-wrapped lines. */
-import type { LineFormat } from '../recorder.ts';
+import type { LogFormatDefinition } from '../recorder.ts';
 import { type Timestamp, parseWrapperTimestamp } from '../timestamps.ts';
 import { TimeZoneResolver } from '../timeZones.ts';
-import { findTableHeader, type TableExportColumns, type UnwrappedLine } from './storeRecords.ts';
-import { UniqueWriterNames } from './writers.ts';
-import { STARTS_WITH_PROGRAM_LINE, PREFIXES, MAX_PREFIX_LENGTH, unwrapLine } from './unwrap.ts';
+import { findTableHeader, type LogTableColumnLayout, type UnwrappedLine } from './storeRecords.ts';
+import { UniqueLogWriterNames } from './writers.ts';
+import { UNPREFIXED_LOG_LINE_PATTERN, LOG_LINE_PREFIXES, MAX_LINE_PREFIX_LENGTH, stripLogLineWrappers } from './unwrap.ts';
 
 /** Returns whether this text is the start of a log line. If not, it may be the continuation of a hard-wrapped line. */
 function beginsLine(line: string): boolean {
-  const { text, writer, time } = unwrapLine(line);
-  return writer !== '' || time !== '' || STARTS_WITH_PROGRAM_LINE.test(text) || text.startsWith('{"log"');
+  const { text, writer, time } = stripLogLineWrappers(line);
+  return writer !== '' || time !== '' || UNPREFIXED_LOG_LINE_PATTERN.test(text) || text.startsWith('{"log"');
 }
 
 const hasKnownPrefix = (line: string): boolean =>
-  /^\s*\{/.test(line) || PREFIXES.some((prefix) => prefix.test(line.slice(0, MAX_PREFIX_LENGTH).trim()));
+  /^\s*\{/.test(line) || LOG_LINE_PREFIXES.some((prefix) => prefix.test(line.slice(0, MAX_LINE_PREFIX_LENGTH).trim()));
 
 // Detecting from a file's first lines how it was saved: as a table, with long lines hard-wrapped, or with the newest line first.
 
@@ -23,7 +23,7 @@ const MAX_HEADER_LINES = 6;
 const ZONE_STEP_MS = 900_000;
 
 /** Returns the table layout of a file that starts with these lines, or null if the file isn't an exported table. */
-export function detectTableColumns(head: readonly string[]): TableExportColumns | null {
+export function detectLogTableColumns(head: readonly string[]): LogTableColumnLayout | null {
   return findTableHeader(head.slice(0, MAX_HEADER_LINES));
 }
 
@@ -34,9 +34,9 @@ export function detectTableColumns(head: readonly string[]): TableExportColumns 
 export class LogFileLayout {
   readonly isNewestFirst: boolean;
   readonly zone: TimeZoneResolver;
-  readonly #format: LineFormat;
-  readonly #columns: TableExportColumns | null;
-  readonly #writers: UniqueWriterNames;
+  readonly #format: LogFormatDefinition;
+  readonly #columns: LogTableColumnLayout | null;
+  readonly #writers: UniqueLogWriterNames;
   readonly #hardWrapping: HardWrapping | null;
   /** The first line, if the paste seems to start in the middle of a line. Its leading text then isn't the name of a writer. */
   readonly #partialFirstLine: string | undefined;
@@ -46,13 +46,13 @@ export class LogFileLayout {
   readonly #isWrapped: boolean;
 
   /** @param head the first lines of the file */
-  constructor(head: readonly string[], format: LineFormat) {
+  constructor(head: readonly string[], format: LogFormatDefinition) {
     this.#format = format;
-    this.#columns = detectTableColumns(head);
-    this.#writers = new UniqueWriterNames(head.map((line) => unwrapLine(line, this.#columns)));
+    this.#columns = detectLogTableColumns(head);
+    this.#writers = new UniqueLogWriterNames(head.map((line) => stripLogLineWrappers(line, this.#columns)));
     this.#hardWrapping = format.isServerLog === true && this.#columns === null ? detectHardWrapping(head) : null;
     const [first = '', ...rest] = head.filter((line) => line.trim() !== '');
-    const isUnnamed = (line: string): boolean => unwrapLine(line, this.#columns).writer === '';
+    const isUnnamed = (line: string): boolean => stripLogLineWrappers(line, this.#columns).writer === '';
     this.#partialFirstLine =
       !isUnnamed(first) && rest.length > 0 && rest.every(isUnnamed) && !hasKnownPrefix(first) ? first.trim() : undefined;
     // A user's regular expression is written for the raw lines, so don't unwrap them.
@@ -76,7 +76,7 @@ export class LogFileLayout {
 
   unwrap(line: string): UnwrappedLine {
     if (this.#format.id === 'expression') return { text: line, writer: '', time: '' };
-    const found = this.#writers.disambiguate(unwrapLine(line, this.#columns));
+    const found = this.#writers.disambiguate(stripLogLineWrappers(line, this.#columns));
     return this.#partialFirstLine !== undefined && line.trim() === this.#partialFirstLine ? { ...found, writer: '' } : found;
   }
 

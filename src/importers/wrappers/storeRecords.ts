@@ -1,7 +1,7 @@
 // Extracts a program's original log line from the structured records of Docker, journald and log stores such as Loki, Elastic and
 // CloudWatch. It handles JSON lines, CSV and other tables, and exports in which a record spans several lines.
 
-import { asObject, type JsonFields, asArray, asName, parseJsonObject } from '../jsonFields.ts';
+import { asObject, type UnvalidatedJsonObject, asArray, asNonEmptyString, parseJsonObject } from '../jsonFields.ts';
 
 /**
  * A log line without its wrapper (a prefix or a record added by journald, Docker or a log store), and the information from that
@@ -39,7 +39,7 @@ export function unwrapJsonLine(line: string): UnwrappedLine | null {
   return record === null ? null : unwrapRecord(record);
 }
 
-function unwrapRecord(record: JsonFields): UnwrappedLine | null {
+function unwrapRecord(record: UnvalidatedJsonObject): UnwrappedLine | null {
   if ('@module' in record || 'raft_id' in record || 'msg' in record) return null;
   const places = [record, ...NESTED_KEYS.map((nest) => asObject(valueAt(record, nest))).filter((nest) => nest !== undefined)];
   const first = (keys: readonly string[]): string => {
@@ -55,9 +55,9 @@ function unwrapRecord(record: JsonFields): UnwrappedLine | null {
   if (text === '') return null;
   const found: UnwrappedLine = { text, writer: first(WRITER_KEYS), time: first(TIME_KEYS) };
   // These fields are journald's.
-  const [container, host, id] = ['CONTAINER_NAME', '_HOSTNAME', '_PID'].map((key) => asName(record[key]));
+  const [container, host, id] = ['CONTAINER_NAME', '_HOSTNAME', '_PID'].map((key) => asNonEmptyString(record[key]));
   if (container === found.writer && host !== undefined) found.host = host;
-  else if (id !== undefined) found.process = { program: asName(record['SYSLOG_IDENTIFIER']) ?? '', id };
+  else if (id !== undefined) found.process = { program: asNonEmptyString(record['SYSLOG_IDENTIFIER']) ?? '', id };
   return found;
 }
 
@@ -70,7 +70,7 @@ export function writerFromLokiLabels(labels: string): string {
 const PATHS = new Map([...WRITER_KEYS, ...NESTED_KEYS].filter((key) => key.includes('.')).map((key) => [key, key.split('.')]));
 
 /** Looks up a key such as `host.name`, which may be a single key or a path through nested objects. */
-function valueAt(record: JsonFields, key: string): unknown {
+function valueAt(record: UnvalidatedJsonObject, key: string): unknown {
   return record[key] ?? PATHS.get(key)?.reduce<unknown>((value, step) => asObject(value)?.[step], record);
 }
 
@@ -79,16 +79,16 @@ function textIn(value: unknown): string | undefined {
   if (Array.isArray(value))
     return value.length > 1 && value.every((byte) => typeof byte === 'number')
       ? value.map((byte) => String.fromCharCode(byte)).join('')
-      : asName(value[0]);
+      : asNonEmptyString(value[0]);
   // CloudWatch parses a JSON line into an object, so convert it back.
   const parsed = asObject(value);
-  if (parsed === undefined) return asName(value);
+  if (parsed === undefined) return asNonEmptyString(value);
   if (!('msg' in parsed || '@module' in parsed || 'log' in parsed)) return undefined;
   return JSON.stringify(Object.fromEntries(Object.entries(parsed).filter(([, each]) => typeof each !== 'object')));
 }
 
 /** The layout of a table that a log store exported: its separator, and the index of each relevant column (-1 if absent). */
-export interface TableExportColumns {
+export interface LogTableColumnLayout {
   readonly separator: string;
   readonly text: number;
   readonly writer: number;
@@ -96,7 +96,7 @@ export interface TableExportColumns {
 }
 
 /** Looks for a table's header row in these lines and returns the table's layout. Returns null if there is no header. */
-export function findTableHeader(lines: readonly string[]): TableExportColumns | null {
+export function findTableHeader(lines: readonly string[]): LogTableColumnLayout | null {
   // `aws logs filter-log-events --output text` prints no header.
   if (lines.some((line) => /^EVENTS\t\d+\t\d{13}\t/.test(line))) return { separator: '\t', text: 4, writer: 3, time: 5 };
   for (const line of lines) {
@@ -113,7 +113,7 @@ export function findTableHeader(lines: readonly string[]): TableExportColumns | 
 }
 
 /** Unwraps one row of an exported table. Returns null if the row has no cell with the log line. */
-export function unwrapTableRow(line: string, columns: TableExportColumns): UnwrappedLine | null {
+export function unwrapTableRow(line: string, columns: LogTableColumnLayout): UnwrappedLine | null {
   const cells = splitCells(line, columns.separator);
   // The aws command doesn't quote a message that contains tabs.
   if (cells[0] === 'EVENTS' && cells.length > 6) cells.splice(4, cells.length - 5, cells.slice(4, -1).join('\t'));
@@ -160,7 +160,7 @@ export function exportToJsonLines(text: string): string[] {
   return linesIn(parseJsonObject(`{"all":[${text.replaceAll(/^\}\r?\n(?=\{)/gm, '},')}]}`)?.['all'], 0);
 }
 
-function journalFields(entry: string): JsonFields {
+function journalFields(entry: string): UnvalidatedJsonObject {
   const fields = Array.from(entry.matchAll(/^ {0,4}(\w+)=(.*)$/gm), ([, key = '', value]) => [key, value] as const);
   return { time: /^\w{3} (\S+ \S+)/.exec(entry)?.[1], ...Object.fromEntries(fields) };
 }
@@ -185,7 +185,7 @@ function linesIn(value: unknown, depth: number): string[] {
   return line.length > 0 ? line : Object.values(record).flatMap((each) => linesIn(each, depth + 1));
 }
 
-function lineOf(record: JsonFields): string[] {
+function lineOf(record: UnvalidatedJsonObject): string[] {
   const found = unwrapRecord(record);
   if (found !== null) {
     const { time, writer, host, process, text: message } = found;

@@ -5,7 +5,7 @@
 //
 // It gives the writer `cp-0`, the wrapper's time, and the text from `raft2026` on.
 
-import { type TableExportColumns, unwrapJsonLine, unwrapTableRow, type UnwrappedLine, writerFromLokiLabels } from './storeRecords.ts';
+import { type LogTableColumnLayout, unwrapJsonLine, unwrapTableRow, type UnwrappedLine, writerFromLokiLabels } from './storeRecords.ts';
 
 const CLOCK = String.raw`\d\d:\d\d:\d\d(?:[.,]\d{1,9})?`;
 const DATED = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]${CLOCK}(?:Z| ?[+-]\d\d:?\d\d)?`;
@@ -21,11 +21,13 @@ const PROGRAM_LINE_START = [
   String.raw`[IWEF]\d{4,6} ${CLOCK} `,
   String.raw`@raft \{`,
 ].join('|');
-export const STARTS_WITH_PROGRAM_LINE = new RegExp(String.raw`^(?:${PROGRAM_LINE_START}|\d{5,9} [A-Z][A-Z\d]{3} |\{:|INFO |\d+\s+:[a-z])`);
+export const UNPREFIXED_LOG_LINE_PATTERN = new RegExp(
+  String.raw`^(?:${PROGRAM_LINE_START}|\d{5,9} [A-Z][A-Z\d]{3} |\{:|INFO |\d+\s+:[a-z])`,
+);
 const CONTAINS_PROGRAM_LINE = new RegExp(PROGRAM_LINE_START);
 
 /** The prefixes that can precede a line, in any order and number. In each round, the first one that matches is removed. */
-export const PREFIXES = [
+export const LOG_LINE_PREFIXES = [
   // docker compose, goreman and foreman
   String.raw`(?:(?<time>${CLOCK}) +)?(?<writer>[\w.@-]+) +\|`,
   // journalctl -o short…, with-unit; syslog and rsyslog
@@ -50,20 +52,20 @@ export const PREFIXES = [
 // oxlint-disable-next-line no-control-regex -- colour codes start with ESC
 const COLOR_CODES = /(?:\u001B|#033)\[[\d;]{0,30}[mK]/g;
 /** No prefix is longer than this, and a pattern can be slow on a huge line. */
-export const MAX_PREFIX_LENGTH = 500;
+export const MAX_LINE_PREFIX_LENGTH = 500;
 const MAX_LAYERS = 8;
 
 /**
  * Removes all wrappers from a log line, and returns its text together with the writer and the time that the wrappers give.
  * @param columns the table layout, if the file is a table that a log store exported
  */
-export function unwrapLine(line: string, columns: TableExportColumns | null = null): UnwrappedLine {
+export function stripLogLineWrappers(line: string, columns: LogTableColumnLayout | null = null): UnwrappedLine {
   const found: UnwrappedLine = (columns === null ? null : unwrapTableRow(line, columns)) ?? { text: line, writer: '', time: '' };
   for (let layer = 0; layer < MAX_LAYERS; layer += 1) {
     if (found.text.includes('\u001B') || (layer > 0 && found.text.includes('#0')))
       found.text = found.text.replace(COLOR_CODES, '').replaceAll('#011', '\t');
     found.text = found.text.trim();
-    if (STARTS_WITH_PROGRAM_LINE.test(found.text)) break;
+    if (UNPREFIXED_LOG_LINE_PATTERN.test(found.text)) break;
     const inner = removeOuterWrapper(found.text, found.writer !== '');
     if (inner === null) break;
     // The innermost wrapper wins, since a container's name is more specific than its host's.
@@ -82,8 +84,8 @@ export function unwrapLine(line: string, columns: TableExportColumns | null = nu
 /** Removes the outermost wrapper. Returns null if there is none. */
 function removeOuterWrapper(text: string, isNamed: boolean): UnwrappedLine | null {
   if (/^\{\s*"/.test(text)) return unwrapJsonLine(text);
-  const head = text.slice(0, MAX_PREFIX_LENGTH);
-  for (const prefix of PREFIXES) {
+  const head = text.slice(0, MAX_LINE_PREFIX_LENGTH);
+  for (const prefix of LOG_LINE_PREFIXES) {
     const found = prefix.exec(head);
     if (found === null) continue;
     const { labels, writer = labels === undefined ? '' : writerFromLokiLabels(labels), time = '', program = '', pid } = found.groups ?? {};

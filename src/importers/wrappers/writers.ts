@@ -4,7 +4,7 @@
 import type { UnwrappedLine } from './storeRecords.ts';
 
 /** Makes the writer names in one file unique, by adding the host or the process id where needed. */
-export class UniqueWriterNames {
+export class UniqueLogWriterNames {
   /** The host on which each name was first seen. */
   readonly #firstHosts = new Map<string, string>();
   /** The names that appear on several hosts in the file's first lines. */

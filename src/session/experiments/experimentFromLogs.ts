@@ -5,7 +5,7 @@
 import { builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
 import type { ExperimentSettingName } from '../../experiments/experimentSettings.ts';
 import type { ModelledRaftSystem } from '../../experiments/systems.ts';
-import type { LeaderReport, ServerProduct, LeaderLossCause } from '../../importers/why/leaderReport.ts';
+import type { LeaderChangeReport, ServerProduct, LeaderLossCause } from '../../importers/why/leaderReport.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { type ExperimentInput, createExperimentInput, DEFAULT_EXPERIMENT_ID, type FieldValueOrigin } from './experimentInput.ts';
 
@@ -33,7 +33,7 @@ const ASSUMED_VALUES = { roundTripMs: 2, writeMs: [1, 10], stallMs: 100 } as con
  * becomes the baseline column.
  */
 export function experimentFromLogs(
-  { members, electionTimeout, changes, timing, program }: LeaderReport,
+  { members, electionTimeout, changes, timing, program }: LeaderChangeReport,
   words: LogExperimentWords,
 ): ExperimentInput {
   const builtIn = builtInExperimentJson[DEFAULT_EXPERIMENT_ID] as {

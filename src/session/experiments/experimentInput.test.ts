@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type ExperimentTrial, runTrials } from '../../experiments/trials.ts';
 import { builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
 import { importSamples } from '../../importers/read.testkit.ts';
-import { mostSevereReport } from '../../importers/why/leaderReport.ts';
+import { mostSevereLeaderReport } from '../../importers/why/leaderReport.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { courseLessons } from '../../scenarios/course.ts';
 import type { Json } from '../../trace/scenario.ts';
@@ -135,7 +135,7 @@ describe('counting dots', () => {
 
 describe('a question from elsewhere', () => {
   const ofLogs = (...files: string[]): ExperimentInput =>
-    experimentFromLogs(assertDefined(mostSevereReport(importSamples(...files).why), 'a report'), {
+    experimentFromLogs(assertDefined(mostSevereLeaderReport(importSamples(...files).why), 'a report'), {
       timeout: 'yours',
       caveat: 'Short logs.',
     });
@@ -149,7 +149,7 @@ describe('a question from elsewhere', () => {
   });
 
   it('has the cluster’s own timeout as a column, however far that is from the advice', () => {
-    const report = assertDefined(mostSevereReport(importSamples('etcd-zap/n1.log').why), 'a report');
+    const report = assertDefined(mostSevereLeaderReport(importSamples('etcd-zap/n1.log').why), 'a report');
     const { columns, usual } = planForPage(
       experimentFromLogs({ ...report, electionTimeout: { ms: 7777, isLogged: true } }, { timeout: 'yours', caveat: 'Short.' }),
     );

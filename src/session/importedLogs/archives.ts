@@ -3,10 +3,10 @@
  * aren't line-based, such as a single JSON document, to one record per line.
  */
 import { Gunzip, unzipSync } from 'fflate';
-import { ARCHIVE_LIMITS, detectArchiveKind, type ArchiveLimit, archiveLimitMarker } from '../../importers/archiveKind.ts';
+import { ARCHIVE_LIMITS, detectArchiveKind, type ArchiveLimit, archiveLimitExceededMarker } from '../../importers/archiveKind.ts';
 import { splitHistoryIntoLines, isHistoryOnOneLine } from '../../importers/formats/jepsen.ts';
 import { detectEncoding } from '../../importers/lines.ts';
-import { SNIFFED_BYTES } from '../../importers/sniff.ts';
+import { FORMAT_DETECTION_BYTES } from '../../importers/sniff.ts';
 import { looksLikeLogExport, exportToJsonLines } from '../../importers/wrappers/storeRecords.ts';
 import { decodeFileBytes } from './decodeBytes.ts';
 import { readBytes, type SliceableFile } from './fileRanges.ts';
@@ -61,7 +61,7 @@ async function unpackWithin<Content extends SliceableFile>(
 ): Promise<NamedFile<Content | Blob>[]> {
   const all: NamedFile<Content | Blob>[] = [];
   for (const file of files) {
-    const head = await readBytes(file.blob, 0, SNIFFED_BYTES);
+    const head = await readBytes(file.blob, 0, FORMAT_DETECTION_BYTES);
     const kind = detectArchiveKind(head);
     const open = kind === 'gzip' ? gunzip : kind === 'zip' ? unzip : kind === 'tar' ? untar : null;
     if (open === null) {
@@ -88,7 +88,7 @@ async function unpackWithin<Content extends SliceableFile>(
  * since a Blob refers to its parts without copying them.
  */
 function withLimitMarker(limit: ArchiveLimit, { name, blob }: NamedFile): NamedFile<Blob> {
-  return { name, blob: new Blob([archiveLimitMarker(limit), ...(blob instanceof Blob ? [blob] : [])]) };
+  return { name, blob: new Blob([archiveLimitExceededMarker(limit), ...(blob instanceof Blob ? [blob] : [])]) };
 }
 
 /** Returns whether lines end with CR alone. A final LF is ignored, since an editor may have added it. */

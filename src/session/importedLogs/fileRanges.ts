@@ -6,8 +6,8 @@
  * timestamp there, and continues in one half. Line numbers come from counting line breaks in chunks of 4 MB. No more than a chunk
  * of a file is held in memory at a time.
  */
-import { MAX_LINES, bytesPerCodeUnit } from '../../importers/lines.ts';
-import { clockKindOf, type LogTimeMs, type Timestamp, parseTimestamp } from '../../importers/timestamps.ts';
+import { MAX_IMPORTED_LINES, bytesPerCodeUnit } from '../../importers/lines.ts';
+import { timestampCompletenessOf, type LogTimeMs, type Timestamp, parseTimestamp } from '../../importers/timestamps.ts';
 import type { TextEncoding } from '../../importers/importedTrace.ts';
 import { decodeBytes } from './decodeBytes.ts';
 
@@ -16,7 +16,7 @@ export interface ReadingLimits {
   readonly bytes: number;
   readonly lines: number;
 }
-export const READING_LIMITS: ReadingLimits = { bytes: 1e9, lines: MAX_LINES };
+export const READING_LIMITS: ReadingLimits = { bytes: 1e9, lines: MAX_IMPORTED_LINES };
 
 /** An inclusive range of times or line numbers that selects a part of the logs. A range of lines applies to every file. */
 export interface LogRange {
@@ -67,7 +67,7 @@ const SAFETY_FACTOR = 0.9;
 
 /** Formats a log time as a user would type it for one end of a range. `parseTimestamp` reads it back. */
 export function formatLogTime(ms: LogTimeMs): string {
-  const clock = clockKindOf(ms);
+  const clock = timestampCompletenessOf(ms);
   if (clock === 'run') return String(ms);
   if (clock === 'year') {
     const day = new Date(ms).toLocaleDateString('en-US', { month: 'short', day: 'numeric', timeZone: 'UTC' });
@@ -96,7 +96,7 @@ const DAY_MS = 86_400_000;
 
 function parseRangeTime(whole: LogRange, text: string): Timestamp {
   const { ms, resolution } = parseTimestamp(text) ?? { ms: NaN, resolution: 1 };
-  const [clock, wanted] = [clockKindOf(ms), clockKindOf(whole.from)];
+  const [clock, wanted] = [timestampCompletenessOf(ms), timestampCompletenessOf(whole.from)];
   if (clock === wanted) return { ms, resolution };
   const [first, last] = [whole.from, whole.to].map((end) => Math.floor(end / DAY_MS) * DAY_MS) as [number, number];
   return { ms: clock === 'day' && wanted !== 'run' && first === last ? first + (ms % DAY_MS) : NaN, resolution };
@@ -150,7 +150,7 @@ async function suggestRanges(
     }),
   );
   const [firsts, lasts, offered] = (['first', 'last', 'offered'] as const).map((key) => times.flatMap((each) => each[key] ?? []));
-  const areAlike = new Set(firsts?.map(clockKindOf)).size === 1;
+  const areAlike = new Set(firsts?.map(timestampCompletenessOf)).size === 1;
   if (areAlike && firsts?.length === nonEmpty.length && lasts?.length === nonEmpty.length && offered?.length === nonEmpty.length) {
     const to = Math.max(...lasts);
     return { whole: { of: 'time', from: Math.min(...firsts), to }, offered: { of: 'time', from: Math.max(...offered), to } };

@@ -1,6 +1,6 @@
 /** Shortens lines of imported logs for display. */
-import { asName, parseJsonObject } from '../../importers/jsonFields.ts';
-import { unwrapLine } from '../../importers/wrappers/unwrap.ts';
+import { asNonEmptyString, parseJsonObject } from '../../importers/jsonFields.ts';
+import { stripLogLineWrappers } from '../../importers/wrappers/unwrap.ts';
 
 /** Matches the timestamp, level and source at the start of a text line. */
 const PREAMBLE =
@@ -13,11 +13,11 @@ const MAX_SUMMARY_LENGTH = 260;
  * those details separately.
  */
 export function summarizeLogLine(line: string): string {
-  const { text } = unwrapLine(line);
+  const { text } = stripLogLineWrappers(line);
   const fields = text.startsWith('{') ? parseJsonObject(text) : null;
   const message = fields?.['msg'] ?? fields?.['@message'];
   const rest = Object.entries(fields ?? {}).flatMap(([key, value]) =>
-    OMITTED_KEYS.test(key) ? [] : `${key}=${asName(value) ?? JSON.stringify(value)}`,
+    OMITTED_KEYS.test(key) ? [] : `${key}=${asNonEmptyString(value) ?? JSON.stringify(value)}`,
   );
   const summary = typeof message === 'string' ? [message, ...rest].join(' ') : text.replace(PREAMBLE, '');
   // Omit the middle, because the error text comes last.
@@ -33,5 +33,7 @@ export function summarizeLogLine(line: string): string {
 export function compactJsonLogLine(line: string): string {
   if (!line.includes('{"')) return line;
   const time = /\d\d:\d\d:\d\d(?:\.\d{3})?/.exec(line)?.[0];
-  return time === undefined ? line : [time, unwrapLine(line).writer, summarizeLogLine(line)].filter((part) => part !== '').join(' ');
+  return time === undefined
+    ? line
+    : [time, stripLogLineWrappers(line).writer, summarizeLogLine(line)].filter((part) => part !== '').join(' ');
 }

@@ -3,9 +3,9 @@
 
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { Resumable } from '../../base/resumable.ts';
-import { linesOfViolation } from '../../importers/checks/checkVerdict.ts';
+import { logLinesProvingViolation } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../importers/importedTrace.ts';
-import { type KnownNodeState, NodeStateTracker } from '../../importers/knownState.ts';
+import { type InferredNodeState, NodeStateTracker } from '../../importers/knownState.ts';
 import { lineText } from '../../importers/lines.ts';
 import type { LineRef } from '../../importers/references.ts';
 import { decodeBytes } from './decodeBytes.ts';
@@ -125,7 +125,7 @@ export class ImportedLogs {
   }
 
   /** Returns the known state of each lane's node after the event with index `moment`. */
-  knownAt(moment: number): readonly KnownNodeState[] {
+  knownAt(moment: number): readonly InferredNodeState[] {
     if (moment + 1 < this.#known.count) this.#known = this.#emptyStates();
     const { nodes } = this.#known;
     for (; this.#known.count <= moment; this.#known.count += 1) {
@@ -178,7 +178,7 @@ type LineOfViolation = 'breaks' | 'supports';
 function findViolationLines({ trace, verdicts }: Pick<LogImportData, 'trace' | 'verdicts'>): Map<string, LineOfViolation> {
   const lines = new Map<string, LineOfViolation>();
   for (const found of verdicts.flatMap((verdict) => (verdict.result === 'violated' ? verdict.found : []))) {
-    const places = linesOfViolation(trace, found);
+    const places = logLinesProvingViolation(trace, found);
     places.forEach(({ file, line }, i) => {
       const breaks = found.kind !== 'notLinearizable' || i === places.length - 1;
       if (breaks || !lines.has(`${file} ${line}`)) lines.set(`${file} ${line}`, breaks ? 'breaks' : 'supports');

@@ -5,8 +5,8 @@ import { runToCompletion } from '../../base/resumable.ts';
 import { detectArchiveKind } from '../../importers/archiveKind.ts';
 import { LogLineRegex } from '../../importers/formats/expression.ts';
 import { scanLines, detectEncoding } from '../../importers/lines.ts';
-import type { LogSource } from '../../importers/logFile.ts';
-import { logFormats, firstLinesOf, detectFormat, type DetectedFormat } from '../../importers/sniff.ts';
+import type { LogInputFile } from '../../importers/logFile.ts';
+import { logFormats, firstLinesOfFile, detectFormat, type DetectedFormat } from '../../importers/sniff.ts';
 import { LogFileLayout } from '../../importers/wrappers/fileLayout.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import {
@@ -51,7 +51,7 @@ export async function inspectLogFile(name: string, file: SliceableFile, choice: 
     detected = detectFormat(await readBytes(blob, 0, 32 * seen), decodeBytes);
   const expression = choice.expression === undefined ? undefined : new LogLineRegex(choice.expression);
   const format = expression?.format('') ?? logFormats.find(({ id }) => id === (choice.format ?? detected?.format));
-  const head = firstLinesOf(bytes, decodeBytes);
+  const head = firstLinesOfFile(bytes, decodeBytes);
   const layout = format === undefined ? undefined : new LogFileLayout(head, format);
   return {
     name,
@@ -69,7 +69,7 @@ export async function inspectLogFile(name: string, file: SliceableFile, choice: 
 
 /** The loaded bytes of each file, ready for `importLogs`. */
 export interface LoadedLogSources {
-  readonly sources: readonly LogSource[];
+  readonly sources: readonly LogInputFile[];
   /** The range that was loaded from each file. Null if the files were loaded whole. */
   readonly parts: readonly FileRange[] | null;
 }
@@ -84,7 +84,7 @@ export async function loadLogSources(
 ): Promise<LoadedLogSources | OversizedLogs> {
   const parts = await selectFileRanges(files, range);
   if (parts !== null && 'offered' in parts) return parts;
-  const sources = files.map(async ({ name, blob, head, expression, choice, detected, archive }, i): Promise<LogSource> => ({
+  const sources = files.map(async ({ name, blob, head, expression, choice, detected, archive }, i): Promise<LogInputFile> => ({
     name,
     bytes: archive ?? (await readBytes(blob, parts?.[i]?.from, parts?.[i]?.to)),
     head,

@@ -1,7 +1,7 @@
 /** Defines the messages between the page and the Web Worker that imports logs. */
-import type { CheckVerdict } from '../../importers/checks/checkVerdict.ts';
+import type { LogCheckVerdict } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
-import type { ExpressionMatch } from '../../importers/formats/expression.ts';
+import type { LogRegexGroupMatch } from '../../importers/formats/expression.ts';
 import type { DetectedFormat } from '../../importers/sniff.ts';
 import type { LogFormatId } from '../../importers/references.ts';
 import type { TimeAxis } from './axis.ts';
@@ -58,13 +58,13 @@ export interface ExpressionPreview {
   /** The number of lines from which the expression extracted an event. */
   readonly parsedLines: number;
   /** The first few lines, with the expression's matches in each. */
-  readonly sampleLines: readonly { readonly text: string; readonly matches: readonly ExpressionMatch[] }[];
+  readonly sampleLines: readonly { readonly text: string; readonly matches: readonly LogRegexGroupMatch[] }[];
 }
 
 /** Everything that the worker produces from a set of log files: the trace, the verdicts and the data for displaying them. */
 export interface LogImportData {
   readonly trace: ImportedTrace;
-  readonly verdicts: readonly CheckVerdict[];
+  readonly verdicts: readonly LogCheckVerdict[];
   /** The detected format of each file. Null if it is unknown. */
   readonly signs: readonly (DetectedFormat | null)[];
   /** The bytes that were read from each file. */

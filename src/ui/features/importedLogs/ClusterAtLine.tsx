@@ -3,7 +3,7 @@
 
 import { useRef } from 'react';
 import type { ImportedMessage } from '../../../importers/importedTrace.ts';
-import type { KnownNodeState } from '../../../importers/knownState.ts';
+import type { InferredNodeState } from '../../../importers/knownState.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
@@ -99,7 +99,7 @@ export function ClusterAtLine() {
 
 interface NodeProps {
   place: PlacedNode;
-  known: KnownNodeState;
+  known: InferredNodeState;
   geometry: StageGeometry;
   /** True if this node wrote the selected line. */
   wroteSelectedLine: boolean;
@@ -220,7 +220,7 @@ export function InferredRaftLogs() {
   );
 }
 
-function Row({ label, node, columns }: { label: string; node: KnownNodeState; columns: readonly number[] }) {
+function Row({ label, node, columns }: { label: string; node: InferredNodeState; columns: readonly number[] }) {
   const words = useImportedLogWords().logs;
   return (
     <tr>

@@ -2,7 +2,7 @@
 // too large, and accepts a regular expression for unknown formats.
 
 import { useEffect, useState } from 'react';
-import { EXPRESSION_GROUP_NAMES, validateExpression } from '../../../importers/formats/expression.ts';
+import { LOG_REGEX_GROUP_NAMES, validateLogRegex } from '../../../importers/formats/expression.ts';
 import type { LogFormatId } from '../../../importers/references.ts';
 import { parseLogRange, READING_LIMITS, formatLogTime, type OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
 import { previewExpression } from '../../../session/importedLogs/logReader.ts';
@@ -81,7 +81,7 @@ const PREVIEW_DELAY_MS = 150;
 function ExpressionForm({ file, before, onDone }: { file: File; before: string | undefined; onDone: (expression: string) => void }) {
   const words = useImportedLogWords();
   const [source, setSource] = useState(() => before ?? lastExpressionStorage.read() ?? DEFAULT_EXPRESSION);
-  const fault = validateExpression(source);
+  const fault = validateLogRegex(source);
   const { trial, slowAt } = useExpressionPreview(file, fault === null ? source : null);
   const { expression } = words.reading;
   const state =
@@ -121,7 +121,7 @@ function ExpressionForm({ file, before, onDone }: { file: File; before: string |
       </p>
       {trial !== null && <Preview trial={trial} />}
       <dl className={styles.groups}>
-        {EXPRESSION_GROUP_NAMES.map((group) => (
+        {LOG_REGEX_GROUP_NAMES.map((group) => (
           <div key={group}>
             <dt>{group}</dt>
             <dd>{expression.groups[group]}</dd>

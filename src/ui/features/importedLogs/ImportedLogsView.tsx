@@ -3,7 +3,7 @@
 
 import { Check, ChevronLeft, ChevronRight, CircleAlert, Columns2, Minus } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
-import { type CheckVerdict, linesOfViolation, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
+import { type LogCheckVerdict, logLinesProvingViolation, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
 import { firstLogViolation, overallLogOutcome } from '../../../importers/checks/coverage.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
@@ -205,7 +205,7 @@ function CheckResults() {
   );
 }
 
-function CheckResultRow({ verdict }: { verdict: CheckVerdict }) {
+function CheckResultRow({ verdict }: { verdict: LogCheckVerdict }) {
   const words = useImportedLogWords();
   const isViolated = verdict.result === 'violated';
   const Icon = isViolated ? CircleAlert : verdict.result === 'holds' ? Check : Minus;
@@ -234,7 +234,7 @@ function ViolationItem({ found }: { found: LogViolation }) {
     <div className={styles.found}>
       <p>{words.violation(trace, found)}</p>
       <p className={styles.places}>
-        {linesOfViolation(trace, found).map((place, i) => (
+        {logLinesProvingViolation(trace, found).map((place, i) => (
           <LogLineLink key={i} to={place} />
         ))}
       </p>

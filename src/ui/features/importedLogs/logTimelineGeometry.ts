@@ -1,7 +1,7 @@
 /** Computes the geometry of the timeline of imported logs: its rows, visible range and ticks, and the event under the pointer. */
 import { scaleUtc, ticks } from 'd3';
 import type { ProcessLifetime } from '../../../importers/importedTrace.ts';
-import { clockKindOf } from '../../../importers/timestamps.ts';
+import { timestampCompletenessOf } from '../../../importers/timestamps.ts';
 import type { ImportedLogs } from '../../../session/importedLogs/logs.ts';
 import type { LeaderChangeSelection } from '../../state/importedLogs/importedLogsStore.ts';
 import { type LaneLayout, layoutLanes } from '../../viz/lanePainting.ts';
@@ -146,7 +146,7 @@ export function logAxisTicks(logs: ImportedLogs, { from, to }: AxisRange, count:
  * adds milliseconds.
  */
 export function formatLogTime(logs: ImportedLogs, ms: number, withMillis: boolean): string {
-  if (isDated(logs) || clockKindOf(ms) !== 'run') return new Date(ms).toISOString().slice(11, withMillis ? 23 : 19);
+  if (isDated(logs) || timestampCompletenessOf(ms) !== 'run') return new Date(ms).toISOString().slice(11, withMillis ? 23 : 19);
   return `${(ms / SECOND).toFixed(withMillis ? 3 : 0)} s`;
 }
 

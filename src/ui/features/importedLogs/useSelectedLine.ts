@@ -1,6 +1,6 @@
 /** Provides hooks for the time and the cluster's state at the selected line of the imported logs. */
 import { useMemo } from 'react';
-import type { KnownNodeState } from '../../../importers/knownState.ts';
+import type { InferredNodeState } from '../../../importers/knownState.ts';
 import { useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
 
 /** The state of an imported cluster at the selected log line. */
@@ -8,7 +8,7 @@ export interface StateAtLine {
   /** The index of the last event at or before the selected line, in the merged order of all files. -1 if there is none. */
   readonly event: number;
   /** The known state of each lane's node at that point. */
-  readonly known: readonly KnownNodeState[];
+  readonly known: readonly InferredNodeState[];
   /** The indexes of the lanes in the cluster that the selected line belongs to. */
   readonly lanes: readonly number[];
   readonly cluster: number;

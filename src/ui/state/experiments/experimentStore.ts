@@ -9,7 +9,7 @@ import type { ExperimentTrial, ExperimentPlan, ReplayableTrial } from '../../../
 import { parseExperimentJson } from '../../../experiments/experimentDefinition.ts';
 import type { ExperimentSettingName, ExperimentSettingValue } from '../../../experiments/experimentSettings.ts';
 import type { ModelledRaftSystem } from '../../../experiments/systems.ts';
-import type { LeaderReport } from '../../../importers/why/leaderReport.ts';
+import type { LeaderChangeReport } from '../../../importers/why/leaderReport.ts';
 import type { CardExperimentLink } from '../../../scenarios/lesson/lessonDocument.ts';
 import { experimentFromLogs } from '../../../session/experiments/experimentFromLogs.ts';
 import { ScenarioError } from '../../../scenarios/decode/reader.ts';
@@ -312,7 +312,7 @@ function showExperiment(input: ExperimentInput): void {
   showOverlayPage('numbers');
 }
 
-export async function openExperimentFromLogs(report: LeaderReport): Promise<void> {
+export async function openExperimentFromLogs(report: LeaderChangeReport): Promise<void> {
   showExperiment(experimentFromLogs(report, (await loadWords('numbers')).ofLogs(report)));
 }
 

@@ -3,7 +3,7 @@
 
 import { fromBase64Url, toBase64Url } from '../../../base/base64url.ts';
 import { detectArchiveKind } from '../../../importers/archiveKind.ts';
-import { detectFormat, SNIFFED_BYTES } from '../../../importers/sniff.ts';
+import { detectFormat, FORMAT_DETECTION_BYTES } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/references.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { isJunkFile, unpackArchives } from '../../../session/importedLogs/archives.ts';
@@ -194,7 +194,7 @@ const JSON_LINES = /^\{.*\}\r?\n\{/;
  * the format is unknown.
  */
 async function isLog(file: File): Promise<boolean> {
-  const head = new Uint8Array(await file.slice(0, SNIFFED_BYTES).arrayBuffer());
+  const head = new Uint8Array(await file.slice(0, FORMAT_DETECTION_BYTES).arrayBuffer());
   const text = decodeFileBytes(head);
   // Rule out scenarios first, because one may quote a log in its description.
   if (/^\s*(?:\/[/*]|\{\s*"(?:\$schema|version|seed|cluster|steps)")/.test(text) && !JSON_LINES.test(text)) return false;
@@ -302,7 +302,7 @@ export function showImportSettings(expressing: number | null = null): void {
 export const lastExpressionStorage = deviceStorage('log-expression');
 
 async function firstLines(file: File): Promise<string[]> {
-  const head = new Uint8Array(await file.slice(0, SNIFFED_BYTES).arrayBuffer());
+  const head = new Uint8Array(await file.slice(0, FORMAT_DETECTION_BYTES).arrayBuffer());
   const lines = detectArchiveKind(head) === null ? decodeFileBytes(head).split(/\r?\n/) : [];
   return lines.filter((line) => line.trim() !== '').slice(0, PREVIEW_LINES);
 }

@@ -3,11 +3,16 @@
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { linesOfViolation } from '../../../importers/checks/checkVerdict.ts';
+import { logLinesProvingViolation } from '../../../importers/checks/checkVerdict.ts';
 import { firstLogViolation } from '../../../importers/checks/coverage.ts';
 import type { DetectedFormat } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/references.ts';
-import { type LeaderChange, type LeaderReport, type LogStatement, mostSevereReport } from '../../../importers/why/leaderReport.ts';
+import {
+  type LeaderChange,
+  type LeaderChangeReport,
+  type LeaderLossStatement,
+  mostSevereLeaderReport,
+} from '../../../importers/why/leaderReport.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
 import { replayElectionsInWorker, type LogImportRequest } from '../../../session/importedLogs/logReader.ts';
@@ -113,7 +118,7 @@ export function openParsedLogs(read: LogImportData, wanted: LogImportRequest): v
         read.trace.operations[0]?.asked)
       : broken.kind === 'notLinearizable'
         ? read.trace.operations[broken.history.operation]?.answered
-        : linesOfViolation(read.trace, broken).at(-1);
+        : logLinesProvingViolation(read.trace, broken).at(-1);
   const answer = defaultSelection(read.trace.why);
   const isAnswered = answer !== null && broken === undefined && read.trace.files.some(({ isServerLog }) => isServerLog);
   const tab = isAnswered ? 'leader' : answer !== null || read.trace.lanes.length > 0 ? 'text' : 'history';
@@ -195,22 +200,22 @@ export function selectLogFile(file: number): void {
 
 /** The leader change that is being explained, and the selected sentence of that explanation. */
 export interface LeaderChangeSelection {
-  readonly report: LeaderReport;
+  readonly report: LeaderChangeReport;
   /** Undefined if the logs show no leader change. */
   readonly change: LeaderChange | undefined;
-  readonly sentence: LogStatement | null;
+  readonly sentence: LeaderLossStatement | null;
   /** True to show all log lines, not only those that the explanation cites. */
   readonly showsAllLines: boolean;
 }
 
 /** Selects the most important leader change in `reports`. Returns null if there are no reports. */
-function defaultSelection(reports: readonly LeaderReport[]): LeaderChangeSelection | null {
-  const report = mostSevereReport(reports);
+function defaultSelection(reports: readonly LeaderChangeReport[]): LeaderChangeSelection | null {
+  const report = mostSevereLeaderReport(reports);
   return report === undefined ? null : { report, change: report.changes[report.main], sentence: null, showsAllLines: false };
 }
 
 /** Returns the sentences of the explanation that cite log lines, in the order in which they are numbered. */
-export function numberedStatementsOf({ report, change }: LeaderChangeSelection): LogStatement[] {
+export function numberedStatementsOf({ report, change }: LeaderChangeSelection): LeaderLossStatement[] {
   const first = change !== undefined || report.twoLeaders.length > 0 || report.firstLeader === null ? [] : [report.firstLeader];
   const own = change === undefined ? [] : [...change.went, ...change.wasnt];
   return [...first, ...report.twoLeaders, ...own, ...report.closeCalls, ...report.remarks].filter(({ lines }) => lines.length > 0);

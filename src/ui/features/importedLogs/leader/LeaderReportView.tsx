@@ -4,7 +4,12 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { Check, Copy, Minus } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { groupChangesByCause, type LeaderChange, type LeaderReport, type LogStatement } from '../../../../importers/why/leaderReport.ts';
+import {
+  groupChangesByCause,
+  type LeaderChange,
+  type LeaderChangeReport,
+  type LeaderLossStatement,
+} from '../../../../importers/why/leaderReport.ts';
 import { summarizeLogLine } from '../../../../session/importedLogs/lineSummaries.ts';
 import { Button } from '../../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../../components/Controls.tsx';
@@ -108,7 +113,7 @@ function ChangeRow({ choice, group }: { choice: LeaderChangeSelection; group: re
 const MAX_STRIP_CHANGES = 200;
 
 /** Shows the successive leaders as one strip. Used on phones, where the timeline is in another tab. */
-function LeaderStrip({ report: { changes, firstLeader, until } }: { report: LeaderReport }) {
+function LeaderStrip({ report: { changes, firstLeader, until } }: { report: LeaderChangeReport }) {
   // The strip can't represent a period for which the logs don't say who led.
   const hasUnknownTime = changes.some(({ isDated, went }) => !isDated || went.some(({ kind }) => kind === 'termsSkipped'));
   if (changes.length > MAX_STRIP_CHANGES || hasUnknownTime) return null;
@@ -175,7 +180,7 @@ export function EvidenceLines({ choice }: { choice: LeaderChangeSelection }) {
   );
 }
 
-function StatementLines({ statement }: { statement: LogStatement }) {
+function StatementLines({ statement }: { statement: LeaderLossStatement }) {
   const logs = useOpenLogs();
   const words = useImportedLogWords();
   const names = useNodeNames();
@@ -216,7 +221,7 @@ export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) 
   const isPhone = useLayoutName() === 'mobile';
   const { report, change } = choice;
   const { firstLeader, twoLeaders, closeCalls, clocksApartMs } = report;
-  const section = (title: string, statements: readonly LogStatement[]): ReactNode =>
+  const section = (title: string, statements: readonly LeaderLossStatement[]): ReactNode =>
     statements.length > 0 && (
       <>
         <h3>{title}</h3>
@@ -248,7 +253,15 @@ export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) 
 }
 
 /** Renders one numbered statement. On a phone, selecting it shows its log lines underneath. */
-function StatementItem({ choice, statement, children }: { choice: LeaderChangeSelection; statement: LogStatement; children?: ReactNode }) {
+function StatementItem({
+  choice,
+  statement,
+  children,
+}: {
+  choice: LeaderChangeSelection;
+  statement: LeaderLossStatement;
+  children?: ReactNode;
+}) {
   const words = useImportedLogWords().lostLeader;
   const isPhone = useLayoutName() === 'mobile';
   const isChosen = choice.sentence === statement;
