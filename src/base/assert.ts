@@ -26,7 +26,7 @@ export function assertFail(message: string): never {
  * Throws an `AssertionError` saying that `what` is missing. Use `value ?? throwMissing(…)` in hot paths, where `assertDefined`
  * would build an interpolated message on every call.
  */
-export function throwMissing(what: string): never {
+export function throwMissingValue(what: string): never {
   return assertFail(`missing: ${what}`);
 }
 
@@ -35,7 +35,7 @@ export function throwMissing(what: string): never {
  * @throws AssertionError that names `what`
  */
 export function assertDefined<T>(value: T | null | undefined, what: string): T {
-  return value ?? throwMissing(what);
+  return value ?? throwMissingValue(what);
 }
 
 /** Marks the default branch of an exhaustive switch, so that a forgotten case fails to compile. */

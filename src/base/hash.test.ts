@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createHash, hashDigest, hashText } from './hash.ts';
+import { createHash, hashDigest, addTextToHash } from './hash.ts';
 
 function digestOf(...texts: string[]): string {
   const hash = createHash();
-  for (const text of texts) hashText(hash, text);
+  for (const text of texts) addTextToHash(hash, text);
   return hashDigest(hash);
 }
 
@@ -28,9 +28,9 @@ describe('the running hash', () => {
 
   it('can be read on the way without changing', () => {
     const hash = createHash();
-    hashText(hash, 'a');
+    addTextToHash(hash, 'a');
     hashDigest(hash);
-    hashText(hash, 'b');
+    addTextToHash(hash, 'b');
     expect(hashDigest(hash)).toBe(digestOf('a', 'b'));
   });
 

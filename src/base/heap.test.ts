@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { heapPop, heapPush, heapRemoveWhere, heapRemoveAt, type TimedItem } from './heap.ts';
+import { heapPop, heapPush, heapRemoveWhere, heapRemoveAt, type TimedHeapItem } from './heap.ts';
 import { createPrng, nextIntBelow } from './prng.ts';
 
-function drain(heap: TimedItem[]): TimedItem[] {
-  const out: TimedItem[] = [];
+function drain(heap: TimedHeapItem[]): TimedHeapItem[] {
+  const out: TimedHeapItem[] = [];
   for (let item = heapPop(heap); item !== undefined; item = heapPop(heap)) out.push(item);
   return out;
 }
 
-const inOrder = (a: TimedItem, b: TimedItem): number => a.time - b.time || a.seq - b.seq;
+const inOrder = (a: TimedHeapItem, b: TimedHeapItem): number => a.time - b.time || a.seq - b.seq;
 
 /** Few different times, so that ties are the rule. */
-function randomItems(seed: number, count: number): TimedItem[] {
+function randomItems(seed: number, count: number): TimedHeapItem[] {
   const prng = createPrng(seed);
   return Array.from({ length: count }, (_, seq) => ({ time: nextIntBelow(prng, 7), seq }));
 }
@@ -24,7 +24,7 @@ describe('the heap', () => {
   it('gives what is earliest, and of equal times what was queued first', () => {
     for (let seed = 1; seed <= 50; seed += 1) {
       const items = randomItems(seed, seed);
-      const heap: TimedItem[] = [];
+      const heap: TimedHeapItem[] = [];
       for (const item of items) heapPush(heap, item);
       expect(drain(heap)).toEqual(items.slice().sort(inOrder));
     }
@@ -32,8 +32,8 @@ describe('the heap', () => {
 
   it('keeps its order while items come and go', () => {
     const prng = createPrng(3);
-    const heap: TimedItem[] = [];
-    let model: TimedItem[] = [];
+    const heap: TimedHeapItem[] = [];
+    let model: TimedHeapItem[] = [];
     for (let seq = 0; seq < 3000; seq += 1) {
       if (nextIntBelow(prng, 3) > 0) {
         const item = { time: nextIntBelow(prng, 20), seq };
@@ -50,7 +50,7 @@ describe('the heap', () => {
   it('gives the item at any place, and keeps the rest in order', () => {
     for (let seed = 1; seed <= 200; seed += 1) {
       const items = randomItems(seed, 1 + (seed % 40));
-      const heap: TimedItem[] = [];
+      const heap: TimedHeapItem[] = [];
       for (const item of items) heapPush(heap, item);
       const place = seed % items.length;
       const there = heap[place];
@@ -61,9 +61,9 @@ describe('the heap', () => {
 
   it('removes what is named, gives it in order, and keeps the rest in order', () => {
     const items = randomItems(5, 200);
-    const heap: TimedItem[] = [];
+    const heap: TimedHeapItem[] = [];
     for (const item of items) heapPush(heap, item);
-    const odd = (item: TimedItem): boolean => item.seq % 2 === 1;
+    const odd = (item: TimedHeapItem): boolean => item.seq % 2 === 1;
     expect(heapRemoveWhere(heap, odd)).toEqual(items.filter(odd).sort(inOrder));
     expect(drain(heap)).toEqual(items.filter((item) => !odd(item)).sort(inOrder));
     expect(heapRemoveWhere([], odd)).toEqual([]);

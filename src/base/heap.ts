@@ -1,23 +1,23 @@
 /** A binary min-heap of timed items, stored in a plain array so that it can be copied into a checkpoint. */
 
 /** The sort key of a heap item: earlier `time` first, with ties broken by insertion order (`seq`). */
-export interface TimedItem {
+export interface TimedHeapItem {
   readonly time: number;
   readonly seq: number;
 }
 
-function isEarlier(a: TimedItem, b: TimedItem): boolean {
+function isEarlier(a: TimedHeapItem, b: TimedHeapItem): boolean {
   return a.time < b.time || (a.time === b.time && a.seq < b.seq);
 }
 
 /** Adds `item` to the heap. O(log n). */
-export function heapPush<T extends TimedItem>(heap: T[], item: T): void {
+export function heapPush<T extends TimedHeapItem>(heap: T[], item: T): void {
   heap.push(item);
   siftUp(heap, heap.length - 1, item);
 }
 
 /** Removes and returns the item at array position `index`, which must exist. O(log n). */
-export function heapRemoveAt<T extends TimedItem>(heap: T[], index: number): T {
+export function heapRemoveAt<T extends TimedHeapItem>(heap: T[], index: number): T {
   const item = heap[index] as T;
   const last = heap.pop() as T;
   if (index === heap.length) return item;
@@ -27,7 +27,7 @@ export function heapRemoveAt<T extends TimedItem>(heap: T[], index: number): T {
   return item;
 }
 
-function siftUp<T extends TimedItem>(heap: T[], from: number, item: T): void {
+function siftUp<T extends TimedHeapItem>(heap: T[], from: number, item: T): void {
   let at = from;
   while (at > 0) {
     const parent = (at - 1) >> 1;
@@ -40,7 +40,7 @@ function siftUp<T extends TimedItem>(heap: T[], from: number, item: T): void {
 }
 
 /** Removes and returns the earliest item, or undefined when `heap` is empty. O(log n). */
-export function heapPop<T extends TimedItem>(heap: T[]): T | undefined {
+export function heapPop<T extends TimedHeapItem>(heap: T[]): T | undefined {
   const top = heap[0];
   const last = heap.pop();
   if (heap.length > 0 && last !== undefined) siftDown(heap, 0, last);
@@ -48,7 +48,7 @@ export function heapPop<T extends TimedItem>(heap: T[]): T | undefined {
 }
 
 /** Removes every item for which `drop` returns true, and returns those items, earliest first. Rebuilds the heap if any matched. */
-export function heapRemoveWhere<T extends TimedItem>(heap: T[], drop: (item: T) => boolean): T[] {
+export function heapRemoveWhere<T extends TimedHeapItem>(heap: T[], drop: (item: T) => boolean): T[] {
   const dropped: T[] = [];
   const kept: T[] = [];
   for (const item of heap) (drop(item) ? dropped : kept).push(item);
@@ -58,7 +58,7 @@ export function heapRemoveWhere<T extends TimedItem>(heap: T[], drop: (item: T) 
   return dropped.sort((a, b) => (isEarlier(a, b) ? -1 : 1));
 }
 
-function siftDown<T extends TimedItem>(heap: T[], from: number, item: T): void {
+function siftDown<T extends TimedHeapItem>(heap: T[], from: number, item: T): void {
   const size = heap.length;
   let at = from;
   for (;;) {

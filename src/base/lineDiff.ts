@@ -50,7 +50,7 @@ export function changedLineNumbers(before: string, after: string): number[] {
 }
 
 /** One hunk of a diff: the lines `from` (inclusive) to `to` (exclusive), counted from 0, replace the lines `original`. */
-export interface LineChange {
+export interface DiffHunk {
   readonly from: number;
   readonly to: number;
   readonly original: readonly string[];
@@ -60,7 +60,7 @@ export interface LineChange {
  * Diffs `lines` against `original` by their longest common subsequence. Lines are compared after `normalize`, and those that it
  * makes empty are ignored.
  */
-export function diffLines(lines: readonly string[], original: readonly string[], normalize: (line: string) => string): LineChange[] {
+export function diffLines(lines: readonly string[], original: readonly string[], normalize: (line: string) => string): DiffHunk[] {
   const [a, b] = [lines.map(normalize), original.map(normalize)];
   const width = b.length + 1;
   const common = new Uint16Array((a.length + 1) * width);
@@ -70,7 +70,7 @@ export function diffLines(lines: readonly string[], original: readonly string[],
       common[i * width + j] = a[i] === b[j] && a[i] !== '' ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
     }
   }
-  const changes: LineChange[] = [];
+  const changes: DiffHunk[] = [];
   let [i, j, fromI, fromJ] = [0, 0, 0, 0];
   const close = (): void => {
     const [theirs, ours] = [a.slice(fromI, i), b.slice(fromJ, j)];

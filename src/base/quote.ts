@@ -19,7 +19,7 @@ const SHORT_ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\
  * Returns `text` as a JSON-style string literal with invisible characters escaped. Text longer than `maxLength` is truncated and
  * followed by its full length.
  */
-export function quote(text: string, maxLength = MAX_QUOTE_LENGTH): string {
+export function quoteForMessage(text: string, maxLength = MAX_QUOTE_LENGTH): string {
   const { shown, whole } = escapePrefix(text, maxLength, (character) =>
     character === '"' || character === '\\' ? `\\${character}` : character,
   );
@@ -33,13 +33,13 @@ export function escapeAndTruncate(text: string, maxLength: number): string {
 }
 
 /** Formats words as `"a", "b" and "c"`. A long list is cut short and ends with the number of omitted words; an empty one gives `none`. */
-export function quoteList(words: readonly string[], conjunction = 'and'): string {
+export function formatQuotedList(words: readonly string[], conjunction = 'and'): string {
   const [first] = words;
   if (first === undefined) return 'none';
   const quoted: string[] = [];
   let length = 0;
   for (const word of words) {
-    const next = quote(word, MAX_QUOTE_LENGTH);
+    const next = quoteForMessage(word, MAX_QUOTE_LENGTH);
     length += next.length + 2;
     if (length > MAX_LIST_LENGTH && quoted.length > 0) break;
     quoted.push(next);

@@ -2,7 +2,7 @@
 import { nextFloat, nextIntBelow, type Prng } from './prng.ts';
 
 /** Returns a random element of `from`, which must not be empty. */
-export function pick<T>(prng: Prng, from: readonly T[]): T {
+export function pickRandomElement<T>(prng: Prng, from: readonly T[]): T {
   return from[nextIntBelow(prng, from.length)] as T;
 }
 
@@ -15,7 +15,7 @@ export function shuffledCopy<T>(prng: Prng, from: readonly T[]): T[] {
 }
 
 /** Returns true with the given probability. */
-export function chance(prng: Prng, probability: number): boolean {
+export function randomChance(prng: Prng, probability: number): boolean {
   return nextFloat(prng) < probability;
 }
 

@@ -6,9 +6,9 @@
  * query `log`, an item named "Logs" comes first, then "Compact the log", then an item that only has "log" as a keyword. If
  * nothing matches, the search corrects the spelling of the query and returns the few most similar items.
  */
-import { closestWord } from './spelling.ts';
+import { findClosestSpelling } from './spelling.ts';
 
-export interface Searchable {
+export interface SearchableItem {
   /** The item's texts in order of importance: name, keywords, summary, then everything else. */
   readonly texts: readonly string[];
 }
@@ -19,7 +19,7 @@ export interface SynonymRule {
   readonly means: readonly string[];
 }
 
-export interface SearchVocabulary {
+export interface StopWordsAndSynonyms {
   /** Stop words, such as articles, which an item doesn't have to contain. */
   readonly fillers: readonly string[];
   readonly synonyms: readonly SynonymRule[];
@@ -55,9 +55,9 @@ function splitIntoWords(text: string): string[] {
 }
 
 /** Indexes `items` once and returns a function that searches them. Items of equal rank keep their original order. */
-export function createSearch<T extends Searchable>(
+export function createSearch<T extends SearchableItem>(
   items: readonly T[],
-  { fillers, synonyms }: SearchVocabulary,
+  { fillers, synonyms }: StopWordsAndSynonyms,
 ): (query: string) => SearchHits<T> {
   const indexed = items.map((item) => ({ item, texts: item.texts.map((text) => ` ${splitIntoWords(text).join(' ')} `) }));
   const best = (rankOf: (texts: readonly string[]) => number): T[] =>
@@ -92,7 +92,7 @@ export function createSearch<T extends Searchable>(
     const words = splitIntoWords(query).slice(0, MAX_QUERY_WORDS);
     const found = words.length === 0 ? items : matching(words);
     if (found.length > 0) return { items: found, guessed: false };
-    const corrected = withoutStopWords(words).map((word) => closestWord(word, known) ?? word);
+    const corrected = withoutStopWords(words).map((word) => findClosestSpelling(word, known) ?? word);
     const guesses = new Set([...matching(corrected), ...best((texts) => -similarity(texts, corrected))]);
     return { items: [...guesses].slice(0, MAX_GUESSES), guessed: true };
   };

@@ -1,5 +1,5 @@
 /** Suggests the intended word for a misspelt one, using edit distance. */
-import { quote } from './quote.ts';
+import { quoteForMessage } from './quote.ts';
 
 /** Words longer than this are not treated as typos. */
 const MAX_WORD_LENGTH = 40;
@@ -8,7 +8,7 @@ const MAX_WORD_LENGTH = 40;
  * Returns the entry of `words` that is closest to `word` by case-insensitive edit distance, or null if none is close enough to be
  * a likely typo. Ties go to the earlier entry.
  */
-export function closestWord(word: string, words: readonly string[]): string | null {
+export function findClosestSpelling(word: string, words: readonly string[]): string | null {
   if (word.length === 0 || word.length > MAX_WORD_LENGTH) return null;
   const meant = word.toLowerCase();
   let found: string | null = null;
@@ -25,8 +25,8 @@ export function closestWord(word: string, words: readonly string[]): string | nu
 
 /** Returns a suffix for an error message, such as ` (did you mean "deliver"?)`, or an empty string if no word is close. */
 export function didYouMean(word: string, words: readonly string[]): string {
-  const meant = closestWord(word, words);
-  return meant === null ? '' : ` (did you mean ${quote(meant)}?)`;
+  const meant = findClosestSpelling(word, words);
+  return meant === null ? '' : ` (did you mean ${quoteForMessage(meant)}?)`;
 }
 
 /** Returns the number of insertions, deletions, substitutions and adjacent swaps needed to turn `a` into `b`. */

@@ -1,7 +1,7 @@
 /** Chooses the command that a command line names, and runs it. */
 import { existsSync } from 'node:fs';
 import { didYouMean } from '../base/spelling.ts';
-import { quote } from '../base/quote.ts';
+import { quoteForMessage } from '../base/quote.ts';
 import { bundledLessons, bundledScenarios, mayBeBundledId } from './io/bundled.ts';
 import { PROGRAM, resolveUserPath } from './io/invocation.ts';
 import { processTerminal, type Terminal } from './io/terminal.ts';
@@ -67,6 +67,6 @@ async function help(topic: string | undefined, context: CommandContext): Promise
 
 function unknownCommand(what: string, word: string, otherNames: readonly string[], { printError }: Terminal): number {
   const names = [...COMMANDS.flatMap(({ name, alias }) => (alias === undefined ? [name] : [name, alias])), 'help', ...otherNames];
-  printError(`There is no ${what} ${quote(word)}${didYouMean(word, names)}.\nTo list the commands: ${PROGRAM} --help`);
+  printError(`There is no ${what} ${quoteForMessage(word)}${didYouMean(word, names)}.\nTo list the commands: ${PROGRAM} --help`);
   return EXIT.usage;
 }

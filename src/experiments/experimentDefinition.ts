@@ -2,7 +2,7 @@
  * Defines an experiment and reads one from its JSON file: the fields that the user can change, the settings that vary between
  * columns, what is measured, and how many trials are run. docs/operate/experiments.md specifies the file format.
  */
-import { quoteList } from '../base/quote.ts';
+import { formatQuotedList } from '../base/quote.ts';
 import {
   MAX_DOCUMENT_NUMBER,
   type DocumentFields,
@@ -191,9 +191,13 @@ export function readExperimentDefinition(value: Json): ExperimentDefinition {
   );
   const advised = VARIED_SETTING_FOR_ADVICE[advice];
   if (advised !== undefined && varies.join() !== advised)
-    rejectValue(document.at('advice'), `"vary" to have "${advised}" and nothing else for this advice`, quoteList(varies) || '"columns"');
+    rejectValue(
+      document.at('advice'),
+      `"vary" to have "${advised}" and nothing else for this advice`,
+      formatQuotedList(varies) || '"columns"',
+    );
   if (document.has('atMost') && varies.join() !== 'timeoutMs')
-    rejectValue(document.at('atMost'), '"vary" to have "timeoutMs" and nothing else', quoteList(varies) || '"columns"');
+    rejectValue(document.at('atMost'), '"vary" to have "timeoutMs" and nothing else', formatQuotedList(varies) || '"columns"');
   return {
     name: readNonBlankText(document.at('name'), 'a name', 200),
     description: readOptional<string | null>(document.at('description'), null, (at) => readNonBlankText(at, 'a description', 1000)),

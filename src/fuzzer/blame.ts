@@ -7,7 +7,7 @@
  * 2. By tracing. Otherwise the blame goes to the line that made the decision in the step where the node diverged from the paper.
  *    This is only a hint.
  */
-import { diffLines, type LineChange } from '../base/lineDiff.ts';
+import { diffLines, type DiffHunk } from '../base/lineDiff.ts';
 import type { CodeTracePoint, CodeTrace } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
 import type { ClusterCode, Run } from '../trace/run.ts';
@@ -59,7 +59,7 @@ export function findFaultyEditLine(
     .map((source) => diffLines(lines, source.split('\n'), stripCommentsAndSpace))
     .filter(({ length }) => length > 0 && length <= MAX_CHANGES)
     .sort((a, b) => sizeOf(a) - sizeOf(b));
-  const isFixedByReverting = (reverted: readonly LineChange[]): boolean => {
+  const isFixedByReverting = (reverted: readonly DiffHunk[]): boolean => {
     const source = reverted.reduceRight((all, { from, to, original }) => all.toSpliced(from, to - from, ...original), lines).join('\n');
     return isCorrect(source);
   };
@@ -76,7 +76,7 @@ export function findFaultyEditLine(
   return { line: Math.max(1, lines.slice(0, change.from).findLastIndex((line) => stripCommentsAndSpace(line) !== '') + 1), by: 'gap' };
 }
 
-function sizeOf(changes: readonly LineChange[]): number {
+function sizeOf(changes: readonly DiffHunk[]): number {
   return changes.reduce((size, { from, to, original }) => size + to - from + original.length, 0);
 }
 

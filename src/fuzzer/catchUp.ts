@@ -14,7 +14,7 @@ import { newestLeader } from './converge.ts';
 import { repairAllFaults } from './repair.ts';
 import type { CatchUpGoal } from './fuzzTypes.ts';
 import { randomRunSetup } from './randomSetup.ts';
-import { chance, pick } from '../base/random.ts';
+import { randomChance, pickRandomElement } from '../base/random.ts';
 import { randomSwarmCommandMix, runSwarmFuzzing } from './swarm.ts';
 import { randomIntBetween } from '../base/random.ts';
 import { FaultScriptDriver } from './faultScriptDriver.ts';
@@ -154,7 +154,7 @@ export function runWriteLoadStrategy(
 ): { run: CheckedRun; verdict: CatchUpVerdict } {
   const prng = createPrng(seed, STREAM);
   const run = start(loadSetup(prng, seed));
-  if (chance(prng, 0.3)) {
+  if (randomChance(prng, 0.3)) {
     runSwarmFuzzing(run, prng, randomSwarmCommandMix(prng), randomIntBetween(prng, 30, 200));
     repairAllFaults(run);
   }
@@ -163,16 +163,16 @@ export function runWriteLoadStrategy(
   const goal: CatchUpGoal = {
     for: 'catchUp',
     newVoter: leader === null ? null : leaveBehind(driver, leader),
-    latency: pick(prng, [
+    latency: pickRandomElement(prng, [
       [0.1, 0.1],
       [0.06, 0.1],
       [0, 0.1],
       [0.1, 0.16],
     ] as const),
-    loss: pick(prng, [0, 0, 0.02, 0.1]),
-    duplicate: pick(prng, [0, 0, 0.1]),
+    loss: pickRandomElement(prng, [0, 0, 0.02, 0.1]),
+    duplicate: pickRandomElement(prng, [0, 0, 0.1]),
   };
-  if (chance(prng, 0.3)) interruptTransfer(driver, goal);
+  if (randomChance(prng, 0.3)) interruptTransfer(driver, goal);
   return { run, verdict: run.finding === null ? requireFollowersCatchUp(run, goal) : 'undecided' };
 }
 
@@ -182,16 +182,16 @@ function loadSetup(prng: Prng, seed: number): RunSetup {
   const [timeoutMs] = cluster.options.electionTimeoutMs;
   const options = {
     ...cluster.options,
-    snapshotThreshold: pick(prng, [1, 3, 4, 20]),
-    snapshotChunkBytes: pick(prng, [8, 8, 17, 100, null]),
-    maxEntriesPerAppend: pick(prng, [1, 3, 3, 8, null]),
-    maxInflightAppends: pick(prng, [1, 1, 2, 4, null]),
+    snapshotThreshold: pickRandomElement(prng, [1, 3, 4, 20]),
+    snapshotChunkBytes: pickRandomElement(prng, [8, 8, 17, 100, null]),
+    maxEntriesPerAppend: pickRandomElement(prng, [1, 3, 3, 8, null]),
+    maxInflightAppends: pickRandomElement(prng, [1, 1, 2, 4, null]),
   };
   return {
     seed,
     cluster: { ...cluster, options },
     network: { ...network, latencyMs: [0, timeoutMs / 20], loss: 0, duplicate: 0 },
-    disk: { fsyncMs: [0, pick(prng, [0, 0, timeoutMs / 30])] },
+    disk: { fsyncMs: [0, pickRandomElement(prng, [0, 0, timeoutMs / 30])] },
   };
 }
 
@@ -201,7 +201,7 @@ function loadSetup(prng: Prng, seed: number): RunSetup {
  */
 function leaveBehind(driver: FaultScriptDriver, leader: NodeId): NodeId | null {
   const { prng } = driver;
-  const how = pick(prng, ['crash', 'partition', 'learner', 'voter'] as const);
+  const how = pickRandomElement(prng, ['crash', 'partition', 'learner', 'voter'] as const);
   if (how === 'crash') driver.inject({ type: 'crash', node: driver.randomNode(leader) });
   if (how === 'partition') driver.partition(driver.randomNode(leader));
   for (let left = randomIntBetween(prng, 5, 25); left > 0; left -= 1) {
@@ -231,7 +231,7 @@ function interruptTransfer(driver: FaultScriptDriver, goal: CatchUpGoal): void {
   const node = driver.randomNode();
   const from = newestLeader(run)?.id ?? node;
   driver.inject(
-    pick(prng, [
+    pickRandomElement(prng, [
       { type: 'crash', node },
       { type: 'campaign', node },
       { type: 'transfer', from, to: node },

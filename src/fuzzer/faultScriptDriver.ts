@@ -8,7 +8,7 @@ import type { NodeId } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { Envelope, ObservedNode } from '../trace/event.ts';
 import { isFollowerOf } from './converge.ts';
-import { chance, pick, shuffledCopy } from '../base/random.ts';
+import { randomChance, pickRandomElement, shuffledCopy } from '../base/random.ts';
 import { nodesClaimingLeadership, sendLinearizableRead, proposeWriteAndWait } from './staleReads.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
@@ -81,7 +81,7 @@ export class FaultScriptDriver {
 
   /** Returns a random node that isn't in `except`. */
   randomNode(...except: readonly NodeId[]): NodeId {
-    return pick(
+    return pickRandomElement(
       this.prng,
       this.ids.filter((id) => !except.includes(id)),
     );
@@ -146,8 +146,8 @@ export class FaultScriptDriver {
   /** Delivers held messages in random order, with short random delays. About one in ten stays held, unless `always` is true. */
   release(held: readonly Envelope[], always = false): void {
     for (const { id } of shuffledCopy(this.prng, held)) {
-      if (always || chance(this.prng, 0.9)) this.inject({ type: 'deliver', message: id });
-      if (chance(this.prng, 0.3)) this.wait(0, this.minTimeout / 10);
+      if (always || randomChance(this.prng, 0.9)) this.inject({ type: 'deliver', message: id });
+      if (randomChance(this.prng, 0.3)) this.wait(0, this.minTimeout / 10);
     }
     this.wait(0, this.minTimeout / 10);
   }

@@ -7,7 +7,7 @@ import type { Message } from '../raft/messages.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { Envelope } from '../trace/event.ts';
 import { usesLeaseReads } from './randomSetup.ts';
-import { chance, pick } from '../base/random.ts';
+import { randomChance, pickRandomElement } from '../base/random.ts';
 import { nodesClaimingLeadership } from './staleReads.ts';
 import type { FaultScriptDriver } from './faultScriptDriver.ts';
 
@@ -42,16 +42,16 @@ function leaderWithSlowClock(driver: FaultScriptDriver, leader: NodeId): void {
  * partition arrive late (dissertation §6.4).
  */
 function readFromDeposedLeader(driver: FaultScriptDriver, leader: NodeId): void {
-  if (chance(driver.prng, 0.5)) driver.write(leader);
+  if (randomChance(driver.prng, 0.5)) driver.write(leader);
   const late = driver.hold(
-    driver.minTimeout / pick(driver.prng, [100, 4]),
+    driver.minTimeout / pickRandomElement(driver.prng, [100, 4]),
     ({ to, type }) => to === leader && type === 'AppendEntriesReply',
   );
   driver.partition(leader);
   const next = driver.waitForLeader(leader);
   if (next === null) return;
-  if (chance(driver.prng, 0.5)) driver.read(next);
-  if (chance(driver.prng, 0.8)) driver.write(next);
+  if (randomChance(driver.prng, 0.5)) driver.read(next);
+  if (randomChance(driver.prng, 0.8)) driver.write(next);
   driver.read(leader);
   driver.release(late);
   driver.heal();
@@ -99,21 +99,21 @@ function competingCandidates(driver: FaultScriptDriver, leader: NodeId): void {
   const one = driver.randomNode(leader);
   const two = driver.randomNode(one, leader);
   const isVote = ({ type }: Message): boolean => type === 'RequestVote' || type === 'RequestVoteReply';
-  if (chance(driver.prng, 0.7)) {
+  if (randomChance(driver.prng, 0.7)) {
     driver.inject({ type: 'crash', node: leader });
     // Wait until the followers stop ignoring vote requests in favour of the old leader.
     driver.wait(0.8 * driver.minTimeout, 1.1 * driver.minTimeout);
   }
   driver.campaign(one);
-  const first = driver.hold(driver.minTimeout / pick(driver.prng, [50, 50, 4]), isVote);
+  const first = driver.hold(driver.minTimeout / pickRandomElement(driver.prng, [50, 50, 4]), isVote);
   driver.campaign(two);
-  if (chance(driver.prng, 0.15)) driver.campaign(one);
-  const held = [...first, ...driver.hold(driver.minTimeout / pick(driver.prng, [50, 4]), isVote)];
-  for (const { id } of held) if (chance(driver.prng, 0.2)) driver.inject({ type: 'duplicate', message: id });
+  if (randomChance(driver.prng, 0.15)) driver.campaign(one);
+  const held = [...first, ...driver.hold(driver.minTimeout / pickRandomElement(driver.prng, [50, 4]), isVote)];
+  for (const { id } of held) if (randomChance(driver.prng, 0.2)) driver.inject({ type: 'duplicate', message: id });
   driver.inject({ type: 'restart', node: leader });
   // The losing candidate may hear from the winner as leader before it receives the winner's vote request.
   const toWin = ({ message: { from, to } }: Envelope): boolean => from === one && to !== two;
-  driver.release(held.filter((envelope) => toWin(envelope) || chance(driver.prng, 0.2)));
+  driver.release(held.filter((envelope) => toWin(envelope) || randomChance(driver.prng, 0.2)));
   driver.wait(driver.minTimeout / 10, driver.minTimeout / 2);
   driver.release(held);
 }
@@ -142,18 +142,18 @@ function forgottenVote(driver: FaultScriptDriver, leader: NodeId): void {
  * uncommitted entries (paper §5.3 and §5.4.2).
  */
 function oldLeaderReturns(driver: FaultScriptDriver, leader: NodeId): void {
-  const leaderSide = chance(driver.prng, 0.6) ? [leader, driver.randomNode(leader)] : [leader];
+  const leaderSide = randomChance(driver.prng, 0.6) ? [leader, driver.randomNode(leader)] : [leader];
   driver.partition(...leaderSide);
-  driver.propose(leader, pick(driver.prng, [1, 2, 4]));
+  driver.propose(leader, pickRandomElement(driver.prng, [1, 2, 4]));
   driver.wait(driver.minTimeout / 10, driver.minTimeout);
   const next = driver.waitForLeader(...leaderSide);
   if (next === null) return driver.heal();
-  driver.propose(next, pick(driver.prng, [0, 1, 3]));
+  driver.propose(next, pickRandomElement(driver.prng, [0, 1, 3]));
   driver.wait(0, driver.minTimeout / 4);
-  if (chance(driver.prng, 0.4)) driver.inject({ type: 'crash', node: next });
+  if (randomChance(driver.prng, 0.4)) driver.inject({ type: 'crash', node: next });
   driver.heal();
   driver.wait(0, driver.minTimeout / 4);
-  if (chance(driver.prng, 0.4)) driver.campaign(leader);
+  if (randomChance(driver.prng, 0.4)) driver.campaign(leader);
   driver.inject({ type: 'restart', node: next });
   driver.wait(0, driver.minTimeout);
 }
@@ -165,7 +165,7 @@ function outdatedNodeWithFastClock(driver: FaultScriptDriver, leader: NodeId): v
   for (let i = 0; i < 2; i += 1) driver.write(leader);
   driver.wait(0, driver.minTimeout / 2);
   if (!usesLeaseReads(driver.run.simulation.setup))
-    driver.inject({ type: 'clockRate', node: loser, rate: pick(driver.prng, [2, 2.5, 3, 4]) });
+    driver.inject({ type: 'clockRate', node: loser, rate: pickRandomElement(driver.prng, [2, 2.5, 3, 4]) });
   driver.inject({ type: 'crash', node: leader });
   driver.heal();
 }
@@ -175,14 +175,14 @@ function outdatedNodeWithFastClock(driver: FaultScriptDriver, leader: NodeId): v
  * Figure 13).
  */
 function returnToCompactedLog(driver: FaultScriptDriver, leader: NodeId): void {
-  const away = chance(driver.prng, 0.6) ? leader : driver.randomNode(leader);
+  const away = randomChance(driver.prng, 0.6) ? leader : driver.randomNode(leader);
   driver.partition(away);
-  driver.propose(away, pick(driver.prng, [0, 1, 4]));
+  driver.propose(away, pickRandomElement(driver.prng, [0, 1, 4]));
   const next = driver.waitForLeader(away);
   if (next === null) return driver.heal();
-  for (let i = 0; i < 3; i += 1) if (chance(driver.prng, 0.8)) driver.write(next);
+  for (let i = 0; i < 3; i += 1) if (randomChance(driver.prng, 0.8)) driver.write(next);
   driver.wait(0, driver.minTimeout / 2);
-  for (const node of driver.others(away)) if (chance(driver.prng, 0.8)) driver.inject({ type: 'compact', node, upTo: null });
+  for (const node of driver.others(away)) if (randomChance(driver.prng, 0.8)) driver.inject({ type: 'compact', node, upTo: null });
   driver.heal();
   driver.wait(driver.minTimeout / 4, driver.minTimeout);
 }
@@ -209,7 +209,7 @@ function retriedRequest(driver: FaultScriptDriver, leader: NodeId): void {
   const command = { append: ['list', `v${seq}`], client: 'c1', seq } as const;
   driver.inject({ type: 'propose', to: leader, command });
   driver.wait(0, driver.minTimeout / 4);
-  if (chance(driver.prng, 0.5)) driver.inject({ type: 'crash', node: leader });
+  if (randomChance(driver.prng, 0.5)) driver.inject({ type: 'crash', node: leader });
   const next = driver.waitForLeader();
   if (next !== null) driver.inject({ type: 'propose', to: next, command }, { type: 'propose', to: next, command });
   driver.wait(0, driver.minTimeout / 4);
@@ -237,7 +237,7 @@ function concurrentMembershipChanges(driver: FaultScriptDriver, leader: NodeId):
   change(next, driver.randomNode(next));
   driver.read(next);
   driver.wait(0, driver.minTimeout / 2);
-  if (chance(driver.prng, 0.5)) driver.partition(next);
+  if (randomChance(driver.prng, 0.5)) driver.partition(next);
   else driver.heal();
   driver.wait(driver.minTimeout, 2 * driver.maxTimeout);
   driver.heal();
@@ -253,7 +253,7 @@ function interruptedTransfer(driver: FaultScriptDriver, leader: NodeId): void {
   driver.inject({ type: 'transfer', from: leader, to: successor });
   const isTimeoutNowSent = (): boolean => driver.node(leader)?.transfer?.told === true;
   if (!driver.waitUntil(isTimeoutNowSent, 1)) return;
-  if (chance(driver.prng, 0.5)) {
+  if (randomChance(driver.prng, 0.5)) {
     // The successor wins, and the old leader doesn't hear of it.
     driver.inject({ type: 'cut', links: driver.others(leader).map((from) => ({ from, to: leader })) });
     const next = driver.waitForLeader(leader);
@@ -278,7 +278,7 @@ function lostVoteRequests(driver: FaultScriptDriver, leader: NodeId): void {
   const candidate = driver.randomNode(leader);
   driver.partition(...driver.others(leader));
   driver.drop(
-    pick(driver.prng, [2, 4, 6]) * driver.maxTimeout,
+    pickRandomElement(driver.prng, [2, 4, 6]) * driver.maxTimeout,
     ({ type, from }) => type === 'RequestVote' || (type === 'PreVote' && from !== candidate),
   );
   driver.partition(candidate);
@@ -300,7 +300,10 @@ function lateAcknowledgements(driver: FaultScriptDriver, leader: NodeId): void {
   const follower = driver.randomNode(leader);
   driver.partition(leader, follower);
   driver.propose(leader, 3);
-  const late = driver.hold(driver.minTimeout / pick(driver.prng, [4, 1]), ({ to, type }) => to === leader && type === 'AppendEntriesReply');
+  const late = driver.hold(
+    driver.minTimeout / pickRandomElement(driver.prng, [4, 1]),
+    ({ to, type }) => to === leader && type === 'AppendEntriesReply',
+  );
   if (driver.waitForLeader(leader, follower) === null) return driver.heal();
   driver.heal();
   const next = driver.waitForLeader(leader, follower);
@@ -318,10 +321,10 @@ function lateAcknowledgements(driver: FaultScriptDriver, leader: NodeId): void {
 
 /** All or most nodes lose power at once, at a random moment during some writes (paper, Figure 2). */
 function powerCut(driver: FaultScriptDriver, leader: NodeId): void {
-  driver.inject({ type: 'disk', settings: { fsyncMs: [0, driver.minTimeout / pick(driver.prng, [2, 10, 50])] } });
+  driver.inject({ type: 'disk', settings: { fsyncMs: [0, driver.minTimeout / pickRandomElement(driver.prng, [2, 10, 50])] } });
   driver.propose(leader, 2);
   driver.wait(0, driver.minTimeout / 4);
-  const crashed = driver.ids.filter(() => chance(driver.prng, 0.8));
+  const crashed = driver.ids.filter(() => randomChance(driver.prng, 0.8));
   for (const node of crashed) driver.inject({ type: 'crash', node });
   driver.wait(0, driver.minTimeout);
   for (const node of crashed) driver.inject({ type: 'restart', node });
@@ -343,7 +346,7 @@ export function forceElectionDuringLease(driver: FaultScriptDriver, leader: Node
     const [next] = nodesClaimingLeadership(driver.run.simulation);
     if (next !== undefined && next !== leader && driver.write(next)) driver.read(leader);
   }
-  if (chance(driver.prng, 0.5)) driver.heal();
+  if (randomChance(driver.prng, 0.5)) driver.heal();
 }
 
 export const faultScripts: readonly FaultScript[] = [

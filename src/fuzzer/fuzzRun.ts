@@ -14,7 +14,7 @@ import { repairAllFaults } from './repair.ts';
 import { requireLeaderInRandomMajority } from './liveness.ts';
 import { randomFault, randomClientRequest, randomSlowNodeCommand } from './randomCommand.ts';
 import { randomRunSetup } from './randomSetup.ts';
-import { chance, pick } from '../base/random.ts';
+import { randomChance, pickRandomElement } from '../base/random.ts';
 import { realWorldBugSetup, realWorldBugScripts } from './reportedBugScripts.ts';
 import { forceElectionDuringLease, faultScripts } from './faultScripts.ts';
 import { SMALL_CLUSTER_SIZES, randomSwarmCommandMix, runSwarmFuzzing } from './swarm.ts';
@@ -128,14 +128,16 @@ export function fuzzOneSeed(seed: number, options: FuzzRunOptions = {}): FuzzRun
 }
 
 export function fuzzStrategyForSeed(seed: number): FuzzStrategy {
-  if (chance(createPrng(seed, STREAM.isSlow), SLOW_SHARE)) return 'slow';
-  if (chance(createPrng(seed, STREAM.isReported), REPORTED_SHARE)) return 'reported';
-  return chance(createPrng(seed, STREAM.isLoad), LOAD_SHARE) ? 'load' : pick(createPrng(seed, STREAM.arm), WEIGHTED_ARMS);
+  if (randomChance(createPrng(seed, STREAM.isSlow), SLOW_SHARE)) return 'slow';
+  if (randomChance(createPrng(seed, STREAM.isReported), REPORTED_SHARE)) return 'reported';
+  return randomChance(createPrng(seed, STREAM.isLoad), LOAD_SHARE)
+    ? 'load'
+    : pickRandomElement(createPrng(seed, STREAM.arm), WEIGHTED_ARMS);
 }
 
 function runReportedBugArm(seed: number, options: FuzzRunOptions): CheckedRun {
   const prng = createPrng(seed, STREAM.reported);
-  const script = pick(prng, realWorldBugScripts);
+  const script = pickRandomElement(prng, realWorldBugScripts);
   const driver = new FaultScriptDriver(startRun(realWorldBugSetup(prng, seed, script), options), prng);
   const leader = driver.waitForLeader();
   if (leader !== null && driver.ids.length >= 3) script.run(driver, leader);
@@ -186,9 +188,9 @@ export function runManualTimingFaults(seed: number, options: FuzzRunOptions): Ch
   const prng = createPrng(seed, STREAM.hands);
   const run = startRun(scriptSetup(prng, seed), options);
   const driver = new FaultScriptDriver(run, prng);
-  const mix = { ...randomSwarmCommandMix(prng), manualCommands: pick(prng, [0.05, 0.2, 0.4]) };
+  const mix = { ...randomSwarmCommandMix(prng), manualCommands: pickRandomElement(prng, [0.05, 0.2, 0.4]) };
   for (let left = 3; left > 0 && run.finding === null; left -= 1) {
-    const leader = chance(prng, 0.5) ? driver.waitForLeader() : null;
+    const leader = randomChance(prng, 0.5) ? driver.waitForLeader() : null;
     if (leader !== null && driver.ids.length > 1) forceElectionDuringLease(driver, leader);
     runSwarmFuzzing(run, prng, mix, randomIntBetween(prng, 50, 300));
   }
@@ -216,8 +218,8 @@ export function runSlowNodeFaults(seed: number, options: FuzzRunOptions): Checke
  */
 function endWithLivenessCheck(run: CheckedRun, prng: Prng, majorityProbability: number): void {
   if (run.finding !== null) return;
-  if (chance(prng, majorityProbability)) requireLeaderInRandomMajority(run, prng);
-  else if (chance(prng, 0.5)) repairAndConverge(run);
+  if (randomChance(prng, majorityProbability)) requireLeaderInRandomMajority(run, prng);
+  else if (randomChance(prng, 0.5)) repairAndConverge(run);
 }
 
 function repairAndConverge(run: CheckedRun): void {
@@ -228,7 +230,7 @@ function repairAndConverge(run: CheckedRun): void {
 /** Replays `before` up to an event in which a rule diverged from the paper, then continues with new random choices. */
 function branchAtDivergence(before: CheckedRun, prng: Prng, options: FuzzRunOptions): CheckedRun {
   const [first = 0] = before.divergentEvents;
-  const from = chance(prng, 0.5) ? first : pick(prng, before.divergentEvents);
+  const from = randomChance(prng, 0.5) ? first : pickRandomElement(prng, before.divergentEvents);
   return fuzzFromRunPrefix(before.simulation.toRun(), from, prng, { ...options, rules: before.rules });
 }
 
@@ -264,12 +266,12 @@ export function runMixedFaults(seed: number, options: FuzzRunOptions = {}): Chec
   const prng = createPrng(seed, STREAM.broad);
   const run = startRun(randomRunSetup(prng, seed), options);
   // Vary the fault rate, from nearly quiet runs to runs full of faults.
-  const faults = pick(prng, [0.005, 0.02, 0.05, 0.15]);
-  const proposals = pick(prng, [0.01, 0.05, 0.2]);
+  const faults = pickRandomElement(prng, [0.005, 0.02, 0.05, 0.15]);
+  const proposals = pickRandomElement(prng, [0.01, 0.05, 0.2]);
   const end = events / 2 + nextIntBelow(prng, events / 2);
   while (run.simulation.eventCount < end && run.finding === null) {
-    if (chance(prng, faults)) run.injectFault(randomFault(prng, run.simulation));
-    else if (chance(prng, proposals)) run.injectFault(randomClientRequest(prng, run.simulation));
+    if (randomChance(prng, faults)) run.injectFault(randomFault(prng, run.simulation));
+    else if (randomChance(prng, proposals)) run.injectFault(randomClientRequest(prng, run.simulation));
     else if (!run.step(Infinity)) run.injectFault(randomFault(prng, run.simulation));
   }
   return run;
@@ -291,23 +293,23 @@ function scriptSetup(prng: Prng, seed: number): RunSetup {
       ...setup.cluster,
       options: {
         ...options,
-        preVote: chance(prng, 0.5),
-        checkQuorum: chance(prng, 0.6),
-        clockDriftBound: pick(prng, [0, 0.1, 1, 1]),
-        probeWithEntries: chance(prng, 0.5),
+        preVote: randomChance(prng, 0.5),
+        checkQuorum: randomChance(prng, 0.6),
+        clockDriftBound: pickRandomElement(prng, [0, 0.1, 1, 1]),
+        probeWithEntries: randomChance(prng, 0.5),
       },
     },
     network: {
       ...setup.network,
-      latencyMs: pick(prng, [
+      latencyMs: pickRandomElement(prng, [
         [0, low / 50],
         [low / 30, low / 20],
         [0, low / 8],
       ] as const),
-      loss: pick(prng, [0, 0, 0, 0.02]),
+      loss: pickRandomElement(prng, [0, 0, 0, 0.02]),
     },
     disk: {
-      fsyncMs: pick(prng, [
+      fsyncMs: pickRandomElement(prng, [
         [0, 0],
         [0, 0],
         [0, low / 30],
@@ -325,9 +327,9 @@ function runFaultScripts(run: CheckedRun, prng: Prng, minScripts: number, maxScr
   const mix = randomSwarmCommandMix(prng);
   for (let left = randomIntBetween(prng, minScripts, maxScripts); left > 0 && run.finding === null; left -= 1) {
     const leader = driver.waitForLeader();
-    if (leader !== null && driver.ids.length >= 3) pick(prng, faultScripts)(driver, leader);
-    if (chance(prng, 0.2)) runSwarmFuzzing(run, prng, mix, randomIntBetween(prng, 5, 40));
-    if (run.finding === null && chance(prng, 0.5)) requireLeaderInRandomMajority(run, prng);
-    if (run.finding === null && chance(prng, 0.7)) repairAllFaults(run);
+    if (leader !== null && driver.ids.length >= 3) pickRandomElement(prng, faultScripts)(driver, leader);
+    if (randomChance(prng, 0.2)) runSwarmFuzzing(run, prng, mix, randomIntBetween(prng, 5, 40));
+    if (run.finding === null && randomChance(prng, 0.5)) requireLeaderInRandomMajority(run, prng);
+    if (run.finding === null && randomChance(prng, 0.7)) repairAllFaults(run);
   }
 }

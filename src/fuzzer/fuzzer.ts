@@ -38,7 +38,7 @@ import {
 } from './fuzzTypes.ts';
 import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
 import { fuzzFailureSeverity, MAX_FAILURE_SEVERITY } from './severity.ts';
-import { chance, pick } from '../base/random.ts';
+import { randomChance, pickRandomElement } from '../base/random.ts';
 import { toCounterexampleSteps } from './replayCounterexample.ts';
 import { shrinkFailedRun } from './shrink.ts';
 import type { FailedRun } from './shrinkCandidate.ts';
@@ -163,7 +163,7 @@ class FuzzSearch {
     const run =
       entry === null
         ? runFuzzStrategy(1 + nextIntBelow(prng, 999_999_999), arm === 'again' ? 'swarm' : arm, options)
-        : fuzzFromRunPrefix(entry.run, entry.event, prng, options, chance(prng, 0.25));
+        : fuzzFromRunPrefix(entry.run, entry.event, prng, options, randomChance(prng, 0.25));
     const { simulation, finding } = run;
     const isAfterBranch = (event: number): boolean => event > (entry?.event ?? 0);
     const divergentEvents = run.divergentEvents.filter(isAfterBranch);
@@ -174,7 +174,8 @@ class FuzzSearch {
     const newStateEvents = this.#hasDiverged ? [] : this.#coverage.newStateEvents;
     const branchPoints = [ignored, divergentEvents, newStateEvents.slice(-1)].find((events) => events.length > 0) ?? [];
     const [first] = branchPoints;
-    if (first !== undefined) this.#corpus.add(prng, simulation.toRun(), chance(prng, 0.5) ? first : pick(prng, branchPoints));
+    if (first !== undefined)
+      this.#corpus.add(prng, simulation.toRun(), randomChance(prng, 0.5) ? first : pickRandomElement(prng, branchPoints));
     // Charge at least 10 events per run, so that the budget runs out even if runs have no events.
     const events = Math.max(10, simulation.eventCount);
     // A run that hits its event limit isn't a failure here. For the built-in Raft, `npm run fuzz` reports those, since it can
@@ -212,7 +213,8 @@ class FuzzSearch {
     const { rules, adaptSetup, mapFault, isFailure, safetyOnly, hasFixedSetup } = this.#target;
     const knownSeverity = this.counterexample === null ? 0 : fuzzFailureSeverity(this.counterexample.harm);
     // After a mild counterexample, most runs continue past mild failures to see whether they lead to a severe one.
-    const minSeverity = knownSeverity > 0 && (knownSeverity === MAX_FAILURE_SEVERITY || chance(this.#prng, 0.7)) ? MAX_FAILURE_SEVERITY : 0;
+    const minSeverity =
+      knownSeverity > 0 && (knownSeverity === MAX_FAILURE_SEVERITY || randomChance(this.#prng, 0.7)) ? MAX_FAILURE_SEVERITY : 0;
     return {
       rules,
       adaptSetup:

@@ -9,7 +9,7 @@ import type { EventId } from '../trace/ids.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import type { Run } from '../trace/run.ts';
 import type { BudgetedFuzzStrategy, FuzzProgress } from './fuzzTypes.ts';
-import { chance, pick } from '../base/random.ts';
+import { randomChance, pickRandomElement } from '../base/random.ts';
 
 /** The relative share of events that each arm gets before rewards are taken into account. */
 const BASE_SHARES: Readonly<Record<BudgetedFuzzStrategy, number>> = {
@@ -99,8 +99,8 @@ export class Corpus {
    * gives shorter counterexamples. An entry is removed after `MAX_TRIES` picks.
    */
   take(prng: Prng): CorpusEntry {
-    const [one, other] = [pick(prng, this.#entries), pick(prng, this.#entries)];
-    const entry = (chance(prng, 0.3) ? this.#entries.at(-1) : null) ?? (one.event < other.event ? one : other);
+    const [one, other] = [pickRandomElement(prng, this.#entries), pickRandomElement(prng, this.#entries)];
+    const entry = (randomChance(prng, 0.3) ? this.#entries.at(-1) : null) ?? (one.event < other.event ? one : other);
     entry.tries += 1;
     if (entry.tries >= MAX_TRIES) this.#entries.splice(this.#entries.indexOf(entry), 1);
     return entry;

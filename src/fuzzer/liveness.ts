@@ -15,7 +15,7 @@ import type { SimulationState } from '../simulation/simulationState.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import { isFollowerOf } from './converge.ts';
 import { isNetworkReliable, speedUpNetworkAndDisks, stopClients } from './repair.ts';
-import { chance, pick, shuffledCopy } from '../base/random.ts';
+import { randomChance, pickRandomElement, shuffledCopy } from '../base/random.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
 /** A quorum must be following a leader within this many maximum election timeouts. */
@@ -36,7 +36,7 @@ const MAX_REFERENCE_EVENTS = 50_000;
 export function requireLeaderInRandomMajority(run: CheckedRun, prng: Prng): void {
   const { simulation } = run;
   // A user's complete Raft always gets good conditions, because it may be slower than the paper's and still be correct.
-  const keepConditions = chance(prng, 0.5) && !run.isReference && !run.runsUserCode;
+  const keepConditions = randomChance(prng, 0.5) && !run.isReference && !run.runsUserCode;
   if (run.options.safetyOnly === true) return;
   for (const { id } of [...simulation.observed]) restartOrResume(run, id);
   // First process the inputs that were queued for frozen nodes. One may be a membership change, and the majority must come from
@@ -46,7 +46,7 @@ export function requireLeaderInRandomMajority(run: CheckedRun, prng: Prng): void
   if (majority === null || run.finding !== null || !run.injectFault({ type: 'partition', groups: [majority] })) return;
   stopLosses(run);
   for (const { id } of [...simulation.observed]) {
-    if (!majority.includes(id) && chance(prng, 0.5)) run.injectFault({ type: 'crash', node: id });
+    if (!majority.includes(id) && randomChance(prng, 0.5)) run.injectFault({ type: 'crash', node: id });
   }
   awaitLeader(run, majority, keepConditions);
 }
@@ -147,7 +147,7 @@ export function chooseElectableMajority(prng: Prng, observed: readonly ObservedN
   const nodes = observed.flatMap(({ node }) => (node === null ? [] : [node]));
   const newest = nodes.filter((node) => nodes.every((other) => compareLogs(node, other) >= 0) && voters(node).includes(node.id));
   if (newest.length === 0) return null;
-  const first = pick(prng, newest);
+  const first = pickRandomElement(prng, newest);
   const majority: NodeId[] = [first.id];
   const rest = shuffledCopy(
     prng,

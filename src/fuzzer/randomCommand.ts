@@ -6,12 +6,12 @@ import type { ClientSettings } from '../trace/client.ts';
 import type { LinkEnd, RunCommand, RequestCommand } from '../trace/command.ts';
 import type { MessageId } from '../trace/ids.ts';
 import { usesLeaseReads } from './randomSetup.ts';
-import { chance, pick } from '../base/random.ts';
+import { randomChance, pickRandomElement } from '../base/random.ts';
 
 /** Returns a random fault or repair of a process, link, message, clock or disk. The command may not be applicable in the current state. */
 export function randomFault(prng: Prng, simulation: Simulation): RunCommand {
   const makers = [processFault, processFault, linkFault, messageFault, messageFault, otherFault];
-  return pick(prng, makers)(prng, simulation);
+  return pickRandomElement(prng, makers)(prng, simulation);
 }
 
 function processFault(prng: Prng, simulation: Simulation): RunCommand {
@@ -23,7 +23,7 @@ function processFault(prng: Prng, simulation: Simulation): RunCommand {
     ...down.map(({ id }): RunCommand => ({ type: 'restart', node: id })),
     ...paused.map(({ id }): RunCommand => ({ type: 'resume', node: id })),
   ];
-  if (repairs.length > 0 && chance(prng, 0.5)) return pick(prng, repairs);
+  if (repairs.length > 0 && randomChance(prng, 0.5)) return pickRandomElement(prng, repairs);
   // Lease reads need leaders that last, so start no early elections in such runs. The `hands` arm and the fault scripts cover those.
   const early: RunCommand[] = usesLeaseReads(simulation.setup)
     ? []
@@ -31,7 +31,7 @@ function processFault(prng: Prng, simulation: Simulation): RunCommand {
         { type: 'campaign', node },
         { type: 'campaign', node },
       ];
-  return pick<RunCommand>(prng, [
+  return pickRandomElement<RunCommand>(prng, [
     { type: 'crash', node },
     { type: 'crash', node },
     { type: 'pause', node },
@@ -44,7 +44,7 @@ function linkFault(prng: Prng, simulation: Simulation): RunCommand {
   const links: LinkEnd[] = Array.from({ length: 1 + nextIntBelow(prng, 3) }, () => randomLink(prng, simulation));
   const groups: NodeId[][] = [[], [], []];
   for (const { id } of simulation.observed) groups[nextIntBelow(prng, 3)]?.push(id);
-  return pick<RunCommand>(prng, [
+  return pickRandomElement<RunCommand>(prng, [
     { type: 'partition', groups: groups.filter((group) => group.length > 0) },
     { type: 'cut', links },
     { type: 'heal', links },
@@ -54,8 +54,8 @@ function linkFault(prng: Prng, simulation: Simulation): RunCommand {
 
 function messageFault(prng: Prng, simulation: Simulation): RunCommand {
   const inFlight = simulation.inFlight();
-  const message: MessageId = inFlight.length === 0 ? 0 : pick(prng, inFlight).id;
-  return pick<RunCommand>(prng, [
+  const message: MessageId = inFlight.length === 0 ? 0 : pickRandomElement(prng, inFlight).id;
+  return pickRandomElement<RunCommand>(prng, [
     { type: 'drop', message },
     { type: 'duplicate', message },
     { type: 'delay', message, byMs: nextIntBelow(prng, 100) },
@@ -68,34 +68,34 @@ function messageFault(prng: Prng, simulation: Simulation): RunCommand {
 
 function otherFault(prng: Prng, simulation: Simulation): RunCommand {
   const node = randomNode(prng, simulation);
-  const link = chance(prng, 0.5) ? randomLink(prng, simulation) : null;
+  const link = randomChance(prng, 0.5) ? randomLink(prng, simulation) : null;
   const { clockDriftBound } = simulation.setup.cluster.options;
   const clocks: RunCommand[] = usesLeaseReads(simulation.setup)
-    ? [{ type: 'clockRate', node, rate: pick(prng, [1, 1, 1 + clockDriftBound]) }]
+    ? [{ type: 'clockRate', node, rate: pickRandomElement(prng, [1, 1, 1 + clockDriftBound]) }]
     : [
-        { type: 'clockRate', node, rate: pick(prng, [0.3, 0.5, 1, 1, 2, 5]) },
+        { type: 'clockRate', node, rate: pickRandomElement(prng, [0.3, 0.5, 1, 1, 2, 5]) },
         { type: 'advance', node, byMs: nextIntBelow(prng, 400) },
       ];
-  return pick<RunCommand>(prng, [
+  return pickRandomElement<RunCommand>(prng, [
     ...clocks,
-    { type: 'compact', node, upTo: chance(prng, 0.5) ? null : nextIntBelow(prng, 30) },
+    { type: 'compact', node, upTo: randomChance(prng, 0.5) ? null : nextIntBelow(prng, 30) },
     {
       type: 'disk',
       settings: {
-        fsyncMs: pick(prng, [
+        fsyncMs: pickRandomElement(prng, [
           [0, 0],
           [0, 20],
           [10, 150],
         ] as const),
       },
     },
-    { type: 'network', link, settings: { loss: pick(prng, [0, 0, 0.1, 0.5]) } },
-    { type: 'network', link, settings: { reorder: chance(prng, 0.5), duplicate: pick(prng, [0, 0, 0.2]) } },
+    { type: 'network', link, settings: { loss: pickRandomElement(prng, [0, 0, 0.1, 0.5]) } },
+    { type: 'network', link, settings: { reorder: randomChance(prng, 0.5), duplicate: pickRandomElement(prng, [0, 0, 0.2]) } },
     {
       type: 'network',
       link,
       settings: {
-        latencyMs: pick(prng, [
+        latencyMs: pickRandomElement(prng, [
           [0, 0],
           [5, 10],
           [1, 100],
@@ -106,7 +106,7 @@ function otherFault(prng: Prng, simulation: Simulation): RunCommand {
 }
 
 export function randomNode(prng: Prng, simulation: Simulation): NodeId {
-  return pick(prng, simulation.observed).id;
+  return pickRandomElement(prng, simulation.observed).id;
 }
 
 function randomLink(prng: Prng, simulation: Simulation): LinkEnd {
@@ -138,25 +138,25 @@ export function randomClientRequest(prng: Prng, simulation: Simulation): RunComm
 
 /** Returns a command that starts, reconfigures or stops an automatic client. */
 function randomClient(prng: Prng, simulation: Simulation): RunCommand {
-  const client = pick(prng, ['k1', 'k2', 'k3']);
-  if (chance(prng, 0.3)) return { type: 'stopClient', client };
+  const client = pickRandomElement(prng, ['k1', 'k2', 'k3']);
+  if (randomChance(prng, 0.3)) return { type: 'stopClient', client };
   const modes = usesLeaseReads(simulation.setup) ? (['lease', null] as const) : (['readIndex', 'log', null] as const);
   const settings: ClientSettings = {
-    does: pick(prng, ['append', 'set', 'mixed']),
-    key: pick(prng, ['k', 'l']),
-    reads: pick(prng, modes),
-    session: chance(prng, 0.8),
-    thinkMs: pick(prng, [
+    does: pickRandomElement(prng, ['append', 'set', 'mixed']),
+    key: pickRandomElement(prng, ['k', 'l']),
+    reads: pickRandomElement(prng, modes),
+    session: randomChance(prng, 0.8),
+    thinkMs: pickRandomElement(prng, [
       [5, 20],
       [50, 100],
       [0, 300],
     ] as const),
-    latencyMs: pick(prng, [
+    latencyMs: pickRandomElement(prng, [
       [1, 2],
       [5, 50],
     ] as const),
-    loss: pick(prng, [0, 0.1, 0.4]),
-    timeoutMs: pick(prng, [30, 200, 1000]),
+    loss: pickRandomElement(prng, [0, 0.1, 0.4]),
+    timeoutMs: pickRandomElement(prng, [30, 200, 1000]),
   };
   return { type: 'startClient', client, settings };
 }
@@ -164,15 +164,15 @@ function randomClient(prng: Prng, simulation: Simulation): RunCommand {
 /** Picks the node to send a request to: a leader nine times out of ten, if there is one. */
 function randomRecipient(prng: Prng, simulation: Simulation): NodeId {
   const leaders = simulation.observed.filter(({ node }) => node?.role === 'leader');
-  return leaders.length > 0 && chance(prng, 0.9) ? pick(prng, leaders).id : randomNode(prng, simulation);
+  return leaders.length > 0 && randomChance(prng, 0.9) ? pickRandomElement(prng, leaders).id : randomNode(prng, simulation);
 }
 
 /** Returns a random command for the key-value store. Written values never repeat, so each can be identified in the log. */
 function randomDictCommand(prng: Prng, simulation: Simulation, to: NodeId, stamp: SessionFields = {}): DictCommand {
   const value = `v${simulation.requests.length + 1}`;
-  const key = pick(prng, KEYS);
+  const key = pickRandomElement(prng, KEYS);
   const held = simulation.observed.find(({ id }) => id === to)?.node?.dict.get(key);
-  return pick<DictCommand>(prng, [
+  return pickRandomElement<DictCommand>(prng, [
     { set: [key, value], ...stamp },
     { append: ['list', value], ...stamp },
     { delete: key, ...stamp },
@@ -185,10 +185,10 @@ function randomDictCommand(prng: Prng, simulation: Simulation, to: NodeId, stamp
  * even if it was.
  */
 function randomSessionRequest(prng: Prng, simulation: Simulation, to: NodeId): RequestCommand {
-  const client = pick(prng, ['c1', 'c2', 'c3']);
+  const client = pickRandomElement(prng, ['c1', 'c2', 'c3']);
   const last = simulation.requests.findLast((request) => request.op === 'propose' && request.command?.client === client);
   const before = last?.op === 'propose' ? last.command : null;
-  if (before !== null && (!wasAcknowledged(simulation, before) || chance(prng, 0.2))) {
+  if (before !== null && (!wasAcknowledged(simulation, before) || randomChance(prng, 0.2))) {
     return { type: 'propose', to, command: before };
   }
   const seq = (before?.seq ?? 0) + 1;
@@ -206,19 +206,19 @@ function randomRead(prng: Prng, simulation: Simulation, to: NodeId): RunCommand 
   const modes = usesLeaseReads(simulation.setup)
     ? (['lease', 'lease', 'readIndex', 'log', 'local'] as const)
     : (['readIndex', 'readIndex', 'log', 'local'] as const);
-  return { type: 'read', to, key: pick(prng, [...KEYS, 'list']), mode: pick(prng, modes) };
+  return { type: 'read', to, key: pickRandomElement(prng, [...KEYS, 'list']), mode: pickRandomElement(prng, modes) };
 }
 
 /** Returns a membership change that usually differs from the current configuration by one node, and is sometimes arbitrary. */
 function randomChange(prng: Prng, simulation: Simulation, via: NodeId): RunCommand {
   const all = simulation.observed.map(({ id }) => id);
   const config = simulation.observed.find(({ id }) => id === via)?.node?.config ?? { voters: all, learners: [] };
-  if (chance(prng, 0.3)) {
+  if (randomChance(prng, 0.3)) {
     const roles = all.map((id) => ({ id, as: nextIntBelow(prng, 3) }));
     const having = (as: number): NodeId[] => roles.filter((one) => one.as === as).map(({ id }) => id);
     return { type: 'change', via, voters: having(0), learners: having(1) };
   }
-  const moved = pick(prng, all);
+  const moved = pickRandomElement(prng, all);
   const voters = config.voters.filter((id) => id !== moved);
   const learners = config.learners.filter((id) => id !== moved);
   const draw = nextIntBelow(prng, 3);
@@ -236,18 +236,18 @@ export function randomManualTimingCommand(prng: Prng, simulation: Simulation): R
   const paused = observed.filter(({ status }) => status === 'paused');
   const writing = observed.filter(({ id }) => simulation.pendingWorkOf(id).writes.length > 0);
   const oneOf = (nodes: readonly { readonly id: NodeId }[]): NodeId =>
-    nodes.length === 0 ? randomNode(prng, simulation) : pick(prng, nodes).id;
+    nodes.length === 0 ? randomNode(prng, simulation) : pickRandomElement(prng, nodes).id;
   const node = randomNode(prng, simulation);
-  const fsyncMs = pick(prng, [
+  const fsyncMs = pickRandomElement(prng, [
     [0, 0],
     [0, 20],
     [10, 150],
     [100, 100],
   ] as const);
-  return pick<RunCommand>(prng, [
+  return pickRandomElement<RunCommand>(prng, [
     { type: 'campaign', node },
     { type: 'timer', node, which: 'election' },
-    { type: 'timer', node, which: pick(prng, ['due', 'heartbeat', 'clock'] as const) },
+    { type: 'timer', node, which: pickRandomElement(prng, ['due', 'heartbeat', 'clock'] as const) },
     { type: 'disk', settings: { fsyncMs, mode: 'manual' } },
     { type: 'disk', settings: { fsyncMs } },
     { type: 'write', node: oneOf(writing) },
@@ -266,12 +266,12 @@ export function randomManualTimingCommand(prng: Prng, simulation: Simulation): R
  */
 export function randomSlowNodeCommand(prng: Prng, simulation: Simulation): RunCommand {
   const [low] = simulation.setup.cluster.options.electionTimeoutMs;
-  const upTo = (): number => low * pick(prng, [0.1, 0.5, 2]);
+  const upTo = (): number => low * pickRandomElement(prng, [0.1, 0.5, 2]);
   const settings = {
-    ...(chance(prng, 0.5) && { fsyncMs: [0, upTo()] as const }),
-    ...(chance(prng, 0.6) && { waitsForDisk: true }),
-    ...(chance(prng, 0.4) && { pauses: { everyMs: [1, 1 + 2 * upTo()] as const, forMs: [0, upTo()] as const } }),
-    ...(chance(prng, 0.2) && { busy: pick(prng, [0.3, 0.9]) }),
+    ...(randomChance(prng, 0.5) && { fsyncMs: [0, upTo()] as const }),
+    ...(randomChance(prng, 0.6) && { waitsForDisk: true }),
+    ...(randomChance(prng, 0.4) && { pauses: { everyMs: [1, 1 + 2 * upTo()] as const, forMs: [0, upTo()] as const } }),
+    ...(randomChance(prng, 0.2) && { busy: pickRandomElement(prng, [0.3, 0.9]) }),
   };
   return { type: 'slow', node: randomNode(prng, simulation), settings };
 }

@@ -5,15 +5,15 @@
 import type { Prng } from '../base/prng.ts';
 import type { NodeId } from '../raft/types.ts';
 import { freshCluster, type ClusterSetup, type RunSetup } from '../trace/run.ts';
-import { pick, chance } from '../base/random.ts';
+import { pickRandomElement, randomChance } from '../base/random.ts';
 
 /** Cluster sizes from one to seven nodes, weighted towards three and five. */
 const ANY_SIZE: readonly number[] = [1, 2, 3, 3, 3, 4, 5, 5, 5, 6, 7];
 
 /** Returns a cluster with random options and a size picked from `sizes`. Sometimes one node is a learner, or not yet a member. */
 function randomCluster(prng: Prng, sizes: readonly number[]): ClusterSetup {
-  const size = pick(prng, sizes);
-  const electionTimeoutMs = pick(prng, [
+  const size = pickRandomElement(prng, sizes);
+  const electionTimeoutMs = pickRandomElement(prng, [
     [150, 300],
     [150, 300],
     [60, 120],
@@ -22,25 +22,25 @@ function randomCluster(prng: Prng, sizes: readonly number[]): ClusterSetup {
   ] as const);
   const cluster = freshCluster(size, {
     electionTimeoutMs,
-    heartbeatMs: electionTimeoutMs[0] / pick(prng, [2.5, 5, 10]),
-    noOpOnElection: chance(prng, 0.6),
-    fastBacktracking: chance(prng, 0.6),
-    maxEntriesPerAppend: pick(prng, [null, null, 1, 3]),
-    maxInflightAppends: pick(prng, [null, null, 1, 2, 4]),
-    probeWithEntries: chance(prng, 0.8),
-    preVote: chance(prng, 0.4),
-    checkQuorum: chance(prng, 0.4),
-    snapshotThreshold: pick(prng, [null, null, null, 1, 3, 20]),
-    snapshotChunkBytes: pick(prng, [null, 1024, 100, 17]),
-    membership: pick(prng, ['joint', 'single'] as const),
+    heartbeatMs: electionTimeoutMs[0] / pickRandomElement(prng, [2.5, 5, 10]),
+    noOpOnElection: randomChance(prng, 0.6),
+    fastBacktracking: randomChance(prng, 0.6),
+    maxEntriesPerAppend: pickRandomElement(prng, [null, null, 1, 3]),
+    maxInflightAppends: pickRandomElement(prng, [null, null, 1, 2, 4]),
+    probeWithEntries: randomChance(prng, 0.8),
+    preVote: randomChance(prng, 0.4),
+    checkQuorum: randomChance(prng, 0.4),
+    snapshotThreshold: pickRandomElement(prng, [null, null, null, 1, 3, 20]),
+    snapshotChunkBytes: pickRandomElement(prng, [null, 1024, 100, 17]),
+    membership: pickRandomElement(prng, ['joint', 'single'] as const),
     // With 0, clocks may drift freely and no reads use leases.
-    clockDriftBound: pick(prng, [0, 0.1, 1]),
-    maxSessions: pick(prng, [null, null, 2]),
+    clockDriftBound: pickRandomElement(prng, [0, 0.1, 1]),
+    maxSessions: pickRandomElement(prng, [null, null, 2]),
   });
   const ids: NodeId[] = cluster.nodes.map(({ id }) => id);
-  const learners = size > 2 && chance(prng, 0.2) ? ids.slice(-1) : [];
+  const learners = size > 2 && randomChance(prng, 0.2) ? ids.slice(-1) : [];
   // An outsider is in no configuration until a membership change adds it.
-  const outsiders = size > 3 && chance(prng, 0.2) ? ids.slice(2, 3) : [];
+  const outsiders = size > 3 && randomChance(prng, 0.2) ? ids.slice(2, 3) : [];
   return { ...cluster, voters: ids.filter((id) => !learners.includes(id) && !outsiders.includes(id)), learners };
 }
 
@@ -63,19 +63,19 @@ export function randomRunSetup(prng: Prng, seed: number, sizes: readonly number[
     cluster: randomCluster(prng, sizes),
     network: {
       mode: 'timed',
-      latencyMs: pick(prng, [
+      latencyMs: pickRandomElement(prng, [
         [10, 15],
         [1, 5],
         [1, 60],
         [0, 0],
         [0, 200],
       ] as const),
-      loss: pick(prng, faultRates),
-      duplicate: pick(prng, faultRates),
-      reorder: chance(prng, 0.7),
+      loss: pickRandomElement(prng, faultRates),
+      duplicate: pickRandomElement(prng, faultRates),
+      reorder: randomChance(prng, 0.7),
     },
     disk: {
-      fsyncMs: pick(prng, [
+      fsyncMs: pickRandomElement(prng, [
         [0, 0],
         [0, 5],
         [5, 80],

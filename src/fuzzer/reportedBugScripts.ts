@@ -7,7 +7,7 @@ import type { NodeId, RaftOptions } from '../raft/types.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
 import { requireConvergence } from './converge.ts';
 import { requireLeaderInRandomMajority, requireLeaderInMajority } from './liveness.ts';
-import { chance, pick } from '../base/random.ts';
+import { randomChance, pickRandomElement } from '../base/random.ts';
 import type { FaultScript } from './faultScripts.ts';
 import type { FaultScriptDriver } from './faultScriptDriver.ts';
 
@@ -20,7 +20,10 @@ export interface RealWorldBugScript {
 }
 
 export function realWorldBugSetup(prng: Prng, seed: number, { sizes, options, hasOutsider = false }: RealWorldBugScript): RunSetup {
-  const cluster = freshCluster(pick(prng, sizes), { membership: pick(prng, ['joint', 'single'] as const), ...options });
+  const cluster = freshCluster(pickRandomElement(prng, sizes), {
+    membership: pickRandomElement(prng, ['joint', 'single'] as const),
+    ...options,
+  });
   const voters = hasOutsider ? cluster.voters.slice(0, -1) : cluster.voters;
   return { seed, cluster: { ...cluster, voters }, network: defaultNetwork, disk: defaultDisk };
 }
@@ -38,7 +41,7 @@ function changeMissedBeforeSnapshot(driver: FaultScriptDriver, leader: NodeId): 
   driver.write(leader);
   driver.wait(driver.minTimeout / 2);
   driver.partition(away);
-  if (chance(driver.prng, 0.5)) {
+  if (randomChance(driver.prng, 0.5)) {
     driver.inject({ type: 'propose', to: leader, command: { delete: 'x' } });
   } else {
     const leavingNode = driver.randomNode(leader, away);
@@ -74,7 +77,7 @@ function outdatedVoterNeeded(driver: FaultScriptDriver, leader: NodeId): void {
 
 /** Two logs differ by so much that backtracking one entry at a time takes longer than an election timeout (paper §5.2 and §5.3). */
 function longLogRepair(driver: FaultScriptDriver, leader: NodeId): void {
-  const entries = pick(driver.prng, [16, 24]);
+  const entries = pickRandomElement(driver.prng, [16, 24]);
   driver.partition(leader);
   driver.propose(leader, entries);
   const next = driver.waitForLeader(leader);

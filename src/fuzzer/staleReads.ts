@@ -6,7 +6,7 @@ import type { Prng } from '../base/prng.ts';
 import type { NodeId, ReadMode } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { usesLeaseReads } from './randomSetup.ts';
-import { pick } from '../base/random.ts';
+import { pickRandomElement } from '../base/random.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
 const KEY = 'x';
@@ -42,5 +42,5 @@ export function proposeWriteAndWait(run: CheckedRun, to: NodeId): boolean {
 /** Asks node `to` for the key that `writeAndWait` writes, using a random read mode that must be linearizable. */
 export function sendLinearizableRead(run: CheckedRun, prng: Prng, to: NodeId): void {
   const modes: readonly ReadMode[] = usesLeaseReads(run.simulation.setup) ? ['lease', 'readIndex'] : ['readIndex'];
-  run.injectFault({ type: 'read', to, key: KEY, mode: pick(prng, modes) });
+  run.injectFault({ type: 'read', to, key: KEY, mode: pickRandomElement(prng, modes) });
 }

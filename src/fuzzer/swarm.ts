@@ -5,7 +5,7 @@
 import type { Prng } from '../base/prng.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
 import { randomManualTimingCommand, randomFault, randomClientRequest } from './randomCommand.ts';
-import { chance, pick } from '../base/random.ts';
+import { randomChance, pickRandomElement } from '../base/random.ts';
 import type { CheckedRun } from './checkedRun.ts';
 import { provokeStaleLeaderRead } from './staleReads.ts';
 
@@ -71,10 +71,10 @@ export interface SwarmCommandMix {
 /** Returns a random mix that leaves out each optional command type with probability ½. Repairs are never left out. */
 export function randomSwarmCommandMix(prng: Prng): SwarmCommandMix {
   return {
-    excludedCommands: new Set(OPTIONAL_COMMANDS.filter(() => chance(prng, 0.5))),
-    faults: pick(prng, [0.02, 0.1, 0.25]),
-    requests: pick(prng, [0.02, 0.1, 0.25]),
-    staleLeaderProbes: pick(prng, [0, 0.02, 0.1]),
+    excludedCommands: new Set(OPTIONAL_COMMANDS.filter(() => randomChance(prng, 0.5))),
+    faults: pickRandomElement(prng, [0.02, 0.1, 0.25]),
+    requests: pickRandomElement(prng, [0.02, 0.1, 0.25]),
+    staleLeaderProbes: pickRandomElement(prng, [0, 0.02, 0.1]),
     manualCommands: 0,
   };
 }
@@ -91,10 +91,10 @@ export function runSwarmFuzzing(run: CheckedRun, prng: Prng, mix: SwarmCommandMi
     }
   };
   while (simulation.eventCount < end && run.finding === null) {
-    if (chance(prng, faults)) draw(randomFault);
-    else if (chance(prng, requests)) draw(randomClientRequest);
-    else if (manualCommands > 0 && chance(prng, manualCommands)) draw(randomManualTimingCommand);
-    else if (staleLeaderProbes > 0 && chance(prng, staleLeaderProbes)) provokeStaleLeaderRead(run, prng);
+    if (randomChance(prng, faults)) draw(randomFault);
+    else if (randomChance(prng, requests)) draw(randomClientRequest);
+    else if (manualCommands > 0 && randomChance(prng, manualCommands)) draw(randomManualTimingCommand);
+    else if (staleLeaderProbes > 0 && randomChance(prng, staleLeaderProbes)) provokeStaleLeaderRead(run, prng);
     else if (!run.step(Infinity)) run.injectFault(randomFault(prng, simulation));
   }
 }

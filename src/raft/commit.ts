@@ -1,6 +1,6 @@
 // Advances the commit index on leaders and followers, and applies committed entries to the state machine (paper §5.3, §5.4.2).
 
-import { throwMissing } from '../base/assert.ts';
+import { throwMissingValue } from '../base/assert.ts';
 import { entryAt, termAt } from './log.ts';
 import { note } from './notes.ts';
 import { highestReachedBy } from './quorum.ts';
@@ -15,7 +15,7 @@ export function applyCommitted(step: StepState): void {
   const from = node.lastApplied + 1;
   while (node.lastApplied < node.commitIndex) {
     const index = node.lastApplied + 1;
-    const entry = entryAt(node.log, index) ?? throwMissing(`committed entry ${index}`);
+    const entry = entryAt(node.log, index) ?? throwMissingValue(`committed entry ${index}`);
     const { result, refused } = applyEntry(step, entry);
     node.lastApplied = index;
     const waiting = node.proposals[0];
@@ -40,7 +40,7 @@ export function advanceLeaderCommit(step: StepState): void {
       ? majorityMatchIndex(step, voters)
       : Math.min(majorityMatchIndex(step, voters), majorityMatchIndex(step, votersOutgoing));
   if (index <= node.commitIndex) return;
-  const entryTerm = termAt(node.log, index) ?? throwMissing(`term of entry ${index}`);
+  const entryTerm = termAt(node.log, index) ?? throwMissingValue(`term of entry ${index}`);
   if (!rules.mayCommit(entryTerm, node.currentTerm)) {
     addNote(step, note('commitHeld', 'mayCommit', { index, entryTerm, currentTerm: node.currentTerm }));
     return;

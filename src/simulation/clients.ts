@@ -7,7 +7,7 @@
  * only once (thesis §6.3).
  */
 import { toRequestCommand } from '../trace/request.ts';
-import { throwMissing, assertDefined } from '../base/assert.ts';
+import { throwMissingValue, assertDefined } from '../base/assert.ts';
 import { nextIntBelow, nextDurationMs, nextFloat, type Prng } from '../base/prng.ts';
 import type { ClientReply } from '../raft/contract.ts';
 import type { ClientId, ClientRequest, DictCommand, RequestId } from '../raft/types.ts';
@@ -238,7 +238,7 @@ function hasOpenOperation(state: SimulationState, client: SimulatedClient): bool
 }
 
 function operationOf(state: SimulationState, client: SimulatedClient): ClientOperation {
-  return state.operations[client.operation ?? -1] ?? throwMissing(`an operation of ${client.id}`);
+  return state.operations[client.operation ?? -1] ?? throwMissingValue(`an operation of ${client.id}`);
 }
 
 function changeOperation(

@@ -2,7 +2,7 @@
  * The simulation's event queue, and the messages in flight. A message with an arrival time is in the queue; one that waits for
  * manual delivery is in `held`.
  */
-import { throwMissing } from '../base/assert.ts';
+import { throwMissingValue } from '../base/assert.ts';
 import { heapPush, heapRemoveAt } from '../base/heap.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/ids.ts';
@@ -36,7 +36,7 @@ export function putInFlight(state: SimulationState, envelope: Envelope): void {
     state.held.set(envelope.id, envelope);
     return;
   }
-  const position = state.network.position.get(message.to) ?? throwMissing(message.to);
+  const position = state.network.position.get(message.to) ?? throwMissingValue(message.to);
   heapPush(state.queue, { time, seq: nextSeq(state), position, kind: 'message', envelope, arrived: false });
 }
 
@@ -66,7 +66,7 @@ export function findInFlight(state: SimulationState, id: MessageId): Envelope | 
 
 /** Removes the message with this id from the network and returns it. The message must be in flight. O(queue). */
 export function removeInFlight(state: SimulationState, id: MessageId): Envelope {
-  const envelope = findInFlight(state, id) ?? throwMissing(`message ${id} in flight`);
+  const envelope = findInFlight(state, id) ?? throwMissingValue(`message ${id} in flight`);
   if (!state.held.delete(id))
     heapRemoveAt(
       state.queue,

@@ -3,7 +3,7 @@
  * snapshots, membership changes, reads, PreVote or CheckQuorum.
  */
 import { createPrng } from '../base/prng.ts';
-import { pick } from '../base/random.ts';
+import { pickRandomElement } from '../base/random.ts';
 import { CheckedRun, type CheckedRunOptions } from '../fuzzer/checkedRun.ts';
 import { randomRunSetup } from '../fuzzer/randomSetup.ts';
 import { type SwarmCommandMix, runSwarmFuzzing } from '../fuzzer/swarm.ts';
@@ -40,7 +40,7 @@ export function startBasicRun(seed: number, { rules, nodes, size = nodes?.length
   const run = new CheckedRun(setup, { ...paperRules, ...rules }, [], { ...options, compareSteps: null });
   const mix: SwarmCommandMix = {
     excludedCommands: EXCLUDED_COMMANDS,
-    faults: pick(prng, [0.02, 0.05, 0.15]),
+    faults: pickRandomElement(prng, [0.02, 0.05, 0.15]),
     requests: 0.05,
     staleLeaderProbes: 0,
     manualCommands: 0,

@@ -1,18 +1,18 @@
 /** Hashes all events of a run into one short digest, so that two runs can be compared at a glance. */
-import { createHash, hashDigest, hashText, type RunningHash } from '../base/hash.ts';
+import { createHash, hashDigest, addTextToHash, type IncrementalHashState } from '../base/hash.ts';
 import type { TraceEvent } from './event.ts';
 
 /** Returns the hash state of an empty trace. */
-export function createTraceHash(): RunningHash {
+export function createTraceHash(): IncrementalHashState {
   return createHash();
 }
 
 /** Adds the JSON of `event` to the hash. Renaming or reordering any field of an event changes the result. */
-export function hashEvent(hash: RunningHash, event: TraceEvent): void {
-  hashText(hash, JSON.stringify(event));
+export function hashEvent(hash: IncrementalHashState, event: TraceEvent): void {
+  addTextToHash(hash, JSON.stringify(event));
 }
 
 /** Returns the hash of the events so far, as 16 hexadecimal digits. */
-export function traceDigest(hash: RunningHash): string {
+export function traceDigest(hash: IncrementalHashState): string {
   return hashDigest(hash);
 }

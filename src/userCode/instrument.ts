@@ -38,7 +38,7 @@ import type {
   Node,
   Program,
 } from '@babel/types';
-import { closestWord } from '../base/spelling.ts';
+import { findClosestSpelling } from '../base/spelling.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './runtimeChecks.ts';
 import { truncateText } from './describeValue.ts';
@@ -387,7 +387,7 @@ export class SourceInstrumenter {
 
   #unknownNameDiagnostic(name: string): DiagnosticWithoutLine {
     const known = [...this.#scopes.flatMap((scope) => [...scope.keys()]).reverse(), ...ALLOWED_GLOBALS, 'null', 'true', 'false'];
-    return diagnoseForbiddenGlobal(name) ?? { kind: 'unknownName', name, near: closestWord(name, known) };
+    return diagnoseForbiddenGlobal(name) ?? { kind: 'unknownName', name, near: findClosestSpelling(name, known) };
   }
 
   #isBuiltIn(name: string): boolean {

@@ -3,7 +3,7 @@
  * that no other node will see.
  */
 import type { Node } from '@babel/types';
-import { closestWord } from '../base/spelling.ts';
+import { findClosestSpelling } from '../base/spelling.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 import type { LoadedUserCode, UnvalidatedUserObject } from './loadCode.ts';
 import { findDeclarationLines, type UserRaftModule } from './raftModule.ts';
@@ -26,7 +26,7 @@ function findMissingHandlers({ topLevel, tree }: LoadedUserCode, { handlers, sna
     const handlerLikeNames = others.filter((other) => /^(on|handle)/i.test(other));
     const near =
       handlerLikeNames.find((other) => other.replace(/^handle/, 'on').replace(/Response$/, 'Reply') === name) ??
-      closestWord(name, handlerLikeNames);
+      findClosestSpelling(name, handlerLikeNames);
     // `onMessage` is optional, because each handler may adopt a higher term itself. It is reported only if it looks misspelt.
     const isNeeded = name === 'onMessage' ? false : snapshots || !name.includes('Snapshot');
     return isNeeded || (near !== null && name === 'onMessage')
@@ -123,7 +123,7 @@ function findMisspeltFields(
     isUsed: (field: string) => boolean,
   ): Diagnostic[] =>
     [...uses].flatMap(([field, line]): Diagnostic[] => {
-      const near = names.includes(field) || isUsed(field) ? null : closestWord(field, names);
+      const near = names.includes(field) || isUsed(field) ? null : findClosestSpelling(field, names);
       return near === null ? [] : [{ kind: 'misspeltField', field, near, read: isRead, line }];
     });
   return [

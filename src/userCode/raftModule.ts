@@ -1,6 +1,6 @@
 /** Validates loaded user code as a Raft implementation, and extracts its handlers and its initial state. */
 import type { Program } from '@babel/types';
-import { closestWord } from '../base/spelling.ts';
+import { findClosestSpelling } from '../base/spelling.ts';
 import type { PackedValue } from '../raft/state.ts';
 import { callUserCode, UserCodeError, type RuntimeCheckSite } from './runtimeChecks.ts';
 import { formatAsJsLiteral } from './describeValue.ts';
@@ -64,7 +64,7 @@ export function createRaftModule({ tree, topLevel, sites, constants }: LoadedUse
   }
   for (const field of snapshots ? [...REQUIRED_FIELDS, 'snapshot'] : REQUIRED_FIELDS) {
     if (field in state) continue;
-    const near = closestWord(field, Object.keys(state));
+    const near = findClosestSpelling(field, Object.keys(state));
     throw new UserCodeError({ kind: 'missingField', field, near, line: lineOfField(near ?? 'persistentState') });
   }
   const { log } = state;

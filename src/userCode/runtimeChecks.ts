@@ -5,7 +5,7 @@
  * Loops and calls are counted instead of timed, and the current line is tracked in a variable instead of being read from a stack
  * trace. The same mistake therefore gives the same diagnostic on the same line in every JavaScript engine and every replay.
  */
-import { closestWord } from '../base/spelling.ts';
+import { findClosestSpelling } from '../base/spelling.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { chargeArrayCopyAllocation, chargeAllocationBudget, MEMORY_LIMIT_MB, resetAllocationBudget } from './allocation.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
@@ -232,7 +232,7 @@ export const runtimeChecks = {
   can(value: unknown, site: RuntimeCheckSite): unknown {
     const field = site.field ?? '';
     if (typeof (has(value, site) as Record<string, unknown>)[field] === 'function') return value;
-    const near = closestWord(field, propertyNamesOf(value));
+    const near = findClosestSpelling(field, propertyNamesOf(value));
     throw new UserCodeError({ kind: 'notAFunction', text: `${site.text}.${field}`, near: near === field ? null : near, line: site.line });
   },
   /** Runs before a mutating method such as `push` or `add` is called. Also throws if the collection is frozen. */

@@ -15,7 +15,7 @@ import { decodeSnapshotState } from '../raft/snapshotState.ts';
 import type { Progress, RaftNode } from '../raft/state.ts';
 import { addNote } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raft/types.ts';
-import { closestWord } from '../base/spelling.ts';
+import { findClosestSpelling } from '../base/spelling.ts';
 import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
 import { throwDiagnostic } from './runtimeChecks.ts';
 import { formatAsJsLiteral } from './describeValue.ts';
@@ -48,7 +48,7 @@ export function syncFromUserState(step: UserStepEffectCollector): void {
   const { role: userRole, commitIndex } = node;
   if (typeof userRole !== 'string' || !ROLES.includes(userRole)) {
     throwDiagnostic(
-      { kind: 'badRole', value: formatAsJsLiteral(userRole), near: closestWord(String(userRole), ROLES.slice(0, 3)) },
+      { kind: 'badRole', value: formatAsJsLiteral(userRole), near: findClosestSpelling(String(userRole), ROLES.slice(0, 3)) },
       lineThatSetField(process, 'role'),
     );
   }

@@ -10,7 +10,7 @@
  *   network:   { type, from, to, term: 2, forTerm: 2, voteGranted: true, filled: 0b110, extra: packed({ ok: true }) }
  *   received:  { type: 'RequestVoteReply', from: 'S2', term: 2, ok: true }
  */
-import { closestWord } from '../base/spelling.ts';
+import { findClosestSpelling } from '../base/spelling.ts';
 import { entryAt, firstIndexOfTerm, lastIndex, lastTerm, termAt } from '../raft/log.ts';
 import type { AppendEntries, Message, MessageType } from '../raft/messages.ts';
 import type { PackedValue } from '../raft/state.ts';
@@ -223,7 +223,7 @@ export function standardMessageFieldNames(type: unknown): readonly string[] | un
 export function messageFromUserCode({ process, inbound }: UserStepEffectCollector, to: NodeId, userMessage: unknown): Message {
   const type = isRecord(userMessage) ? userMessage['type'] : undefined;
   if (!isRecord(userMessage) || typeof type !== 'string' || !Object.hasOwn(STANDARD_FIELDS, type)) {
-    const near = typeof type === 'string' ? closestWord(type.replace(/Response$|Result$/i, 'Reply'), TYPES) : null;
+    const near = typeof type === 'string' ? findClosestSpelling(type.replace(/Response$|Result$/i, 'Reply'), TYPES) : null;
     throwDiagnostic({ kind: 'unknownType', value: formatAsJsLiteral(type), near });
   }
   const fields = STANDARD_FIELDS[type as MessageType];

@@ -2,7 +2,7 @@
  * Checks snapshots against the entries that they replace. The same committed prefix must give identical snapshot data on every
  * node, and a snapshot's last term must be that of the entry committed at its index (paper §7, dissertation chapter 5).
  */
-import { createHash, hashDigest, hashText } from '../../base/hash.ts';
+import { createHash, hashDigest, addTextToHash } from '../../base/hash.ts';
 import { decodeSnapshotState } from '../../raft/snapshotState.ts';
 import type { DictValue, LogIndex, NodeId } from '../../raft/types.ts';
 import type { RecordedSnapshot } from '../ghostState.ts';
@@ -84,7 +84,7 @@ function checkData(context: CheckContext, id: NodeId, snapshot: ObservedSnapshot
 
 function hashOf(text: string): string {
   const hash = createHash();
-  hashText(hash, text);
+  addTextToHash(hash, text);
   return hashDigest(hash);
 }
 

@@ -2,7 +2,7 @@
 // tests. Also defines the limits on the cost of a check.
 
 import { unreachable } from '../../base/assert.ts';
-import { createHash, hashDigest, hashText } from '../../base/hash.ts';
+import { createHash, hashDigest, addTextToHash } from '../../base/hash.ts';
 import type { DictCommand, DictValue } from '../../raft/types.ts';
 import type { KeyState } from '../../trace/verdict.ts';
 
@@ -141,8 +141,8 @@ function lengthOf(list: string): number {
 
 function appendToList(list: string, item: string): string {
   const hash = createHash();
-  hashText(hash, list);
-  hashText(hash, item);
+  addTextToHash(hash, list);
+  addTextToHash(hash, item);
   return `l${lengthOf(list) + 1}:${hashDigest(hash)}`;
 }
 

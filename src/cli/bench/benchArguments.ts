@@ -1,6 +1,6 @@
 /** Declares and validates the arguments of `raft-playground bench`, which is available only in a clone of the repository. */
 import { didYouMean } from '../../base/spelling.ts';
-import { quote } from '../../base/quote.ts';
+import { quoteForMessage } from '../../base/quote.ts';
 import type { ParsedArguments } from '../parser/options.ts';
 import { ArgumentError } from '../parser/usageError.ts';
 import { integer } from '../parser/values.ts';
@@ -45,7 +45,7 @@ export function readBenchArguments({ options, operands }: ParsedArguments<typeof
   const { against = null, rounds = ROUNDS.default, etcd = 'src/cli/bench/etcdThroughput.go' } = options;
   const allowed = against === null ? SECTIONS : COMPARABLE_SECTIONS;
   for (const name of operands) {
-    if (!SECTIONS.includes(name)) throw new ArgumentError(`There is no section ${quote(name)}${didYouMean(name, SECTIONS)}.`);
+    if (!SECTIONS.includes(name)) throw new ArgumentError(`There is no section ${quoteForMessage(name)}${didYouMean(name, SECTIONS)}.`);
     if (!allowed.includes(name)) throw new ArgumentError(`--against can’t compare ${name}, only ${COMPARABLE_SECTIONS.join(', ')}.`);
   }
   return { sections: new Set(operands.length > 0 ? operands : allowed), against, rounds, etcd };

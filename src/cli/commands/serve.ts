@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { didYouMean } from '../../base/spelling.ts';
-import { quote } from '../../base/quote.ts';
+import { quoteForMessage } from '../../base/quote.ts';
 import { bundledLessons, bundledScenarios, mayBeBundledId } from '../io/bundled.ts';
 import { listFilesRecursively } from '../io/fileSlices.ts';
 import { withFile } from '../io/files.ts';
@@ -62,7 +62,7 @@ async function addressOfName(name: string): Promise<string | null> {
   const found = items.find(({ id }) => id === name);
   if (found !== undefined) return `#${found.kind}=${name}`;
   throw new UsageError(
-    `There is no file, bundled scenario or lesson ${quote(name)}${didYouMean(
+    `There is no file, bundled scenario or lesson ${quoteForMessage(name)}${didYouMean(
       name,
       items.map(({ id }) => id),
     )}.`,

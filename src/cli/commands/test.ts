@@ -1,7 +1,7 @@
 /** `raft-playground test`: runs the page's tests on a user's Raft. docs/implement/testing-your-raft.md */
 import { existsSync, watchFile, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { quote } from '../../base/quote.ts';
+import { quoteForMessage } from '../../base/quote.ts';
 import { TESTED_NODE } from '../../grader/specTests/specCluster.ts';
 import { courseParts } from '../../grader/testList.ts';
 import type { RegressionTest } from '../../grader/testVerdict.ts';
@@ -81,7 +81,7 @@ export const testCommand = defineCommand(
       return testProgram(options.exec, testSettings(options), context);
     }
     if (name === undefined) throw new ArgumentError(`Name the file with your Raft. To get one: ${CALL} --new my-raft.js`);
-    if (other !== undefined) throw new ArgumentError(`One at a time: ${quote(name)} or ${quote(other)}?`);
+    if (other !== undefined) throw new ArgumentError(`One at a time: ${quoteForMessage(name)} or ${quoteForMessage(other)}?`);
     if (options.new) {
       withFile(name, 'write', (path) => writeFileSync(path, options.snapshots ? SNAPSHOT_RAFT_SOURCE : WHOLE_RAFT, { flag: 'wx' }));
       context.printError(`${displayName(name)} now holds a complete Raft. Change it, and then run: ${CALL} ${displayName(name)}`);
@@ -96,7 +96,7 @@ export const testCommand = defineCommand(
 
 function checkExecOptions(command: string, operand: string | undefined, options: TestOptions): void {
   if (command.trim() === '') throw new ArgumentError('--exec needs the command that starts your program, such as --exec "go run ./node".');
-  if (operand !== undefined) throw new ArgumentError(`Put the whole command in quotes: --exec ${quote(`${command} ${operand}`)}`);
+  if (operand !== undefined) throw new ArgumentError(`Put the whole command in quotes: --exec ${quoteForMessage(`${command} ${operand}`)}`);
   const conflict = (['new', 'watch', 'link'] as const).find((option) => options[option]);
   if (conflict !== undefined) throw new ArgumentError(`--${conflict} works only with a file in JavaScript or TypeScript, not with --exec.`);
 }

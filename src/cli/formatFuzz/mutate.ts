@@ -1,7 +1,7 @@
 // Generates invalid and extreme scenario documents by mutating the bundled ones. The same number always yields the same document.
 
 import { createPrng, nextIntBelow, nextFloat, type Prng } from '../../base/prng.ts';
-import { pick } from '../../base/random.ts';
+import { pickRandomElement } from '../../base/random.ts';
 import { comparisonPresets } from '../../scenarios/comparisons.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
@@ -20,7 +20,7 @@ interface MutablePlace {
 /** Returns the text of the mutated document with this number. */
 export function mutatedDocument(number: number): string {
   const prng = createPrng(number, STREAM);
-  const document = JSON.parse(pick(prng, originals)) as MutableJson;
+  const document = JSON.parse(pickRandomElement(prng, originals)) as MutableJson;
   // Some documents get only mutations that follow the format, so that the runner is exercised as well as the parser.
   const followsFormat = nextFloat(prng) < 0.4;
   for (let changes = 1 + nextIntBelow(prng, 4); changes > 0; changes -= 1) {
@@ -41,7 +41,7 @@ function mutateSteps(prng: Prng, document: MutableJson): void {
   const step = steps[at] ?? hostileStep(prng);
   switch (nextIntBelow(prng, 5)) {
     case 0:
-      steps.splice(at, 0, ...Array.from({ length: pick(prng, [2, 5, 20, 300]) }, () => structuredClone(step)));
+      steps.splice(at, 0, ...Array.from({ length: pickRandomElement(prng, [2, 5, 20, 300]) }, () => structuredClone(step)));
       break;
     case 1:
       steps.splice(at, 1);
@@ -51,12 +51,12 @@ function mutateSteps(prng: Prng, document: MutableJson): void {
       break;
     case 3: {
       const large = placesIn(step).filter(({ get }) => typeof get() === 'number');
-      if (large.length > 0) pick(prng, large).set(pick(prng, [0, 0.001, 1e3, 1e6, 1e9]));
+      if (large.length > 0) pickRandomElement(prng, large).set(pickRandomElement(prng, [0, 0.001, 1e3, 1e6, 1e9]));
       break;
     }
     default: {
       const hostile = hostileStep(prng);
-      const copies = pick(prng, [1, 1, 1, 3, 18, 60]);
+      const copies = pickRandomElement(prng, [1, 1, 1, 3, 18, 60]);
       steps.splice(at, 0, ...Array.from({ length: copies }, () => structuredClone(hostile)));
     }
   }
@@ -66,7 +66,7 @@ function mutateSteps(prng: Prng, document: MutableJson): void {
 function mutateValue(prng: Prng, document: MutableJson): void {
   const places = placesIn(document);
   if (places.length === 0) return;
-  const place = pick(prng, places);
+  const place = pickRandomElement(prng, places);
   const value = place.get();
   switch (nextIntBelow(prng, 6)) {
     case 0:
@@ -76,7 +76,7 @@ function mutateValue(prng: Prng, document: MutableJson): void {
       place.set(hostileValue(prng));
       break;
     case 2: {
-      const other = pick(prng, places);
+      const other = pickRandomElement(prng, places);
       const there = structuredClone(other.get());
       other.set(structuredClone(value));
       place.set(there);
@@ -84,7 +84,8 @@ function mutateValue(prng: Prng, document: MutableJson): void {
     }
     case 3:
       if (typeof value === 'string') place.set(misspelt(prng, value));
-      else if (Array.isArray(value)) place.set(Array.from({ length: pick(prng, [2, 70, 3000]) }, () => structuredClone(value[0] ?? 0)));
+      else if (Array.isArray(value))
+        place.set(Array.from({ length: pickRandomElement(prng, [2, 70, 3000]) }, () => structuredClone(value[0] ?? 0)));
       break;
     default:
       if (isObject(value)) mutateKey(prng, value);
@@ -95,7 +96,7 @@ function mutateValue(prng: Prng, document: MutableJson): void {
 function mutateKey(prng: Prng, object: { [key: string]: MutableJson }): void {
   const keys = Object.keys(object);
   if (keys.length === 0) return;
-  const key = pick(prng, keys);
+  const key = pickRandomElement(prng, keys);
   const value = object[key] ?? null;
   if (nextFloat(prng) < 0.7) Reflect.deleteProperty(object, key);
   if (nextFloat(prng) < 0.8) object[nextFloat(prng) < 0.6 ? misspelt(prng, key) : hostileText(prng)] = value;
@@ -103,8 +104,8 @@ function mutateKey(prng: Prng, object: { [key: string]: MutableJson }): void {
 
 function misspelt(prng: Prng, word: string): string {
   const at = nextIntBelow(prng, word.length + 1);
-  const letter = pick(prng, ['x', 'S', ' ', '\u202E', '\u0000', word[at] ?? 'e']);
-  return pick(prng, [word.slice(0, at) + word.slice(at + 1), word.slice(0, at) + letter + word.slice(at), word.toUpperCase()]);
+  const letter = pickRandomElement(prng, ['x', 'S', ' ', '\u202E', '\u0000', word[at] ?? 'e']);
+  return pickRandomElement(prng, [word.slice(0, at) + word.slice(at + 1), word.slice(0, at) + letter + word.slice(at), word.toUpperCase()]);
 }
 
 /** Corrupts the JSON text itself, in ways that `JSON.stringify` would never produce. */
@@ -121,17 +122,17 @@ function mutateText(prng: Prng, text: string): string {
     case 3:
       return text.replace('"version"', '"version":1,"version"');
     case 4:
-      return pick(prng, ['\uFEFF', '\uFEFF\uFEFF', '\uFFFD\uFFFD', '\u0000', '\u202E']) + text;
+      return pickRandomElement(prng, ['\uFEFF', '\uFEFF\uFEFF', '\uFFFD\uFFFD', '\u0000', '\u202E']) + text;
     case 5:
       return Array.from(text, (letter) => `${letter}\u0000`).join('');
     case 6:
       return (
         before +
-        pick(prng, ['1'.repeat(100_000), '['.repeat(10_000), '"'.padEnd(100_000, '\u0007'), '\u001B]0;title\u0007', '/* */']) +
+        pickRandomElement(prng, ['1'.repeat(100_000), '['.repeat(10_000), '"'.padEnd(100_000, '\u0007'), '\u001B]0;title\u0007', '/* */']) +
         after
       );
     default:
-      return text.replace(/\d+/, () => pick(prng, ['1e999', '01', '-', '0x10', 'NaN', '9'.repeat(400), '1'.repeat(50_000)]));
+      return text.replace(/\d+/, () => pickRandomElement(prng, ['1e999', '01', '-', '0x10', 'NaN', '9'.repeat(400), '1'.repeat(50_000)]));
   }
 }
 
@@ -218,8 +219,8 @@ const texts: readonly string[] = [
   'null',
 ];
 
-const hostileNumber = (prng: Prng): number => pick(prng, numbers);
-const hostileText = (prng: Prng): string => (nextIntBelow(prng, 40) === 0 ? 'x'.repeat(200_000) : pick(prng, texts));
+const hostileNumber = (prng: Prng): number => pickRandomElement(prng, numbers);
+const hostileText = (prng: Prng): string => (nextIntBelow(prng, 40) === 0 ? 'x'.repeat(200_000) : pickRandomElement(prng, texts));
 
 /** Returns a value of a random type, which is unlikely to be the type that the parser expects. */
 function hostileValue(prng: Prng): MutableJson {
@@ -251,9 +252,9 @@ function nested(depth: number): MutableJson {
 
 /** Returns a well-formed step with extreme parameters. */
 function hostileStep(prng: Prng): MutableJson {
-  const node = pick(prng, ['S1', 'S2', 'S3']);
-  const ms = pick(prng, [0, 0.001, 1, 50, 1000, 1e6, 1e9]);
-  const range: MutableJson = pick<MutableJson>(prng, [
+  const node = pickRandomElement(prng, ['S1', 'S2', 'S3']);
+  const ms = pickRandomElement(prng, [0, 0.001, 1, 50, 1000, 1e6, 1e9]);
+  const range: MutableJson = pickRandomElement<MutableJson>(prng, [
     [0, 0],
     [0, 0.001],
     [1, 1],
@@ -261,9 +262,9 @@ function hostileStep(prng: Prng): MutableJson {
     [1e9, 1e9],
     [10, 15],
   ]);
-  return pick<() => MutableJson>(prng, [
+  return pickRandomElement<() => MutableJson>(prng, [
     () => ({ run: ms }),
-    () => ({ runEvents: pick(prng, [0, 1, 1000, 1e9]), ...(nextIntBelow(prng, 2) === 0 ? {} : { until: ms }) }),
+    () => ({ runEvents: pickRandomElement(prng, [0, 1, 1000, 1e9]), ...(nextIntBelow(prng, 2) === 0 ? {} : { until: ms }) }),
     () => ({ duplicate: {} }),
     () => ({ deliver: {} }),
     () => ({ drop: { from: node } }),
@@ -279,18 +280,22 @@ function hostileStep(prng: Prng): MutableJson {
     () => ({ partition: [[node]] }),
     () => ({ heal: true }),
     () => ({ advance: ms, ...(nextIntBelow(prng, 2) === 0 ? {} : { node }) }),
-    () => ({ slow: { node, fsyncMs: range, waitsForDisk: true, pauses: { everyMs: [1, 1], forMs: range }, busy: pick(prng, [0, 1]) } }),
-    () => ({ clockRate: { node, rate: pick(prng, [0.01, 1, 100]) } }),
-    () => ({ network: { latencyMs: range, duplicate: pick(prng, [0, 1]), loss: pick(prng, [0, 0.5, 1]) } }),
+    () => ({
+      slow: { node, fsyncMs: range, waitsForDisk: true, pauses: { everyMs: [1, 1], forMs: range }, busy: pickRandomElement(prng, [0, 1]) },
+    }),
+    () => ({ clockRate: { node, rate: pickRandomElement(prng, [0.01, 1, 100]) } }),
+    () => ({ network: { latencyMs: range, duplicate: pickRandomElement(prng, [0, 1]), loss: pickRandomElement(prng, [0, 0.5, 1]) } }),
     () => ({ link: { from: node, to: node === 'S1' ? 'S2' : 'S1', latencyMs: range } }),
     () => ({ disk: { fsyncMs: range } }),
-    () => ({ startClient: { client: pick(prng, ['c1', 'c2', '\u202Ec']), does: 'append', key: 'k', thinkMs: range, latencyMs: range } }),
+    () => ({
+      startClient: { client: pickRandomElement(prng, ['c1', 'c2', '\u202Ec']), does: 'append', key: 'k', thinkMs: range, latencyMs: range },
+    }),
     () => ({ stopClient: 'c1' }),
     () => ({ propose: { to: node, set: ['k', hostileText(prng)] } }),
-    () => ({ read: { to: node, key: 'k', mode: pick(prng, ['readIndex', 'lease', 'log', 'local']) } }),
+    () => ({ read: { to: node, key: 'k', mode: pickRandomElement(prng, ['readIndex', 'lease', 'log', 'local']) } }),
     () => ({ compact: { node } }),
-    () => ({ addNode: pick(prng, ['S4', 'S9', 'x y']) }),
-    () => ({ change: { via: node, voters: pick<MutableJson>(prng, [[], ['S1'], ['S1', 'S1'], ['S1', 'S2', 'S3', 'S4']]) } }),
+    () => ({ addNode: pickRandomElement(prng, ['S4', 'S9', 'x y']) }),
+    () => ({ change: { via: node, voters: pickRandomElement<MutableJson>(prng, [[], ['S1'], ['S1', 'S1'], ['S1', 'S2', 'S3', 'S4']]) } }),
     () => ({ expect: { nodes: { [node]: { log: [hostileNumber(prng)], state: { k: hostileText(prng) } } } } }),
   ])();
 }

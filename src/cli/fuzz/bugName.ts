@@ -2,7 +2,7 @@
 import { bugNames } from '../../bugs/registry.ts';
 import { findBug } from '../../bugs/zoo.ts';
 import { didYouMean } from '../../base/spelling.ts';
-import { quote } from '../../base/quote.ts';
+import { quoteForMessage } from '../../base/quote.ts';
 import { PROGRAM } from '../io/invocation.ts';
 import { UsageError } from '../parser/usageError.ts';
 
@@ -10,5 +10,7 @@ import { UsageError } from '../parser/usageError.ts';
 export function parseBugName(argument: string): string {
   const bug = findBug(argument);
   if (bug !== null) return bug.name;
-  throw new UsageError(`There is no bug ${quote(argument)}${didYouMean(argument, bugNames)}.\nTo list the names: ${PROGRAM} hunt --list`);
+  throw new UsageError(
+    `There is no bug ${quoteForMessage(argument)}${didYouMean(argument, bugNames)}.\nTo list the names: ${PROGRAM} hunt --list`,
+  );
 }

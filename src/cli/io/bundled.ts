@@ -1,7 +1,7 @@
 /** Lists the scenarios and lessons that ship with the package, and resolves arguments that name either one of them or a file. */
 import { existsSync } from 'node:fs';
 import { didYouMean } from '../../base/spelling.ts';
-import { quote } from '../../base/quote.ts';
+import { quoteForMessage } from '../../base/quote.ts';
 import type { LessonWithId } from '../../scenarios/lesson/readLesson.ts';
 import { UsageError } from '../parser/usageError.ts';
 import { isFile, readTextFile } from './files.ts';
@@ -58,7 +58,7 @@ export async function readFileOrName<T extends { readonly id: string }>(
     items.map(({ id }) => id),
   );
   throw new UsageError(
-    `There is no file or bundled ${command} ${quote(argument)}${suggestion}.\nTo list the names: ${PROGRAM} ${command} --list`,
+    `There is no file or bundled ${command} ${quoteForMessage(argument)}${suggestion}.\nTo list the names: ${PROGRAM} ${command} --list`,
   );
 }
 

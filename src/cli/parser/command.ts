@@ -1,5 +1,5 @@
 /** Defines commands and runs them: parses their arguments, prints help, and reports usage errors. */
-import { quote } from '../../base/quote.ts';
+import { quoteForMessage } from '../../base/quote.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { PROGRAM } from '../io/invocation.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -48,8 +48,9 @@ export function defineCommand<const Specs extends OptionSpecs, Context = Command
     run(args, context) {
       const parsed = parseArguments(spec.options, args);
       const [first = '', second] = parsed.operands;
-      if (spec.maxOperands === 0 && parsed.operands.length > 0) throw new ArgumentError(`Unexpected argument ${quote(first)}.`);
-      if (spec.maxOperands === 1 && second !== undefined) throw new ArgumentError(`One at a time: ${quote(first)} or ${quote(second)}?`);
+      if (spec.maxOperands === 0 && parsed.operands.length > 0) throw new ArgumentError(`Unexpected argument ${quoteForMessage(first)}.`);
+      if (spec.maxOperands === 1 && second !== undefined)
+        throw new ArgumentError(`One at a time: ${quoteForMessage(first)} or ${quoteForMessage(second)}?`);
       return run(parsed, context);
     },
   };

@@ -1,7 +1,7 @@
 /** Declares options, and parses a command line against such a declaration. */
 import { parseArgs } from 'node:util';
 import { didYouMean } from '../../base/spelling.ts';
-import { quote } from '../../base/quote.ts';
+import { quoteForMessage } from '../../base/quote.ts';
 import { ArgumentError } from './usageError.ts';
 
 /** Converts an option's text. `option` is the spelling that the user typed. @throws ArgumentError */
@@ -67,7 +67,7 @@ export function parseArguments<Specs extends OptionSpecs>(specs: Specs, args: re
     if (entry === undefined) {
       // `-json` is split into four short options, so the whole argument is shown.
       const typed = (args[token.index] ?? '').replace(/=.*/s, '');
-      throw new ArgumentError(`There is no option ${quote(typed)}${didYouMean(typed, spellings)}.`);
+      throw new ArgumentError(`There is no option ${quoteForMessage(typed)}${didYouMean(typed, spellings)}.`);
     }
     const [name, spec] = entry;
     const isNextOption = token.inlineValue === false && spellings.includes(token.value.replace(/=.*/s, ''));

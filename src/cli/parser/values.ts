@@ -1,12 +1,12 @@
 /** Parsers for the values of options. They all word their errors as `--x takes …, not "…".` */
 import { didYouMean } from '../../base/spelling.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { quote } from '../../base/quote.ts';
+import { quoteForMessage } from '../../base/quote.ts';
 import type { ValueParser } from './options.ts';
 import { ArgumentError } from './usageError.ts';
 
 export function invalidValue(option: string, expected: string, text: string, candidates: readonly string[] = []): never {
-  throw new ArgumentError(`${option} takes ${expected}, not ${quote(text)}${didYouMean(text, candidates)}.`);
+  throw new ArgumentError(`${option} takes ${expected}, not ${quoteForMessage(text)}${didYouMean(text, candidates)}.`);
 }
 
 export function integer(min = 0, max = Number.MAX_SAFE_INTEGER): ValueParser<number> {

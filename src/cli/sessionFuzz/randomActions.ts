@@ -2,7 +2,7 @@
 // fixed latencies, disks without delay and nearly equal timers.
 
 import { nextIntBelow, type Prng } from '../../base/prng.ts';
-import { pick } from '../../base/random.ts';
+import { pickRandomElement } from '../../base/random.ts';
 import type { DictCommand, NodeId } from '../../raft/types.ts';
 import type { Frame } from '../../session/contract/frame.ts';
 import { defaultClient } from '../../trace/client.ts';
@@ -19,23 +19,23 @@ const NODE_ID_SETS: readonly (readonly NodeId[])[] = [
 
 /** Returns a random cluster, network and disk for the run with this seed. */
 export function randomSetup(prng: Prng, seed: number): RunSetup {
-  const names = pick(prng, NODE_ID_SETS).slice(0, pick(prng, [1, 2, 3, 3, 3, 4, 5]));
+  const names = pickRandomElement(prng, NODE_ID_SETS).slice(0, pickRandomElement(prng, [1, 2, 3, 3, 3, 4, 5]));
   const fresh = freshCluster(names.length, {
-    electionTimeoutMs: pick(prng, [
+    electionTimeoutMs: pickRandomElement(prng, [
       [150, 300],
       [20, 60],
       [40, 41],
       [33.333, 66.667],
     ] as const),
-    heartbeatMs: pick(prng, [15, 10, 5.5, 1.001]),
-    preVote: pick(prng, [true, false]),
-    checkQuorum: pick(prng, [true, false]),
-    noOpOnElection: pick(prng, [true, true, false]),
-    maxInflightAppends: pick(prng, [null, null, 1]),
-    snapshotThreshold: pick(prng, [null, null, 3]),
-    snapshotChunkBytes: pick(prng, [1024, 17]),
-    membership: pick(prng, ['joint', 'single'] as const),
-    maxSessions: pick(prng, [null, 2]),
+    heartbeatMs: pickRandomElement(prng, [15, 10, 5.5, 1.001]),
+    preVote: pickRandomElement(prng, [true, false]),
+    checkQuorum: pickRandomElement(prng, [true, false]),
+    noOpOnElection: pickRandomElement(prng, [true, true, false]),
+    maxInflightAppends: pickRandomElement(prng, [null, null, 1]),
+    snapshotThreshold: pickRandomElement(prng, [null, null, 3]),
+    snapshotChunkBytes: pickRandomElement(prng, [1024, 17]),
+    membership: pickRandomElement(prng, ['joint', 'single'] as const),
+    maxSessions: pickRandomElement(prng, [null, 2]),
   });
   const known = names.length > 2 ? names.slice(0, names.length - nextIntBelow(prng, 2)) : names;
   return {
@@ -43,8 +43,8 @@ export function randomSetup(prng: Prng, seed: number): RunSetup {
     cluster: { ...fresh, nodes: fresh.nodes.map((node, i) => ({ ...node, id: names[i] ?? node.id })), voters: known },
     network: {
       ...defaultNetwork,
-      mode: pick(prng, ['timed', 'timed', 'timed', 'timed', 'manual'] as const),
-      latencyMs: pick(prng, [
+      mode: pickRandomElement(prng, ['timed', 'timed', 'timed', 'timed', 'manual'] as const),
+      latencyMs: pickRandomElement(prng, [
         [10, 10],
         [10, 10],
         [10, 15],
@@ -52,11 +52,11 @@ export function randomSetup(prng: Prng, seed: number): RunSetup {
         [0, 0.002],
         [1, 60],
       ] as const),
-      loss: pick(prng, [0, 0, 0.1]),
-      duplicate: pick(prng, [0, 0, 0.2]),
-      reorder: pick(prng, [true, true, false]),
+      loss: pickRandomElement(prng, [0, 0, 0.1]),
+      duplicate: pickRandomElement(prng, [0, 0, 0.2]),
+      reorder: pickRandomElement(prng, [true, true, false]),
     },
-    disk: pick(prng, [defaultDisk, defaultDisk, { fsyncMs: [10, 10] as const }, { fsyncMs: [0, 20] as const }]),
+    disk: pickRandomElement(prng, [defaultDisk, defaultDisk, { fsyncMs: [10, 10] as const }, { fsyncMs: [0, 20] as const }]),
   };
 }
 
@@ -74,47 +74,52 @@ export function randomCommand(prng: Prng, frame: Frame): RunCommand {
 
 function request(prng: Prng, frame: Frame): RunCommand {
   const leaders = frame.nodes.filter(({ role }) => role === 'leader');
-  const to = leaders.length > 0 && nextIntBelow(prng, 5) > 0 ? pick(prng, leaders).id : randomNodeId(prng, frame);
+  const to = leaders.length > 0 && nextIntBelow(prng, 5) > 0 ? pickRandomElement(prng, leaders).id : randomNodeId(prng, frame);
   const ids = frame.nodes.map(({ id }) => id);
   const some = ids.filter(() => nextIntBelow(prng, 4) > 0);
-  return pick<RunCommand>(prng, [
+  return pickRandomElement<RunCommand>(prng, [
     { type: 'propose', to, command: dictCommand(prng, frame) },
     { type: 'propose', to, command: dictCommand(prng, frame) },
     { type: 'propose', to, command: null },
-    { type: 'read', to, key: pick(prng, ['x', 'list']), mode: pick(prng, ['readIndex', 'lease', 'log', 'local'] as const) },
+    {
+      type: 'read',
+      to,
+      key: pickRandomElement(prng, ['x', 'list']),
+      mode: pickRandomElement(prng, ['readIndex', 'lease', 'log', 'local'] as const),
+    },
     { type: 'change', via: to, voters: some, learners: ids.filter((id) => !some.includes(id)).slice(0, nextIntBelow(prng, 2)) },
     { type: 'transfer', from: to, to: randomNodeId(prng, frame) },
-    { type: 'compact', node: to, upTo: pick(prng, [null, null, 1, 3]) },
+    { type: 'compact', node: to, upTo: pickRandomElement(prng, [null, null, 1, 3]) },
     {
       type: 'startClient',
-      client: pick(prng, ['c1', '7']),
+      client: pickRandomElement(prng, ['c1', '7']),
       settings: {
         ...defaultClient,
-        thinkMs: pick(prng, [
+        thinkMs: pickRandomElement(prng, [
           [0, 5],
           [20, 20],
         ] as const),
-        latencyMs: pick(prng, [
+        latencyMs: pickRandomElement(prng, [
           [1, 1],
           [0.001, 10],
         ] as const),
-        loss: pick(prng, [0, 0.3]),
-        timeoutMs: pick(prng, [30, 200]),
-        session: pick(prng, [true, false]),
+        loss: pickRandomElement(prng, [0, 0.3]),
+        timeoutMs: pickRandomElement(prng, [30, 200]),
+        session: pickRandomElement(prng, [true, false]),
       },
     },
-    { type: 'stopClient', client: pick(prng, ['c1', '7']) },
+    { type: 'stopClient', client: pickRandomElement(prng, ['c1', '7']) },
   ]);
 }
 
 function dictCommand(prng: Prng, { requests }: Frame): DictCommand {
   const value = `v${requests.length}`;
-  const stamp = pick(prng, [{}, {}, { client: 'Ann', seq: 1 + nextIntBelow(prng, 4) }]);
-  return pick<DictCommand>(prng, [
+  const stamp = pickRandomElement(prng, [{}, {}, { client: 'Ann', seq: 1 + nextIntBelow(prng, 4) }]);
+  return pickRandomElement<DictCommand>(prng, [
     { set: ['x', value], ...stamp },
     { append: ['list', value], ...stamp },
     { delete: 'x', ...stamp },
-    { cas: ['x', pick(prng, [null, 'v1']), value], ...stamp },
+    { cas: ['x', pickRandomElement(prng, [null, 'v1']), value], ...stamp },
   ]);
 }
 
@@ -123,7 +128,7 @@ function processFault(prng: Prng, frame: Frame): RunCommand {
   const { status } = frame.nodes.find((one) => one.id === id) ?? { status: 'up' };
   if (status === 'down') return { type: 'restart', node: id };
   if (status === 'paused') return { type: 'resume', node: id };
-  return pick<RunCommand>(prng, [
+  return pickRandomElement<RunCommand>(prng, [
     { type: 'crash', node: id },
     { type: 'pause', node: id },
     { type: 'campaign', node: id },
@@ -133,14 +138,14 @@ function processFault(prng: Prng, frame: Frame): RunCommand {
 }
 
 function messageFault(prng: Prng, { inFlight }: Frame): RunCommand {
-  const message = inFlight.length === 0 ? 0 : pick(prng, inFlight).id;
-  return pick<RunCommand>(prng, [
+  const message = inFlight.length === 0 ? 0 : pickRandomElement(prng, inFlight).id;
+  return pickRandomElement<RunCommand>(prng, [
     { type: 'deliver', message },
     { type: 'deliver', message },
     { type: 'drop', message },
     { type: 'duplicate', message },
     { type: 'hold', message },
-    { type: 'delay', message, byMs: pick(prng, [0, 0.0004, 10, 33.3333]) },
+    { type: 'delay', message, byMs: pickRandomElement(prng, [0, 0.0004, 10, 33.3333]) },
   ]);
 }
 
@@ -151,7 +156,7 @@ function linkFault(prng: Prng, frame: Frame): RunCommand {
     { from: randomNodeId(prng, frame), to: randomNodeId(prng, frame) },
   ];
   const left = ids.filter(() => nextIntBelow(prng, 2) === 0);
-  return pick<RunCommand>(prng, [
+  return pickRandomElement<RunCommand>(prng, [
     { type: 'partition', groups: [left, ids.filter((id) => !left.includes(id))].filter((group) => group.length > 0) },
     { type: 'cut', links: links.slice(nextIntBelow(prng, 2)) },
     { type: 'heal', links: links.slice(1) },
@@ -161,13 +166,13 @@ function linkFault(prng: Prng, frame: Frame): RunCommand {
 
 function settingsCommand(prng: Prng, frame: Frame): RunCommand {
   const id = randomNodeId(prng, frame);
-  const link = pick(prng, [null, { from: id, to: randomNodeId(prng, frame) }]);
-  return pick<RunCommand>(prng, [
+  const link = pickRandomElement(prng, [null, { from: id, to: randomNodeId(prng, frame) }]);
+  return pickRandomElement<RunCommand>(prng, [
     {
       type: 'network',
       link,
       settings: {
-        latencyMs: pick(prng, [
+        latencyMs: pickRandomElement(prng, [
           [10, 10],
           [0, 0],
           [0, 40],
@@ -177,21 +182,25 @@ function settingsCommand(prng: Prng, frame: Frame): RunCommand {
     {
       type: 'network',
       link,
-      settings: { loss: pick(prng, [0, 0.2]), duplicate: pick(prng, [0, 0.2]), reorder: pick(prng, [true, false]) },
+      settings: {
+        loss: pickRandomElement(prng, [0, 0.2]),
+        duplicate: pickRandomElement(prng, [0, 0.2]),
+        reorder: pickRandomElement(prng, [true, false]),
+      },
     },
     {
       type: 'disk',
       settings: {
-        fsyncMs: pick(prng, [
+        fsyncMs: pickRandomElement(prng, [
           [0, 0],
           [10, 10],
           [0, 30],
         ] as const),
       },
     },
-    { type: 'clockRate', node: id, rate: pick(prng, [1, 0.5, 2, 1 / 3, 1.0001, 7]) },
-    { type: 'advance', node: pick(prng, [null, id]), byMs: pick(prng, [0, 0.0004, 10, 33.3333, 200]) },
-    { type: 'addNode', node: pick(prng, ['N1', '5', '05', '-1']) },
+    { type: 'clockRate', node: id, rate: pickRandomElement(prng, [1, 0.5, 2, 1 / 3, 1.0001, 7]) },
+    { type: 'advance', node: pickRandomElement(prng, [null, id]), byMs: pickRandomElement(prng, [0, 0.0004, 10, 33.3333, 200]) },
+    { type: 'addNode', node: pickRandomElement(prng, ['N1', '5', '05', '-1']) },
   ]);
 }
 
@@ -199,9 +208,9 @@ function settingsCommand(prng: Prng, frame: Frame): RunCommand {
 function extremeCommand(prng: Prng, frame: Frame): RunCommand {
   const id = randomNodeId(prng, frame);
   const message = frame.inFlight[0]?.id ?? 1;
-  const text = pick(prng, ['', ' x', '__proto__', 'constructor', '\u0000', '\ud800', 'x'.repeat(33), 'x'.repeat(9000)]);
-  const number = pick(prng, [0, -0, -1, 0.0001, 1e-320, 1e9, 1e12, 2 ** 53, Infinity, NaN]);
-  return pick<RunCommand>(prng, [
+  const text = pickRandomElement(prng, ['', ' x', '__proto__', 'constructor', '\u0000', '\ud800', 'x'.repeat(33), 'x'.repeat(9000)]);
+  const number = pickRandomElement(prng, [0, -0, -1, 0.0001, 1e-320, 1e9, 1e12, 2 ** 53, Infinity, NaN]);
+  return pickRandomElement<RunCommand>(prng, [
     { type: 'addNode', node: text },
     { type: 'clockRate', node: id, rate: number },
     { type: 'slow', node: id, settings: { fsyncMs: [0, number], busy: number } },
@@ -215,7 +224,7 @@ function extremeCommand(prng: Prng, frame: Frame): RunCommand {
     { type: 'change', via: id, voters: [id, id], learners: [id] },
     { type: 'cut', links: [] },
     { type: 'partition', groups: [[]] },
-    { type: 'network', link: null, settings: pick(prng, [{}, { loss: number }, { latencyMs: [0, number] as const }]) },
+    { type: 'network', link: null, settings: pickRandomElement(prng, [{}, { loss: number }, { latencyMs: [0, number] as const }]) },
     { type: 'disk', settings: { fsyncMs: [0, number] } },
     { type: 'startClient', client: text, settings: { ...defaultClient, timeoutMs: number, latencyMs: [0, number] } },
     { type: 'stopClient', client: text },
@@ -223,5 +232,5 @@ function extremeCommand(prng: Prng, frame: Frame): RunCommand {
 }
 
 function randomNodeId(prng: Prng, { nodes }: Frame): NodeId {
-  return pick(prng, nodes).id;
+  return pickRandomElement(prng, nodes).id;
 }

@@ -4,7 +4,7 @@
  * and the actions.
  */
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
-import { pick } from '../../base/random.ts';
+import { pickRandomElement } from '../../base/random.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import type { ClusterState } from '../../session/contract/cluster.ts';
@@ -187,7 +187,7 @@ const SEEK_TO_END: UserAction = { act: 'seekEvent', event: Infinity, time: Infin
 
 /** Returns the first action, which lets some runs elect a leader and leaves others at their start. */
 function firstAction(prng: Prng): UserAction {
-  return { act: 'advance', until: pick(prng, [0, 120, 400, 900]), budgetMs: 5 * ENGINE_BUDGET_MS };
+  return { act: 'advance', until: pickRandomElement(prng, [0, 120, 400, 900]), budgetMs: 5 * ENGINE_BUDGET_MS };
 }
 
 function randomAction(prng: Prng, state: ClusterState): UserAction {
@@ -196,25 +196,33 @@ function randomAction(prng: Prng, state: ClusterState): UserAction {
   if (draw < 38) return { act: 'command', command: randomCommand(prng, frame), time: awkwardTime(prng, state) };
   if (draw < 58) return { act: 'advance', until: awkwardTime(prng, state), budgetMs: ENGINE_BUDGET_MS };
   if (draw < 64) return { act: 'advance', until: frame.time + nextIntBelow(prng, 100_000) / 1003, budgetMs: ENGINE_BUDGET_MS };
-  if (draw < 66) return { act: 'advance', until: Infinity, budgetMs: pick(prng, [0.15, 0.35, 2]) };
+  if (draw < 66) return { act: 'advance', until: Infinity, budgetMs: pickRandomElement(prng, [0.15, 0.35, 2]) };
   if (draw < 80) return { act: 'step', node: null };
-  if (draw < 82) return { act: 'step', node: pick(prng, [null, ...nodesWithTimers(state)]) };
+  if (draw < 82) return { act: 'step', node: pickRandomElement(prng, [null, ...nodesWithTimers(state)]) };
   if (draw < 87)
-    return { act: 'seekEvent', event: nextIntBelow(prng, frame.endEvents + 2), time: pick(prng, [null, awkwardTime(prng, state)]) };
+    return {
+      act: 'seekEvent',
+      event: nextIntBelow(prng, frame.endEvents + 2),
+      time: pickRandomElement(prng, [null, awkwardTime(prng, state)]),
+    };
   if (draw < 92) return { act: 'seekTime', time: awkwardTime(prng, state) };
   if (draw < 95) return SEEK_TO_END;
   if (draw < 96) return { act: 'seekEvent', event: 0, time: null };
-  if (draw < 99) return { act: 'branch', branch: pick(prng, frame.branches).id };
+  if (draw < 99) return { act: 'branch', branch: pickRandomElement(prng, frame.branches).id };
   return { act: 'reopen' };
 }
 
 /** Returns a time at or very close to that of an event. */
 function awkwardTime(prng: Prng, { frame, events }: ClusterState): VirtualMs {
-  const shown = pick(prng, [frame.time, frame.time, frame.nextEventAt ?? frame.time, frame.nextEventAt ?? frame.time]);
-  const known = events.length === 0 ? 0 : pick(prng, events).time;
-  const near = pick(prng, [shown, shown, shown, shown, shown, shown, frame.endTime, known]);
+  const shown = pickRandomElement(prng, [frame.time, frame.time, frame.nextEventAt ?? frame.time, frame.nextEventAt ?? frame.time]);
+  const known = events.length === 0 ? 0 : pickRandomElement(prng, events).time;
+  const near = pickRandomElement(prng, [shown, shown, shown, shown, shown, shown, frame.endTime, known]);
   return (
-    near + pick(prng, [0, 0, 0, -1e-10, -1e-10, 1e-10, -0.0004999, 0.0004999, -0.0005, 0.0005, -0.001, 0.001, -0.0015, 0.0015, -10, 3.7])
+    near +
+    pickRandomElement(
+      prng,
+      [0, 0, 0, -1e-10, -1e-10, 1e-10, -0.0004999, 0.0004999, -0.0005, 0.0005, -0.001, 0.001, -0.0015, 0.0015, -10, 3.7],
+    )
   );
 }
 

@@ -1,7 +1,7 @@
 // Runs a simulation synchronously, with all nodes on the current thread. Used for runs without a page, for replaying to an
 // earlier moment, and for fuzzing.
 
-import { throwMissing } from '../../base/assert.ts';
+import { throwMissingValue } from '../../base/assert.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import type { NodeStartParams } from '../../raft/node.ts';
@@ -60,7 +60,7 @@ export class InlineHost implements NodeHost {
   }
 
   memory(id: NodeId): RaftNode {
-    return this.#nodes.get(id) ?? throwMissing(`process ${id}`);
+    return this.#nodes.get(id) ?? throwMissingValue(`process ${id}`);
   }
 
   /** Always null, because a node on this thread can't die separately from its host. */

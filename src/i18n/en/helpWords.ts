@@ -1,6 +1,6 @@
 // Defines the text of the help dialog and of the command palette, and the synonyms that search understands.
 
-import type { SearchVocabulary } from '../../base/search.ts';
+import type { StopWordsAndSynonyms } from '../../base/search.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
@@ -57,7 +57,7 @@ export const helpWords = {
 // The command palette, and the vocabulary that it shares with the library's search.
 
 /** Maps the terms that students type to the runs and lessons that they are looking for, mostly by file name. */
-const vocabulary: SearchVocabulary = {
+const vocabulary: StopWordsAndSynonyms = {
   fillers: ['a', 'an', 'the', 'what', 'how', 'is', 'are', 'does', 'do', 'i', 'my', 'to', 'of', 'if', 'when', 'happens', 'mean'],
   synonyms: [
     {

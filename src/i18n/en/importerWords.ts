@@ -1,7 +1,7 @@
 // Defines the messages about importing and checking other systems' logs that the page and the command line share.
 
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { escapeAndTruncate, quote, quoteList } from '../../base/quote.ts';
+import { escapeAndTruncate, quoteForMessage, formatQuotedList } from '../../base/quote.ts';
 import { ARCHIVE_LIMITS } from '../../importers/archiveKind.ts';
 import type {
   LogCheckId,
@@ -151,7 +151,7 @@ function describeWarning(trace: Files, { kind, count, format, ms, archive, field
     case 'halfLine':
       return `${where} breaks off, or isn’t what its format has there${more}.`;
     case 'badField':
-      return `${where}: the value of ${quote(field ?? '')} isn’t what its format has there, so it wasn’t read${more}.`;
+      return `${where}: the value of ${quoteForMessage(field ?? '')} isn’t what its format has there, so it wasn’t read${more}.`;
     case 'eventsMissing':
       return `${where}: events before this line are missing from the trace${more}.`;
     case 'onlyMessages':
@@ -185,7 +185,7 @@ function describeExpressionError(found: LogRegexError): string {
     case 'invalid':
       return `This is no regular expression: ${escapeAndTruncate(found.why, 100)}.`;
     case 'unknownGroup':
-      return `There is no group ${quote(found.group)}. ${found.meant === null ? `There are ${quoteList(LOG_REGEX_GROUP_NAMES)}.` : `Did you mean ${quote(found.meant)}?`}`;
+      return `There is no group ${quoteForMessage(found.group)}. ${found.meant === null ? `There are ${formatQuotedList(LOG_REGEX_GROUP_NAMES)}.` : `Did you mean ${quoteForMessage(found.meant)}?`}`;
     case 'noGroup':
       return 'It needs a named group that tells something of a node, such as (?<role>leader|follower).';
   }

@@ -3,7 +3,7 @@
  * the node, term, role and so on. It is applied repeatedly along each line, so `(?<node>S\d)|term (?<term>\d+)` finds both values
  * in either order. The first match of each group counts. See docs/operate/log-formats.md.
  */
-import { closestWord } from '../../base/spelling.ts';
+import { findClosestSpelling } from '../../base/spelling.ts';
 import type { MessageEndpoint, LogFormatDefinition, LogLineParser, ParsedEventCollector } from '../recorder.ts';
 import { asWholeNumber, omitUndefined } from '../jsonFields.ts';
 import { parseTimestamp } from '../timestamps.ts';
@@ -41,7 +41,7 @@ export function validateLogRegex(source: string): LogRegexError | null {
     return { fault: 'invalid', why: error instanceof Error ? error.message.replace(/^.*: /s, '') : '' };
   }
   const unknown = groups.find((group) => !isGroup(group));
-  if (unknown !== undefined) return { fault: 'unknownGroup', group: unknown, meant: closestWord(unknown, LOG_REGEX_GROUP_NAMES) };
+  if (unknown !== undefined) return { fault: 'unknownGroup', group: unknown, meant: findClosestSpelling(unknown, LOG_REGEX_GROUP_NAMES) };
   return groups.some((group) => group !== 'time' && group !== 'node') ? null : { fault: 'noGroup' };
 }
 

@@ -2,7 +2,7 @@
  * A JSON parser (RFC 8259, plus comments) that reports errors with line and column. `JSON.parse` isn't used because its messages
  * differ between engines and sometimes lack a position, and because it silently accepts duplicate keys.
  */
-import { escapeAndTruncate, quote } from '../../base/quote.ts';
+import { escapeAndTruncate, quoteForMessage } from '../../base/quote.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { describeValue, ScenarioError } from './reader.ts';
 
@@ -170,5 +170,5 @@ function fail(cursor: Cursor, expected: string, found?: string): never {
 
 function nextWord(cursor: Cursor): string {
   const rest = cursor.text.slice(cursor.at, cursor.at + 24);
-  return quote(/^[\w.+-]+/.exec(rest)?.[0] ?? String.fromCodePoint(rest.codePointAt(0) ?? 0));
+  return quoteForMessage(/^[\w.+-]+/.exec(rest)?.[0] ?? String.fromCodePoint(rest.codePointAt(0) ?? 0));
 }

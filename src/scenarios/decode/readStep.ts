@@ -2,7 +2,7 @@
 // silently ignored.
 
 import { didYouMean } from '../../base/spelling.ts';
-import { quoteList } from '../../base/quote.ts';
+import { formatQuotedList } from '../../base/quote.ts';
 import { listUnionMembers } from '../../base/typeLevel.ts';
 import type { Configuration, NodeId, ReadMode } from '../../raft/types.ts';
 import { clientTakesTime } from '../../simulation/clients.ts';
@@ -179,14 +179,14 @@ function readGroups(input: DocumentValue, ids: readonly NodeId[]): NodeId[][] {
 
 function readNetworkChange(input: DocumentValue): RunCommand {
   const fields = readFields(input, LINK_SETTING_KEYS);
-  if (fields.keys.length === 0) rejectValue(input, `one of ${quoteList(LINK_SETTING_KEYS, 'or')}`);
+  if (fields.keys.length === 0) rejectValue(input, `one of ${formatQuotedList(LINK_SETTING_KEYS, 'or')}`);
   return { type: 'network', link: null, settings: readLinkSettings(fields) };
 }
 
 function readLink(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
   const fields = readFields(input, ['from', 'to', ...LINK_SETTING_KEYS]);
   const link = readLinkEnd(fields, ids);
-  if (!LINK_SETTING_KEYS.some((key) => fields.has(key))) rejectValue(input, `one of ${quoteList(LINK_SETTING_KEYS, 'or')}`);
+  if (!LINK_SETTING_KEYS.some((key) => fields.has(key))) rejectValue(input, `one of ${formatQuotedList(LINK_SETTING_KEYS, 'or')}`);
   return { type: 'network', link, settings: readLinkSettings(fields) };
 }
 
@@ -235,7 +235,7 @@ function readPropose(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
   const noop = readOptional(fields.at('noop'), false, readTrue);
   if ((command === null) !== noop) {
     const commands = [...COMMAND_KEYS, 'noop'];
-    rejectValue(input, `one of ${quoteList(commands, 'or')}`, quoteList(commands.filter((key) => fields.has(key))));
+    rejectValue(input, `one of ${formatQuotedList(commands, 'or')}`, formatQuotedList(commands.filter((key) => fields.has(key))));
   }
   return { type: 'propose', to, command };
 }
@@ -378,9 +378,9 @@ export function readStep(input: DocumentValue, context: StepContext): ScenarioSt
   const fields = readFields(input, null, 'a step (an object with one action)');
   const actions = fields.keys.filter(isAction);
   const [action] = actions;
-  if (actions.length > 1) rejectValue(input, 'one action', quoteList(actions));
+  if (actions.length > 1) rejectValue(input, 'one action', formatQuotedList(actions));
   if (action === undefined) {
-    return rejectValue(input, `one of the actions ${quoteList(ACTION_NAMES, 'or')}`, describeUnknownAction(fields.keys));
+    return rejectValue(input, `one of the actions ${formatQuotedList(ACTION_NAMES, 'or')}`, describeUnknownAction(fields.keys));
   }
   readFields(input, [action, 'note', 'at', ...(action in COMPANION_KEYS ? COMPANION_KEYS[action as keyof typeof COMPANION_KEYS] : [])]);
   readOptional(fields.at('note'), '', (at) => readText(at, 'a note', NOTE_MAX));
@@ -403,7 +403,7 @@ function readAt(input: DocumentValue, context: StepContext): VirtualMs {
 function describeUnknownAction(keys: readonly string[]): string {
   const others = keys.filter((key) => key !== 'note');
   const [first] = others;
-  return first === undefined ? 'none' : quoteList(others) + didYouMean(first, ACTION_NAMES);
+  return first === undefined ? 'none' : formatQuotedList(others) + didYouMean(first, ACTION_NAMES);
 }
 
 function timedOnly(decode: Decoder): Decoder {

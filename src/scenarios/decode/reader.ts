@@ -5,7 +5,7 @@
 // never decrease, node ids must exist, one action per step) and because the wording of the errors matters.
 
 import { didYouMean } from '../../base/spelling.ts';
-import { escapeAndTruncate, quote, quoteList } from '../../base/quote.ts';
+import { escapeAndTruncate, quoteForMessage, formatQuotedList } from '../../base/quote.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { NODE_ID_MAX } from '../../trace/inputLimits.ts';
 import type { Json } from '../../trace/scenario.ts';
@@ -46,7 +46,7 @@ const KEY_SHOWN = 40;
 
 /** Returns the path of `key` inside the object at `path`: `a.b`, `a["b c"]` for an unusual key, or just `b` at the top level. */
 export function childPath(path: string, key: string): string {
-  if (key.length > KEY_SHOWN || !/^[A-Za-z_$][\w$]*$/.test(key)) return `${path}[${quote(key, KEY_SHOWN)}]`;
+  if (key.length > KEY_SHOWN || !/^[A-Za-z_$][\w$]*$/.test(key)) return `${path}[${quoteForMessage(key, KEY_SHOWN)}]`;
   return path === '' || path === ROOT_PATH ? key : `${path}.${key}`;
 }
 
@@ -61,8 +61,8 @@ export function readFields(input: DocumentValue, allowed: readonly string[] | nu
   const keys = Object.keys(object);
   for (const key of keys) {
     if (allowed !== null && !allowed.includes(key)) {
-      const expected = allowed.length === 0 ? 'no keys' : `no other keys than ${quoteList(allowed)}`;
-      throw new ScenarioError(childPath(path, key), expected, quote(key) + didYouMean(key, allowed));
+      const expected = allowed.length === 0 ? 'no keys' : `no other keys than ${formatQuotedList(allowed)}`;
+      throw new ScenarioError(childPath(path, key), expected, quoteForMessage(key) + didYouMean(key, allowed));
     }
   }
   const has = (key: string): boolean => Object.hasOwn(object, key);
@@ -140,7 +140,7 @@ export function readText(input: DocumentValue, what: string, max: number): strin
 export function readEnum<W extends string>(input: DocumentValue, words: readonly W[]): W {
   const word = words.find((each) => each === input.value);
   const guess = typeof input.value === 'string' ? didYouMean(input.value, words) : '';
-  return word ?? rejectValue(input, `one of ${quoteList(words, 'or')}`, describeValue(input.value) + guess);
+  return word ?? rejectValue(input, `one of ${formatQuotedList(words, 'or')}`, describeValue(input.value) + guess);
 }
 
 /** Reads either a single value or a list of values, and always returns a list. */
@@ -167,13 +167,13 @@ export function readWordLimitedText(input: DocumentValue, what: string, maxWords
 /** Returns the one key among `keys` that the object has, or null if it has none of them. Throws if it has several. */
 export function atMostOneKey<K extends string>(fields: DocumentFields, keys: readonly K[]): K | null {
   const given = keys.filter((key) => fields.has(key));
-  if (given.length > 1) rejectValue({ path: fields.path, value: null }, `one of ${quoteList(keys, 'or')}`, quoteList(given));
+  if (given.length > 1) rejectValue({ path: fields.path, value: null }, `one of ${formatQuotedList(keys, 'or')}`, formatQuotedList(given));
   return given[0] ?? null;
 }
 
 /** Returns the one key among `keys` that the object has. Throws if it has none of them, or several. */
 export function requireOneKey<K extends string>(fields: DocumentFields, keys: readonly K[]): K {
-  return atMostOneKey(fields, keys) ?? rejectValue({ path: fields.path, value: null }, `one of ${quoteList(keys, 'or')}`, 'none');
+  return atMostOneKey(fields, keys) ?? rejectValue({ path: fields.path, value: null }, `one of ${formatQuotedList(keys, 'or')}`, 'none');
 }
 
 /** The maximum length of each part of an error message, to keep it readable at a glance. */
@@ -208,7 +208,7 @@ const TEXT_SHOWN = 60;
 export function describeValue(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (typeof value === 'string') {
-    return quote(value, TEXT_SHOWN);
+    return quoteForMessage(value, TEXT_SHOWN);
   }
   if (Array.isArray(value)) {
     // A list with more elements than this can't fit, so don't bother to serialise it.
@@ -218,7 +218,7 @@ export function describeValue(value: unknown): string {
   // oxlint-disable-next-line typescript/no-base-to-string -- only primitives get here
   if (typeof value !== 'object' || value === null) return String(value);
   const keys = Object.keys(value);
-  return keys.length === 0 ? '{}' : `an object with ${quoteList(keys)}`;
+  return keys.length === 0 ? '{}' : `an object with ${formatQuotedList(keys)}`;
 }
 
 // Node ids: validating new ones, and references to existing ones.
@@ -240,7 +240,7 @@ export function readKnownNodeId(input: DocumentValue, known: readonly NodeId[]):
   const { value } = input;
   if (typeof value === 'string' && known.includes(value)) return value;
   const guess = typeof value === 'string' ? didYouMean(value, known) : '';
-  return rejectValue(input, `one of the nodes ${quoteList(known, 'or')}`, describeValue(value) + guess);
+  return rejectValue(input, `one of the nodes ${formatQuotedList(known, 'or')}`, describeValue(value) + guess);
 }
 
 /**

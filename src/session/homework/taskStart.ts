@@ -8,7 +8,7 @@
 // From the start onwards, timers and latencies differ between students.
 
 import { assertDefined } from '../../base/assert.ts';
-import { createHash, hashDigest, hashText } from '../../base/hash.ts';
+import { createHash, hashDigest, addTextToHash } from '../../base/hash.ts';
 import { startInlineRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
@@ -79,7 +79,7 @@ function seedsTried({ start }: HomeworkTask): number {
 function deriveSeed({ title, text, start: { run } }: HomeworkTask, name: string, nth: number): number {
   const hash = createHash();
   for (const part of [title, text, String(run.setup.seed), String(Math.round(run.time * 1000)), normalizeStudentName(name), String(nth)])
-    hashText(hash, part);
+    addTextToHash(hash, part);
   return Number.parseInt(hashDigest(hash).slice(0, 8), 16);
 }
 

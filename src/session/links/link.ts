@@ -11,7 +11,7 @@
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { fromBase64Url, toBase64Url } from '../../base/base64url.ts';
-import { createHash, hashDigest, hashText } from '../../base/hash.ts';
+import { createHash, hashDigest, addTextToHash } from '../../base/hash.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
 import { type DocumentValue, ScenarioError } from '../../scenarios/decode/reader.ts';
@@ -157,7 +157,7 @@ function tryInflate(body: string): Uint8Array | 'ends early' | null {
 /** Returns 24 bits of the body's hash as four base64url characters. */
 function checksumOf(body: string): string {
   const hash = createHash();
-  hashText(hash, body);
+  addTextToHash(hash, body);
   const bits = Number.parseInt(hashDigest(hash).slice(0, 6), 16);
   return toBase64Url(Uint8Array.of(bits >> 16, (bits >> 8) & 255, bits & 255));
 }

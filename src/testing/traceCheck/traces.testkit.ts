@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createPrng } from '../../base/prng.ts';
 import { randomFault, randomClientRequest } from '../../fuzzer/randomCommand.ts';
 import { randomRunSetup } from '../../fuzzer/randomSetup.ts';
-import { chance, pick } from '../../base/random.ts';
+import { randomChance, pickRandomElement } from '../../base/random.ts';
 import { openTrace, TraceLineBuilder } from '../../cli/io/traceFile.ts';
 import { startInlineRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
@@ -55,11 +55,11 @@ export function randomTrace({ seed, events, rules = {}, nodes }: RandomTraceOpti
   const attempt = (command: RunCommand): void => {
     if (simulation.checkCommand(command) === null) applyCommandNow(simulation, host, command);
   };
-  const faults = pick(prng, [0.01, 0.05, 0.15]);
-  const requests = pick(prng, [0.05, 0.2]);
+  const faults = pickRandomElement(prng, [0.01, 0.05, 0.15]);
+  const requests = pickRandomElement(prng, [0.05, 0.2]);
   while (simulation.eventCount < events) {
-    if (chance(prng, faults)) attempt(randomFault(prng, simulation));
-    else if (chance(prng, requests)) attempt(randomClientRequest(prng, simulation));
+    if (randomChance(prng, faults)) attempt(randomFault(prng, simulation));
+    else if (randomChance(prng, requests)) attempt(randomClientRequest(prng, simulation));
     else if (!runOneEvent(simulation, host, Infinity)) attempt(randomFault(prng, simulation));
   }
   return text.join('\n');

@@ -1,7 +1,7 @@
 // Builds the command palette's items: panels, actions, node commands, partitions, playback speeds, glossary terms, and commands
 // typed in full such as `set x=1`.
 
-import type { Searchable } from '../../base/search.ts';
+import type { SearchableItem } from '../../base/search.ts';
 import type { DictCommand } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { currentLeader } from '../../session/facts/clusterFacts.ts';
@@ -136,7 +136,7 @@ export function searchOnlyPaletteItems(tools: PaletteContext, frame: Frame, expl
 }
 
 /** Adds the texts that the search indexes to an item. */
-export function toSearchable(item: PaletteItem): PaletteItem & Searchable {
+export function toSearchable(item: PaletteItem): PaletteItem & SearchableItem {
   const [keywords = '', ...rest] = item.also ?? [];
   return { ...item, texts: [item.label, `${item.detail ?? ''} ${keywords} ${item.printedKeys ?? ''}`, ...rest] };
 }

@@ -6,7 +6,7 @@
  * a `hash:tab` record is written to local storage. It is removed after 10 seconds, or when the page closes normally. A record
  * whose tab is no longer open therefore indicates a crash, and that source needs the user's approval again.
  */
-import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
+import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
 import { deviceStorage, type TextStorage } from '../storage/deviceStorage.ts';
 import { type OpenTabs, watchOpenTabs } from './openTabs.ts';
 
@@ -107,7 +107,7 @@ function readList(storage: TextStorage): string[] {
 /** Returns the hash by which a source is remembered. */
 export function hashSource(source: string): string {
   const hash = createHash();
-  hashText(hash, source);
+  addTextToHash(hash, source);
   return hashDigest(hash);
 }
 

@@ -1,7 +1,7 @@
 // Defines the row of metadata that is stored with each saved run, so that runs can be listed without being opened. Also parses
 // stored rows, and decides which runs to evict when space runs out.
 
-import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
+import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import type { SavedRunName, CursorPosition } from '../../contract/notice.ts';
@@ -93,7 +93,7 @@ export function hashRunContents(run: SavedRun): string {
   const hash = createHash();
   const contents = lesson === null ? [CONTENTS_HASH_VERSION, setup, title, branches.map(({ commands }) => commands)] : { lesson };
   // Omit this option when it is off, so that runs saved before it existed keep their hash.
-  hashText(
+  addTextToHash(
     hash,
     JSON.stringify(contents, (key, value: unknown) => (key === 'hashicorpTimers' && value === false ? undefined : value)),
   );

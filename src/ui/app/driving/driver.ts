@@ -1,6 +1,6 @@
 // Implements the `PlaygroundDriver` interface of `drivingContract.ts`, through which tests and scripts control the page.
 
-import { quote } from '../../../base/quote.ts';
+import { quoteForMessage } from '../../../base/quote.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { ClusterNow, NewCluster, PlaygroundDriver, RunSource } from '../../../session/driving/drivingContract.ts';
@@ -37,7 +37,7 @@ export function createDriver(page: Page): PlaygroundDriver {
     open: (source) =>
       act(async () => {
         const runsCode = !('link' in source) || source.runCode === true;
-        const otherwise = 'link' in source ? `${quote(source.link)} is no link to a run.` : undefined;
+        const otherwise = 'link' in source ? `${quoteForMessage(source.link)} is no link to a run.` : undefined;
         await runOrThrowNotice(page, () => withCodeConsent(page, runsCode, () => openSource(page, source)), otherwise);
         steps = new StepPlayer(page);
       }),

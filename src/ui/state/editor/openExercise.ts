@@ -2,7 +2,7 @@
  * Opens a one-rule exercise, a course step or code homework. It puts the source into the editor, shows the matching rail and
  * opens a run on the stage.
  */
-import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
+import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
 import { stepsOfCoursePart } from '../../../grader/course/courseSteps.ts';
 import {
   rebaseOntoNewStarter,
@@ -97,7 +97,7 @@ async function openWithCluster(page: Page, toOpen: EditorDocumentSpec, writes: r
 
 function documentNameOf(what: 'task' | 'answer', link: string): string {
   const hash = createHash();
-  hashText(hash, link);
+  addTextToHash(hash, link);
   return `${what}/${hashDigest(hash)}`;
 }
 

@@ -9,7 +9,7 @@
  * earlier state of the user's document or someone else's code.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { createHash, hashDigest, hashText } from '../../../base/hash.ts';
+import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
 import { deviceStorage, type SharedTextStorage, type TextStorage, tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { asRecord } from '../persistentStore.ts';
 import { firstChangedLine } from '../../../base/lineDiff.ts';
@@ -203,7 +203,7 @@ export function getSavedSource(name: string, start: string): SavedSource {
 
 function hashOf(text: string): string {
   const hash = createHash();
-  hashText(hash, text);
+  addTextToHash(hash, text);
   return hashDigest(hash);
 }
 
