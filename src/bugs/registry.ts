@@ -19,7 +19,7 @@ const HOUR_MS = 3_600_000;
  * The rule override of each bug, keyed by the name used in scenario files and links. A bug's number is its position here, so add
  * new bugs at the end.
  */
-export const bugOverrides = {
+export const ruleOverridesByBug = {
   'commits-old-term': { mayCommit: () => true },
   'forgets-its-vote': { hardStateWrites: (state) => [{ ...state, votedFor: null }] },
   'writes-term-and-vote-apart': {
@@ -60,7 +60,7 @@ export const bugOverrides = {
 } satisfies Record<string, Partial<Rules>>;
 
 /** The names of all known bugs, in the order of their numbers. */
-export const bugNames: readonly string[] = Object.keys(bugOverrides);
+export const bugNames: readonly string[] = Object.keys(ruleOverridesByBug);
 
 /**
  * Returns the paper's rules with the given bugs enabled. Each bug is identified by its name or its number.
@@ -69,7 +69,7 @@ export const bugNames: readonly string[] = Object.keys(bugOverrides);
 export function rulesWithBugs(bugs: readonly string[]): Rules {
   if (bugs.length === 0) return paperRules;
   return bugs.reduce<Rules>((rules, name) => {
-    const override = Object.entries(bugOverrides).find(([known], i) => known === name || String(i + 1) === name)?.[1];
+    const override = Object.entries(ruleOverridesByBug).find(([known], i) => known === name || String(i + 1) === name)?.[1];
     if (override === undefined) throw new RangeError(`There is no bug named ${JSON.stringify(name)} in the zoo.`);
     return { ...rules, ...override };
   }, paperRules);

@@ -6,13 +6,13 @@
  * invariant with the bug, and doesn't without it.
  */
 import type { Rules } from '../raft/rules.ts';
-import { bugOverrides } from './registry.ts';
+import { ruleOverridesByBug } from './registry.ts';
 
 /** The identifier of a bug in scenario files and links, such as `commits-old-term`. */
 export type BugName = string;
 
 /** A known implementation mistake: its description, and the rule override that reproduces it. */
-export interface Bug {
+export interface KnownRaftBug {
   /** The bug's number in the published list (docs/learn/raft-algorithm.md), starting at 1. */
   readonly number: number;
   readonly name: BugName;
@@ -26,7 +26,7 @@ export interface Bug {
   readonly override: Partial<Rules>;
 }
 
-const descriptions: Record<keyof typeof bugOverrides, Pick<Bug, 'does' | 'breaks' | 'seenIn'>> = {
+const descriptions: Record<keyof typeof ruleOverridesByBug, Pick<KnownRaftBug, 'does' | 'breaks' | 'seenIn'>> = {
   'commits-old-term': {
     does: 'commits an entry from an earlier term by counting its copies',
     breaks: 'Commit Rule',
@@ -150,15 +150,15 @@ const descriptions: Record<keyof typeof bugOverrides, Pick<Bug, 'does' | 'breaks
 };
 
 /** All known bugs, in the order of their numbers. */
-export const bugZoo: readonly Bug[] = Object.entries(bugOverrides).map(([name, override], i) => ({
+export const bugZoo: readonly KnownRaftBug[] = Object.entries(ruleOverridesByBug).map(([name, override], i) => ({
   number: i + 1,
   name,
-  ...descriptions[name as keyof typeof bugOverrides],
+  ...descriptions[name as keyof typeof ruleOverridesByBug],
   rule: Object.keys(override)[0] as keyof Rules,
   override,
 }));
 
 /** Looks up a bug by its name or by its number as a string. Returns null if there is none. */
-export function findBug(name: string): Bug | null {
+export function findKnownBug(name: string): KnownRaftBug | null {
   return bugZoo.find((bug) => bug.name === name || String(bug.number) === name) ?? null;
 }

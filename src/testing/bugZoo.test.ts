@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { rulesWithBugs } from '../bugs/registry.ts';
-import { findBug, bugZoo } from '../bugs/zoo.ts';
+import { findKnownBug, bugZoo } from '../bugs/zoo.ts';
 import { lastIndex } from '../raft/log.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
@@ -71,8 +71,8 @@ describe('the zoo', () => {
   });
 
   it('is found by name and by number, and knows no others', () => {
-    expect(findBug('half-is-enough')?.number).toBe(21);
-    expect(findBug('21')?.name).toBe('half-is-enough');
+    expect(findKnownBug('half-is-enough')?.number).toBe(21);
+    expect(findKnownBug('21')?.name).toBe('half-is-enough');
     expect(() => rulesWithBugs(['nobody'])).toThrow('no bug named "nobody"');
     expect(rulesWithBugs([])).toBe(paperRules);
   });

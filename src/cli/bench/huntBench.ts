@@ -1,5 +1,5 @@
 /** Measures how much processor time the fuzzer needs to find each bug of the zoo, and how short its counterexamples are. */
-import { type Bug, bugZoo } from '../../bugs/zoo.ts';
+import { type KnownRaftBug, bugZoo } from '../../bugs/zoo.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
@@ -43,7 +43,7 @@ export function timeFuzzer(bug: string, seeds: readonly number[]): FuzzerTiming[
 }
 
 /** Returns the number of steps in the bug's reference scenario in the zoo, not counting expectations. */
-function referenceStepCount({ name }: Bug): number {
+function referenceStepCount({ name }: KnownRaftBug): number {
   const text = zooScenarios.find(({ id }) => id === name)?.text ?? '';
   return decodeScenario(text).steps.filter(({ kind }) => kind !== 'expect').length;
 }
@@ -59,7 +59,7 @@ export function formatZooTableHeader(seeds: number): string {
   return `of ${seeds} seeds: median / worst\n${formatRow('', 'found, s', 'shrunk, s', 'steps', 'the zoo’s own', 'as')}`;
 }
 
-export function formatZooTableRow(bug: Bug, timings: readonly FuzzerTiming[]): string {
+export function formatZooTableRow(bug: KnownRaftBug, timings: readonly FuzzerTiming[]): string {
   const medianAndWorst = (values: readonly number[], digits: number): string =>
     values.length === 0 ? '–' : `${median(values).toFixed(digits)} / ${Math.max(...values).toFixed(digits)}`;
   const seconds = (of: 'searchSeconds' | 'shrinkSeconds'): string =>

@@ -3,7 +3,7 @@
 import { didYouMean } from '../../base/spelling.ts';
 import { listUnionMembers, type KeysOfUnion } from '../../base/typeLevel.ts';
 import { bugNames } from '../../bugs/registry.ts';
-import { findBug } from '../../bugs/zoo.ts';
+import { findKnownBug } from '../../bugs/zoo.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Command, Configuration, DictCommand, Entry, NodeId, RaftOptions, ReadMode, SessionFields, Term } from '../../raft/types.ts';
 import type { DiskSettings, LinkSettings, NetworkSettings } from '../../trace/command.ts';
@@ -280,7 +280,7 @@ export function readOptionChanges(input: DocumentValue): Partial<RaftOptions> {
 export function readBugs(input: DocumentValue): string[] {
   const names: string[] = [];
   for (const at of readOptional(input, [], (list) => readList(list, 'a list of bugs of the zoo'))) {
-    const bug = typeof at.value === 'string' || typeof at.value === 'number' ? findBug(String(at.value)) : null;
+    const bug = typeof at.value === 'string' || typeof at.value === 'number' ? findKnownBug(String(at.value)) : null;
     if (bug === null) {
       const guess = typeof at.value === 'string' ? didYouMean(at.value, bugNames) : '';
       return rejectValue(at, 'the name or number of a bug of the zoo, such as "commits-old-term"', describeValue(at.value) + guess);

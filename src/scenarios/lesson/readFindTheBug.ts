@@ -2,7 +2,7 @@
 // four rules of which one is that bug.
 
 import { bugNames } from '../../bugs/registry.ts';
-import { type Bug, findBug } from '../../bugs/zoo.ts';
+import { type KnownRaftBug, findKnownBug } from '../../bugs/zoo.ts';
 import { ruleDescriptions } from '../../raft/ruleDescriptions.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Json } from '../../trace/scenario.ts';
@@ -28,7 +28,7 @@ import { NAME_MAX, type LessonWithId, readCardSentence } from './readLesson.ts';
  * reveal the answer.
  */
 export interface FindTheBugLesson extends LessonWithId {
-  readonly bug: Bug;
+  readonly bug: KnownRaftBug;
   readonly steps: readonly [ShowStep, PredictStep];
 }
 
@@ -56,7 +56,7 @@ export function readFindTheBugLessons(document: Json): FindTheBugLesson[] {
 
 function readFindTheBugLesson(input: DocumentValue, question: string): FindTheBugLesson {
   const fields = readFields(input, ['bug', 'name', 'words', 'rules', 'card'], 'a bug to find (an object)');
-  const bug = findBug(readEnum(fields.at('bug'), bugNames)) ?? rejectValue(fields.at('bug'), 'a bug of the zoo');
+  const bug = findKnownBug(readEnum(fields.at('bug'), bugNames)) ?? rejectValue(fields.at('bug'), 'a bug of the zoo');
   const { run, until } = anonymousRunOf(bug);
   const options = readList(fields.at('rules'), 'a list of rules', RULE_COUNT).map((each) => readRule(each, bug));
   if (options.length < RULE_COUNT) rejectValue(fields.at('rules'), `${RULE_COUNT} rules`, String(options.length));
@@ -98,7 +98,7 @@ function readFindTheBugLesson(input: DocumentValue, question: string): FindTheBu
 }
 
 /** Reads one of the offered rules. The correct answer is the rule that the bug overrides, so the document needn't mark it. */
-function readRule(input: DocumentValue, bug: Bug): AnswerOption {
+function readRule(input: DocumentValue, bug: KnownRaftBug): AnswerOption {
   const fields = readFields(input, ['rule', 'text', 'because'], 'a rule as the code has it (an object)');
   const rule = readEnum(fields.at('rule'), Object.keys({ ...ruleDescriptions, ...paperRules }));
   return {
@@ -109,7 +109,7 @@ function readRule(input: DocumentValue, bug: Bug): AnswerOption {
 }
 
 /** Returns the bug's scenario without the name and story that would give the answer away, spread over time so that it can be played. */
-function anonymousRunOf({ name }: Bug): { readonly run: Scenario; readonly until: number } {
+function anonymousRunOf({ name }: KnownRaftBug): { readonly run: Scenario; readonly until: number } {
   const { setup, exact, steps } = decodeScenario(zooScenarios.find(({ id }) => id === name)?.text ?? '');
   const run = { name: null, description: null, exact, story: { cites: [], level: null, speed: null, chapters: [], ending: null } };
   if (setup.network.mode === 'timed') return { run: { ...run, setup, steps }, until: durationOf(steps) };

@@ -2,7 +2,7 @@
 // of events), so that each update contains only the changes.
 
 import type { Mutable } from '../../base/typeLevel.ts';
-import { findBug } from '../../bugs/zoo.ts';
+import { findKnownBug } from '../../bugs/zoo.ts';
 import { invariants } from '../../checking/invariants.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -294,7 +294,7 @@ function branchInfo(history: BranchHistory): BranchInfo {
 
 /** Returns the properties that these bugs are expected to violate. */
 function expectedViolations(bugs: readonly string[]): string[] {
-  const broken = bugs.map((name) => findBug(name)?.breaks);
+  const broken = bugs.map((name) => findKnownBug(name)?.breaks);
   return invariants.map(({ property }) => property).filter((property) => broken.includes(property));
 }
 

@@ -1,7 +1,7 @@
 // Data for the page's reference on Raft: the rules grouped as in Figure 2 of the paper, and the nodes to which a glossary term
 // currently applies.
 
-import { type Bug, bugZoo } from '../../bugs/zoo.ts';
+import { type KnownRaftBug, bugZoo } from '../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { ruleExamples } from '../../scenarios/ruleExamples.ts';
@@ -37,7 +37,7 @@ export function isFigure2Rule(rule: RuleId): rule is Figure2Rule {
 }
 
 /** Returns the known bugs that work by overriding this rule. */
-export function bugsOverridingRule(rule: RuleId): readonly Bug[] {
+export function bugsOverridingRule(rule: RuleId): readonly KnownRaftBug[] {
   return bugZoo.filter((bug) => documentedRuleId(bug.rule) === rule);
 }
 

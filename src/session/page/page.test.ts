@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { findBug } from '../../bugs/zoo.ts';
+import { findKnownBug } from '../../bugs/zoo.ts';
 import { type ZooScenario, zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
@@ -112,7 +112,7 @@ describe('playing', () => {
   // Processes of the bench go by the paper's rules, so only runs that are known to their end have their bug.
   const byHand = ({ id, text }: ZooScenario) => {
     const { network } = JSON.parse(text) as { network: { mode: string } };
-    const breaks = findBug(id)?.breaks ?? '';
+    const breaks = findKnownBug(id)?.breaks ?? '';
     return network.mode === 'manual' ? [[id, breaks] as const] : [];
   };
   it.each(sampleOf(zooScenarios.flatMap(byHand), 3))(

@@ -1,6 +1,6 @@
 /** Addresses, documents, tasks and what a browser remembers have names in them. Each name means in every later version what it did in the first. */
 import { expect, it } from 'vitest';
-import { findBug } from '../../bugs/zoo.ts';
+import { findKnownBug } from '../../bugs/zoo.ts';
 import { invariants } from '../../checking/invariants.ts';
 import { challenges, courseLessons, findTheBugLessons, lecturePlans } from '../../scenarios/course.ts';
 import { comparisonPresets } from '../../scenarios/comparisons.ts';
@@ -32,5 +32,6 @@ it('steps of lessons by number, in addresses and saved progress', () => {
 });
 
 it('bugs by number', () => {
-  for (const [number, name] of Object.entries(names.bugs)) expect([findBug(number)?.name, findBug(name)?.name]).toEqual([name, name]);
+  for (const [number, name] of Object.entries(names.bugs))
+    expect([findKnownBug(number)?.name, findKnownBug(name)?.name]).toEqual([name, name]);
 });

@@ -4,7 +4,7 @@
 import { ArrowLeft, ArrowRight } from 'lucide-react';
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
-import type { Bug } from '../../../bugs/zoo.ts';
+import type { KnownRaftBug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import { ruleExamples } from '../../../scenarios/ruleExamples.ts';
 import {
@@ -126,7 +126,7 @@ function RuleBugs({ rule, firing }: { rule: RuleId; firing: RuleFiring | null })
   );
 }
 
-function RuleBugItem({ bug, event }: { bug: Bug; event: EventId | null }) {
+function RuleBugItem({ bug, event }: { bug: KnownRaftBug; event: EventId | null }) {
   const page = usePage();
   const words = useAllWords();
   const { figure2 } = useOnDemandWords();

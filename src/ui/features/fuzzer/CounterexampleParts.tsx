@@ -4,7 +4,7 @@
  */
 import { ChevronDown, Play } from 'lucide-react';
 import { use } from 'react';
-import { findBug } from '../../../bugs/zoo.ts';
+import { findKnownBug } from '../../../bugs/zoo.ts';
 import type { CounterexampleKeyEvent, FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
 import { formatScenario } from '../../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../../session/driving/playwrightExport.ts';
@@ -97,7 +97,7 @@ export function KeyMomentList({ counterexample }: { counterexample: FuzzCountere
 export function CounterexampleNotes({ counterexample }: { counterexample: FuzzCounterexample }) {
   const words = useFuzzWords();
   const { bugs, nodes } = counterexample.run.cluster;
-  const bug = findBug(counterexample.similarBug ?? bugs[0] ?? '');
+  const bug = findKnownBug(counterexample.similarBug ?? bugs[0] ?? '');
   return (
     <div className={styles.notes}>
       {bug !== null && (

@@ -5,7 +5,7 @@
 import { Check } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { formatWithCommas } from '../../../base/numberFormat.ts';
-import { bugZoo, findBug } from '../../../bugs/zoo.ts';
+import { bugZoo, findKnownBug } from '../../../bugs/zoo.ts';
 import {
   DEFAULT_FUZZ_EVENT_BUDGET,
   FAULT_CATEGORIES,
@@ -63,7 +63,7 @@ function FuzzTestForm() {
   const setup = useClusterState((state) => state.setup);
   const chosen = useFuzzStore((state) => state.choice);
   const { bugs, code, nodes } = setup.cluster;
-  const currentBug = findBug(bugs[0] ?? '')?.name;
+  const currentBug = findKnownBug(bugs[0] ?? '')?.name;
   const choice = chosen ?? { kind: code === undefined ? 'bug' : 'run', bug: currentBug ?? 'clears-its-vote', faults: FAULT_CATEGORIES };
   const change = (part: Partial<FuzzFormValues>): void => fuzzStore.setState({ choice: { ...choice, ...part } });
   useEffect(() => {
@@ -93,7 +93,7 @@ function FuzzTestForm() {
           </select>
         )}
         <p className={styles.lead}>
-          {choice.kind === 'bug' && words.bugDoes(findBug(choice.bug)?.does ?? '')}
+          {choice.kind === 'bug' && words.bugDoes(findKnownBug(choice.bug)?.does ?? '')}
           {choice.kind === 'run' && words.about.run(nodes.length)}
           {choice.kind === 'core' && words.about.core}
         </p>
@@ -147,7 +147,7 @@ function FuzzTestView({ test }: { test: FuzzTestState }) {
       <header className={styles.head}>
         <div>
           <p className={styles.kicker}>
-            {choice.kind === 'bug' ? words.bugDoes(findBug(choice.bug)?.does ?? '') : words.kinds[choice.kind]}
+            {choice.kind === 'bug' ? words.bugDoes(findKnownBug(choice.bug)?.does ?? '') : words.kinds[choice.kind]}
           </p>
           <h2 data-tone={isStale ? 'stale' : counterexample === null ? isClean && 'good' : 'bad'}>
             {isClean && <Check size={18} aria-hidden />}

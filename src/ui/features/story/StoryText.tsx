@@ -4,7 +4,7 @@
 import { Crosshair } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { bugZoo, findBug } from '../../../bugs/zoo.ts';
+import { bugZoo, findKnownBug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -243,7 +243,7 @@ export function StoryProgress({ view: { rows, open, place, next, ended }, uprigh
 export function StoryHead({ view, titled = true }: { view: StoryView; titled?: boolean }) {
   const words = useAllWords().story;
   const name = useClusterState((state) => state.setup.cluster.bugs[0] ?? null);
-  const bug = name === null ? null : findBug(name);
+  const bug = name === null ? null : findKnownBug(name);
   const calm = useIsCalmPage();
   const { story, place } = view;
   const rule = bug !== null && bug.rule in ruleDescriptions ? ruleDescriptions[bug.rule as RuleId] : null;

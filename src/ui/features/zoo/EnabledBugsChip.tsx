@@ -1,7 +1,7 @@
 /** Renders the chip that shows which known bugs are enabled in the current run. */
 import { Bug as BugIcon } from 'lucide-react';
 import { useState } from 'react';
-import { findBug, type Bug } from '../../../bugs/zoo.ts';
+import { findKnownBug, type KnownRaftBug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/Menu.tsx';
@@ -47,7 +47,7 @@ export function EnabledBugsChip() {
       }
     >
       {names.map((name) => {
-        const bug = findBug(name);
+        const bug = findKnownBug(name);
         return bug === null ? null : <BugDescription key={name} bug={bug} />;
       })}
       <div className={styles.buttons}>
@@ -66,7 +66,7 @@ function showFuzzPanel(): void {
   showTab('phone', 'hunt');
 }
 
-function BugDescription({ bug: { number, does, breaks, seenIn, rule } }: { bug: Bug }) {
+function BugDescription({ bug: { number, does, breaks, seenIn, rule } }: { bug: KnownRaftBug }) {
   const { zoo: words } = useWords();
   const paper = rule in ruleDescriptions ? ruleDescriptions[rule as RuleId] : null;
   return (
