@@ -13,7 +13,7 @@ import {
   type ObservedDisk,
   type ObservedEntry,
   type ObservedLog,
-  type ObservedMemory,
+  type ObservedNodeMemory,
 } from './logView.ts';
 
 const NO_NODES: readonly NodeId[] = [];
@@ -80,7 +80,7 @@ export class PreviousNodeState {
 }
 
 /** Returns true if the node's term, vote, role, indexes, configuration and last entry are all unchanged since `recordMemory`. */
-export function isMemoryUnchanged(previous: PreviousNodeState, node: ObservedMemory): boolean {
+export function isMemoryUnchanged(previous: PreviousNodeState, node: ObservedNodeMemory): boolean {
   const { log } = node;
   return (
     node.currentTerm === previous.currentTerm &&
@@ -108,7 +108,7 @@ export function isDiskUnchanged(previous: PreviousNodeState, disk: ObservedDisk)
 }
 
 /** Copies the node's current in-memory state into `previous`. `logCopy` is the result of `GhostState.copyLogIfNeeded`. */
-export function recordMemory(previous: PreviousNodeState, node: ObservedMemory, logCopy: ObservedLog | null): void {
+export function rememberNodeMemory(previous: PreviousNodeState, node: ObservedNodeMemory, logCopy: ObservedLog | null): void {
   const { log } = node;
   if (node.role !== 'candidate' || node.currentTerm !== previous.currentTerm) previous.votesReceived = NO_NODES;
   previous.runsUserCode = node.own !== undefined;
@@ -128,7 +128,7 @@ export function recordMemory(previous: PreviousNodeState, node: ObservedMemory, 
 }
 
 /** Copies the node's current on-disk state into `previous`. `logCopy` is the result of `GhostState.copyLogIfNeeded`. */
-export function recordDisk(previous: PreviousNodeState, disk: ObservedDisk, logCopy: ObservedLog | null): void {
+export function rememberNodeDisk(previous: PreviousNodeState, disk: ObservedDisk, logCopy: ObservedLog | null): void {
   const { log } = disk;
   previous.diskTerm = disk.currentTerm;
   previous.diskVotedFor = disk.votedFor;
@@ -173,7 +173,7 @@ export function recordProcessStart(previous: PreviousNodeState): void {
  * Gives an invariant check access to the cluster, its history, and a way to report violations. `observed` is the state after the
  * current event, and `previousStates` the state before it. All arrays are in cluster order.
  */
-export interface CheckContext {
+export interface InvariantCheckContext {
   readonly ids: readonly NodeId[];
   readonly ghost: GhostState;
   readonly previousStates: readonly PreviousNodeState[];

@@ -12,35 +12,41 @@ import type { ClusterSetup } from '../trace/run.ts';
 import type { ViolationDetail, Violation } from '../trace/verdict.ts';
 import { GhostState } from './ghostState.ts';
 import type { InvariantName } from './invariants.ts';
-import { checkCommitRule, checkLeaderCompleteness, checkEveryLeader } from './invariants/completeness.ts';
-import { checkConfigurations, recordPreparedConfigurations } from './invariants/configurations.ts';
+import { checkCommitRule, checkLeaderCompleteness, checkAllLeadersComplete } from './invariants/completeness.ts';
+import { checkConfigurations, markInitialConfigsChecked } from './invariants/configurations.ts';
 import {
-  recordBindingVote,
-  checkLeadership,
-  checkPreVote,
+  recordDurableVote,
+  checkLeaderWasElected,
+  checkPreVoteRules,
   checkVoteInMemory,
-  checkWonElection,
+  checkMajorityBecomesLeader,
   recordPreVote,
   recordReceivedVote,
   trackPendingWrites,
 } from './invariants/electionSafety.ts';
-import { checkAppendOnly, checkLogMatching, checkTruncation, firstReplacedIndex } from './invariants/logMatching.ts';
-import { checkDiskMonotone, checkMatchIndexesForPeer, checkMonotone, checkStateOrder, checkMatchIndexes } from './invariants/monotone.ts';
+import { checkAppendOnly, checkLogMatching, checkTruncationKeepsCommitted, firstReplacedIndex } from './invariants/logMatching.ts';
+import {
+  checkDiskMonotone,
+  checkMatchIndexesForPeer,
+  checkNodeStateMonotone,
+  checkIndexOrdering,
+  checkMatchIndexes,
+} from './invariants/monotone.ts';
 import { checkPersistBeforeSend } from './invariants/persistence.ts';
-import { checkRestoredState, checkSnapshot } from './invariants/snapshots.ts';
-import { checkApplied, checkCommitted, checkDictEffects } from './invariants/stateMachine.ts';
-import { ClientHistory } from './linearizability/clientHistory.ts';
-import { countStaleReads, noStaleReads, type StaleReadStats } from './linearizability/staleReads.ts';
+import { checkStateMatchesSnapshot, checkSnapshot } from './invariants/snapshots.ts';
+import { checkAppliedEntriesCommitted, checkCommittedEntriesAgree, checkDictAfterApply } from './invariants/stateMachine.ts';
+import { ClientHistoryChecker } from './linearizability/clientHistory.ts';
+import { countStaleReads, emptyStaleReadStats, type StaleReadStats } from './linearizability/staleReads.ts';
 import type { LinearizabilityVerdict } from './linearizability/linearizability.ts';
-import { entryAt, sameEntry, type ObservedMemory } from './logView.ts';
+import { entryAt, sameEntry, type ObservedNodeMemory } from './logView.ts';
 import {
   recordCrash,
-  recordDisk,
-  recordMemory,
+  rememberNodeDisk,
+  rememberNodeMemory,
   recordProcessStart,
   isDiskUnchanged,
   isMemoryUnchanged,
-  type CheckContext,
+  type InvariantCheckContext,
   PreviousNodeState,
 } from './checkContext.ts';
 
@@ -73,7 +79,7 @@ export interface Checker {
 /** Creates the invariant checker for a run that starts with `cluster`, and checks the nodes' initial state, given in `observed`. */
 export function createChecker(cluster: ClusterSetup, observed: readonly ObservedNode[], options: CheckerOptions = {}): Checker {
   const ids = cluster.nodes.map(({ id }) => id);
-  const checker = new RunChecker(ids, createGhostState(cluster), ClientHistory.of(cluster), options.thorough ?? false);
+  const checker = new RunChecker(ids, createGhostState(cluster), ClientHistoryChecker.of(cluster), options.thorough ?? false);
   checker.begin(cluster, observed);
   return checker;
 }
@@ -100,21 +106,21 @@ const NO_VIOLATIONS: readonly Violation[] = [];
 const NO_REQUESTS: readonly RequestRecord[] = [];
 const MAX_VIOLATIONS_PER_PROPERTY = 10;
 
-class RunChecker implements Checker, CheckContext {
+class RunChecker implements Checker, InvariantCheckContext {
   ids: readonly NodeId[];
   readonly ghost: GhostState;
-  readonly clients: ClientHistory;
+  readonly clients: ClientHistoryChecker;
   readonly thorough: boolean;
   previousStates: PreviousNodeState[];
   observed: readonly ObservedNode[] = [];
   violations: Violation[] = [];
-  staleReads: StaleReadStats = noStaleReads;
+  staleReads: StaleReadStats = emptyStaleReadStats;
   #positions: Map<NodeId, number>;
   #event: TraceEvent | null = null;
   #found: Violation[] | null = null;
   #dicts = new Map<LogIndex, RecordedDict>();
 
-  constructor(ids: readonly NodeId[], ghost: GhostState, clients: ClientHistory, thorough: boolean) {
+  constructor(ids: readonly NodeId[], ghost: GhostState, clients: ClientHistoryChecker, thorough: boolean) {
     this.ids = ids;
     this.ghost = ghost;
     this.clients = clients;
@@ -161,7 +167,7 @@ class RunChecker implements Checker, CheckContext {
     }
     if (this.thorough || !isDiskUnchanged(previous, observedNode.disk)) checkDisk(this, at, previous, observedNode);
     if (node !== null && node.role === 'leader') checkMatchIndexes(this, at, previous, node);
-    if (node !== null && node.role === 'candidate') checkWonElection(this, previous, node, observedNode);
+    if (node !== null && node.role === 'candidate') checkMajorityBecomesLeader(this, previous, node, observedNode);
     if (event.sent.length > 0) checkPersistBeforeSend(this, at, observedNode, event);
     for (const { detail, nodes } of this.clients.afterEvent(event, requests)) {
       this.report('Linearizability', detail, nodes, null);
@@ -234,15 +240,15 @@ export interface RecordedDict {
  * Checks every leader against every committed entry, every leader's `matchIndex` values, all entries that `node` has committed,
  * and its dictionary against the one recorded at the same `lastApplied`.
  */
-function checkThoroughly(context: CheckContext, node: ObservedMemory | null, dicts: Map<LogIndex, RecordedDict>): void {
-  checkEveryLeader(context);
+function checkThoroughly(context: InvariantCheckContext, node: ObservedNodeMemory | null, dicts: Map<LogIndex, RecordedDict>): void {
+  checkAllLeadersComplete(context);
   for (let peer = 0; peer < context.ids.length; peer += 1) checkMatchIndexesForPeer(context, peer);
   if (node === null) return;
   checkAllCommitted(context, node);
   checkDict(context, node, dicts);
 }
 
-function checkAllCommitted(context: CheckContext, node: ObservedMemory): void {
+function checkAllCommitted(context: InvariantCheckContext, node: ObservedNodeMemory): void {
   for (let index = node.log.snapshotIndex + 1; index <= node.commitIndex; index += 1) {
     const entry = entryAt(node.log, index);
     const committed = context.ghost.committed.get(index);
@@ -258,7 +264,7 @@ function checkAllCommitted(context: CheckContext, node: ObservedMemory): void {
   }
 }
 
-function checkDict(context: CheckContext, node: ObservedMemory, dicts: Map<LogIndex, RecordedDict>): void {
+function checkDict(context: InvariantCheckContext, node: ObservedNodeMemory, dicts: Map<LogIndex, RecordedDict>): void {
   const text = JSON.stringify([...node.dict].sort(([a], [b]) => (a < b ? -1 : 1)));
   const before = dicts.get(node.lastApplied);
   if (before === undefined) dicts.set(node.lastApplied, { node: node.id, text });
@@ -276,10 +282,10 @@ function checkDict(context: CheckContext, node: ObservedMemory, dicts: Map<LogIn
 
 /** Checks a process that has just started, as if it had taken one step from the state on its disk. */
 function checkProcessStart(
-  context: CheckContext,
+  context: InvariantCheckContext,
   at: number,
   previous: PreviousNodeState,
-  node: ObservedMemory,
+  node: ObservedNodeMemory,
   event: TraceEvent | null,
 ): void {
   recordProcessStart(previous);
@@ -287,33 +293,39 @@ function checkProcessStart(
 }
 
 /** Checks how a node's memory differs from `previous`, then updates `previous`. */
-function checkMemory(context: CheckContext, at: number, previous: PreviousNodeState, node: ObservedMemory, event: TraceEvent | null): void {
+function checkMemory(
+  context: InvariantCheckContext,
+  at: number,
+  previous: PreviousNodeState,
+  node: ObservedNodeMemory,
+  event: TraceEvent | null,
+): void {
   const compacted = node.log.snapshotIndex !== previous.snapshotIndex;
   const restored = (compacted && deliversSnapshot(event)) || isFirstStep(previous);
   const configMayHaveChanged = checkLog(context, previous, node, event === null ? NO_WRITES : event.persist);
-  checkMonotone(context, previous, node);
-  checkStateOrder(context, node);
+  checkNodeStateMonotone(context, previous, node);
+  checkIndexOrdering(context, node);
   const ballotChanged = node.currentTerm !== previous.currentTerm || node.votedFor !== previous.votedFor;
   if (isFirstStep(previous) || ballotChanged || node.role !== previous.role) {
     checkVoteInMemory(context, at, previous, node, event);
-    if (ballotChanged && event !== null && !isFirstStep(previous)) checkPreVote(context, previous, node, event);
+    if (ballotChanged && event !== null && !isFirstStep(previous)) checkPreVoteRules(context, previous, node, event);
     if (node.role !== previous.role || node.currentTerm !== previous.currentTerm) previous.match.fill(0);
-    if (checkLeadership(context, previous, node)) checkLeaderCompleteness(context, node);
+    if (checkLeaderWasElected(context, previous, node)) checkLeaderCompleteness(context, node);
   }
   if (node.commitIndex > previous.commitIndex) {
     checkCommitRule(context, previous, node);
-    checkCommitted(context, previous, node, restored);
+    checkCommittedEntriesAgree(context, previous, node, restored);
   }
   if (compacted) checkSnapshot(context, node.id, node.log, node.snapshot);
-  if (restored) checkRestoredState(context, node);
+  if (restored) checkStateMatchesSnapshot(context, node);
   if (node.lastApplied !== previous.lastApplied) {
-    checkApplied(context, previous, node, event);
+    checkAppliedEntriesCommitted(context, previous, node, event);
     if (node.lastApplied > previous.lastApplied)
-      checkDictEffects(context, node, Math.max(previous.lastApplied, restored ? node.log.snapshotIndex : 0));
+      checkDictAfterApply(context, node, Math.max(previous.lastApplied, restored ? node.log.snapshotIndex : 0));
   }
   if (configMayHaveChanged || compacted || node.configIndex !== previous.configIndex || node.config !== previous.config)
     checkConfigurations(context, previous, node);
-  recordMemory(previous, node, context.ghost.copyLogIfNeeded(node.log));
+  rememberNodeMemory(previous, node, context.ghost.copyLogIfNeeded(node.log));
 }
 
 /** Returns true until the first step of a process has been checked; only then does `previous` have a configuration. */
@@ -329,7 +341,12 @@ function deliversSnapshot(event: TraceEvent | null): boolean {
 const NO_WRITES: readonly DiskWrite[] = [];
 
 /** Checks the changes to a node's in-memory log. Returns true if a configuration entry may have been added or removed. */
-function checkLog(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory, persist: readonly DiskWrite[]): boolean {
+function checkLog(
+  context: InvariantCheckContext,
+  previous: PreviousNodeState,
+  node: ObservedNodeMemory,
+  persist: readonly DiskWrite[],
+): boolean {
   const { ghost, thorough } = context;
   const { log, id } = node;
   const appended = lowestAppended(persist);
@@ -338,7 +355,7 @@ function checkLog(context: CheckContext, previous: PreviousNodeState, node: Obse
   const cut = Math.min(replaced, lowestTruncated(persist));
   if (cut <= previous.lastIndex) {
     checkAppendOnly(context, previous, node, cut);
-    checkTruncation(context, id, previous, cut, Math.max(previous.currentTerm, node.currentTerm), 'log');
+    checkTruncationKeepsCommitted(context, id, previous, cut, Math.max(previous.currentTerm, node.currentTerm), 'log');
   }
   return checkLogMatching(context, id, log, thorough ? 1 : Math.min(cut, appended)) || cut <= previous.configIndex;
 }
@@ -358,12 +375,12 @@ function lowestAppended(persist: readonly DiskWrite[]): LogIndex {
 }
 
 /** Checks how a node's disk differs from `previous`, then updates `previous`. */
-function checkDisk(context: CheckContext, at: number, previous: PreviousNodeState, observedNode: ObservedNode): void {
+function checkDisk(context: InvariantCheckContext, at: number, previous: PreviousNodeState, observedNode: ObservedNode): void {
   const { ghost, thorough } = context;
   const { disk, id } = observedNode;
   const { log } = disk;
   checkDiskMonotone(context, previous, id, disk);
-  if (disk.votedFor !== null) recordBindingVote(context, at, disk.currentTerm, disk.votedFor, 'disk');
+  if (disk.votedFor !== null) recordDurableVote(context, at, disk.currentTerm, disk.votedFor, 'disk');
   const old = {
     lastIndex: previous.diskLastIndex,
     lastTerm: previous.diskLastTerm,
@@ -373,12 +390,12 @@ function checkDisk(context: CheckContext, at: number, previous: PreviousNodeStat
   };
   const replaced = firstReplacedIndex(ghost, log, old, thorough ? 0 : Infinity);
   const lost = replaced <= previous.diskLastIndex;
-  if (lost) checkTruncation(context, id, old, replaced, Math.max(previous.diskTerm, disk.currentTerm), 'disk');
+  if (lost) checkTruncationKeepsCommitted(context, id, old, replaced, Math.max(previous.diskTerm, disk.currentTerm), 'disk');
   checkLogMatching(context, id, log, thorough ? 1 : replaced);
   if (log.snapshotIndex !== previous.diskSnapshotIndex && disk.snapshot !== observedNode.node?.snapshot) {
     checkSnapshot(context, id, log, disk.snapshot);
   }
-  recordDisk(previous, disk, ghost.copyLogIfNeeded(log));
+  rememberNodeDisk(previous, disk, ghost.copyLogIfNeeded(log));
   if (lost) checkMatchIndexesForPeer(context, at);
 }
 
@@ -389,11 +406,11 @@ function checkDisk(context: CheckContext, at: number, previous: PreviousNodeStat
  * so the earliest possible one, the entry's own, is used. Logs may conflict in their uncommitted parts (Figures 7 and 8 of the
  * paper).
  */
-function recordPreparedLogs(context: CheckContext, cluster: ClusterSetup): void {
+function recordPreparedLogs(context: InvariantCheckContext, cluster: ClusterSetup): void {
   const { committed } = context.ghost;
   for (const { id, log, commitIndex } of cluster.nodes) {
     checkLogMatching(context, id, { entries: log, snapshotIndex: 0, snapshotTerm: 0 }, 1);
-    recordPreparedConfigurations(context, id, log);
+    markInitialConfigsChecked(context, id, log);
     for (const entry of log.slice(0, commitIndex)) {
       const before = committed.get(entry.index);
       if (before === undefined) {

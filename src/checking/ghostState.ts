@@ -5,10 +5,10 @@
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import { CopyOnWriteArray, CopyOnWriteMap, CopyOnWriteIntMap } from './copyOnWrite.ts';
 import { type ObservedConfig, type ObservedEntry, type ObservedLog, termAt } from './logView.ts';
-import { type EntryEffect, ReferenceState } from './referenceState.ts';
+import { type EntryEffect, ReferenceStateMachine } from './referenceState.ts';
 
 /** Identifies an earlier state of a log by its last index and term. By the Log Matching property, these determine all its entries. */
-export interface PastLog {
+export interface PastLogEnd {
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
   /** A full copy of the log, needed only once Log Matching has been violated. Null otherwise. */
@@ -16,7 +16,7 @@ export interface PastLog {
 }
 
 /** The leader of a term, and its log at the moment it was elected (including the first entry that it appended itself). */
-export interface ElectedLeader extends PastLog {
+export interface ElectedLeader extends PastLogEnd {
   readonly node: NodeId;
 }
 
@@ -24,13 +24,13 @@ export interface ElectedLeader extends PastLog {
  * A log entry that has appeared on some node, with the term of the entry before it. Following `prevTerm` backwards reconstructs
  * the whole log up to this entry, so the checker needs to store only the last (index, term) of each log.
  */
-export interface RecordedEntry {
+export interface EverSeenLogEntry {
   readonly entry: ObservedEntry;
   readonly prevTerm: Term;
   /** The node in whose log the entry was first seen. */
   readonly node: NodeId;
   /** The next recorded entry with the same index and a different term (a linked list). */
-  readonly sibling: RecordedEntry | null;
+  readonly sibling: EverSeenLogEntry | null;
 }
 
 /** The entry committed at one index, with the lowest term in which any node considered it committed, and that node. */
@@ -41,7 +41,7 @@ export interface CommittedEntry {
 }
 
 /** The hash and configuration of the first snapshot seen at some index. Later snapshots at that index must have the same hash. */
-export interface RecordedSnapshot {
+export interface FirstSeenSnapshot {
   readonly hash: string;
   readonly node: NodeId;
   readonly config: ObservedConfig;
@@ -60,11 +60,11 @@ export class GhostState {
   /** The effect of each committed entry on the dictionary, by log index. */
   effects = new CopyOnWriteArray<EntryEffect>();
   /** The first snapshot seen at each `lastIncludedIndex`. */
-  snapshots = new CopyOnWriteIntMap<RecordedSnapshot>();
+  snapshots = new CopyOnWriteIntMap<FirstSeenSnapshot>();
   /** The configuration entries already checked, keyed by `index.term`, with the node on which each was first seen. */
   configurations = new CopyOnWriteMap<string, NodeId>();
   /** The state machine that results from applying all committed entries. */
-  referenceState: ReferenceState;
+  referenceState: ReferenceStateMachine;
   /** True once Log Matching has been violated. From then on, a log's last index and term don't determine its contents. */
   isLogMatchingBroken = false;
   /** True once two different entries were committed at one index. From there on, `committed` lacks what some nodes committed. */
@@ -74,13 +74,13 @@ export class GhostState {
   /** The configuration that applies before the first configuration entry. */
   readonly bootConfig: ObservedConfig;
   readonly maxSessions: number | null;
-  #entries = new CopyOnWriteArray<RecordedEntry>();
+  #entries = new CopyOnWriteArray<EverSeenLogEntry>();
 
   constructor(nodes: number, bootConfig: ObservedConfig, maxSessions: number | null) {
     this.votes = Array.from({ length: nodes }, () => new CopyOnWriteIntMap<NodeId>());
     this.bootConfig = bootConfig;
     this.maxSessions = maxSessions;
-    this.referenceState = new ReferenceState(bootConfig, maxSessions);
+    this.referenceState = new ReferenceStateMachine(bootConfig, maxSessions);
   }
 
   /** Starts tracking the votes of a node that has joined. */
@@ -100,7 +100,7 @@ export class GhostState {
   }
 
   /** Returns the entry with this index and term, or null if no log has ever held one. */
-  findEntry(index: LogIndex, term: Term): RecordedEntry | null {
+  findEntry(index: LogIndex, term: Term): EverSeenLogEntry | null {
     let known = this.#entries.get(index) ?? null;
     while (known !== null && known.entry.term !== term) known = known.sibling;
     return known;
@@ -121,7 +121,7 @@ export class GhostState {
    * Returns the term at `index` in an earlier state of a log. Null if the index is beyond its end or the entry is unknown.
    * O(lastIndex − index).
    */
-  termInLog({ lastIndex, lastTerm, log }: PastLog, index: LogIndex): Term | null {
+  termInLog({ lastIndex, lastTerm, log }: PastLogEnd, index: LogIndex): Term | null {
     if (log !== null) return termAt(log, index);
     let term = lastTerm;
     for (let at = lastIndex; at > index; at -= 1) {

@@ -5,13 +5,13 @@ import type { LogIndex, Term } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
 
 /** The in-memory state of a running node, as the invariant checks see it. */
-export type ObservedMemory = NonNullable<ObservedNode['node']>;
+export type ObservedNodeMemory = NonNullable<ObservedNode['node']>;
 export type ObservedDisk = ObservedNode['disk'];
 export type ObservedLog = ObservedDisk['log'];
 export type ObservedEntry = ObservedLog['entries'][number];
-export type ObservedConfig = ObservedMemory['config'];
-export type ObservedSnapshot = NonNullable<ObservedMemory['snapshot']>;
-export type ObservedCommand = ObservedEntry['command'];
+export type ObservedConfig = ObservedNodeMemory['config'];
+export type ObservedSnapshot = NonNullable<ObservedNodeMemory['snapshot']>;
+export type ObservedEntryCommand = ObservedEntry['command'];
 
 /** Returns the index of the last entry, or the snapshot's index if the log has no entries (0 without a snapshot). */
 export function lastIndexOf(log: ObservedLog): LogIndex {
@@ -40,7 +40,7 @@ export function sameEntry(a: ObservedEntry, b: ObservedEntry): boolean {
   return a === b || (a.term === b.term && a.index === b.index && sameCommand(a.command, b.command));
 }
 
-function sameCommand(a: ObservedCommand, b: ObservedCommand): boolean {
+function sameCommand(a: ObservedEntryCommand, b: ObservedEntryCommand): boolean {
   if (a === b) return true;
   if (a === null || b === null) return false;
   return JSON.stringify(a) === JSON.stringify(b);

@@ -4,7 +4,7 @@ import { paperRules } from '../raft/rules.ts';
 import { encodeSnapshotState } from '../raft/snapshotState.ts';
 import { createTestNode } from '../raft/node.testkit.ts';
 import type { Command } from '../raft/types.ts';
-import { ReferenceState } from './referenceState.ts';
+import { ReferenceStateMachine } from './referenceState.ts';
 
 const config = { voters: ['S1'], votersOutgoing: [], learners: [] };
 const next = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };
@@ -31,7 +31,7 @@ const commands: Command[] = [
 
 describe('Replica', () => {
   it('comes to the state that nodes come to, entry by entry', () => {
-    const replica = new ReferenceState(config, 2);
+    const replica = new ReferenceStateMachine(config, 2);
     const node = createTestNode({ options: { maxSessions: 2 } });
     let inForce = { config, configIndex: 0 };
     commands.forEach((command, i) => {
@@ -45,7 +45,7 @@ describe('Replica', () => {
   });
 
   it('says what each entry did', () => {
-    const replica = new ReferenceState(config, 2);
+    const replica = new ReferenceStateMachine(config, 2);
     const effects = commands.map((command, i) => replica.apply({ index: i + 1, command }));
     expect(effects.flatMap(({ ifReapplied }, i) => (ifReapplied === null ? [] : [i + 1]))).toEqual([5, 6, 13]);
     expect(effects[3]).toEqual({ key: 'list', value: { length: 1, last: '1' }, ifReapplied: null });
@@ -53,7 +53,7 @@ describe('Replica', () => {
   });
 
   it('goes on from a copy without disturbing the original', () => {
-    const replica = new ReferenceState(config, null);
+    const replica = new ReferenceStateMachine(config, null);
     replica.apply({ index: 1, command: { set: ['x', '1'], client: 'a', seq: 1 } });
     const before = replica.toSnapshotData();
     const copy = replica.clone();

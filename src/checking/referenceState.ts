@@ -6,7 +6,7 @@
 import type { ClientId, Configuration, DictCommand, DictValue, LogIndex } from '../raft/types.ts';
 import type { ValueSummary } from '../trace/verdict.ts';
 import { CopyOnWriteMap } from './copyOnWrite.ts';
-import type { ObservedCommand, ObservedConfig, ObservedEntry } from './logView.ts';
+import type { ObservedEntryCommand, ObservedConfig, ObservedEntry } from './logView.ts';
 
 /** The result of applying a log entry, as it is returned to the client. */
 export type EntryResult = DictValue | number | boolean | null;
@@ -25,7 +25,7 @@ export interface EntryEffect {
 }
 
 /** One client's session: its latest sequence number, that command's result, and the log index at which it was last used. */
-export interface ReferenceSession {
+export interface ExpectedClientSession {
   readonly seq: number;
   readonly result: EntryResult;
   readonly usedAt: LogIndex;
@@ -33,16 +33,16 @@ export interface ReferenceSession {
 }
 
 /** A client command that writes to the dictionary, as opposed to a no-op, a read or a configuration. */
-type WriteCommand = Exclude<ObservedCommand, null | { readonly read: string } | { readonly config: Configuration }>;
+type WriteCommand = Exclude<ObservedEntryCommand, null | { readonly read: string } | { readonly config: Configuration }>;
 
 const NO_EFFECT: EntryEffect = { key: null, value: null, ifReapplied: null };
 
 /** The state that a correct node has after applying the committed entries up to `index`. */
-export class ReferenceState {
+export class ReferenceStateMachine {
   /** The index of the last applied entry. */
   index: LogIndex = 0;
   dict = new CopyOnWriteMap<string, DictValue>();
-  sessions = new CopyOnWriteMap<ClientId, ReferenceSession>();
+  sessions = new CopyOnWriteMap<ClientId, ExpectedClientSession>();
   config: ObservedConfig;
   configIndex: LogIndex = 0;
   readonly #maxSessions: number | null;
@@ -64,12 +64,12 @@ export class ReferenceState {
     const key = keyWrittenBy(command);
     const value = this.dict.get(key);
     if (!this.#takesEffect(command, index))
-      return { key, value: summarizeValue(value), ifReapplied: { value: summarizeValue(applyWrite(command, value)[0]) } };
+      return { key, value: summarizeStoredValue(value), ifReapplied: { value: summarizeStoredValue(applyWrite(command, value)[0]) } };
     const [next, result] = applyWrite(command, value);
     if (next === undefined) this.dict.delete(key);
     else if (next !== value) this.dict.set(key, next);
     if (command.client !== undefined) this.#updateSession(command.client, command.seq ?? 0, result, index);
-    return { key, value: summarizeValue(next), ifReapplied: null };
+    return { key, value: summarizeStoredValue(next), ifReapplied: null };
   }
 
   /** Returns this state as snapshot data, in the same JSON format that the nodes write. */
@@ -83,8 +83,8 @@ export class ReferenceState {
   }
 
   /** Returns an independent copy. */
-  clone(): ReferenceState {
-    const copy = new ReferenceState(this.config, this.#maxSessions);
+  clone(): ReferenceStateMachine {
+    const copy = new ReferenceStateMachine(this.config, this.#maxSessions);
     copy.index = this.index;
     copy.dict = this.dict.clone();
     copy.sessions = this.sessions.clone();
@@ -105,7 +105,7 @@ export class ReferenceState {
     this.sessions.set(client, { seq, result, usedAt: index, expired: false });
     if (!isNew || this.#maxSessions === null) return;
     let open = 0;
-    let oldest: readonly [ClientId, ReferenceSession] | null = null;
+    let oldest: readonly [ClientId, ExpectedClientSession] | null = null;
     for (const each of this.sessions.entries()) {
       if (each[1].expired) continue;
       open += 1;
@@ -138,13 +138,13 @@ export function keyWrittenBy(command: DictCommand | WriteCommand): string {
 }
 
 /** Returns a constant-size summary of a dictionary value: a string itself, a list's length and last item, or null for an absent key. */
-export function summarizeValue(value: DictValue | undefined): ValueSummary | null {
+export function summarizeStoredValue(value: DictValue | undefined): ValueSummary | null {
   if (value === undefined) return null;
   return typeof value === 'string' ? value : { length: value.length, last: value[value.length - 1] };
 }
 
 /** Returns true if `value` matches a summary made by `summarizeValue`. O(1). */
-export function matchesSummary(value: DictValue | undefined, summary: ValueSummary | null): boolean {
+export function matchesValueSummary(value: DictValue | undefined, summary: ValueSummary | null): boolean {
   if (summary === null || typeof summary === 'string') return (value ?? null) === summary;
   if (value === undefined || typeof value === 'string') return false;
   return value.length === summary.length && value[value.length - 1] === summary.last;

@@ -7,7 +7,7 @@
  * run's own limits: at most half of what the leader can deliver to a follower in the worst case.
  */
 import { createPrng, type Prng } from '../base/prng.ts';
-import type { ObservedMemory } from '../checking/logView.ts';
+import type { ObservedNodeMemory } from '../checking/logView.ts';
 import type { LogIndex, NodeId } from '../raft/types.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { newestLeader } from './converge.ts';
@@ -87,7 +87,7 @@ function writeIntervalMs(run: CheckedRun, goal: CatchUpGoal): number {
  * Keeps writing for as long as `leader` leads its current term. A member counts as caught up once it has applied everything that
  * the leader had committed a few round trips earlier, because under load no follower stays level with the leader.
  */
-function writeDuringTerm(run: CheckedRun, goal: CatchUpGoal, leader: ObservedMemory): CatchUpVerdict {
+function writeDuringTerm(run: CheckedRun, goal: CatchUpGoal, leader: ObservedNodeMemory): CatchUpVerdict {
   const { simulation } = run;
   const { id, currentTerm } = leader;
   const { heartbeatMs, snapshotChunkBytes } = simulation.setup.cluster.options;
@@ -121,7 +121,7 @@ function writeDuringTerm(run: CheckedRun, goal: CatchUpGoal, leader: ObservedMem
 }
 
 /** Returns `newVoter` if it isn't a voter yet, else the first member that hasn't caught up. Null if all have. */
-function firstBehind({ config }: ObservedMemory, caughtUp: ReadonlySet<NodeId>, newVoter: NodeId | null): NodeId | null {
+function firstBehind({ config }: ObservedNodeMemory, caughtUp: ReadonlySet<NodeId>, newVoter: NodeId | null): NodeId | null {
   if (newVoter !== null && !config.voters.includes(newVoter)) return newVoter;
   return [...config.voters, ...config.learners].find((id) => !caughtUp.has(id)) ?? null;
 }
@@ -130,7 +130,7 @@ function firstBehind({ config }: ObservedMemory, caughtUp: ReadonlySet<NodeId>, 
  * Asks the leader to make `newVoter` a voter, unless a change is in progress. Callers retry after every refusal, as an operator
  * would, because a few lost messages in a row can cause one.
  */
-function requestPromotion(run: CheckedRun, { id, config, change }: ObservedMemory, newVoter: NodeId | null): void {
+function requestPromotion(run: CheckedRun, { id, config, change }: ObservedNodeMemory, newVoter: NodeId | null): void {
   if (newVoter === null || change !== null || config.voters.includes(newVoter)) return;
   run.apply({ type: 'change', via: id, voters: [...config.voters, newVoter], learners: config.learners.filter((one) => one !== newVoter) });
 }

@@ -2,7 +2,7 @@
  * Checks that a cluster recovers at the end of a fuzz run. Once all faults are repaired, a leader must emerge, all members must
  * converge on the same log and data, and every reply that a client received must agree with that log.
  */
-import type { ObservedMemory } from '../checking/logView.ts';
+import type { ObservedNodeMemory } from '../checking/logView.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { LogIndex, NodeId } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
@@ -38,12 +38,12 @@ function shutDownNonMembers(run: CheckedRun): void {
   }
 }
 
-function nodeWithMax(observed: readonly ObservedNode[], measure: (node: ObservedMemory) => number): ObservedMemory | null {
+function nodeWithMax(observed: readonly ObservedNode[], measure: (node: ObservedNodeMemory) => number): ObservedNodeMemory | null {
   const nodes = observed.flatMap(({ node }) => (node === null ? [] : [node]));
-  return nodes.reduce<ObservedMemory | null>((max, node) => (max === null || measure(node) > measure(max) ? node : max), null);
+  return nodes.reduce<ObservedNodeMemory | null>((max, node) => (max === null || measure(node) > measure(max) ? node : max), null);
 }
 
-function isMember({ config }: ObservedMemory, id: NodeId): boolean {
+function isMember({ config }: ObservedNodeMemory, id: NodeId): boolean {
   return config.voters.includes(id) || config.votersOutgoing.includes(id) || config.learners.includes(id);
 }
 
@@ -181,7 +181,7 @@ export function newestLeader(run: CheckedRun): ObservedNode | null {
  * Returns whether `node` follows `leader`. For user code only the terms are compared, because it may store the leader's id under
  * any name, or not at all.
  */
-export function isFollowerOf(run: Pick<CheckedRun, 'runsUserCode'>, node: ObservedMemory | null, leader: ObservedMemory): boolean {
+export function isFollowerOf(run: Pick<CheckedRun, 'runsUserCode'>, node: ObservedNodeMemory | null, leader: ObservedNodeMemory): boolean {
   return node?.currentTerm === leader.currentTerm && (run.runsUserCode || node.leaderId === leader.id);
 }
 
@@ -220,7 +220,7 @@ function findLag(run: CheckedRun): NonConvergenceReason | null {
   return null;
 }
 
-function serializeDict({ dict }: ObservedMemory): string {
+function serializeDict({ dict }: ObservedNodeMemory): string {
   return JSON.stringify([...dict].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 

@@ -7,7 +7,7 @@
  * and must elect a leader without S2 and S5. This finds bugs that repairing the whole cluster would hide.
  */
 import type { Prng } from '../base/prng.ts';
-import type { ObservedMemory } from '../checking/logView.ts';
+import type { ObservedNodeMemory } from '../checking/logView.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -64,7 +64,7 @@ export function requireLeaderInMajority(run: CheckedRun, majority: readonly Node
   const hasNewest = members.some((node) => nodes.every((other) => compareLogs(node, other) >= 0));
   const absent = absentVoters(simulation.observed);
   const withoutAbsent = (half: readonly NodeId[]): NodeId[] => half.filter((id) => !absent.includes(id));
-  const couldLead = ({ config }: ObservedMemory): boolean =>
+  const couldLead = ({ config }: ObservedNodeMemory): boolean =>
     [config.voters, config.votersOutgoing].every((half) => isMajority(withoutAbsent(half), majority));
   if (members.length < majority.length || !hasNewest || !members.every(couldLead)) return;
   const { cuts } = simulation.conditions;
@@ -122,7 +122,7 @@ function awaitLeader(run: CheckedRun, majority: readonly NodeId[], keepCondition
  */
 function requireCommit(run: CheckedRun, majority: readonly NodeId[]): void {
   const { simulation } = run;
-  const nodes = (): ObservedMemory[] =>
+  const nodes = (): ObservedNodeMemory[] =>
     simulation.observed.flatMap(({ id, node }) => (node !== null && majority.includes(id) ? [node] : []));
   const longest = Math.max(...nodes().map(({ log }) => lastIndex(log)));
   const [, high] = simulation.setup.cluster.options.electionTimeoutMs;
@@ -166,20 +166,20 @@ export function chooseElectableMajority(prng: Prng, observed: readonly ObservedN
   }
 }
 
-function compareLogs(a: ObservedMemory, b: ObservedMemory): number {
+function compareLogs(a: ObservedNodeMemory, b: ObservedNodeMemory): number {
   return lastTerm(a.log) - lastTerm(b.log) || lastIndex(a.log) - lastIndex(b.log);
 }
 
-function voters({ config }: ObservedMemory): readonly NodeId[] {
+function voters({ config }: ObservedNodeMemory): readonly NodeId[] {
   return [...config.voters, ...config.votersOutgoing];
 }
 
 /** Returns the voters of each half of a (possibly joint) configuration that has no majority among `ids` yet. */
-function votersShortOfMajority({ config }: ObservedMemory, ids: readonly NodeId[]): readonly NodeId[] {
+function votersShortOfMajority({ config }: ObservedNodeMemory, ids: readonly NodeId[]): readonly NodeId[] {
   return [config.voters, config.votersOutgoing].filter((half) => !isMajority(half, ids)).flat();
 }
 
-function hasQuorum(node: ObservedMemory, ids: readonly NodeId[]): boolean {
+function hasQuorum(node: ObservedNodeMemory, ids: readonly NodeId[]): boolean {
   return votersShortOfMajority(node, ids).length === 0;
 }
 

@@ -6,7 +6,7 @@
 //
 // Items refer to each other by index. For example, `event.lane` is an index into `trace.lanes`.
 
-import type { CallAnswer, DictCall, RegisterCall } from '../checking/linearizability/objectModel.ts';
+import type { OperationReturnValue, DictCall, RegisterCall } from '../checking/linearizability/objectModel.ts';
 import type { Message } from '../raft/messages.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { TraceStateCheckResult } from './checks/traceStates.ts';
@@ -222,5 +222,5 @@ export interface ImportedOperation {
   /** `refused` means that the operation had no effect. `unknown` means that it may have taken effect at any time after `asked`. */
   readonly outcome: 'ok' | 'refused' | 'unknown';
   /** The value that the client received, if `outcome` is `ok`. */
-  readonly answer: CallAnswer;
+  readonly answer: OperationReturnValue;
 }

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { CheckedRun } from '../fuzzer/checkedRun.ts';
-import type { ObservedMemory } from '../checking/logView.ts';
+import type { ObservedNodeMemory } from '../checking/logView.ts';
 import type { NoteKind, NoteValues } from '../raft/notes.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeId, RaftOptions } from '../raft/types.ts';
@@ -84,7 +84,7 @@ class BusyCluster {
     return this.do({ type: 'network', link: { from: 'S4', to: 'S1' }, settings });
   }
 
-  node(id: NodeId): ObservedMemory {
+  node(id: NodeId): ObservedNodeMemory {
     return this.#run.simulation.observed.find((each) => each.id === id)?.node ?? expect.fail(`${id} is down`);
   }
 

@@ -2,9 +2,9 @@
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { CommittedEntry, GhostState, ElectedLeader } from '../ghostState.ts';
-import { type ObservedLog, type ObservedMemory, termAt } from '../logView.ts';
+import { type ObservedLog, type ObservedNodeMemory, termAt } from '../logView.ts';
 import { hasQuorum } from '../quorums.ts';
-import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
+import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
 
 // Invariant 5: Leader Completeness (paper §5.4.3, Figure 3).
 //
@@ -12,7 +12,7 @@ import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
 // except in thorough mode.
 
 /** Checks that a newly elected leader holds the entries committed in earlier terms. */
-export function checkLeaderCompleteness(context: CheckContext, node: ObservedMemory): void {
+export function checkLeaderCompleteness(context: InvariantCheckContext, node: ObservedNodeMemory): void {
   const { committed } = context.ghost;
   for (let index = committed.length - 1; index > 0; index -= 1) {
     const entry = committed.get(index);
@@ -30,7 +30,7 @@ export function checkLeaderCompleteness(context: CheckContext, node: ObservedMem
  * Checks that the leaders of all terms after `commitTerm` held the entry at `index` when they were elected. Needed because a node
  * in an old term can commit an entry after a later leader has already been elected.
  */
-export function checkLaterLeaders(context: CheckContext, index: LogIndex, commitTerm: Term): void {
+export function checkLaterLeadersComplete(context: InvariantCheckContext, index: LogIndex, commitTerm: Term): void {
   const { ghost } = context;
   if (commitTerm >= ghost.highestLedTerm) return;
   const entry = ghost.committed.get(index);
@@ -43,7 +43,7 @@ export function checkLaterLeaders(context: CheckContext, index: LogIndex, commit
 }
 
 /** Checks every leader of the run so far against every committed entry. Used only in thorough mode. */
-export function checkEveryLeader(context: CheckContext): void {
+export function checkAllLeadersComplete(context: InvariantCheckContext): void {
   const { ghost } = context;
   for (const [term, leader] of ghost.leaders.entries()) {
     const missing = firstMissing(ghost, term, leader);
@@ -68,7 +68,7 @@ function holds(log: ObservedLog, index: LogIndex, term: Term): boolean {
 }
 
 function reportMissing(
-  context: CheckContext,
+  context: InvariantCheckContext,
   leader: NodeId,
   term: Term,
   missing: CommittedEntry,
@@ -104,7 +104,7 @@ function reportMissing(
  * Checks that a leader that has advanced its `commitIndex` did so to an entry of its own term that a quorum has on disk. Does
  * nothing for other nodes.
  */
-export function checkCommitRule(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): void {
+export function checkCommitRule(context: InvariantCheckContext, previous: PreviousNodeState, node: ObservedNodeMemory): void {
   const leads = node.role === 'leader' || (previous.role === 'leader' && previous.currentTerm === node.currentTerm);
   if (!leads) return;
   const index = node.commitIndex;
@@ -136,13 +136,13 @@ export function checkCommitRule(context: CheckContext, previous: PreviousNodeSta
  * Returns true if committing an entry of an earlier term is safe: either every voter has it (paper §5.4.2), or it is already
  * committed, which the leader may have learned from a follower. The built-in Raft uses neither case, but user code may.
  */
-function isOldTermCommitSafe({ ghost }: CheckContext, node: ObservedMemory, term: Term, holders: readonly NodeId[]): boolean {
+function isOldTermCommitSafe({ ghost }: InvariantCheckContext, node: ObservedNodeMemory, term: Term, holders: readonly NodeId[]): boolean {
   const committed = ghost.committed.get(node.commitIndex);
   if (committed?.entry.term === term && committed.commitTerm <= node.currentTerm) return true;
   return node.config.voters.every((id) => holders.includes(id));
 }
 
-function holdersOf(context: CheckContext, index: number, term: Term): NodeId[] {
+function holdersOf(context: InvariantCheckContext, index: number, term: Term): NodeId[] {
   const holders: NodeId[] = [];
   for (const { id, disk } of context.observed) {
     if (index < disk.log.snapshotIndex || termAt(disk.log, index) === term) holders.push(id);

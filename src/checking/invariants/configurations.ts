@@ -5,9 +5,9 @@
  * other log has the same entries before it. Quorums are counted independently of the rules under test.
  */
 import type { LogIndex, NodeId } from '../../raft/types.ts';
-import { lastEntryOf, lastIndexOf, type ObservedConfig, type ObservedEntry, type ObservedMemory, termAt } from '../logView.ts';
+import { lastEntryOf, lastIndexOf, type ObservedConfig, type ObservedEntry, type ObservedNodeMemory, termAt } from '../logView.ts';
 import { quorumsOverlap } from '../quorums.ts';
-import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
+import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
 
 interface ActiveConfig {
   readonly config: ObservedConfig;
@@ -16,7 +16,7 @@ interface ActiveConfig {
 }
 
 /** Returns the cluster configuration in a log entry, or null if it isn't a configuration entry. */
-export function configOf({ command }: ObservedEntry): ObservedConfig | null {
+export function configInEntry({ command }: ObservedEntry): ObservedConfig | null {
   return command !== null && 'config' in command ? command.config : null;
 }
 
@@ -24,9 +24,9 @@ export function configOf({ command }: ObservedEntry): ObservedConfig | null {
  * Marks the configuration entries of a prepared initial log as checked. They can't be checked, since it is unknown what was
  * committed when they were appended.
  */
-export function recordPreparedConfigurations(context: CheckContext, id: NodeId, entries: readonly ObservedEntry[]): void {
+export function markInitialConfigsChecked(context: InvariantCheckContext, id: NodeId, entries: readonly ObservedEntry[]): void {
   for (const entry of entries) {
-    if (configOf(entry) !== null) context.ghost.configurations.set(entryKey(entry), id);
+    if (configInEntry(entry) !== null) context.ghost.configurations.set(entryKey(entry), id);
   }
 }
 
@@ -34,10 +34,10 @@ export function recordPreparedConfigurations(context: CheckContext, id: NodeId, 
  * Checks the new configuration entries in a node's log, and that the node uses the latest one. Call it when the node's log,
  * snapshot or configuration has changed. Linear in the length of the log.
  */
-export function checkConfigurations(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): void {
+export function checkConfigurations(context: InvariantCheckContext, previous: PreviousNodeState, node: ObservedNodeMemory): void {
   let before = configAtSnapshot(context, node);
   for (const entry of node.log.entries) {
-    const config = configOf(entry);
+    const config = configInEntry(entry);
     if (config === null) continue;
     if (context.ghost.configurations.get(entryKey(entry)) === undefined) {
       context.ghost.configurations.set(entryKey(entry), node.id);
@@ -55,7 +55,7 @@ function entryKey({ index, term }: ObservedEntry): string {
 }
 
 /** Returns the configuration that applies before the node's first log entry: its snapshot's, or else the initial one. */
-function configAtSnapshot(context: CheckContext, node: ObservedMemory): ActiveConfig {
+function configAtSnapshot(context: InvariantCheckContext, node: ObservedNodeMemory): ActiveConfig {
   const known = node.log.snapshotIndex > 0 ? context.ghost.snapshots.get(node.log.snapshotIndex) : undefined;
   if (known === undefined) return { config: node.bootConfig, index: 0 };
   return { config: known.config, index: known.configIndex };
@@ -63,8 +63,8 @@ function configAtSnapshot(context: CheckContext, node: ObservedMemory): ActiveCo
 
 /** Checks that the previous configuration was committed before the next one was appended. */
 function checkOneChangeAtATime(
-  context: CheckContext,
-  node: ObservedMemory,
+  context: InvariantCheckContext,
+  node: ObservedNodeMemory,
   before: ActiveConfig,
   config: ObservedConfig,
   entry: ObservedEntry,
@@ -86,9 +86,9 @@ function checkOneChangeAtATime(
  * configuration is committed (the bug that Ongaro described on raft-dev in 2015).
  */
 function checkOwnTermCommit(
-  context: CheckContext,
+  context: InvariantCheckContext,
   previous: PreviousNodeState,
-  node: ObservedMemory,
+  node: ObservedNodeMemory,
   config: ObservedConfig,
   entry: ObservedEntry,
 ): void {
@@ -113,8 +113,8 @@ function checkOwnTermCommit(
 }
 
 function checkOverlap(
-  context: CheckContext,
-  node: ObservedMemory,
+  context: InvariantCheckContext,
+  node: ObservedNodeMemory,
   before: ActiveConfig,
   config: ObservedConfig,
   { index }: ObservedEntry,
@@ -127,7 +127,7 @@ function checkOverlap(
 }
 
 /** Checks that the node uses the latest configuration in its log, whether that is committed or not. */
-function checkUsesLatest(context: CheckContext, node: ObservedMemory, latest: ActiveConfig): void {
+function checkUsesLatest(context: InvariantCheckContext, node: ObservedNodeMemory, latest: ActiveConfig): void {
   if (node.configIndex === latest.index && sameConfig(node.config, latest.config)) return;
   const lastIndex = lastEntryOf(node.log)?.index ?? lastIndexOf(node.log);
   context.report(

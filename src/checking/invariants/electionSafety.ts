@@ -4,9 +4,9 @@ import type { PreVoteReply, RequestVoteReply } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { VoteEvidenceSource } from '../../trace/verdict.ts';
-import { lastEntryOf, lastIndexOf, type ObservedMemory } from '../logView.ts';
+import { lastEntryOf, lastIndexOf, type ObservedNodeMemory } from '../logView.ts';
 import { hasQuorum } from '../quorums.ts';
-import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
+import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
 
 // Invariants 1 and 12: Election Safety and Votes For Oneself (paper §5.2).
 
@@ -14,7 +14,7 @@ import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
  * Checks that a leader has voted for itself, and that a new leader has a quorum of votes and is the only one in its term. Call it
  * when a node's role, term or vote has changed. Returns true if the node has just been elected.
  */
-export function checkLeadership(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): boolean {
+export function checkLeaderWasElected(context: InvariantCheckContext, previous: PreviousNodeState, node: ObservedNodeMemory): boolean {
   if (node.role !== 'leader') return false;
   if (node.votedFor !== node.id) {
     context.report(
@@ -34,7 +34,7 @@ export function checkLeadership(context: CheckContext, previous: PreviousNodeSta
  * Checks that a new leader has the votes of a quorum of the configuration in which it campaigned. Another node's vote counts only
  * if it is on that node's disk or was sent in a message.
  */
-function checkLeaderHasQuorum(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): void {
+function checkLeaderHasQuorum(context: InvariantCheckContext, previous: PreviousNodeState, node: ObservedNodeMemory): void {
   const config = previous.config ?? node.config;
   const { ids, ghost, observed } = context;
   const voted = (id: NodeId): boolean => {
@@ -54,7 +54,7 @@ function checkLeaderHasQuorum(context: CheckContext, previous: PreviousNodeState
   );
 }
 
-function recordLeader(context: CheckContext, node: ObservedMemory): void {
+function recordLeader(context: InvariantCheckContext, node: ObservedNodeMemory): void {
   const { ghost } = context;
   const term = node.currentTerm;
   const before = ghost.leaders.get(term);
@@ -85,7 +85,7 @@ function recordLeader(context: CheckContext, node: ObservedMemory): void {
  * Returns true if user code votes for the node that has already won the term. Such a vote elects nobody; the earlier vote stays
  * binding.
  */
-function isVoteForElectedLeader({ ghost, previousStates }: CheckContext, at: number, term: Term, vote: NodeId | null): boolean {
+function isVoteForElectedLeader({ ghost, previousStates }: InvariantCheckContext, at: number, term: Term, vote: NodeId | null): boolean {
   return previousStates[at]?.runsUserCode === true && vote !== null && ghost.leaders.get(term)?.node === vote;
 }
 
@@ -93,7 +93,12 @@ function isVoteForElectedLeader({ ghost, previousStates }: CheckContext, at: num
  * Returns true if `vote` is the self-vote of a candidate that runs user code and has given up without winning. Only the candidate
  * itself counts that vote, so it can safely vote again in the same term.
  */
-export function isSelfVoteWithdrawn({ ghost, ids, observed, previousStates }: CheckContext, at: number, term: Term, vote: NodeId): boolean {
+export function isSelfVoteWithdrawn(
+  { ghost, ids, observed, previousStates }: InvariantCheckContext,
+  at: number,
+  term: Term,
+  vote: NodeId,
+): boolean {
   if (previousStates[at]?.runsUserCode !== true || vote !== ids[at] || ghost.leaders.get(term)?.node === vote) return false;
   const node = observed[at]?.node;
   return node?.currentTerm !== term || (node.role !== 'candidate' && node.role !== 'leader');
@@ -101,10 +106,10 @@ export function isSelfVoteWithdrawn({ ghost, ids, observed, previousStates }: Ch
 
 /** Checks that a node hasn't cleared or changed its in-memory vote within a term. Call it whenever the term or the vote has changed. */
 export function checkVoteInMemory(
-  context: CheckContext,
+  context: InvariantCheckContext,
   at: number,
   previous: PreviousNodeState,
-  node: ObservedMemory,
+  node: ObservedNodeMemory,
   event: TraceEvent | null,
 ): void {
   const { currentTerm: term, votedFor: vote } = node;
@@ -135,8 +140,8 @@ export function checkVoteInMemory(
  * Records that the node at position `at` has durably saved or sent its vote for `candidate` in `term`, and reports a violation if
  * it has already voted for another node. `shown` says where the vote was observed.
  */
-export function recordBindingVote(
-  context: CheckContext,
+export function recordDurableVote(
+  context: InvariantCheckContext,
   at: number,
   term: Term,
   candidate: NodeId,
@@ -154,7 +159,7 @@ export function recordBindingVote(
 }
 
 function reportSecondVote(
-  context: CheckContext,
+  context: InvariantCheckContext,
   voter: NodeId,
   term: Term,
   first: NodeId,
@@ -185,7 +190,12 @@ export function recordPreVote(previous: PreviousNodeState, { from, forTerm, roun
  * Checks that handling a pre-vote message didn't wrongly change the node's term or vote, and that with PreVote enabled a new
  * candidate had a quorum of pre-votes. Call it when `event` has changed the term or the vote.
  */
-export function checkPreVote(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory, event: TraceEvent): void {
+export function checkPreVoteRules(
+  context: InvariantCheckContext,
+  previous: PreviousNodeState,
+  node: ObservedNodeMemory,
+  event: TraceEvent,
+): void {
   const message = event.kind === 'deliver' ? (event.message?.message ?? null) : null;
   const type = message?.type ?? null;
   if (type === 'PreVote') {
@@ -203,7 +213,7 @@ export function checkPreVote(context: CheckContext, previous: PreviousNodeState,
   if (campaigns && node.options.preVote && type !== 'TimeoutNow') checkPreVoteQuorum(context, previous, node);
 }
 
-function checkPreVoteQuorum(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): void {
+function checkPreVoteQuorum(context: InvariantCheckContext, previous: PreviousNodeState, node: ObservedNodeMemory): void {
   const config = previous.config ?? node.config;
   const has = (id: NodeId): boolean => id === node.id || previous.preVotes.includes(id);
   if (hasQuorum(config, has)) return;
@@ -212,9 +222,9 @@ function checkPreVoteQuorum(context: CheckContext, previous: PreviousNodeState, 
 }
 
 function reportPreVoteChangedState(
-  context: CheckContext,
+  context: InvariantCheckContext,
   previous: PreviousNodeState,
-  node: ObservedMemory,
+  node: ObservedNodeMemory,
   did: 'answers' | 'hears',
 ): void {
   const before = { term: previous.currentTerm, votedFor: previous.votedFor };
@@ -247,7 +257,12 @@ export function trackPendingWrites(previous: PreviousNodeState, { status }: Obse
  * Reports a violation if a node is still a candidate although it has a quorum of votes. Call it after each of the candidate's
  * events, once `previous` has been updated.
  */
-export function checkWonElection(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory, { disk }: ObservedNode): void {
+export function checkMajorityBecomesLeader(
+  context: InvariantCheckContext,
+  previous: PreviousNodeState,
+  node: ObservedNodeMemory,
+  { disk }: ObservedNode,
+): void {
   const { id, config, currentTerm: term } = node;
   const ownVote = previous.pendingWrites === 0 && disk.currentTerm === term && disk.votedFor === id && node.ownVoteAt === null;
   const has = (voter: NodeId): boolean => (voter === id ? ownVote : previous.votesReceived.includes(voter));

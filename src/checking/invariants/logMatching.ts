@@ -1,9 +1,9 @@
 // Checks the invariants about log contents and truncation: Leader Append-Only (3), Log Matching (4) and Truncation Safety (14).
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { GhostState, RecordedEntry, PastLog } from '../ghostState.ts';
-import { entryAt, lastIndexOf, sameEntry, type ObservedEntry, type ObservedLog, type ObservedMemory, termAt } from '../logView.ts';
-import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
+import type { GhostState, EverSeenLogEntry, PastLogEnd } from '../ghostState.ts';
+import { entryAt, lastIndexOf, sameEntry, type ObservedEntry, type ObservedLog, type ObservedNodeMemory, termAt } from '../logView.ts';
+import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
 
 // Invariant 4: Log Matching (paper §5.3, Figure 3), checked across all logs and all times.
 //
@@ -15,7 +15,7 @@ import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
  * Returns the first index at which `log` has lost or replaced an entry of its earlier state `old`, or `old.lastIndex + 1` if it
  * still has them all. Walks backwards from the end, and stops at the first unchanged entry at or below `downTo`.
  */
-export function firstReplacedIndex(ghost: GhostState, log: ObservedLog, old: PastLog, downTo: LogIndex): LogIndex {
+export function firstReplacedIndex(ghost: GhostState, log: ObservedLog, old: PastLogEnd, downTo: LogIndex): LogIndex {
   if (old.log !== null) return firstDifference(old.log, log);
   let first = old.lastIndex + 1;
   let term = old.lastTerm;
@@ -44,7 +44,7 @@ function firstDifference(old: ObservedLog, log: ObservedLog): LogIndex {
  * Compares each entry of `log`, starting at index `from`, with the entry recorded for the same index and term, and records new
  * entries. Returns true if any of them is a configuration entry.
  */
-export function checkLogMatching(context: CheckContext, id: NodeId, log: ObservedLog, from: LogIndex): boolean {
+export function checkLogMatching(context: InvariantCheckContext, id: NodeId, log: ObservedLog, from: LogIndex): boolean {
   const { ghost } = context;
   const last = lastIndexOf(log);
   let index = Math.max(from, log.snapshotIndex + 1);
@@ -66,9 +66,9 @@ export function checkLogMatching(context: CheckContext, id: NodeId, log: Observe
 }
 
 function compareWithRecorded(
-  context: CheckContext,
+  context: InvariantCheckContext,
   id: NodeId,
-  known: RecordedEntry,
+  known: EverSeenLogEntry,
   entry: ObservedEntry,
   index: LogIndex,
   prevTerm: Term,
@@ -89,7 +89,7 @@ function compareWithRecorded(
 }
 
 /** Checks the per-entry part of State Order (invariant 8): an entry's index matches its position, and terms never decrease. */
-function checkEntryOrder(context: CheckContext, id: NodeId, entry: ObservedEntry, index: LogIndex, prevTerm: Term): void {
+function checkEntryOrder(context: InvariantCheckContext, id: NodeId, entry: ObservedEntry, index: LogIndex, prevTerm: Term): void {
   if (entry.index !== index) {
     context.report('State Order', { kind: 'entryMisplaced', node: id, index, itsIndex: entry.index }, [id], index);
   }
@@ -101,13 +101,18 @@ function checkEntryOrder(context: CheckContext, id: NodeId, entry: ObservedEntry
 // Invariants 3 and 14: Leader Append-Only and Truncation Safety (paper §5.3, Figure 3).
 
 /** A node's log before the current event, with the snapshot index and commit index that the node had then. */
-export interface LogBeforeEvent extends PastLog {
+export interface LogBeforeEvent extends PastLogEnd {
   readonly snapshotIndex: LogIndex;
   readonly commitIndex: LogIndex;
 }
 
 /** Reports a violation if a node was leader of the same term before and after removing or overwriting its entries from index `cut` on. */
-export function checkAppendOnly(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory, cut: LogIndex): void {
+export function checkAppendOnly(
+  context: InvariantCheckContext,
+  previous: PreviousNodeState,
+  node: ObservedNodeMemory,
+  cut: LogIndex,
+): void {
   if (previous.role !== 'leader' || node.role !== 'leader' || previous.currentTerm !== node.currentTerm) return;
   context.report(
     'Leader Append-Only',
@@ -126,8 +131,8 @@ export function checkAppendOnly(context: CheckContext, previous: PreviousNodeSta
  * `term` is the term in which the truncation happened. Entries committed only in a later term don't count: a node outside that
  * quorum may still follow the older leader and legitimately drop its copy (paper §5.4.2).
  */
-export function checkTruncation(
-  context: CheckContext,
+export function checkTruncationKeepsCommitted(
+  context: InvariantCheckContext,
   id: NodeId,
   old: LogBeforeEvent,
   cut: LogIndex,

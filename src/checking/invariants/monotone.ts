@@ -2,8 +2,8 @@
 
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { MonotonicField } from '../../trace/verdict.ts';
-import { lastEntryOf, lastIndexOf, type ObservedDisk, type ObservedMemory, termAt } from '../logView.ts';
-import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
+import { lastEntryOf, lastIndexOf, type ObservedDisk, type ObservedNodeMemory, termAt } from '../logView.ts';
+import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
 
 // Invariants 7 and 8: Monotone State and State Order (paper §5.1, Figure 2).
 
@@ -11,7 +11,7 @@ import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
  * Checks that a node's term, `commitIndex`, `lastApplied` and snapshot index haven't decreased. After a restart they are compared
  * with the disk.
  */
-export function checkMonotone(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory): void {
+export function checkNodeStateMonotone(context: InvariantCheckContext, previous: PreviousNodeState, node: ObservedNodeMemory): void {
   const { id, log } = node;
   if (node.currentTerm < previous.currentTerm) reportDecrease(context, id, 'currentTerm', previous.currentTerm, node.currentTerm, null);
   if (node.commitIndex < previous.commitIndex) {
@@ -26,7 +26,7 @@ export function checkMonotone(context: CheckContext, previous: PreviousNodeState
 }
 
 /** Checks that the term and snapshot index on disk haven't decreased, and that the term in memory isn't behind the one on disk. */
-export function checkDiskMonotone(context: CheckContext, previous: PreviousNodeState, id: NodeId, disk: ObservedDisk): void {
+export function checkDiskMonotone(context: InvariantCheckContext, previous: PreviousNodeState, id: NodeId, disk: ObservedDisk): void {
   if (disk.currentTerm < previous.diskTerm) {
     reportDecrease(context, id, 'durable currentTerm', previous.diskTerm, disk.currentTerm, null);
   }
@@ -45,11 +45,18 @@ export function checkDiskMonotone(context: CheckContext, previous: PreviousNodeS
 }
 
 /** Reports that a leader's `matchIndex` for `peer` has decreased within one term. */
-function reportMatchDecrease(context: CheckContext, node: ObservedMemory, peer: NodeId, from: LogIndex, to: LogIndex): void {
+function reportMatchDecrease(context: InvariantCheckContext, node: ObservedNodeMemory, peer: NodeId, from: LogIndex, to: LogIndex): void {
   context.report('Monotone State', { kind: 'matchFell', node: node.id, peer, from, to, term: node.currentTerm }, [node.id, peer], to);
 }
 
-function reportDecrease(context: CheckContext, id: NodeId, what: MonotonicField, from: number, to: number, index: LogIndex | null): void {
+function reportDecrease(
+  context: InvariantCheckContext,
+  id: NodeId,
+  what: MonotonicField,
+  from: number,
+  to: number,
+  index: LogIndex | null,
+): void {
   context.report('Monotone State', { kind: 'fell', node: id, what, from, to }, [id], index);
 }
 
@@ -57,7 +64,7 @@ function reportDecrease(context: CheckContext, id: NodeId, what: MonotonicField,
  * Checks that snapshotIndex ≤ lastApplied ≤ commitIndex ≤ last index, and that the last entry's term doesn't exceed
  * `currentTerm`. The order of terms within the log is checked in logMatching.ts.
  */
-export function checkStateOrder(context: CheckContext, node: ObservedMemory): void {
+export function checkIndexOrdering(context: InvariantCheckContext, node: ObservedNodeMemory): void {
   const { id, log, lastApplied, commitIndex } = node;
   const last = lastIndexOf(log);
   if (log.snapshotIndex > lastApplied || lastApplied > commitIndex || commitIndex > last) {
@@ -85,7 +92,7 @@ export function checkStateOrder(context: CheckContext, node: ObservedMemory): vo
  * Checks a leader's `nextIndex` and `matchIndex` for each follower. Runs after every event of a leader, so it looks at a
  * follower's disk only if that `matchIndex` has changed.
  */
-export function checkMatchIndexes(context: CheckContext, at: number, previous: PreviousNodeState, node: ObservedMemory): void {
+export function checkMatchIndexes(context: InvariantCheckContext, at: number, previous: PreviousNodeState, node: ObservedNodeMemory): void {
   const { ids, thorough } = context;
   const { match } = previous;
   for (let peer = 0; peer < ids.length; peer += 1) {
@@ -114,7 +121,7 @@ export function checkMatchIndexes(context: CheckContext, at: number, previous: P
 }
 
 /** Checks every leader's `matchIndex` for the node at position `peer` against that node's disk. Call it when the disk has lost entries. */
-export function checkMatchIndexesForPeer(context: CheckContext, peer: number): void {
+export function checkMatchIndexesForPeer(context: InvariantCheckContext, peer: number): void {
   const id = context.ids[peer] as string;
   for (const { node } of context.observed) {
     if (node === null || node.role !== 'leader') continue;
@@ -127,7 +134,7 @@ export function checkMatchIndexesForPeer(context: CheckContext, peer: number): v
  * Checks that the follower's disk holds the leader's entry at `matchIndex`. A follower in a later term is exempt, because a newer
  * leader may have overwritten it.
  */
-function checkPeerHoldsMatch(context: CheckContext, node: ObservedMemory, peer: number, matchIndex: LogIndex): void {
+function checkPeerHoldsMatch(context: InvariantCheckContext, node: ObservedNodeMemory, peer: number, matchIndex: LogIndex): void {
   const other = context.observed[peer];
   if (other === undefined || matchIndex === 0 || other.disk.currentTerm > node.currentTerm) return;
   const { log } = other.disk;

@@ -7,11 +7,11 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type { DiskShortfall } from '../../trace/verdict.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import { entryAt, lastIndexOf, termAt } from '../logView.ts';
-import { recordBindingVote, isSelfVoteWithdrawn, recordPreVoteRound } from './electionSafety.ts';
-import type { CheckContext } from '../checkContext.ts';
+import { recordDurableVote, isSelfVoteWithdrawn, recordPreVoteRound } from './electionSafety.ts';
+import type { InvariantCheckContext } from '../checkContext.ts';
 
 /** Checks each message that a node sent in `event` against the node's disk, and records the votes that the messages reveal. */
-export function checkPersistBeforeSend(context: CheckContext, at: number, sender: ObservedNode, event: TraceEvent): void {
+export function checkPersistBeforeSend(context: InvariantCheckContext, at: number, sender: ObservedNode, event: TraceEvent): void {
   const { sent } = event;
   for (let i = 0; i < sent.length; i += 1) {
     const envelope = sent[i];
@@ -28,7 +28,7 @@ export function checkPersistBeforeSend(context: CheckContext, at: number, sender
         break;
       case 'RequestVoteReply':
         if (!message.voteGranted) break;
-        recordBindingVote(context, at, message.term, message.to, 'reply');
+        recordDurableVote(context, at, message.term, message.to, 'reply');
         checkVoteDurable(context, sender, message.term, message.to, 'grants', message.to);
         break;
       case 'RequestVote': {
@@ -36,7 +36,7 @@ export function checkPersistBeforeSend(context: CheckContext, at: number, sender
         if (sender.disk.currentTerm >= message.term && isSelfVoteWithdrawn(context, at, message.term, message.from)) break;
         // A vote that is still being saved becomes binding only when the write completes. A crash before that undoes it.
         const isSaving = context.previousStates[at]?.runsUserCode === true && isSavingOwnVote(sender, event, message);
-        if (!isSaving) recordBindingVote(context, at, message.term, message.from, 'request');
+        if (!isSaving) recordDurableVote(context, at, message.term, message.from, 'request');
         checkVoteDurable(context, sender, message.term, message.from, 'asks', message.to, isSaving);
         break;
       }
@@ -59,7 +59,7 @@ function isSavingOwnVote({ id, disk }: ObservedNode, { persist }: TraceEvent, { 
 }
 
 function checkVoteDurable(
-  context: CheckContext,
+  context: InvariantCheckContext,
   sender: ObservedNode,
   term: Term,
   candidate: NodeId,
@@ -81,7 +81,7 @@ function checkVoteDurable(
  * Checks a reply with `installed` set: the disk must cover the log up to the snapshot's last index, through this snapshot or
  * earlier data.
  */
-function checkInstalled(context: CheckContext, sender: ObservedNode, message: InstallSnapshotReply): void {
+function checkInstalled(context: InvariantCheckContext, sender: ObservedNode, message: InstallSnapshotReply): void {
   const { disk } = sender;
   const { lastIncludedIndex: index, term } = message;
   if (disk.currentTerm > term) return;
@@ -107,7 +107,7 @@ function checkInstalled(context: CheckContext, sender: ObservedNode, message: In
  * Checks that the entries acknowledged by a successful AppendEntries reply are on disk. Skipped if the disk is in a later term,
  * since a newer leader may have overwritten them.
  */
-function checkAcknowledged(context: CheckContext, sender: ObservedNode, message: AppendEntriesReply): void {
+function checkAcknowledged(context: InvariantCheckContext, sender: ObservedNode, message: AppendEntriesReply): void {
   const { disk, node } = sender;
   const { matchIndex, term } = message;
   if (disk.currentTerm > term) return;
@@ -144,7 +144,7 @@ function checkAcknowledged(context: CheckContext, sender: ObservedNode, message:
   );
 }
 
-function checkWholePrefix(context: CheckContext, sender: ObservedNode, message: AppendEntriesReply): void {
+function checkWholePrefix(context: InvariantCheckContext, sender: ObservedNode, message: AppendEntriesReply): void {
   if (sender.node === null) return;
   for (let index = 1; index < message.matchIndex; index += 1) {
     const memoryTerm = entryAt(sender.node.log, index)?.term;

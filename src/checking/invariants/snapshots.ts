@@ -5,13 +5,13 @@
 import { createHash, hashDigest, addTextToHash } from '../../base/hash.ts';
 import { decodeSnapshotState } from '../../raft/snapshotState.ts';
 import type { DictValue, LogIndex, NodeId } from '../../raft/types.ts';
-import type { RecordedSnapshot } from '../ghostState.ts';
-import { entryAt, type ObservedEntry, type ObservedLog, type ObservedMemory, type ObservedSnapshot } from '../logView.ts';
-import { ReferenceState } from '../referenceState.ts';
-import type { CheckContext } from '../checkContext.ts';
+import type { FirstSeenSnapshot } from '../ghostState.ts';
+import { entryAt, type ObservedEntry, type ObservedLog, type ObservedNodeMemory, type ObservedSnapshot } from '../logView.ts';
+import { ReferenceStateMachine } from '../referenceState.ts';
+import type { InvariantCheckContext } from '../checkContext.ts';
 
 /** Checks a node's snapshot after the start of its log has moved: its last term, its data, and the entry that follows it. */
-export function checkSnapshot(context: CheckContext, id: NodeId, log: ObservedLog, snapshot: ObservedSnapshot | null): void {
+export function checkSnapshot(context: InvariantCheckContext, id: NodeId, log: ObservedLog, snapshot: ObservedSnapshot | null): void {
   if (log.snapshotIndex === 0) return;
   checkLastTerm(context, id, log);
   checkBoundary(context, id, log);
@@ -28,7 +28,7 @@ export function checkSnapshot(context: CheckContext, id: NodeId, log: ObservedLo
 }
 
 /** Checks that the snapshot's last term is that of the entry committed at its index. */
-function checkLastTerm(context: CheckContext, id: NodeId, { snapshotIndex, snapshotTerm }: ObservedLog): void {
+function checkLastTerm(context: InvariantCheckContext, id: NodeId, { snapshotIndex, snapshotTerm }: ObservedLog): void {
   const committed = context.ghost.committed.get(snapshotIndex);
   if (committed?.entry.term === snapshotTerm || (committed === undefined && context.ghost.hasCommitConflict)) return;
   const instead = committed === undefined ? null : { node: committed.node, term: committed.entry.term };
@@ -44,7 +44,7 @@ function checkLastTerm(context: CheckContext, id: NodeId, { snapshotIndex, snaps
  * Checks that the first entry after the snapshot follows the snapshot's last term in other logs too. Otherwise the node has kept
  * a conflicting log suffix.
  */
-function checkBoundary(context: CheckContext, id: NodeId, log: ObservedLog): void {
+function checkBoundary(context: InvariantCheckContext, id: NodeId, log: ObservedLog): void {
   const index = log.snapshotIndex + 1;
   const first = entryAt(log, index);
   const known = first === undefined ? null : context.ghost.findEntry(index, first.term);
@@ -66,7 +66,7 @@ function checkBoundary(context: CheckContext, id: NodeId, log: ObservedLog): voi
   );
 }
 
-function checkData(context: CheckContext, id: NodeId, snapshot: ObservedSnapshot): void {
+function checkData(context: InvariantCheckContext, id: NodeId, snapshot: ObservedSnapshot): void {
   const { lastIncludedIndex: index, data } = snapshot;
   const hash = hashOf(data);
   const known = context.ghost.snapshots.get(index);
@@ -89,15 +89,15 @@ function hashOf(text: string): string {
 }
 
 /** Extracts the configuration from the snapshot, so that later checks needn't parse its data again. */
-function toRecordedSnapshot(snapshot: ObservedSnapshot, hash: string, node: NodeId): RecordedSnapshot {
+function toRecordedSnapshot(snapshot: ObservedSnapshot, hash: string, node: NodeId): FirstSeenSnapshot {
   const { config, configIndex } = decodeSnapshotState(snapshot);
   return { hash, node, config, configIndex };
 }
 
 /** Rebuilds the snapshot's data from the committed entries and compares the two. Used only in thorough mode. */
-function checkRebuiltData(context: CheckContext, id: NodeId, { lastIncludedIndex, data }: ObservedSnapshot): void {
+function checkRebuiltData(context: InvariantCheckContext, id: NodeId, { lastIncludedIndex, data }: ObservedSnapshot): void {
   const { ghost } = context;
-  const reference = new ReferenceState(ghost.bootConfig, ghost.maxSessions);
+  const reference = new ReferenceStateMachine(ghost.bootConfig, ghost.maxSessions);
   for (let index = 1; index <= lastIncludedIndex; index += 1) {
     const committed = ghost.committed.get(index);
     if (committed === undefined) return;
@@ -109,7 +109,7 @@ function checkRebuiltData(context: CheckContext, id: NodeId, { lastIncludedIndex
 }
 
 /** Checks that a node that has just restored its snapshot has exactly the snapshot's dictionary. Linear in the size of the snapshot. */
-export function checkRestoredState(context: CheckContext, node: ObservedMemory): void {
+export function checkStateMatchesSnapshot(context: InvariantCheckContext, node: ObservedNodeMemory): void {
   const { snapshot } = node;
   if (snapshot === null || node.lastApplied !== snapshot.lastIncludedIndex) return;
   const { dict } = decodeSnapshotState(snapshot);
@@ -134,7 +134,12 @@ function firstDifference(a: ReadonlyMap<string, DictValue>, b: ReadonlyMap<strin
  * Returns the entries from index `from` on that `log` has compacted, reconstructed from the recorded history. If `old`, the same
  * log before compaction, is given, its version of an entry is preferred.
  */
-export function compactedEntries(context: CheckContext, log: ObservedLog, from: LogIndex, old: ObservedLog | null): ObservedEntry[] {
+export function reconstructCompactedEntries(
+  context: InvariantCheckContext,
+  log: ObservedLog,
+  from: LogIndex,
+  old: ObservedLog | null,
+): ObservedEntry[] {
   const entries = context.ghost.entriesEndingAt(log.snapshotIndex, log.snapshotTerm, from);
   if (old === null) return entries;
   return entries.map((entry) => {

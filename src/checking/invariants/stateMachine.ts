@@ -5,23 +5,28 @@
 
 import type { DictValue, LogIndex } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { entryAt, lastIndexOf, sameEntry, type ObservedEntry, type ObservedMemory } from '../logView.ts';
-import { type EntryEffect, matchesSummary } from '../referenceState.ts';
-import type { CheckContext, PreviousNodeState } from '../checkContext.ts';
-import { checkLaterLeaders } from './completeness.ts';
-import { compactedEntries } from './snapshots.ts';
+import { entryAt, lastIndexOf, sameEntry, type ObservedEntry, type ObservedNodeMemory } from '../logView.ts';
+import { type EntryEffect, matchesValueSummary } from '../referenceState.ts';
+import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
+import { checkLaterLeadersComplete } from './completeness.ts';
+import { reconstructCompactedEntries } from './snapshots.ts';
 
 /**
  * Records the entries that a node has newly committed, or compares them with those already recorded at their indexes. `installed`
  * means that the node has just restored a snapshot; the entries that it covers were committed earlier and are skipped.
  */
-export function checkCommitted(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory, installed: boolean): void {
+export function checkCommittedEntriesAgree(
+  context: InvariantCheckContext,
+  previous: PreviousNodeState,
+  node: ObservedNodeMemory,
+  installed: boolean,
+): void {
   const { log } = node;
   const old = previous.commitIndex;
   let isNewCommit = false;
   if (old < log.snapshotIndex && !installed) {
     // These entries were committed and compacted in the same step, so they have to be taken from the recorded history.
-    for (const entry of compactedEntries(context, log, old + 1, previous.log)) {
+    for (const entry of reconstructCompactedEntries(context, log, old + 1, previous.log)) {
       const result = recordCommit(context, node, entry.index, entry);
       if (result === 'conflict') return;
       if (result === 'news') isNewCommit = true;
@@ -37,14 +42,19 @@ export function checkCommitted(context: CheckContext, previous: PreviousNodeStat
   }
   if (!isNewCommit) return;
   context.ghost.applyCommitted();
-  checkLaterLeaders(context, to, node.currentTerm);
+  checkLaterLeadersComplete(context, to, node.currentTerm);
 }
 
 /**
  * Records that `node` considers `entry` committed. Returns `news` if no commit was known at this index or only one in a later
  * term, `conflict` if a different entry was committed there, and `known` otherwise.
  */
-function recordCommit(context: CheckContext, node: ObservedMemory, index: LogIndex, entry: ObservedEntry): 'news' | 'known' | 'conflict' {
+function recordCommit(
+  context: InvariantCheckContext,
+  node: ObservedNodeMemory,
+  index: LogIndex,
+  entry: ObservedEntry,
+): 'news' | 'known' | 'conflict' {
   const { committed } = context.ghost;
   const term = node.currentTerm;
   const before = committed.get(index);
@@ -71,7 +81,12 @@ function recordCommit(context: CheckContext, node: ObservedMemory, index: LogInd
  * Checks that the entries a node has newly applied are the committed ones, and that it applied them in order. Skips entries that
  * it committed in the same step, since `checkCommitted` has just compared those.
  */
-export function checkApplied(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory, event: TraceEvent | null): void {
+export function checkAppliedEntriesCommitted(
+  context: InvariantCheckContext,
+  previous: PreviousNodeState,
+  node: ObservedNodeMemory,
+  event: TraceEvent | null,
+): void {
   const first = Math.max(previous.lastApplied, node.log.snapshotIndex) + 1;
   const to = Math.min(node.lastApplied, context.thorough ? node.lastApplied : previous.commitIndex);
   for (let index = context.thorough ? node.log.snapshotIndex + 1 : first; index <= to; index += 1) {
@@ -91,7 +106,7 @@ export function checkApplied(context: CheckContext, previous: PreviousNodeState,
 }
 
 /** Checks from the event's notes that each applied range starts right after the previous one. An installed snapshot counts as applied. */
-function checkInOrder(context: CheckContext, previous: PreviousNodeState, node: ObservedMemory, event: TraceEvent): void {
+function checkInOrder(context: InvariantCheckContext, previous: PreviousNodeState, node: ObservedNodeMemory, event: TraceEvent): void {
   let applied = previous.lastApplied;
   for (const { what, values } of event.notes) {
     if (what === 'snapshotInstalled') applied = values.lastIncludedIndex;
@@ -115,7 +130,7 @@ function checkInOrder(context: CheckContext, previous: PreviousNodeState, node: 
  * Compares a node's dictionary with the expected effects of the entries after index `from`, which it has just applied. If several
  * of them write the same key, only the last one's value can be checked.
  */
-export function checkDictEffects(context: CheckContext, node: ObservedMemory, from: LogIndex): void {
+export function checkDictAfterApply(context: InvariantCheckContext, node: ObservedNodeMemory, from: LogIndex): void {
   const to = node.lastApplied;
   const { effects } = context.ghost;
   if (to === from + 1) {
@@ -135,8 +150,8 @@ export function checkDictEffects(context: CheckContext, node: ObservedMemory, fr
 }
 
 function checkEffect(
-  context: CheckContext,
-  node: ObservedMemory,
+  context: InvariantCheckContext,
+  node: ObservedNodeMemory,
   index: LogIndex,
   effect: EntryEffect,
   key: string,
@@ -144,7 +159,7 @@ function checkEffect(
 ): void {
   const actual = node.dict.get(key);
   const { reportedWrongValues } = context.ghost;
-  const isRight = matchesSummary(actual, effect.value);
+  const isRight = matchesValueSummary(actual, effect.value);
   if (isRight && reportedWrongValues.size === 0) return;
   const nodeAndKey = `${node.id} ${key}`;
   if (isRight) {
@@ -169,5 +184,5 @@ function checkEffect(
  */
 function wasAppliedTwice(actual: DictValue | undefined, { value, ifReapplied }: EntryEffect): boolean {
   const isLonger = Array.isArray(actual) && typeof value === 'object' && actual.length > (value?.length ?? 0);
-  return isLonger || (ifReapplied !== null && matchesSummary(actual, ifReapplied.value));
+  return isLonger || (ifReapplied !== null && matchesValueSummary(actual, ifReapplied.value));
 }

@@ -4,16 +4,16 @@ import type { ClientRequest, Command, DictCommand, ReadMode } from '../../raft/t
 import type { RequestRecord } from '../../trace/event.ts';
 import { freshCluster, type PreparedNode } from '../../trace/run.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
-import { ClientHistory } from './clientHistory.ts';
+import { ClientHistoryChecker } from './clientHistory.ts';
 
 /** A history of S1's clients, written as commands and replies. */
 class Told {
-  history: ClientHistory;
+  history: ClientHistoryChecker;
   readonly requests: RequestRecord[] = [];
 
   constructor(...nodes: Partial<PreparedNode>[]) {
     const fresh = freshCluster(Math.max(1, nodes.length));
-    this.history = ClientHistory.of({ ...fresh, nodes: fresh.nodes.map((node, i) => ({ ...node, ...nodes[i] })) });
+    this.history = ClientHistoryChecker.of({ ...fresh, nodes: fresh.nodes.map((node, i) => ({ ...node, ...nodes[i] })) });
   }
 
   ask(command: DictCommand | null): this {

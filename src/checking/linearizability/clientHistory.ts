@@ -9,28 +9,28 @@ import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { ClusterSetup } from '../../trace/run.ts';
 import type { OperationWithOrigin, ViolationDetail } from '../../trace/verdict.ts';
 import { CopyOnWriteMap, CopyOnWriteIntMap } from '../copyOnWrite.ts';
-import { ReferenceState } from '../referenceState.ts';
+import { ReferenceStateMachine } from '../referenceState.ts';
 import {
-  type CallRecord,
+  type InvokedOperation,
   createLinearizabilityChecker,
   type LinearizabilityChecker,
   type LinearizabilityVerdict,
-  type UnexplainedAnswer,
+  type NonLinearizableAnswer,
 } from './linearizability.ts';
-import { type CallAnswer, type DictCall, dictModel, keyOfCall, decodeKeyState, encodeKeyState } from './objectModel.ts';
+import { type OperationReturnValue, type DictCall, dictSequentialSpec, keyOfCall, decodeKeyState, encodeKeyState } from './objectModel.ts';
 
 /** A reply to a client that violates linearizability. */
-export interface ClientViolation {
+export interface NonLinearizableReply {
   /** The details of the violation. */
   readonly detail: ViolationDetail;
   /** The node that sent the reply. */
   readonly nodes: readonly NodeId[];
 }
 
-const NO_VIOLATIONS: readonly ClientViolation[] = [];
+const NO_VIOLATIONS: readonly NonLinearizableReply[] = [];
 
 /** Tracks the client operations of one run and checks them for linearizability as the replies arrive. */
-export class ClientHistory {
+export class ClientHistoryChecker {
   readonly #check: LinearizabilityChecker<DictCall>;
   readonly #sessions: SessionHistory;
   /** The uncommitted entries of the prepared initial logs, which may commit later. Their operations have the ids −1, −2, … */
@@ -46,12 +46,12 @@ export class ClientHistory {
   }
 
   /** Creates the history at the start of a run, taking the entries in the cluster's prepared logs into account. */
-  static of(cluster: ClusterSetup): ClientHistory {
+  static of(cluster: ClusterSetup): ClientHistoryChecker {
     const committed = committedEntries(cluster);
     const { voters, learners, options } = cluster;
-    const reference = new ReferenceState({ voters, votersOutgoing: [], learners }, options.maxSessions);
+    const reference = new ReferenceStateMachine({ voters, votersOutgoing: [], learners }, options.maxSessions);
     for (const entry of committed) reference.apply(entry);
-    const check = createLinearizabilityChecker(dictModel, {
+    const check = createLinearizabilityChecker(dictSequentialSpec, {
       startOf: (key) => encodeKeyState(reference.dict.get(key) ?? null),
     });
     const sessions = new SessionHistory();
@@ -71,7 +71,7 @@ export class ClientHistory {
         sessions.recordReply(check, -1 - i, 'unknown', null);
       }
     });
-    return new ClientHistory(check, sessions, entries, 0);
+    return new ClientHistoryChecker(check, sessions, entries, 0);
   }
 
   /** Whether the history so far is linearizable; `unknown` if the search reached a cost limit. */
@@ -83,7 +83,7 @@ export class ClientHistory {
    * Processes the new requests and the replies of `event`, and returns any new violations. `requests` lists all requests of the
    * run so far.
    */
-  afterEvent(event: TraceEvent, requests: readonly RequestRecord[]): readonly ClientViolation[] {
+  afterEvent(event: TraceEvent, requests: readonly RequestRecord[]): readonly NonLinearizableReply[] {
     if (requests.length === this.#requestCount && event.replies.length === 0) return NO_VIOLATIONS;
     for (; this.#requestCount < requests.length; this.#requestCount += 1)
       this.#begin(assertDefined(requests[this.#requestCount], 'a request'));
@@ -99,8 +99,8 @@ export class ClientHistory {
   }
 
   /** Returns an independent copy. */
-  clone(): ClientHistory {
-    return new ClientHistory(this.#check.clone(), this.#sessions.clone(), this.#entries, this.#requestCount);
+  clone(): ClientHistoryChecker {
+    return new ClientHistoryChecker(this.#check.clone(), this.#sessions.clone(), this.#entries, this.#requestCount);
   }
 
   #begin(record: RequestRecord): void {
@@ -113,7 +113,7 @@ export class ClientHistory {
   }
 
   /** Records a reply, and returns the violation that it reveals, or null. */
-  #recordReply(record: RequestRecord, { request, status, result }: ClientReply): ReplyViolation | null {
+  #recordReply(record: RequestRecord, { request, status, result }: ClientReply): ClientReplyViolation | null {
     const call = callOf(record);
     if (call === null) return null;
     if (this.#sessions.has(request)) return this.#sessions.recordReply(this.#check, request, status, answerOf(call, result));
@@ -121,10 +121,13 @@ export class ClientHistory {
   }
 
   #toViolationDetail(
-    { key, operation, answer, prefix, states, open }: UnexplainedAnswer<DictCall>,
+    { key, operation, answer, prefix, states, open }: NonLinearizableAnswer<DictCall>,
     requests: readonly RequestRecord[],
   ): ViolationDetail {
-    const describeOperation = ({ id, call }: CallRecord<DictCall>): OperationWithOrigin => ({ call, by: this.#originOf(id, requests) });
+    const describeOperation = ({ id, call }: InvokedOperation<DictCall>): OperationWithOrigin => ({
+      call,
+      by: this.#originOf(id, requests),
+    });
     const reads = 'read' in operation.call;
     return {
       kind: 'noOrder',
@@ -184,7 +187,7 @@ function withoutSession(command: DictCommand): DictCall {
 }
 
 /** Converts a reply's result to the model's form: the encoded state for a read, and the returned value for any other call. */
-function answerOf(call: DictCall, result: ClientReply['result']): CallAnswer {
+function answerOf(call: DictCall, result: ClientReply['result']): OperationReturnValue {
   if ('read' in call) return typeof result === 'number' || typeof result === 'boolean' ? String(result) : encodeKeyState(result);
   return typeof result === 'object' && result !== null ? JSON.stringify(result) : result;
 }
@@ -194,10 +197,10 @@ function answerOf(call: DictCall, result: ClientReply['result']): CallAnswer {
 // may have had one.
 
 /** A violation revealed by a reply: either no order of the operations explains it, or the same command got a different answer before. */
-export type ReplyViolation = UnexplainedAnswer<DictCall> | Extract<ViolationDetail, { kind: 'answeredTwoWays' }>;
+export type ClientReplyViolation = NonLinearizableAnswer<DictCall> | Extract<ViolationDetail, { kind: 'answeredTwoWays' }>;
 
 /** A client request that is one attempt at a command in a session. */
-export interface SessionRequest {
+export interface SessionCommandAttempt {
   readonly id: RequestId;
   readonly client: ClientId;
   readonly seq: number;
@@ -220,7 +223,7 @@ interface SessionOperation {
    * another command; the operation may take effect at any time, and its answers are ignored.
    */
   readonly state: 'open' | 'done' | 'lost';
-  readonly answer: CallAnswer;
+  readonly answer: OperationReturnValue;
 }
 
 class SessionHistory {
@@ -248,13 +251,13 @@ class SessionHistory {
       pending: 0,
       mayHaveApplied: true,
       state: 'done',
-      answer: answer as CallAnswer,
+      answer: answer as OperationReturnValue,
     });
     this.#latest.set(client, seq);
   }
 
   /** Records an attempt at a command, whether the first or a retry. */
-  begin(check: LinearizabilityChecker<DictCall>, { id, client, seq, call }: SessionRequest): void {
+  begin(check: LinearizabilityChecker<DictCall>, { id, client, seq, call }: SessionCommandAttempt): void {
     const key = operationKey(client, seq);
     this.#attempts.set(id, key);
     this.#advanceSequence(check, client, seq);
@@ -266,7 +269,7 @@ class SessionHistory {
     }
     const retried = { ...before, pending: before.pending + 1 };
     this.#operations.set(key, retried);
-    if (before.call === null || dictModel.fingerprint(before.call) === dictModel.fingerprint(call)) return;
+    if (before.call === null || dictSequentialSpec.fingerprint(before.call) === dictSequentialSpec.fingerprint(call)) return;
     // Two different commands share one sequence number, so the replies can't show which of them takes effect, if any.
     check.invoke(id, keyOfCall(call), call);
     check.return(id, { status: 'unknown' });
@@ -279,8 +282,8 @@ class SessionHistory {
     check: LinearizabilityChecker<DictCall>,
     request: RequestId,
     status: ClientReply['status'],
-    answer: CallAnswer,
-  ): ReplyViolation | null {
+    answer: OperationReturnValue,
+  ): ClientReplyViolation | null {
     const key = this.#attempts.get(request);
     const before = key === undefined ? undefined : this.#operations.get(key);
     if (key === undefined || before === undefined) return null;
@@ -308,7 +311,12 @@ class SessionHistory {
     return copy;
   }
 
-  #recordOk(check: LinearizabilityChecker<DictCall>, key: string, operation: SessionOperation, answer: CallAnswer): ReplyViolation | null {
+  #recordOk(
+    check: LinearizabilityChecker<DictCall>,
+    key: string,
+    operation: SessionOperation,
+    answer: OperationReturnValue,
+  ): ClientReplyViolation | null {
     if (operation.state === 'lost') return null;
     if (operation.state === 'open') {
       this.#operations.set(key, { ...operation, state: 'done', answer });

@@ -22,15 +22,22 @@
  * verdict "unknown", but never causes a false violation.
  */
 import { assertDefined } from '../../base/assert.ts';
-import { unpackAnswer, findDoneElement, type KeyOperation, type SearchPosition, SearchSpace, renumberPosition } from './searchSpace.ts';
-import type { CallAnswer, HistoryLimits, ObjectModel } from './objectModel.ts';
-import { operationsActiveAt, advanceFrontier, PathSearch } from './searchOrder.ts';
+import {
+  unpackAnswerNumber,
+  findLinearizedOperation,
+  type KeyOperation,
+  type PartialLinearization,
+  InternedTransitionCache,
+  renumberPartialLinearization,
+} from './searchSpace.ts';
+import type { OperationReturnValue, LinearizabilityCostLimits, SequentialSpecification } from './objectModel.ts';
+import { operationsActiveAt, advanceSearchFrontier, DepthFirstOrderSearch } from './searchOrder.ts';
 
 /** Describes the first operation on a key whose outcome no order of the operations can explain. */
-export interface KeyViolation<Call> {
+export interface KeyLinearizabilityViolation<Call> {
   readonly operation: KeyOperation<Call>;
   /** The operation's answer, or null if it was refused. */
-  readonly answer: { readonly is: CallAnswer } | null;
+  readonly answer: { readonly is: OperationReturnValue } | null;
   /** The number of operations invoked on the key up to that point. */
   readonly operations: number;
   /** The states that the key could have had before the answer. */
@@ -40,8 +47,8 @@ export interface KeyViolation<Call> {
 }
 
 /** Says why the linearizability check gave up on a key: the limit named `limit`, whose value is `max`, was exceeded. */
-export interface ExceededLimit {
-  readonly limit: keyof HistoryLimits;
+export interface ExceededSearchLimit {
+  readonly limit: keyof LinearizabilityCostLimits;
   readonly max: number;
 }
 
@@ -55,27 +62,33 @@ const QUICK_SEARCH_BUDGETS = [100, 3_000];
 const MAX_SPACE_SIZE = 20_000;
 
 /** An incremental linearizability check for the possibly concurrent operations on one key. */
-export class KeyHistory<Call> {
+export class SingleKeyHistoryChecker<Call> {
   /** Why checking of this key has stopped: a violation or an exceeded limit. Null while it continues. */
-  end: { readonly violation: KeyViolation<Call> } | ExceededLimit | null = null;
-  readonly #model: ObjectModel<Call>;
-  readonly #limits: HistoryLimits;
-  #space: SearchSpace<Call>;
+  end: { readonly violation: KeyLinearizabilityViolation<Call> } | ExceededSearchLimit | null = null;
+  readonly #model: SequentialSpecification<Call>;
+  readonly #limits: LinearizabilityCostLimits;
+  #space: InternedTransitionCache<Call>;
   #operations: KeyOperation<Call>[] = [];
   #open = new Map<number, KeyOperation<Call>>();
   #returns: KeyOperation<Call>[] = [];
-  #frontier: readonly SearchPosition[];
+  #frontier: readonly PartialLinearization[];
   /** One valid order, as its position at the frontier and after each stored return. One element longer than `#returns`. */
-  #path: SearchPosition[];
+  #path: PartialLinearization[];
   #clock = 0;
   #invokedCount: number;
   #unknownCount = 0;
   #compactAt = 1;
   /** The first limit that forced possible orders to be discarded, or null. Once set, a failed search doesn't prove a violation. */
-  #exceededLimit: ExceededLimit | null = null;
+  #exceededLimit: ExceededSearchLimit | null = null;
 
   /** Starts from a key that holds `state` after `before` earlier operations. */
-  constructor(model: ObjectModel<Call>, limits: HistoryLimits, state: string | null, before: number, space = new SearchSpace(model)) {
+  constructor(
+    model: SequentialSpecification<Call>,
+    limits: LinearizabilityCostLimits,
+    state: string | null,
+    before: number,
+    space = new InternedTransitionCache(model),
+  ) {
     this.#model = model;
     this.#limits = limits;
     this.#invokedCount = before;
@@ -113,7 +126,7 @@ export class KeyHistory<Call> {
   }
 
   /** Records that an operation has succeeded with `answer`. Sets `end` if no order explains the answer. */
-  recordOk(id: number, answer: CallAnswer): void {
+  recordOk(id: number, answer: OperationReturnValue): void {
     const operation = this.#close(id);
     if (operation === null) return;
     operation.status = 'ok';
@@ -141,7 +154,7 @@ export class KeyHistory<Call> {
       this.#exceededLimit ??= { limit: 'unknown', max: this.#limits.unknown };
     } else {
       this.#unknownCount += 1;
-      const moved = (each: SearchPosition): SearchPosition => this.#moveToUsed(each, operation);
+      const moved = (each: PartialLinearization): PartialLinearization => this.#moveToUsed(each, operation);
       this.#frontier = this.#frontier.map(moved);
       this.#path = this.#path.map(moved);
     }
@@ -154,7 +167,7 @@ export class KeyHistory<Call> {
     if (operation === null) return;
     this.#clock += 1;
     this.#remove(operation);
-    const without = (each: SearchPosition): boolean => findDoneElement(each.done, operation.number) === null;
+    const without = (each: PartialLinearization): boolean => findLinearizedOperation(each.done, operation.number) === null;
     this.#frontier = this.#frontier.filter(without);
     const firstInvalid = this.#path.findIndex((each) => !without(each));
     if (firstInvalid !== -1) {
@@ -165,8 +178,8 @@ export class KeyHistory<Call> {
   }
 
   /** Returns an independent copy. */
-  clone(): KeyHistory<Call> {
-    const copy = new KeyHistory(this.#model, this.#limits, null, this.#invokedCount, this.#space);
+  clone(): SingleKeyHistoryChecker<Call> {
+    const copy = new SingleKeyHistoryChecker(this.#model, this.#limits, null, this.#invokedCount, this.#space);
     const copies = new Map(this.#operations.map((operation) => [operation, { ...operation }]));
     const copied = (operation: KeyOperation<Call>): KeyOperation<Call> => assertDefined(copies.get(operation), 'a copy');
     copy.end = this.end;
@@ -194,24 +207,24 @@ export class KeyHistory<Call> {
   }
 
   #isAppliedSomewhere({ number }: KeyOperation<Call>): boolean {
-    const has = ({ done }: SearchPosition): boolean => findDoneElement(done, number) !== null;
+    const has = ({ done }: PartialLinearization): boolean => findLinearizedOperation(done, number) !== null;
     return this.#frontier.some(has) || this.#path.some(has);
   }
 
-  #moveToUsed(each: SearchPosition, { number }: KeyOperation<Call>): SearchPosition {
+  #moveToUsed(each: PartialLinearization, { number }: KeyOperation<Call>): PartialLinearization {
     const { sets } = this.#space;
-    const element = findDoneElement(each.done, number);
+    const element = findLinearizedOperation(each.done, number);
     if (element === null) return each;
     return { state: each.state, done: sets.without(each.done, element), used: sets.with(each.used, number) };
   }
 
   /** Returns the position reached by appending the returned operation to the path, or null if its answer doesn't fit there. */
-  #extendPath({ number, call, answer }: KeyOperation<Call>): SearchPosition | null {
+  #extendPath({ number, call, answer }: KeyOperation<Call>): PartialLinearization | null {
     const last = this.#path.at(-1);
     if (last === undefined) return null;
-    const element = findDoneElement(last.done, number);
+    const element = findLinearizedOperation(last.done, number);
     if (element !== null) {
-      if (unpackAnswer(element) !== answer) return null;
+      if (unpackAnswerNumber(element) !== answer) return null;
       return { ...last, done: this.#space.sets.without(last.done, element) };
     }
     const transition = this.#space.transition(last.state, call);
@@ -219,9 +232,9 @@ export class KeyHistory<Call> {
   }
 
   /** Searches for a new path that explains `operation`. If there is none, stops with a violation or an exceeded limit. */
-  #backtrack(operation: KeyOperation<Call>, answer: KeyViolation<Call>['answer']): void {
+  #backtrack(operation: KeyOperation<Call>, answer: KeyLinearizabilityViolation<Call>['answer']): void {
     const window = { space: this.#space, operations: this.#operations, returns: this.#returns };
-    const trySearch = (search: PathSearch<Call>, level: number, start: SearchPosition): boolean => {
+    const trySearch = (search: DepthFirstOrderSearch<Call>, level: number, start: PartialLinearization): boolean => {
       const path = search.searchFrom(level, start);
       if (path !== null) this.#path = [...this.#path.slice(0, level), ...path];
       return path !== null;
@@ -231,10 +244,10 @@ export class KeyHistory<Call> {
     for (const budget of QUICK_SEARCH_BUDGETS) {
       for (let back = 1; back <= length; back = back < length ? Math.min(2 * back, length) : length + 1) {
         const level = length - back;
-        if (trySearch(new PathSearch(window, budget), level, assertDefined(this.#path[level], 'a place on the trail'))) return;
+        if (trySearch(new DepthFirstOrderSearch(window, budget), level, assertDefined(this.#path[level], 'a place on the trail'))) return;
       }
     }
-    const search = new PathSearch(window, this.#limits.search);
+    const search = new DepthFirstOrderSearch(window, this.#limits.search);
     for (let level = length - 1; level >= 0; level -= 1) {
       if (trySearch(search, level, assertDefined(this.#path[level], 'a place on the trail'))) return;
     }
@@ -250,18 +263,18 @@ export class KeyHistory<Call> {
   }
 
   /** Stops checking this key and frees its history. */
-  #stop(end: NonNullable<KeyHistory<Call>['end']>): void {
+  #stop(end: NonNullable<SingleKeyHistoryChecker<Call>['end']>): void {
     this.end = end;
     this.#operations = [];
     this.#open.clear();
     this.#returns = [];
     this.#frontier = [];
     this.#path = [];
-    this.#space = new SearchSpace(this.#model);
+    this.#space = new InternedTransitionCache(this.#model);
   }
 
   /** Compacts in the simplest case. With one stored operation and one frontier position, `next` is the only possible result. */
-  #compactAll(next: SearchPosition): void {
+  #compactAll(next: PartialLinearization): void {
     this.#operations = [];
     this.#returns = [];
     this.#frontier = [next];
@@ -284,7 +297,7 @@ export class KeyHistory<Call> {
       if (count < returnCount / 2 && returnCount >= FORCE_COMPACT_AT) count = returnCount >> 1;
     }
     const window = { space: this.#space, operations: this.#operations, returns: this.#returns };
-    const { passed, frontier } = advanceFrontier(window, this.#frontier, count, this.#limits.frontier);
+    const { passed, frontier } = advanceSearchFrontier(window, this.#frontier, count, this.#limits.frontier);
     if (passed > 0) this.#compactTo(passed, frontier);
     const left = this.#returns.length;
     if (left > this.#limits.window) {
@@ -296,7 +309,7 @@ export class KeyHistory<Call> {
     this.#compactAt = dense ? Math.max(COMPACT_INTERVAL, 2 * this.#returns.length) : left < COMPACT_INTERVAL ? 1 : left + COMPACT_INTERVAL;
   }
 
-  #compactTo(count: number, frontier: readonly SearchPosition[]): void {
+  #compactTo(count: number, frontier: readonly PartialLinearization[]): void {
     const moment = assertDefined(this.#returns[count - 1], 'a return').returnedAt;
     this.#frontier = frontier;
     this.#returns = this.#returns.slice(count);
@@ -313,7 +326,7 @@ export class KeyHistory<Call> {
     const common = (first?.used.elements ?? []).filter((number) => others.every(({ used }) => used.elements.includes(number)));
     if (common.length === 0) return;
     const { sets } = this.#space;
-    const without = (each: SearchPosition): SearchPosition => ({
+    const without = (each: PartialLinearization): PartialLinearization => ({
       ...each,
       used: common.reduce((used, number) => sets.without(used, number), each.used),
     });
@@ -325,8 +338,8 @@ export class KeyHistory<Call> {
 
   #renewSpace(): void {
     const from = this.#space;
-    const to = new SearchSpace(this.#model);
-    const translated = (each: SearchPosition): SearchPosition => renumberPosition(from, to, each);
+    const to = new InternedTransitionCache(this.#model);
+    const translated = (each: PartialLinearization): PartialLinearization => renumberPartialLinearization(from, to, each);
     this.#frontier = this.#frontier.map(translated);
     this.#path = this.#path.map(translated);
     // Renumbering in place is safe: clones that still use the old space have their own copies of the operations.

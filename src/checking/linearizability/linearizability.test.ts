@@ -1,17 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { type CallAnswer, type DictCall, dictModel, type RegisterCall, registerModel, encodeKeyState } from './objectModel.ts';
+import {
+  type OperationReturnValue,
+  type DictCall,
+  dictSequentialSpec,
+  type RegisterCall,
+  registerModel,
+  encodeKeyState,
+} from './objectModel.ts';
 import {
   createLinearizabilityChecker,
   type LinearizabilityChecker,
   type LinearizabilityOptions,
-  type UnexplainedAnswer,
+  type NonLinearizableAnswer,
 } from './linearizability.ts';
 
 /** `[1, call]` begins operation 1 on x, `[1, '=', answer]` ends it, `'?'` leaves it unknown, `'-'` refuses it. */
-type Line<Call> = readonly [number, Call] | readonly [number, '=', CallAnswer] | readonly [number, '?' | '-'];
+type Line<Call> = readonly [number, Call] | readonly [number, '=', OperationReturnValue] | readonly [number, '?' | '-'];
 
-function play<Call>(check: LinearizabilityChecker<Call>, lines: readonly Line<Call>[]): UnexplainedAnswer<Call> | null {
-  let found: UnexplainedAnswer<Call> | null = null;
+function play<Call>(check: LinearizabilityChecker<Call>, lines: readonly Line<Call>[]): NonLinearizableAnswer<Call> | null {
+  let found: NonLinearizableAnswer<Call> | null = null;
   for (const [id, what, answer] of lines) {
     if (what === '=') found ??= check.return(id, { status: 'ok', answer: answer ?? null });
     else if (what === '?') found ??= check.return(id, { status: 'unknown' });
@@ -26,10 +33,10 @@ const remove: DictCall = { delete: 'x' };
 const set = (value: string): DictCall => ({ set: ['x', value] });
 const cas = (expected: string | null, next: string): DictCall => ({ cas: ['x', expected, next] });
 const append = (value: string): DictCall => ({ append: ['x', value] });
-const value = (held: string | readonly string[] | null): CallAnswer => encodeKeyState(held);
+const value = (held: string | readonly string[] | null): OperationReturnValue => encodeKeyState(held);
 
 function verdict(lines: readonly Line<DictCall>[], options: LinearizabilityOptions = {}): string {
-  const check = createLinearizabilityChecker(dictModel, options);
+  const check = createLinearizabilityChecker(dictSequentialSpec, options);
   play(check, lines);
   return check.verdict();
 }
@@ -260,7 +267,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
   });
 
   it('tells a refusal that comes after the effect was seen', () => {
-    const check = createLinearizabilityChecker(dictModel);
+    const check = createLinearizabilityChecker(dictSequentialSpec);
     const found = play(check, [
       [1, set('a')],
       [2, read],
@@ -271,7 +278,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
   });
 
   it('keeps keys apart, and begins each as it is told', () => {
-    const check = createLinearizabilityChecker(dictModel, { startOf: (key) => encodeKeyState(key === 'x' ? 'old' : null) });
+    const check = createLinearizabilityChecker(dictSequentialSpec, { startOf: (key) => encodeKeyState(key === 'x' ? 'old' : null) });
     check.invoke(1, 'y', { delete: 'y' });
     play(check, [
       [2, read],
@@ -301,7 +308,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
 
 describe('what is said of a wrong answer', () => {
   it('names the answer, what the key could hold, and what was under way; later answers add nothing', () => {
-    const check = createLinearizabilityChecker(dictModel);
+    const check = createLinearizabilityChecker(dictSequentialSpec);
     const found = play(check, [
       [1, set('a')],
       [1, '=', null],
@@ -336,7 +343,7 @@ describe('what is said of a wrong answer', () => {
 
 describe('the cost', () => {
   it('forgets what everybody has had the answer to', () => {
-    const check = createLinearizabilityChecker(dictModel);
+    const check = createLinearizabilityChecker(dictSequentialSpec);
     for (let id = 1; id <= 500; id += 1) {
       play(check, [
         [id, append('a')],
@@ -353,7 +360,7 @@ describe('the cost', () => {
   });
 
   it.each([true, false])('forgets even beside an operation that never ends, and still knows its place (swapped: %s)', (swapped) => {
-    const check = createLinearizabilityChecker(dictModel);
+    const check = createLinearizabilityChecker(dictSequentialSpec);
     play(check, [[1, cas('700', 'seen')]]);
     for (let id = 2; id <= 3_000; id += 1) {
       play(check, [
@@ -378,7 +385,7 @@ describe('the cost', () => {
   it('says which limit was reached instead of “not”', () => {
     const tooMany: Line<DictCall>[] = [];
     for (let id = 1; id <= 5; id += 1) tooMany.push([id, set(String(id))], [id, '?']);
-    const unknown = createLinearizabilityChecker(dictModel, { limits: { unknown: 3 } });
+    const unknown = createLinearizabilityChecker(dictSequentialSpec, { limits: { unknown: 3 } });
     play(unknown, [...tooMany, [6, read], [6, '=', value('2')]]);
     expect(unknown.verdict()).toBe('linearizable');
     play(unknown, [
@@ -386,7 +393,7 @@ describe('the cost', () => {
       [7, '=', value('5')],
     ]);
     expect([unknown.verdict(), unknown.exceededLimit]).toEqual(['unknown', { key: 'x', limit: 'unknown', max: 3 }]);
-    const search = createLinearizabilityChecker(dictModel, { limits: { search: 5 } });
+    const search = createLinearizabilityChecker(dictSequentialSpec, { limits: { search: 5 } });
     const open = Array.from({ length: 12 }, (_, i): Line<DictCall> => [i + 1, append(String(i))]);
     play(search, [...open, [20, read], [20, '=', value(['none', 'of', 'these'])]]);
     expect(search.verdict()).toBe('unknown');

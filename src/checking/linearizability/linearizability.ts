@@ -3,42 +3,47 @@
 // algorithm with Lowe's improvements ("Testing for linearizability", 2017).
 
 import { CopyOnWriteMap } from '../copyOnWrite.ts';
-import { KeyHistory, type ExceededLimit } from './keyHistory.ts';
-import { type CallAnswer, defaultHistoryLimits, type HistoryLimits, type ObjectModel } from './objectModel.ts';
+import { SingleKeyHistoryChecker, type ExceededSearchLimit } from './keyHistory.ts';
+import {
+  type OperationReturnValue,
+  defaultLinearizabilityLimits,
+  type LinearizabilityCostLimits,
+  type SequentialSpecification,
+} from './objectModel.ts';
 
 /** The result of a linearizability check. `unknown` means that it reached a cost limit without finding a violation. */
 export type LinearizabilityVerdict = 'linearizable' | 'not' | 'unknown';
 
 /** How an operation in a history ended: with an answer, with a refusal, or with an unknown outcome. */
-export type CallOutcome =
-  | { readonly status: 'ok'; readonly answer: CallAnswer }
+export type OperationEndStatus =
+  | { readonly status: 'ok'; readonly answer: OperationReturnValue }
   /** The operation did not take effect and never will. */
   | { readonly status: 'refused' }
   /** The operation may take effect at any later time, or never. */
   | { readonly status: 'unknown' };
 
 /** A linearizability violation: the first answer on a key that no order of the operations explains. */
-export interface UnexplainedAnswer<Call> {
+export interface NonLinearizableAnswer<Call> {
   readonly key: string;
-  readonly operation: CallRecord<Call>;
+  readonly operation: InvokedOperation<Call>;
   /** The operation's answer. Null if it was refused although other answers show that it took effect. */
-  readonly answer: { readonly is: CallAnswer } | null;
+  readonly answer: { readonly is: OperationReturnValue } | null;
   /** The number of operations invoked on the key so far, which is the shortest prefix of its history that isn't linearizable. */
   readonly prefix: number;
   /** The states that the key could have had before the answer. */
   readonly states: readonly (string | null)[];
   /** The other operations that were in progress or may have taken effect. */
-  readonly open: readonly CallRecord<Call>[];
+  readonly open: readonly InvokedOperation<Call>[];
 }
 
 /** An operation in a history: the id under which it was invoked, and its call. */
-export interface CallRecord<Call> {
+export interface InvokedOperation<Call> {
   readonly id: number;
   readonly call: Call;
 }
 
 export interface LinearizabilityOptions {
-  readonly limits?: Partial<HistoryLimits>;
+  readonly limits?: Partial<LinearizabilityCostLimits>;
   /** Returns a key's state before its first operation. Defaults to the model's `start`. */
   readonly startOf?: (key: string) => string | null;
 }
@@ -48,13 +53,13 @@ export interface LinearizabilityChecker<Call> {
   /** Records the start of an operation. `id` must differ from those of all operations in progress. */
   invoke(id: number, key: string, call: Call): void;
   /** Records the end of an operation, and returns the new violation that it reveals, or null. An unknown `id` is ignored. */
-  return(id: number, outcome: CallOutcome): UnexplainedAnswer<Call> | null;
+  return(id: number, outcome: OperationEndStatus): NonLinearizableAnswer<Call> | null;
   /** Returns the verdict on all keys so far. It is `unknown` if some key exceeded a limit and no key has a violation. */
   verdict(): LinearizabilityVerdict;
   /** The violations found, oldest first, at most one per key. */
-  readonly findings: readonly UnexplainedAnswer<Call>[];
+  readonly findings: readonly NonLinearizableAnswer<Call>[];
   /** The first key on which the check gave up, and the limit that it exceeded. Null if there is none. */
-  readonly exceededLimit: (ExceededLimit & { readonly key: string }) | null;
+  readonly exceededLimit: (ExceededSearchLimit & { readonly key: string }) | null;
   /** The number of operations still stored. Tests use it to verify that old operations are dropped. */
   readonly size: number;
   /** Returns an independent copy. A key's history is copied only when either side next changes it. */
@@ -63,10 +68,10 @@ export interface LinearizabilityChecker<Call> {
 
 /** Creates a linearizability checker with an empty history, for keys that each behave like `model`. */
 export function createLinearizabilityChecker<Call>(
-  model: ObjectModel<Call>,
+  model: SequentialSpecification<Call>,
   options: LinearizabilityOptions = {},
 ): LinearizabilityChecker<Call> {
-  const limits = { ...defaultHistoryLimits, ...options.limits };
+  const limits = { ...defaultLinearizabilityLimits, ...options.limits };
   return new PerKeyChecker(model, limits, options.startOf ?? (() => model.start));
 }
 
@@ -77,17 +82,17 @@ interface SharedHistory<Call> {
 }
 
 class PerKeyChecker<Call> implements LinearizabilityChecker<Call> {
-  findings: readonly UnexplainedAnswer<Call>[] = [];
+  findings: readonly NonLinearizableAnswer<Call>[] = [];
   exceededLimit: LinearizabilityChecker<Call>['exceededLimit'] = null;
-  readonly #model: ObjectModel<Call>;
-  readonly #limits: HistoryLimits;
+  readonly #model: SequentialSpecification<Call>;
+  readonly #limits: LinearizabilityCostLimits;
   readonly #startOf: (key: string) => string | null;
   #owner: object = {};
   #keys = new CopyOnWriteMap<string, SharedHistory<Call>>();
   /** The key of each operation in progress. */
   #keyOf = new Map<number, string>();
 
-  constructor(model: ObjectModel<Call>, limits: HistoryLimits, startOf: (key: string) => string | null) {
+  constructor(model: SequentialSpecification<Call>, limits: LinearizabilityCostLimits, startOf: (key: string) => string | null) {
     this.#model = model;
     this.#limits = limits;
     this.#startOf = startOf;
@@ -104,7 +109,7 @@ class PerKeyChecker<Call> implements LinearizabilityChecker<Call> {
     this.#historyOf(key).invoke(id, call);
   }
 
-  return(id: number, outcome: CallOutcome): UnexplainedAnswer<Call> | null {
+  return(id: number, outcome: OperationEndStatus): NonLinearizableAnswer<Call> | null {
     const key = this.#keyOf.get(id);
     if (key === undefined) return null;
     this.#keyOf.delete(id);
@@ -140,13 +145,13 @@ class PerKeyChecker<Call> implements LinearizabilityChecker<Call> {
     return history;
   }
 
-  #recordEnd(key: string, end: NonNullable<KeyChecker<Call>['end']>): UnexplainedAnswer<Call> | null {
+  #recordEnd(key: string, end: NonNullable<KeyChecker<Call>['end']>): NonLinearizableAnswer<Call> | null {
     if ('limit' in end) {
       this.exceededLimit ??= { key, ...end };
       return null;
     }
     const { operation, answer, operations: prefix, states, concurrent } = end.violation;
-    const toCallRecord = ({ id, what: call }: typeof operation): CallRecord<Call> => ({ id, call });
+    const toCallRecord = ({ id, what: call }: typeof operation): InvokedOperation<Call> => ({ id, call });
     const finding = { key, operation: toCallRecord(operation), answer, prefix, states, open: concurrent.map(toCallRecord) };
     this.findings = [...this.findings, finding];
     return finding;
@@ -157,23 +162,23 @@ class PerKeyChecker<Call> implements LinearizabilityChecker<Call> {
 // search (`KeyHistory`) takes over as soon as two operations overlap, a write's outcome is unknown, or an answer doesn't fit.
 
 class KeyChecker<Call> {
-  readonly #model: ObjectModel<Call>;
-  readonly #limits: HistoryLimits;
+  readonly #model: SequentialSpecification<Call>;
+  readonly #limits: LinearizabilityCostLimits;
   #state: string | null;
   /** The only operation in progress, while on the fast path. */
   #current: { readonly id: number; readonly call: Call } | null = null;
   /** The number of operations finished on the fast path. */
   #finishedCount = 0;
-  #history: KeyHistory<Call> | null = null;
+  #history: SingleKeyHistoryChecker<Call> | null = null;
 
-  constructor(model: ObjectModel<Call>, limits: HistoryLimits, state: string | null) {
+  constructor(model: SequentialSpecification<Call>, limits: LinearizabilityCostLimits, state: string | null) {
     this.#model = model;
     this.#limits = limits;
     this.#state = state;
   }
 
   /** Why checking of this key has stopped; null while it continues. */
-  get end(): KeyHistory<Call>['end'] {
+  get end(): SingleKeyHistoryChecker<Call>['end'] {
     return this.#history === null ? null : this.#history.end;
   }
 
@@ -187,7 +192,7 @@ class KeyChecker<Call> {
     else this.#fullHistory().invoke(id, call);
   }
 
-  recordOk(id: number, answer: CallAnswer): void {
+  recordOk(id: number, answer: OperationReturnValue): void {
     if (this.#history === null && this.#current?.id === id) {
       const effect = this.#model.apply(this.#state, this.#current.call);
       if (effect.answer === answer) {
@@ -225,9 +230,9 @@ class KeyChecker<Call> {
     this.#finishedCount += 1;
   }
 
-  #fullHistory(): KeyHistory<Call> {
+  #fullHistory(): SingleKeyHistoryChecker<Call> {
     if (this.#history !== null) return this.#history;
-    const history = new KeyHistory(this.#model, this.#limits, this.#state, this.#finishedCount);
+    const history = new SingleKeyHistoryChecker(this.#model, this.#limits, this.#state, this.#finishedCount);
     if (this.#current !== null) history.invoke(this.#current.id, this.#current.call);
     this.#history = history;
     return history;

@@ -10,7 +10,7 @@ import type { KeyState } from '../../trace/verdict.ts';
  * Limits on the cost of checking one key for linearizability. Exceeding a limit can make the verdict "unknown", but never causes
  * a false violation.
  */
-export interface HistoryLimits {
+export interface LinearizabilityCostLimits {
   /** The maximum number of positions that one search for a valid order may visit. */
   readonly search: number;
   /** The maximum number of positions to visit per return when moving the frontier forward. */
@@ -21,31 +21,31 @@ export interface HistoryLimits {
   readonly unknown: number;
 }
 
-export const defaultHistoryLimits: HistoryLimits = { search: 100_000, frontier: 2_000, window: 4_096, unknown: 64 };
+export const defaultLinearizabilityLimits: LinearizabilityCostLimits = { search: 100_000, frontier: 2_000, window: 4_096, unknown: 64 };
 
 /** The value that an operation returns. Only primitives, because answers are compared with `===`. */
-export type CallAnswer = string | number | boolean | null;
+export type OperationReturnValue = string | number | boolean | null;
 
 /**
  * The sequential specification of an object, such as one key, against which a concurrent history is checked. States are encoded
  * as strings that are equal exactly when the states are; null means that the object doesn't exist.
  */
-export interface ObjectModel<Call> {
+export interface SequentialSpecification<Call> {
   readonly start: string | null;
   /** Returns the next state and the answer when `call` runs in `state`. Must be deterministic. */
-  apply(state: string | null, call: Call): CallEffect;
+  apply(state: string | null, call: Call): NextStateAndAnswer;
   /** Returns a string that is the same for calls that behave identically. */
   fingerprint(call: Call): string;
   /** Returns true if a call that gave this answer can't have changed the state, such as a failed compare-and-set. */
-  changesNothing(call: Call, answer: CallAnswer): boolean;
+  changesNothing(call: Call, answer: OperationReturnValue): boolean;
   /** Returns true if the call never changes the state, so it can be ignored if its outcome is unknown. */
   isReadOnly(call: Call): boolean;
 }
 
 /** The result of running one call on a model: the next state and the call's answer. */
-export interface CallEffect {
+export interface NextStateAndAnswer {
   readonly next: string | null;
-  readonly answer: CallAnswer;
+  readonly answer: OperationReturnValue;
 }
 
 // A single register with read, write and compare-and-set, as used in Jepsen's tests. It starts as nil.
@@ -59,7 +59,7 @@ export type RegisterCall =
  * The sequential specification of a register. A read returns the value (null for nil), a write returns null, and a
  * compare-and-set returns whether it swapped.
  */
-export const registerModel: ObjectModel<RegisterCall> = {
+export const registerModel: SequentialSpecification<RegisterCall> = {
   start: null,
   apply: applyToRegister,
   fingerprint(call) {
@@ -70,7 +70,7 @@ export const registerModel: ObjectModel<RegisterCall> = {
   isReadOnly: (call) => call.op === 'read',
 };
 
-function applyToRegister(state: string | null, call: RegisterCall): CallEffect {
+function applyToRegister(state: string | null, call: RegisterCall): NextStateAndAnswer {
   switch (call.op) {
     case 'read':
       return { next: state, answer: state };
@@ -110,7 +110,7 @@ export function encodeKeyState(value: DictValue | null): string | null {
 const emptyList = 'l0:';
 
 /** The sequential specification of one key of the replicated dictionary. */
-export const dictModel: ObjectModel<DictCall> = {
+export const dictSequentialSpec: SequentialSpecification<DictCall> = {
   start: null,
   apply: applyToKey,
   fingerprint: (call) => JSON.stringify(call),
@@ -119,7 +119,7 @@ export const dictModel: ObjectModel<DictCall> = {
   isReadOnly: (call) => 'read' in call,
 };
 
-function applyToKey(state: string | null, call: DictCall): CallEffect {
+function applyToKey(state: string | null, call: DictCall): NextStateAndAnswer {
   if ('set' in call) return { next: `s${call.set[1]}`, answer: null };
   if ('delete' in call) return { next: null, answer: state !== null };
   if ('cas' in call) {

@@ -4,21 +4,21 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import {
-  unpackAnswer,
-  packDoneElement,
-  findDoneElement,
+  unpackAnswerNumber,
+  packOperationAndAnswer,
+  findLinearizedOperation,
   type KeyOperation,
-  VisitedPositions,
-  type SearchPosition,
-  type SearchSpace,
+  VisitedLinearizationSet,
+  type PartialLinearization,
+  type InternedTransitionCache,
 } from './searchSpace.ts';
 
 /**
  * The part of a key's history that is still stored and can be searched. `operations` are in invocation order; `returns` are those
  * that have returned since the frontier, in return order.
  */
-export interface SearchWindow<Call> {
-  readonly space: SearchSpace<Call>;
+export interface SearchableHistoryWindow<Call> {
+  readonly space: InternedTransitionCache<Call>;
   readonly operations: readonly KeyOperation<Call>[];
   readonly returns: readonly KeyOperation<Call>[];
 }
@@ -27,12 +27,12 @@ export interface SearchWindow<Call> {
  * Returns every search position reachable from `frontier` after the window's first `count` returns. Stops early if one return
  * needs more than `maxPositions`; `passed` is the number of returns actually processed.
  */
-export function advanceFrontier<Call>(
-  window: SearchWindow<Call>,
-  frontier: readonly SearchPosition[],
+export function advanceSearchFrontier<Call>(
+  window: SearchableHistoryWindow<Call>,
+  frontier: readonly PartialLinearization[],
   count: number,
   maxPositions: number,
-): { readonly passed: number; readonly frontier: readonly SearchPosition[] } {
+): { readonly passed: number; readonly frontier: readonly PartialLinearization[] } {
   let current = frontier;
   for (let level = 0; level < count; level += 1) {
     const next = advancePastReturn(window, current, assertDefined(window.returns[level], 'a return'), maxPositions);
@@ -43,25 +43,25 @@ export function advanceFrontier<Call>(
 }
 
 function advancePastReturn<Call>(
-  { space, operations }: SearchWindow<Call>,
-  from: readonly SearchPosition[],
+  { space, operations }: SearchableHistoryWindow<Call>,
+  from: readonly PartialLinearization[],
   target: KeyOperation<Call>,
   maxPositions: number,
-): readonly SearchPosition[] | null {
+): readonly PartialLinearization[] | null {
   const active = operationsActiveAt(operations, target.returnedAt);
-  const visited = new VisitedPositions();
-  const after = new VisitedPositions();
-  const stack: SearchPosition[] = [];
-  const visit = (each: SearchPosition): void => {
+  const visited = new VisitedLinearizationSet();
+  const after = new VisitedLinearizationSet();
+  const stack: PartialLinearization[] = [];
+  const visit = (each: PartialLinearization): void => {
     const to = applyNonMutating(space, each, active);
     if (visited.add(to)) stack.push(to);
   };
   from.forEach(visit);
   for (let at = stack.pop(); at !== undefined; at = stack.pop()) {
     if (visited.size > maxPositions) return null;
-    const element = findDoneElement(at.done, target.number);
+    const element = findLinearizedOperation(at.done, target.number);
     if (element === null) for (const to of successors(space, at, active, target, true)) visit(to);
-    else if (unpackAnswer(element) === target.answer) after.add({ ...at, done: space.sets.without(at.done, element) });
+    else if (unpackAnswerNumber(element) === target.answer) after.add({ ...at, done: space.sets.without(at.done, element) });
   }
   return after.all();
 }
@@ -69,7 +69,7 @@ function advancePastReturn<Call>(
 /** A position reached after `level` returns, linked to the step that led to it. */
 interface PathStep {
   readonly level: number;
-  readonly at: SearchPosition;
+  readonly at: PartialLinearization;
   readonly before: PathStep | null;
 }
 
@@ -77,16 +77,16 @@ interface PathStep {
  * A depth-first search for one order of the operations that explains every answer in a window. It can be started from several
  * positions in turn, which share one budget and one set of visited positions.
  */
-export class PathSearch<Call> {
+export class DepthFirstOrderSearch<Call> {
   /** The budget used so far, roughly the number of positions visited. */
   spent = 0;
-  readonly #window: SearchWindow<Call>;
+  readonly #window: SearchableHistoryWindow<Call>;
   readonly #maxPositions: number;
-  readonly #visited: VisitedPositions[] = [];
+  readonly #visited: VisitedLinearizationSet[] = [];
   readonly #active: KeyOperation<Call>[][] = [];
 
   /** The search gives up after about `maxPositions` positions, plus one for each return in the window. */
-  constructor(window: SearchWindow<Call>, maxPositions: number) {
+  constructor(window: SearchableHistoryWindow<Call>, maxPositions: number) {
     this.#window = window;
     this.#maxPositions = maxPositions;
   }
@@ -106,7 +106,7 @@ export class PathSearch<Call> {
    * Searches from `start`, a position after `level` returns, to the end of the window. Returns the path's position at each level
    * from `level` on, or null if there is no path or the budget has run out.
    */
-  searchFrom(level: number, start: SearchPosition): SearchPosition[] | null {
+  searchFrom(level: number, start: PartialLinearization): PartialLinearization[] | null {
     const { space, returns } = this.#window;
     const stack: PathStep[] = [];
     this.#visit(stack, level, start, null);
@@ -114,14 +114,14 @@ export class PathSearch<Call> {
       if (step.level === returns.length) return pathTo(step, level);
       if (this.exhausted) return null;
       const target = assertDefined(returns[step.level], 'a return');
-      const element = findDoneElement(step.at.done, target.number);
+      const element = findLinearizedOperation(step.at.done, target.number);
       if (element === null) {
         const active = this.#activeAt(step.level);
         this.spent += active.length >> 3;
         for (const to of successors(space, step.at, active, target, false)) {
           this.#visit(stack, step.level, to, step);
         }
-      } else if (unpackAnswer(element) === target.answer) {
+      } else if (unpackAnswerNumber(element) === target.answer) {
         const done = space.sets.without(step.at.done, element);
         this.#visit(stack, step.level + 1, { ...step.at, done }, step);
       }
@@ -129,11 +129,11 @@ export class PathSearch<Call> {
     return null;
   }
 
-  #visit(stack: PathStep[], level: number, each: SearchPosition, before: PathStep | null): void {
+  #visit(stack: PathStep[], level: number, each: PartialLinearization, before: PathStep | null): void {
     const at = applyNonMutating(this.#window.space, each, this.#activeAt(level));
     let visited = this.#visited[level];
     if (visited === undefined) {
-      visited = new VisitedPositions();
+      visited = new VisitedLinearizationSet();
       this.#visited[level] = visited;
     }
     if (!visited.add(at)) return;
@@ -154,8 +154,8 @@ export class PathSearch<Call> {
 }
 
 /** Follows the links back from `last`, and returns the first position of each level from `level` on. */
-function pathTo(last: PathStep, level: number): SearchPosition[] {
-  const path: SearchPosition[] = [];
+function pathTo(last: PathStep, level: number): PartialLinearization[] {
+  const path: PartialLinearization[] = [];
   for (let step: PathStep | null = last; step !== null; step = step.before) path[step.level - level] = step.at;
   return path;
 }
@@ -175,13 +175,18 @@ export function operationsActiveAt<Call>(operations: readonly KeyOperation<Call>
 }
 
 /** Returns `from` after applying every active operation that is known to change nothing and whose answer fits the current state. */
-function applyNonMutating<Call>(space: SearchSpace<Call>, from: SearchPosition, active: readonly KeyOperation<Call>[]): SearchPosition {
+function applyNonMutating<Call>(
+  space: InternedTransitionCache<Call>,
+  from: PartialLinearization,
+  active: readonly KeyOperation<Call>[],
+): PartialLinearization {
   let { done } = from;
   for (const operation of active) {
     if (!operation.changedNothing) continue;
     const { answer } = space.transition(from.state, operation.call);
     if (answer !== operation.answer) continue;
-    if (findDoneElement(from.done, operation.number) === null) done = space.sets.with(done, packDoneElement(operation.number, answer));
+    if (findLinearizedOperation(from.done, operation.number) === null)
+      done = space.sets.with(done, packOperationAndAnswer(operation.number, answer));
   }
   return done === from.done ? from : { state: from.state, done, used: from.used };
 }
@@ -194,31 +199,31 @@ function applyNonMutating<Call>(space: SearchSpace<Call>, from: SearchPosition, 
  * history is about to be dropped.
  */
 function successors<Call>(
-  space: SearchSpace<Call>,
-  from: SearchPosition,
+  space: InternedTransitionCache<Call>,
+  from: PartialLinearization,
   active: readonly KeyOperation<Call>[],
   target: KeyOperation<Call>,
   guessing: boolean,
-): SearchPosition[] {
+): PartialLinearization[] {
   const { state, done, used } = from;
-  const found: SearchPosition[] = [];
-  const fitting: SearchPosition[] = [];
+  const found: PartialLinearization[] = [];
+  const fitting: PartialLinearization[] = [];
   const tried: number[] = [];
-  let last: SearchPosition | null = null;
+  let last: PartialLinearization | null = null;
   for (const operation of active) {
     const { number, call, status } = operation;
     if (status === 'unknown') {
       // Identical calls of unknown outcome are interchangeable, so try only the first unused one.
       if (used.elements.includes(number) || tried.includes(call)) continue;
       tried.push(call);
-    } else if (findDoneElement(done, number) !== null) continue;
+    } else if (findLinearizedOperation(done, number) !== null) continue;
     const { next, answer } = space.transition(state, call);
     if (status === 'ok' && answer !== operation.answer) continue;
     if (next === state && (operation.changedNothing || status === 'unknown' || (status === 'open' && !guessing))) continue;
     const to =
       status === 'unknown'
         ? { state: next, done, used: space.sets.with(used, number) }
-        : { state: next, done: space.sets.with(done, packDoneElement(number, answer)), used };
+        : { state: next, done: space.sets.with(done, packOperationAndAnswer(number, answer)), used };
     if (operation === target) last = to;
     else if (status === 'ok') fitting.push(to);
     else found.push(to);

@@ -2,24 +2,24 @@
 // numbers, so that search positions are cheap to compare and each transition of the model is computed only once.
 
 import { assertDefined } from '../../base/assert.ts';
-import type { CallAnswer, ObjectModel } from './objectModel.ts';
+import type { OperationReturnValue, SequentialSpecification } from './objectModel.ts';
 
 // Small immutable sets of numbers. They are interned, so equal sets are the same object, and adding or removing an element is a
 // cached lookup.
 
 /** An interned, immutable set of numbers. `plus` and `minus` cache the sets that result from adding or removing one element. */
-export interface SmallSet {
+export interface InternedNumberSet {
   /** Unique among the sets of one `SetTable`. */
   readonly id: number;
   /** In ascending order. */
   readonly elements: readonly number[];
-  readonly plus: Map<number, SmallSet>;
-  readonly minus: Map<number, SmallSet>;
+  readonly plus: Map<number, InternedNumberSet>;
+  readonly minus: Map<number, InternedNumberSet>;
 }
 
 class SetTable {
-  readonly empty: SmallSet;
-  readonly #byText = new Map<string, SmallSet>();
+  readonly empty: InternedNumberSet;
+  readonly #byText = new Map<string, InternedNumberSet>();
 
   constructor() {
     this.empty = this.of([]);
@@ -31,17 +31,17 @@ class SetTable {
   }
 
   /** Returns the interned set of `elements`, which must be in ascending order. */
-  of(elements: readonly number[]): SmallSet {
+  of(elements: readonly number[]): InternedNumberSet {
     const text = elements.join();
     const known = this.#byText.get(text);
     if (known !== undefined) return known;
-    const created: SmallSet = { id: this.#byText.size, elements, plus: new Map(), minus: new Map() };
+    const created: InternedNumberSet = { id: this.#byText.size, elements, plus: new Map(), minus: new Map() };
     this.#byText.set(text, created);
     return created;
   }
 
   /** Returns `set` with `element` added. */
-  with(set: SmallSet, element: number): SmallSet {
+  with(set: InternedNumberSet, element: number): InternedNumberSet {
     const known = set.plus.get(element);
     if (known !== undefined) return known;
     const elements = set.elements.includes(element) ? set.elements : [...set.elements, element].sort((a, b) => a - b);
@@ -51,7 +51,7 @@ class SetTable {
   }
 
   /** Returns `set` with `element` removed. */
-  without(set: SmallSet, element: number): SmallSet {
+  without(set: InternedNumberSet, element: number): InternedNumberSet {
     const known = set.minus.get(element);
     if (known !== undefined) return known;
     const created = this.of(set.elements.filter((each) => each !== element));
@@ -61,7 +61,7 @@ class SetTable {
 }
 
 /** Returns true if every element of `a` is in `b`. Both must come from the same `SetTable`. */
-function isSubset(a: SmallSet, b: SmallSet): boolean {
+function isSubset(a: InternedNumberSet, b: InternedNumberSet): boolean {
   if (a === b || a.elements.length === 0) return true;
   if (a.elements.length >= b.elements.length) return false;
   let at = 0;
@@ -96,17 +96,17 @@ class Numbering<T> {
 const CALLS_MAX = 2 ** 24;
 
 /** Numbers the states, calls and answers of one key's linearizability search, and caches the model's transitions between them. */
-export class SearchSpace<Call> {
+export class InternedTransitionCache<Call> {
   readonly sets = new SetTable();
-  readonly #model: ObjectModel<Call>;
+  readonly #model: SequentialSpecification<Call>;
   readonly #states = new Numbering<string | null>();
-  readonly #answers = new Numbering<CallAnswer>();
+  readonly #answers = new Numbering<OperationReturnValue>();
   readonly #calls = new Numbering<Call>();
   readonly #transitions = new Map<number, ModelTransition>();
   /** The total length of all interned states. */
   #characters = 0;
 
-  constructor(model: ObjectModel<Call>) {
+  constructor(model: SequentialSpecification<Call>) {
     this.#model = model;
   }
 
@@ -129,11 +129,11 @@ export class SearchSpace<Call> {
     return this.#states.values[number] ?? null;
   }
 
-  answerNumber(answer: CallAnswer): number {
+  answerNumber(answer: OperationReturnValue): number {
     return this.#answers.numberOf(answer);
   }
 
-  answer(number: number): CallAnswer {
+  answer(number: number): OperationReturnValue {
     return this.#answers.values[number] ?? null;
   }
 
@@ -180,43 +180,43 @@ export interface KeyOperation<Call> {
  * operations of unknown outcome that have taken effect. With equal `state` and `done`, a position whose `used` is a subset of
  * another's is at least as good, since it can still apply the rest.
  */
-export interface SearchPosition {
+export interface PartialLinearization {
   readonly state: number;
-  readonly done: SmallSet;
-  readonly used: SmallSet;
+  readonly done: InternedNumberSet;
+  readonly used: InternedNumberSet;
 }
 
 const ANSWERS_MAX = 2 ** 21;
 
 /** Packs an operation's number and its answer's number into one element of `SearchPosition.done`. */
-export function packDoneElement(operation: number, answer: number): number {
+export function packOperationAndAnswer(operation: number, answer: number): number {
   return operation * ANSWERS_MAX + answer;
 }
 
 /** Returns the operation's number from an element made by `packDoneElement`. */
-export function unpackOperation(element: number): number {
+export function unpackOperationNumber(element: number): number {
   return Math.floor(element / ANSWERS_MAX);
 }
 
 /** Returns the answer's number from an element made by `packDoneElement`. */
-export function unpackAnswer(element: number): number {
+export function unpackAnswerNumber(element: number): number {
   return element % ANSWERS_MAX;
 }
 
 /** Returns the element of the set `done` that belongs to `operation`, or null if the operation hasn't taken effect. */
-export function findDoneElement(done: SmallSet, operation: number): number | null {
-  for (const element of done.elements) if (unpackOperation(element) === operation) return element;
+export function findLinearizedOperation(done: InternedNumberSet, operation: number): number | null {
+  for (const element of done.elements) if (unpackOperationNumber(element) === operation) return element;
   return null;
 }
 
 /** Converts a search position from the numbering of one `SearchSpace` to that of another. */
-export function renumberPosition<Call>(
-  from: SearchSpace<Call>,
-  to: SearchSpace<Call>,
-  { state, done, used }: SearchPosition,
-): SearchPosition {
+export function renumberPartialLinearization<Call>(
+  from: InternedTransitionCache<Call>,
+  to: InternedTransitionCache<Call>,
+  { state, done, used }: PartialLinearization,
+): PartialLinearization {
   const elements = done.elements.map((element) =>
-    packDoneElement(unpackOperation(element), to.answerNumber(from.answer(unpackAnswer(element)))),
+    packOperationAndAnswer(unpackOperationNumber(element), to.answerNumber(from.answer(unpackAnswerNumber(element)))),
   );
   return {
     state: to.stateNumber(from.state(state)),
@@ -231,12 +231,12 @@ const SETS_MAX = 2 ** 26;
  * The set of positions that a search has visited. A position is left out if another has the same `state` and `done` and a subset
  * of its `used`, because that one can reach everything it can.
  */
-export class VisitedPositions {
-  readonly #byStateAndDone = new Map<number, SearchPosition[]>();
+export class VisitedLinearizationSet {
+  readonly #byStateAndDone = new Map<number, PartialLinearization[]>();
   size = 0;
 
   /** Adds a position. Returns false if the set already has it, or one that is at least as good. */
-  add(position: SearchPosition): boolean {
+  add(position: PartialLinearization): boolean {
     const key = position.state * SETS_MAX + position.done.id;
     const existing = this.#byStateAndDone.get(key);
     if (existing === undefined) {
@@ -252,7 +252,7 @@ export class VisitedPositions {
     return true;
   }
 
-  all(): SearchPosition[] {
+  all(): PartialLinearization[] {
     return [...this.#byStateAndDone.values()].flat();
   }
 }

@@ -4,7 +4,7 @@ import type { ClientReply } from '../../raft/contract.ts';
 import type { DictValue, NodeId, RequestId } from '../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
-import { matchesSummary, summarizeValue, type ReferenceState } from '../referenceState.ts';
+import { matchesValueSummary, summarizeStoredValue, type ReferenceStateMachine } from '../referenceState.ts';
 
 type Result = ClientReply['result'];
 
@@ -25,14 +25,14 @@ export interface StaleReadStats {
   readonly latest: StaleRead | null;
 }
 
-export const noStaleReads: StaleReadStats = { count: 0, latest: null };
+export const emptyStaleReadStats: StaleReadStats = { count: 0, latest: null };
 
 /** Returns `before` updated with the stale local reads that `event` answered. Returns the same object if there were none. */
 export function countStaleReads(
   before: StaleReadStats,
   event: TraceEvent,
   requests: readonly RequestRecord[],
-  { dict }: ReferenceState,
+  { dict }: ReferenceStateMachine,
 ): StaleReadStats {
   let seen = before;
   for (const { request, status, result } of event.replies) {
@@ -46,6 +46,8 @@ export function countStaleReads(
   return seen;
 }
 
-function isSame(result: Result, committed: Parameters<typeof summarizeValue>[0]): boolean {
-  return typeof result !== 'number' && typeof result !== 'boolean' && matchesSummary(result ?? undefined, summarizeValue(committed));
+function isSame(result: Result, committed: Parameters<typeof summarizeStoredValue>[0]): boolean {
+  return (
+    typeof result !== 'number' && typeof result !== 'boolean' && matchesValueSummary(result ?? undefined, summarizeStoredValue(committed))
+  );
 }

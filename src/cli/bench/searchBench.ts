@@ -3,7 +3,7 @@
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
 import { createLinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
-import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
+import { type OperationReturnValue, type DictCall, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
 import { fuzzOneSeed } from '../../fuzzer/fuzzRun.ts';
 import { randomRunSetup } from '../../fuzzer/randomSetup.ts';
 import { SMALL_CLUSTER_SIZES, randomSwarmCommandMix, runSwarmFuzzing } from '../../fuzzer/swarm.ts';
@@ -79,7 +79,7 @@ const CLIENTS = 10;
 const OPERATIONS = 10_000;
 const KEY = 'x';
 
-type HistoryEvent = { readonly id: number; readonly call: DictCall } | { readonly id: number; readonly answer: CallAnswer };
+type HistoryEvent = { readonly id: number; readonly call: DictCall } | { readonly id: number; readonly answer: OperationReturnValue };
 
 /**
  * Checks a history of 10,000 completed operations by 10 clients on one key. Nearly all the time, every client has an operation in
@@ -88,7 +88,7 @@ type HistoryEvent = { readonly id: number; readonly call: DictCall } | { readonl
  */
 export function benchLinearizability(seed: number): LinearizabilityBenchResult {
   const steps = generateHistory(createPrng(seed, 0x6c696e));
-  const check = createLinearizabilityChecker(dictModel);
+  const check = createLinearizabilityChecker(dictSequentialSpec);
   const began = performance.now();
   for (const step of steps) {
     if ('call' in step) check.invoke(step.id, KEY, step.call);
@@ -103,14 +103,14 @@ interface BenchClient {
   readonly id: number;
   readonly call: DictCall;
   /** The operation's result, or null if it hasn't taken effect yet. */
-  answer: { readonly is: CallAnswer } | null;
+  answer: { readonly is: OperationReturnValue } | null;
 }
 
 /** Generates a linearizable history, by applying each operation to a real dictionary at a random point between its call and its return. */
 function generateHistory(prng: Prng): HistoryEvent[] {
   const steps: HistoryEvent[] = [];
   const clients: (BenchClient | null)[] = new Array<null>(CLIENTS).fill(null);
-  let state = dictModel.start;
+  let state = dictSequentialSpec.start;
   let invoked = 0;
   while (steps.length < 2 * OPERATIONS) {
     const at = nextIntBelow(prng, CLIENTS);
@@ -122,7 +122,7 @@ function generateHistory(prng: Prng): HistoryEvent[] {
       clients[at] = { id: invoked, call, answer: null };
       steps.push({ id: invoked, call });
     } else if (client.answer === null) {
-      const { next, answer } = dictModel.apply(state, client.call);
+      const { next, answer } = dictSequentialSpec.apply(state, client.call);
       state = next;
       client.answer = { is: answer };
     } else {

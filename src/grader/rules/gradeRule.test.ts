@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
+import { ClientHistoryChecker } from '../../checking/linearizability/clientHistory.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { sampleOf, sweep } from '../../testing/sweep.ts';
@@ -111,7 +111,7 @@ it('doesn’t call a rule right that agrees with the whole table and does harm i
 
 it('doesn’t call a wrong rule harmless if its random runs couldn’t be checked', () => {
   expect(wrong('mayVoteFor', 'return votedFor === null;').fuzzProgress?.isInconclusive).toBe(false);
-  const verdict = vi.spyOn(ClientHistory.prototype, 'verdict', 'get').mockReturnValue('unknown');
+  const verdict = vi.spyOn(ClientHistoryChecker.prototype, 'verdict', 'get').mockReturnValue('unknown');
   onTestFinished(() => verdict.mockRestore());
   expect(wrong('mayVoteFor', 'return votedFor === null;').fuzzProgress?.isInconclusive).toBe(true);
 });

@@ -7,7 +7,7 @@
 
 import type { Resumable } from '../../base/resumable.ts';
 import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
-import { dictModel, type ObjectModel } from '../../checking/linearizability/objectModel.ts';
+import { dictSequentialSpec, type SequentialSpecification } from '../../checking/linearizability/objectModel.ts';
 import type { ImportedFile, ImportedOperation, ImportedTrace, ClientHistoryPosition, VersionedRegisterCall } from '../importedTrace.ts';
 import type { LogCheckVerdict, NonLinearizableHistory, InitialRegisterValue, LogViolation, CheckUndecidedReason } from './checkVerdict.ts';
 import { firstUnreadLines } from './coverage.ts';
@@ -28,7 +28,7 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, L
     string,
     {
       readonly register: IndexedOperation<VersionedRegisterCall>[];
-      readonly dict: IndexedOperation<Parameters<typeof dictModel.fingerprint>[0]>[];
+      readonly dict: IndexedOperation<Parameters<typeof dictSequentialSpec.fingerprint>[0]>[];
     }
   >();
   for (const [id, operation] of operations.entries()) {
@@ -48,14 +48,15 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, L
     const { key = '', asked } = (register[0] ?? dict[0])?.operation ?? {};
     const beginning = files[asked?.file ?? -1]?.beginning ?? 'there';
     const hasVersions = register.some(({ call }) => call.version !== undefined);
-    const modelOf = (value: string | null): ObjectModel<VersionedRegisterCall> =>
+    const modelOf = (value: string | null): SequentialSpecification<VersionedRegisterCall> =>
       jepsenRegisterModel(value, hasVersions && value === null && beginning === 'there' ? 0 : null);
     const start = yield* inferInitialValue(register, beginning, modelOf);
     if (start !== null && beginning !== 'missing') initial.push({ key, value: start });
     const model = modelOf(start);
     const held = (steps: readonly InvocationOrResponse<VersionedRegisterCall>[], from: number): NonLinearizableHistory['held'] =>
       possibleValuesByLine(model, start, steps, from);
-    const result = register.length > 0 ? yield* checkHistory(model, register, held) : yield* checkHistory(dictModel, dict, () => []);
+    const result =
+      register.length > 0 ? yield* checkHistory(model, register, held) : yield* checkHistory(dictSequentialSpec, dict, () => []);
     if (result === null) continue;
     if (result === 'undecided') why ??= 'searchLimit';
     // An operation on an unread line could explain any later response.
@@ -87,7 +88,7 @@ const isPlainWrite = (what: ImportedOperation['what']): boolean =>
 function* inferInitialValue(
   history: readonly IndexedOperation<VersionedRegisterCall>[],
   beginning: ImportedFile['beginning'],
-  modelOf: (start: string | null) => ObjectModel<VersionedRegisterCall>,
+  modelOf: (start: string | null) => SequentialSpecification<VersionedRegisterCall>,
 ): Resumable<number, string | null> {
   const steps = stepsOf(history);
   const written = new Set<string>();
@@ -117,7 +118,7 @@ function* inferInitialValue(
 
 /** Checks the history of one key. Returns null if it is linearizable. */
 function* checkHistory<Call>(
-  model: ObjectModel<Call>,
+  model: SequentialSpecification<Call>,
   numbered: readonly IndexedOperation<Call>[],
   held: (steps: readonly InvocationOrResponse<Call>[], fromLine: number) => NonLinearizableHistory['held'],
 ): Resumable<number, NonLinearizableHistory | 'undecided' | null> {
@@ -148,7 +149,7 @@ const MAX_POSSIBLE_VALUES = 24;
 
 /** Returns, for each line from `from` on, the values that an instantaneous read could have returned just after that line. */
 function possibleValuesByLine(
-  model: ObjectModel<VersionedRegisterCall>,
+  model: SequentialSpecification<VersionedRegisterCall>,
   start: string | null,
   steps: readonly InvocationOrResponse<VersionedRegisterCall>[],
   from: number,
@@ -241,7 +242,7 @@ export interface ShrunkNonLinearizableHistory<Call> {
  * 3 is a violation too, but doesn't show what went wrong.
  */
 function* shrinkHistory<Call>(
-  model: ObjectModel<Call>,
+  model: SequentialSpecification<Call>,
   history: readonly IndexedOperation<Call>[],
   failing: IndexedOperation<Call>,
 ): Resumable<number, ShrunkNonLinearizableHistory<Call>> {
@@ -265,7 +266,11 @@ function* shrinkHistory<Call>(
   }
 }
 
-function stillFails<Call>(model: ObjectModel<Call>, part: readonly IndexedOperation<Call>[], failing: IndexedOperation<Call>): boolean {
+function stillFails<Call>(
+  model: SequentialSpecification<Call>,
+  part: readonly IndexedOperation<Call>[],
+  failing: IndexedOperation<Call>,
+): boolean {
   const check = createLinearizabilityChecker(model);
   const wrong = stepsOf(part).find((step) => feedStep(check, step));
   return wrong?.of === failing;
@@ -273,7 +278,7 @@ function stillFails<Call>(model: ObjectModel<Call>, part: readonly IndexedOperat
 
 /** Returns the operations whose effect would give `failing` its response, except those that another of them has certainly overwritten. */
 function findExplainingOperations<Call>(
-  model: ObjectModel<Call>,
+  model: SequentialSpecification<Call>,
   history: readonly IndexedOperation<Call>[],
   failing: IndexedOperation<Call>,
 ): IndexedOperation<Call>[] {
@@ -295,7 +300,7 @@ function findExplainingOperations<Call>(
 }
 
 /** Returns a state in which the call succeeds. For a compare-and-set, that is a register with the expected value. */
-function stateBefore<Call>(model: ObjectModel<Call>, call: Call): string | null {
+function stateBefore<Call>(model: SequentialSpecification<Call>, call: Call): string | null {
   if (typeof call !== 'object' || call === null || !('op' in call)) return model.start;
   return jepsenRegisterModel('expected' in call ? String(call.expected) : null, null).start;
 }

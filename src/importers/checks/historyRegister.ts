@@ -1,7 +1,7 @@
 // Defines the register model for Jepsen histories. Unlike the plain register, it can be set to nil and compared with nil. It can
 // also count versions as etcd does, where each write and each successful compare-and-set adds one.
 
-import { type ObjectModel, registerModel } from '../../checking/linearizability/objectModel.ts';
+import { type SequentialSpecification, registerModel } from '../../checking/linearizability/objectModel.ts';
 import type { VersionedRegisterCall } from '../importedTrace.ts';
 
 const NIL = 'nil';
@@ -13,7 +13,7 @@ const WRONG_VERSION = -1;
  * version is `?` until the first response that includes one.
  * @param version the version before the first operation, or null if it is unknown or the history has no versions
  */
-export function jepsenRegisterModel(value: string | null, version: number | null): ObjectModel<VersionedRegisterCall> {
+export function jepsenRegisterModel(value: string | null, version: number | null): SequentialSpecification<VersionedRegisterCall> {
   return {
     ...registerModel,
     start: `${version ?? '?'} ${value ?? NIL}`,

@@ -1,6 +1,11 @@
 // Extracts the client operations from one of the playground's own full traces, so that they can be checked for linearizability.
 
-import { type CallAnswer, type DictCall, dictModel, encodeKeyState } from '../../checking/linearizability/objectModel.ts';
+import {
+  type OperationReturnValue,
+  type DictCall,
+  dictSequentialSpec,
+  encodeKeyState,
+} from '../../checking/linearizability/objectModel.ts';
 import type { ImportedOperation, ClientHistoryPosition } from '../importedTrace.ts';
 import { asWholeNumber, asObject, type UnvalidatedJsonObject, asArray, asNonEmptyString } from '../jsonFields.ts';
 import type { ParsedEventCollector } from '../recorder.ts';
@@ -49,7 +54,7 @@ export class TraceClientOperationReader {
         const open = { ...asked, client: id, asked: { ...this.#now, nth } };
         if (at > committed) this.#open.set(session ?? id, open);
         else {
-          const { next, answer } = dictModel.apply(states.get(asked.key) ?? null, asked.call);
+          const { next, answer } = dictSequentialSpec.apply(states.get(asked.key) ?? null, asked.call);
           states.set(asked.key, next);
           this.#close(session ?? id, open, { ...this.#now, nth: nth + 1 }, 'ok', answer);
         }
@@ -96,7 +101,7 @@ export class TraceClientOperationReader {
     { client, key, asked, call }: OpenDictCall,
     answered: ClientHistoryPosition | null,
     outcome: ImportedOperation['outcome'],
-    answer: CallAnswer,
+    answer: OperationReturnValue,
   ): void {
     this.#open.delete(id);
     this.#done.add(id);
@@ -124,7 +129,7 @@ function callOf(request: UnvalidatedJsonObject): { readonly call: DictCall; read
   return { call: 'set' in command ? { set: [key, value] } : { append: [key, value] }, key };
 }
 
-function answerOf(call: DictCall, result: unknown): CallAnswer {
+function answerOf(call: DictCall, result: unknown): OperationReturnValue {
   if ('read' in call)
     return Array.isArray(result) ? encodeKeyState(result.map(String)) : typeof result === 'string' ? encodeKeyState(result) : null;
   return typeof result === 'string' || typeof result === 'number' || typeof result === 'boolean' ? result : null;

@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest';
-import { defaultHistoryLimits } from '../../checking/linearizability/objectModel.ts';
+import { defaultLinearizabilityLimits } from '../../checking/linearizability/objectModel.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 
 it('marks Linearizability as undecided from the event at which its check gives up', async () => {
   // S1 crashes with more unanswered writes than the check keeps. S2 commits them, and a read finds one that the check has dropped.
-  const writes = Array.from({ length: defaultHistoryLimits.unknown + 2 }, (_, i) => ({ propose: { to: 'S1', set: ['x', `${i}`] } }));
+  const writes = Array.from({ length: defaultLinearizabilityLimits.unknown + 2 }, (_, i) => ({
+    propose: { to: 'S1', set: ['x', `${i}`] },
+  }));
   const steps = [
     { campaign: 'S1' },
     { settle: true },

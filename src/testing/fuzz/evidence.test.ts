@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
-import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
+import { ClientHistoryChecker } from '../../checking/linearizability/clientHistory.ts';
 import { FUZZ_OPTIONS, fuzzSettings } from '../../cli/fuzz/settings.ts';
 import { parseArguments } from '../../cli/parser/options.ts';
 import { fuzzSchedules } from '../../cli/fuzz/schedules.ts';
@@ -40,7 +40,7 @@ async function huntedIn(document: object, ...args: string[]): ReturnType<typeof 
 
 const NO_VERDICT = { status: 3, said: expect.stringMatching(/^No verdict/) as string };
 /** Random runs hardly ever come to a history that is too hard. */
-const giveUpLinearizability = () => vi.spyOn(ClientHistory.prototype, 'verdict', 'get').mockReturnValue('unknown');
+const giveUpLinearizability = () => vi.spyOn(ClientHistoryChecker.prototype, 'verdict', 'get').mockReturnValue('unknown');
 
 it('hunt has no verdict when its runs are given up as too long', async () => {
   const cluster = { nodes: ['S1', 'S2', 'S3'], options: { heartbeatMs: 1, electionTimeoutMs: [100_000, 200_000] } };

@@ -1,12 +1,12 @@
 /** Loads the recorded etcd register histories in fixtures/, each with its known linearizability verdict. */
 import { readFileSync } from 'node:fs';
-import type { CallOutcome } from '../../checking/linearizability/linearizability.ts';
+import type { OperationEndStatus } from '../../checking/linearizability/linearizability.ts';
 import type { RegisterCall } from '../../checking/linearizability/objectModel.ts';
 
 /** The invocation or the completion of an operation in a history. Operations are numbered from 1. */
 export type HistoryEvent =
   | { readonly operation: number; readonly call: RegisterCall }
-  | { readonly operation: number; readonly outcome: CallOutcome };
+  | { readonly operation: number; readonly outcome: OperationEndStatus };
 
 export interface HistoryWithVerdict {
   readonly name: string;
@@ -54,7 +54,7 @@ function readCall(text: string): RegisterCall {
   return { op: 'cas', expected, next };
 }
 
-function readOutcome(call: RegisterCall, sign: string, value: string): CallOutcome {
+function readOutcome(call: RegisterCall, sign: string, value: string): OperationEndStatus {
   if (sign === '~') return { status: 'unknown' };
   if (call.op === 'read') return { status: 'ok', answer: value === 'nil' ? null : value };
   // A compare-and-set that failed has seen another value than it expected.

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
+import { type DictCall, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
 import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { sweep } from '../sweep.ts';
 import { arbitraryHistory, isLinearizableByBruteForce, feedHistoryEvent, type DictHistoryEvent } from './randomHistories.ts';
 
 function fed(events: readonly DictHistoryEvent[]): LinearizabilityChecker<DictCall> {
-  const check = createLinearizabilityChecker(dictModel);
+  const check = createLinearizabilityChecker(dictSequentialSpec);
   for (const event of events) feedHistoryEvent(check, event);
   return check;
 }
@@ -17,7 +17,7 @@ describe('against a checker that tries every order', () => {
   it.each([true, false])('gives the same verdict after every event of a short history (wrong answers: %s)', (lies) => {
     fc.assert(
       fc.property(arbitraryHistory(7, lies), (events) => {
-        const check = createLinearizabilityChecker(dictModel);
+        const check = createLinearizabilityChecker(dictSequentialSpec);
         let right = true;
         for (const [at, event] of events.entries()) {
           feedHistoryEvent(check, event);

@@ -1,11 +1,11 @@
 /** Generates random client histories, and provides a brute-force reference against which the linearizability checker is tested. */
 import fc from 'fast-check';
-import { type CallAnswer, type DictCall, dictModel } from '../../checking/linearizability/objectModel.ts';
-import type { CallOutcome, LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
+import { type OperationReturnValue, type DictCall, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
+import type { OperationEndStatus, LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 
 export type DictHistoryEvent =
   | { readonly operation: number; readonly call: DictCall }
-  | { readonly operation: number; readonly outcome: CallOutcome };
+  | { readonly operation: number; readonly outcome: OperationEndStatus };
 
 /** Passes one history event to the checker, as an operation on the key `x`. */
 export function feedHistoryEvent(check: LinearizabilityChecker<DictCall>, event: DictHistoryEvent): void {
@@ -17,7 +17,7 @@ interface HistoryOperation {
   readonly call: DictCall;
   readonly invokedAt: number;
   returnedAt: number;
-  answer: CallAnswer | undefined;
+  answer: OperationReturnValue | undefined;
   refused: boolean;
 }
 
@@ -25,7 +25,7 @@ interface HistoryOperation {
  * Decides linearizability by trying every order of the operations. Its only optimisation is to remember which combinations of
  * state and remaining operations have already failed.
  */
-export function isLinearizableByBruteForce(events: readonly DictHistoryEvent[], start: string | null = dictModel.start): boolean {
+export function isLinearizableByBruteForce(events: readonly DictHistoryEvent[], start: string | null = dictSequentialSpec.start): boolean {
   const whole = new Map<number, HistoryOperation>();
   for (const [at, event] of events.entries()) {
     if ('call' in event) {
@@ -55,7 +55,7 @@ function hasValidOrder(left: readonly HistoryOperation[], state: string | null, 
   failed.add(here);
   return left.some((operation) => {
     if (operation.invokedAt > firstReturn) return false;
-    const { next, answer } = dictModel.apply(state, operation.call);
+    const { next, answer } = dictSequentialSpec.apply(state, operation.call);
     if (operation.answer !== undefined && operation.answer !== answer) return false;
     return hasValidOrder(
       left.filter((each) => each !== operation),
@@ -80,7 +80,7 @@ interface Client {
   readonly operation: number;
   readonly call: DictCall;
   /** Undefined until the operation has taken effect. */
-  answer?: CallAnswer;
+  answer?: OperationReturnValue;
 }
 
 /**
@@ -104,10 +104,10 @@ function simulateHistory(
   const events: DictHistoryEvent[] = [];
   const clients = new Map<number, Client>();
   const orphans: Client[] = [];
-  let state = dictModel.start;
+  let state = dictSequentialSpec.start;
   let operations = 0;
   const takeEffect = (client: Client): void => {
-    const { next, answer } = dictModel.apply(state, client.call);
+    const { next, answer } = dictSequentialSpec.apply(state, client.call);
     state = next;
     client.answer = answer;
   };
@@ -126,14 +126,14 @@ function simulateHistory(
       const status = answer === undefined ? (luck < failureRate / 2 ? 'refused' : 'unknown') : luck < failureRate / 4 ? 'unknown' : 'ok';
       if (status === 'unknown' && answer === undefined) orphans.push(client);
       const reported = luck > 399 - lying ? wrongAnswer(client.call, answer ?? null) : (answer ?? null);
-      const outcome: CallOutcome = status === 'ok' ? { status, answer: reported } : { status };
+      const outcome: OperationEndStatus = status === 'ok' ? { status, answer: reported } : { status };
       events.push({ operation: client.operation, outcome });
     }
   }
   return events;
 }
 
-function wrongAnswer(call: DictCall, answer: CallAnswer): CallAnswer {
+function wrongAnswer(call: DictCall, answer: OperationReturnValue): OperationReturnValue {
   if (typeof answer === 'boolean') return !answer;
   if ('read' in call) return answer === 's1' ? null : 's1';
   if ('append' in call) return answer === 1 ? 2 : 1;

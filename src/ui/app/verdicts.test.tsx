@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { prerender } from 'react-dom/static';
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { ClientHistory } from '../../checking/linearizability/clientHistory.ts';
+import { ClientHistoryChecker } from '../../checking/linearizability/clientHistory.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
@@ -117,7 +117,7 @@ describe('the invariants', () => {
     for (const pill of await pills()) expect(pill).toContain(CHECK_MARK);
     expect(await html(<StepUnitField />)).toContain(englishWords.transport.grain.noViolation);
 
-    vi.spyOn(ClientHistory.prototype, 'verdict', 'get').mockReturnValue('unknown');
+    vi.spyOn(ClientHistoryChecker.prototype, 'verdict', 'get').mockReturnValue('unknown');
     await page.newRun(threeNodeSetup);
     for (const pill of await pills())
       expect([pill, textOf(pill)]).toEqual([expect.not.stringMatching(HOLDS), expect.stringMatching(/unknown/)]);
