@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { BENCH_SPEC } from './bench/benchArguments.ts';
-import { createStyle } from './io/style.ts';
-import { COMMANDS, dispatch } from './main.ts';
+import { createAnsiTextStyles } from './io/style.ts';
+import { COMMANDS, dispatchCliCommand } from './main.ts';
 import { silentContext } from './parser/command.testkit.ts';
 import type { CommandContext } from './parser/command.ts';
 import { parseArguments } from './parser/options.ts';
@@ -18,7 +18,7 @@ const commands = await Promise.all(COMMANDS.map(async (entry) => ({ ...entry, ..
 async function run(args: readonly string[], context: Partial<CommandContext> = {}) {
   let [stdout, stderr] = ['', ''];
   const print = (text: string): void => void (stdout += text);
-  const code = await dispatch(args, { ...silentContext, print, printError: (line) => (stderr += `${line}\n`), ...context });
+  const code = await dispatchCliCommand(args, { ...silentContext, print, printError: (line) => (stderr += `${line}\n`), ...context });
   return { code, stdout, stderr };
 }
 
@@ -157,7 +157,7 @@ it.each([
 ])('%j prints a summary on a terminal, and JSON in a pipe or with --json', async (args, code, verdict) => {
   const piped = await run(args);
   expect([piped.code, JSON.parse(piped.stdout)]).toEqual([code, expect.any(Object)]);
-  expect(await run([...args, '--json'], { isInteractive: true, style: createStyle(true) })).toEqual(piped);
+  expect(await run([...args, '--json'], { isInteractive: true, style: createAnsiTextStyles(true) })).toEqual(piped);
   const shown = await run(args, { isInteractive: true });
   const lines = shown.stdout.split('\n');
   expect([shown.code, lines.length < 30]).toEqual([code, true]);

@@ -3,25 +3,25 @@ import { existsSync } from 'node:fs';
 import { didYouMean } from '../base/spelling.ts';
 import { quoteForMessage } from '../base/quote.ts';
 import { bundledLessons, bundledScenarios, mayBeBundledId } from './io/bundled.ts';
-import { PROGRAM, resolveUserPath } from './io/invocation.ts';
-import { processTerminal, type Terminal } from './io/terminal.ts';
-import { type CliCommand, type CommandContext, EXIT, type Installation, runCommand } from './parser/command.ts';
+import { CLI_PROGRAM_NAME, resolveUserPath } from './io/invocation.ts';
+import { createStdioTerminal, type Terminal } from './io/terminal.ts';
+import { type CliCommand, type CommandContext, EXIT_CODES, type CloneOrPackageBehavior, runCommand } from './parser/command.ts';
 import { programHelp } from './parser/help.ts';
-import { expandArguments } from './parser/shellArguments.ts';
+import { expandGlobArguments } from './parser/shellArguments.ts';
 
 /** Commands are loaded on demand, so that each starts quickly. An alias is an earlier name, which scripts rely on. */
 export const COMMANDS: readonly { readonly name: string; readonly alias?: string; load(): Promise<CliCommand> }[] = [
   { name: 'serve', load: loadDefaultCommand },
-  { name: 'test', load: async () => (await import('./commands/test.ts')).testCommand },
+  { name: 'test', load: async () => (await import('./commands/test.ts')).testUserRaftCommand },
   { name: 'check-logs', alias: 'judge', load: async () => (await import('./commands/checkLogs.ts')).checkLogsCommand },
-  { name: 'scenario', load: async () => (await import('./commands/scenario.ts')).scenarioCommand },
+  { name: 'scenario', load: async () => (await import('./commands/scenario.ts')).runScenarioFileCommand },
   { name: 'experiment', alias: 'ask', load: async () => (await import('./commands/experiment.ts')).experimentCommand },
-  { name: 'lesson', load: async () => (await import('./commands/lesson.ts')).lessonCommand },
-  { name: 'homework', load: async () => (await import('./commands/homework.ts')).homeworkCommand },
-  { name: 'hunt', load: async () => (await import('./commands/hunt.ts')).huntCommand },
+  { name: 'lesson', load: async () => (await import('./commands/lesson.ts')).printLessonCommand },
+  { name: 'homework', load: async () => (await import('./commands/homework.ts')).gradeHomeworkCommand },
+  { name: 'hunt', load: async () => (await import('./commands/hunt.ts')).findCounterexampleCommand },
   { name: 'fuzz', load: async () => (await import('./commands/fuzz.ts')).fuzzCommand },
   { name: 'explore', load: async () => (await import('./commands/explore.ts')).exploreCommand },
-  { name: 'fuzz-format', alias: 'documents', load: async () => (await import('./commands/fuzzFormat.ts')).fuzzFormatCommand },
+  { name: 'fuzz-format', alias: 'documents', load: async () => (await import('./commands/fuzzFormat.ts')).fuzzScenarioParserCommand },
 ];
 
 async function loadDefaultCommand(): Promise<CliCommand> {
@@ -29,12 +29,15 @@ async function loadDefaultCommand(): Promise<CliCommand> {
 }
 
 /** Runs the command line in this process, and sets its exit code. */
-export async function main(args: readonly string[], installation: Installation): Promise<void> {
-  process.exitCode = await dispatch(expandArguments(args, resolveUserPath('.')), { ...processTerminal(), ...installation });
+export async function main(args: readonly string[], installation: CloneOrPackageBehavior): Promise<void> {
+  process.exitCode = await dispatchCliCommand(expandGlobArguments(args, resolveUserPath('.')), {
+    ...createStdioTerminal(),
+    ...installation,
+  });
 }
 
 /** Runs the command that `args` names, or `serve` if it names none, and returns the exit code. */
-export async function dispatch(args: readonly string[], context: CommandContext): Promise<number> {
+export async function dispatchCliCommand(args: readonly string[], context: CommandContext): Promise<number> {
   const [first = '', ...rest] = args;
   if (['help', '--help', '-h'].includes(first))
     return help(
@@ -62,11 +65,11 @@ async function help(topic: string | undefined, context: CommandContext): Promise
   }
   const commands = await Promise.all(COMMANDS.map(async (entry) => ({ ...entry, ...(await entry.load()) })));
   context.print(programHelp(commands, await loadDefaultCommand(), context.style));
-  return EXIT.ok;
+  return EXIT_CODES.ok;
 }
 
 function unknownCommand(what: string, word: string, otherNames: readonly string[], { printError }: Terminal): number {
   const names = [...COMMANDS.flatMap(({ name, alias }) => (alias === undefined ? [name] : [name, alias])), 'help', ...otherNames];
-  printError(`There is no ${what} ${quoteForMessage(word)}${didYouMean(word, names)}.\nTo list the commands: ${PROGRAM} --help`);
-  return EXIT.usage;
+  printError(`There is no ${what} ${quoteForMessage(word)}${didYouMean(word, names)}.\nTo list the commands: ${CLI_PROGRAM_NAME} --help`);
+  return EXIT_CODES.usage;
 }

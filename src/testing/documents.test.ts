@@ -2,8 +2,8 @@
 // message, or else load or run normally.
 
 import { describe, expect, it } from 'vitest';
-import { mutatedDocument } from '../cli/formatFuzz/mutate.ts';
-import { tryDocument, type DocumentTrial } from '../cli/formatFuzz/tryDocument.ts';
+import { generateMutatedScenario } from '../cli/formatFuzz/mutate.ts';
+import { tryFuzzedScenario, type ScenarioFuzzOutcome } from '../cli/formatFuzz/tryDocument.ts';
 import { sweep } from './sweep.ts';
 
 const READ = sweep(300, 9000);
@@ -12,9 +12,9 @@ const EVENTS = 5000;
 
 describe('hostile documents', () => {
   it('come to a short sentence or to a run, and never to anything else', () => {
-    const came: Record<DocumentTrial['ending'], number> = { refused: 0, read: 0, ran: 0, calledOff: 0 };
+    const came: Record<ScenarioFuzzOutcome['ending'], number> = { refused: 0, read: 0, ran: 0, calledOff: 0 };
     for (let number = 1; number <= READ; number += 1) {
-      const trial = tryDocument(mutatedDocument(number), { events: number % RUN_EVERY === 0 ? EVENTS : 0, clock: () => 0 });
+      const trial = tryFuzzedScenario(generateMutatedScenario(number), { events: number % RUN_EVERY === 0 ? EVENTS : 0, clock: () => 0 });
       expect([number, trial.findings]).toEqual([number, []]);
       came[trial.ending] += 1;
     }
@@ -25,7 +25,7 @@ describe('hostile documents', () => {
   }, 120_000);
 
   it('are the same each time', () => {
-    expect(mutatedDocument(77)).toBe(mutatedDocument(77));
-    expect(new Set(Array.from({ length: 100 }, (_, i) => mutatedDocument(i))).size).toBe(100);
+    expect(generateMutatedScenario(77)).toBe(generateMutatedScenario(77));
+    expect(new Set(Array.from({ length: 100 }, (_, i) => generateMutatedScenario(i))).size).toBe(100);
   });
 });

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
-import { scenarioCommand as command } from '../cli/commands/scenario.ts';
+import { runScenarioFileCommand as command } from '../cli/commands/scenario.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../userCode/userCodeProgram.ts';

@@ -7,7 +7,7 @@ import { Ajv } from 'ajv';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createGenerator } from 'ts-json-schema-generator';
 import { expect, it } from 'vitest';
-import { mutatedDocument } from '../cli/formatFuzz/mutate.ts';
+import { generateMutatedScenario } from '../cli/formatFuzz/mutate.ts';
 import { ScenarioError } from '../scenarios/decode/reader.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { fullOnly, sweep } from './sweep.ts';
@@ -31,7 +31,7 @@ it('takes whatever the reader takes, and refuses a word that no step has', () =>
   const documents = sweep(60, 1500);
   let read = 0;
   for (let number = 1; number <= documents; number += 1) {
-    const text = mutatedDocument(number);
+    const text = generateMutatedScenario(number);
     if (!isRead(text)) continue;
     read += 1;
     expect(isValid(JSON.parse(text.replace(/^\uFEFF/, ''))), `document ${number}: ${JSON.stringify(isValid.errors?.[0])}`).toBe(true);

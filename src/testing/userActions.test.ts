@@ -3,7 +3,7 @@
  * exported and reopened.
  */
 import { describe, expect, it } from 'vitest';
-import { runActions } from '../cli/sessionFuzz/runActions.ts';
+import { runRandomUserActions } from '../cli/sessionFuzz/runActions.ts';
 import { sweep } from './sweep.ts';
 
 const SLICES = sweep(1, 10);
@@ -14,7 +14,7 @@ describe('random acts at the engine', () => {
     `make a run that is the same when it is opened again, event by event (${SEQUENCES} sequences from %i)`,
     async (first) => {
       for (let seed = first; seed < first + SEQUENCES; seed += 1) {
-        const { difference } = await runActions(seed);
+        const { difference } = await runRandomUserActions(seed);
         expect(difference, `npm run fuzz -- --acts ${seed}`).toBeNull();
       }
     },

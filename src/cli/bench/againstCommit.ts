@@ -7,13 +7,13 @@ import { join } from 'node:path';
 import { root } from '../../../tools/bootstrap.mjs';
 import { serveSite } from '../../../tools/serve.mjs';
 import { type BenchRow, median } from './benchTable.ts';
-import { measureAlternately, estimateRatio, formatRatioEstimate } from './pairedRatios.ts';
-import { bundleBenchmark, checkOut } from './sourceTree.ts';
+import { measureAlternately, estimateMedianRatio, formatRatioEstimate } from './pairedRatios.ts';
+import { bundleBenchmark, checkOutGitCommit } from './sourceTree.ts';
 import { timeInFreshProcess, type Workload, workloads } from './workloads.ts';
 
 const VERDICTS = { lower: 'faster', higher: 'slower', unclear: 'no clear difference' };
 
-export interface CommitComparison {
+export interface GitCommitBenchOptions {
   readonly commit: string;
   readonly sections: ReadonlySet<string>;
   readonly rounds: number;
@@ -21,8 +21,8 @@ export interface CommitComparison {
   readonly scratch: string;
 }
 
-export async function compareWithCommit(comparison: CommitComparison): Promise<BenchRow[]> {
-  const folder = await checkOut(comparison.commit, comparison.scratch);
+export async function benchmarkAgainstGitCommit(comparison: GitCommitBenchOptions): Promise<BenchRow[]> {
+  const folder = await checkOutGitCommit(comparison.commit, comparison.scratch);
   const rows: BenchRow[] = [];
   for (const workload of workloads.filter(({ section }) => comparison.sections.has(section))) {
     process.stderr.write(`${workload.label} …\n`);
@@ -37,7 +37,7 @@ async function pageRows(folder: string, rounds: number): Promise<BenchRow[]> {
   execFileSync(process.execPath, ['tools/build.mjs'], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
   const urlOf = async (site?: string): Promise<string> => `http://127.0.0.1:${await serveSite({ port: 0, host: '127.0.0.1' }, site)}/`;
   // Imported lazily, because a static import would load Playwright into every measured process.
-  const { measurePageCosts } = await import('./pageBench.ts');
+  const { measureWebPageMetrics: measurePageCosts } = await import('./pageBench.ts');
   const pairs = await measureAlternately([await urlOf(), await urlOf(join(folder, 'dist'))], rounds, measurePageCosts);
   return (pairs[0]?.[0] ?? []).map(({ label, unit }, i) =>
     comparisonRow(
@@ -48,7 +48,7 @@ async function pageRows(folder: string, rounds: number): Promise<BenchRow[]> {
   );
 }
 
-async function workloadRow(workload: Workload, folder: string, { commit, rounds, scratch }: CommitComparison): Promise<BenchRow> {
+async function workloadRow(workload: Workload, folder: string, { commit, rounds, scratch }: GitCommitBenchOptions): Promise<BenchRow> {
   const { label, exportName } = workload;
   const ours = await bundleBenchmark(root, exportName, join(scratch, 'ours', exportName));
   const theirs = await bundleBenchmark(folder, exportName, join(scratch, 'theirs', exportName));
@@ -66,7 +66,7 @@ async function workloadRow(workload: Workload, folder: string, { commit, rounds,
 
 /** Formats the medians of both sides and their ratio. Each pair holds one round's cost in the working tree and in the other commit. */
 function comparisonRow(label: string, unit: string, pairs: readonly (readonly [number, number])[]): BenchRow {
-  const estimate = estimateRatio(pairs.map(([here, there]) => here / there));
+  const estimate = estimateMedianRatio(pairs.map(([here, there]) => here / there));
   const typical = (side: 0 | 1): string => `${median(pairs.map((pair) => pair[side])).toPrecision(3)} ${unit}`;
   return { label, result: typical(0), baseline: `${typical(1)}: ${formatRatioEstimate(estimate)}, ${VERDICTS[estimate.verdict]}` };
 }

@@ -6,23 +6,23 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root } from '../../../tools/bootstrap.mjs';
 import { assertDefined } from '../../base/assert.ts';
-import { type BenchRow, formatCount, median } from './benchTable.ts';
+import { type BenchRow, formatRoundedCount, median } from './benchTable.ts';
 import { benchCore } from './coreBench.ts';
 import { hasGoLibrary, withGoProgram } from './goProgram.ts';
-import { measureAlternately, estimateRatio, formatRatioEstimate } from './pairedRatios.ts';
+import { measureAlternately, estimateMedianRatio, formatRatioEstimate } from './pairedRatios.ts';
 import { bundleBenchmark } from './sourceTree.ts';
-import { CORE_ENTRIES, CORE_WINDOWS, coreWorkload, timeInFreshProcess } from './workloads.ts';
+import { BENCH_ENTRY_COUNT, BENCH_PROPOSAL_WINDOW_SIZES, raftCoreWorkload, timeInFreshProcess } from './workloads.ts';
 
 /**
  * Returns one row for each proposal window. If etcd's library isn't installed, only the core is measured.
  * @param etcdSource a Go program that takes `-window N` and prints "N committed+applied entries/s"
  */
-export async function coreRows(etcdSource: string, rounds: number, scratch: string): Promise<BenchRow[]> {
+export async function benchmarkCoreAgainstEtcd(etcdSource: string, rounds: number, scratch: string): Promise<BenchRow[]> {
   const module = assertDefined(await bundleBenchmark(root, 'benchCore', join(scratch, 'core')), 'the core benchmark');
-  const ours = (window: number): number => 1e6 / timeInFreshProcess(coreWorkload(window), module, root);
+  const ours = (window: number): number => 1e6 / timeInFreshProcess(raftCoreWorkload(window), module, root);
   if (!hasGoLibrary('go.etcd.io/etcd/raft')) {
     const baseline = 'etcd’s Raft needs the Debian packages golang-go and golang-etcd-server-dev';
-    return CORE_WINDOWS.map((window) =>
+    return BENCH_PROPOSAL_WINDOW_SIZES.map((window) =>
       coreRow(
         window,
         Array.from({ length: rounds }, () => ours(window)),
@@ -32,10 +32,10 @@ export async function coreRows(etcdSource: string, rounds: number, scratch: stri
   }
   return withGoProgram(etcdSource, async (program) => {
     const rows: BenchRow[] = [];
-    for (const window of CORE_WINDOWS) {
+    for (const window of BENCH_PROPOSAL_WINDOW_SIZES) {
       const pairs = await measureAlternately([() => ours(window), () => etcdThroughput(program, window)], rounds, (measure) => measure());
-      const ratio = formatRatioEstimate(estimateRatio(pairs.map(([here, there]) => here / there)));
-      const baseline = `etcd’s Raft ${formatCount(median(pairs.map(([, there]) => there)))}: ${ratio}`;
+      const ratio = formatRatioEstimate(estimateMedianRatio(pairs.map(([here, there]) => here / there)));
+      const baseline = `etcd’s Raft ${formatRoundedCount(median(pairs.map(([, there]) => there)))}: ${ratio}`;
       rows.push(
         coreRow(
           window,
@@ -49,10 +49,10 @@ export async function coreRows(etcdSource: string, rounds: number, scratch: stri
 }
 
 function coreRow(window: number, entriesPerSecond: readonly number[], baseline: string): BenchRow {
-  const { messagesPerEntry } = benchCore(window, CORE_ENTRIES / 10);
+  const { messagesPerEntry } = benchCore(window, BENCH_ENTRY_COUNT / 10);
   return {
     label: `core, 3 nodes, 64-byte commands, window ${window}: entries per second of processor time`,
-    result: `${formatCount(median(entriesPerSecond))} (${messagesPerEntry.toFixed(2)} messages each)`,
+    result: `${formatRoundedCount(median(entriesPerSecond))} (${messagesPerEntry.toFixed(2)} messages each)`,
     baseline,
   };
 }

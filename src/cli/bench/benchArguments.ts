@@ -3,8 +3,8 @@ import { didYouMean } from '../../base/spelling.ts';
 import { quoteForMessage } from '../../base/quote.ts';
 import type { ParsedArguments } from '../parser/options.ts';
 import { ArgumentError } from '../parser/usageError.ts';
-import { integer } from '../parser/values.ts';
-import { MIN_PAIRS } from './pairedRatios.ts';
+import { integerParser } from '../parser/values.ts';
+import { MIN_PAIRS_FOR_CONFIDENCE } from './pairedRatios.ts';
 import { workloads } from './workloads.ts';
 
 const SECTIONS = 'core simulation seek fuzz hunt explore linearizability ask failover judge import workers page sandbox'.split(' ');
@@ -25,7 +25,7 @@ export const BENCH_SPEC = {
     },
     rounds: {
       value: 'N',
-      parse: integer(MIN_PAIRS, ROUNDS.max),
+      parse: integerParser(MIN_PAIRS_FOR_CONFIDENCE, ROUNDS.max),
       help: `Measure each side of a comparison N times. Default: ${ROUNDS.default}`,
     },
     etcd: { value: 'FILE', help: 'Use this Go program for etcd’s side of the section core' },

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { formatCount, formatTable, median, formatRatio } from './benchTable.ts';
+import { formatRoundedCount, formatBenchMarkdownTable, median, formatRatio } from './benchTable.ts';
 
 test('aligns the columns under a header', () => {
-  const table = formatTable([{ label: 'speed', result: '1,000 a second', baseline: '2×' }]);
+  const table = formatBenchMarkdownTable([{ label: 'speed', result: '1,000 a second', baseline: '2×' }]);
   expect(table.split('\n')).toEqual([
     '| benchmark | result         | compared with |',
     '|-----------|----------------|---------------|',
@@ -11,5 +11,5 @@ test('aligns the columns under a header', () => {
 });
 
 test('formats counts and ratios, and computes medians', () => {
-  expect([formatCount(57_012.4), formatRatio(1.526), median([3, 1, 2]), median([1, 2, 3, 4])]).toEqual(['57,012', '1.53×', 2, 3]);
+  expect([formatRoundedCount(57_012.4), formatRatio(1.526), median([3, 1, 2]), median([1, 2, 3, 4])]).toEqual(['57,012', '1.53×', 2, 3]);
 });

@@ -7,7 +7,7 @@ export interface BenchRow {
 }
 
 /** Formats the rows as a Markdown table, padded so that the columns also line up in a terminal. */
-export function formatTable(rows: readonly BenchRow[]): string {
+export function formatBenchMarkdownTable(rows: readonly BenchRow[]): string {
   const head: BenchRow = { label: 'benchmark', result: 'result', baseline: 'compared with' };
   const cells = [head, ...rows].map(({ label, result, baseline }) => [label, result, baseline]);
   const widths = [0, 1, 2].map((column) => Math.max(...cells.map((row) => (row[column] ?? '').length)));
@@ -18,7 +18,7 @@ export function formatTable(rows: readonly BenchRow[]): string {
 }
 
 /** Rounds a number and adds thousands separators, as in `57,012`. */
-export function formatCount(value: number): string {
+export function formatRoundedCount(value: number): string {
   return Math.round(value).toLocaleString('en-GB');
 }
 

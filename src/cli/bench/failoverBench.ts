@@ -4,7 +4,7 @@ import { runTrials, planExperiment } from '../../experiments/trials.ts';
 import { builtInExperiment } from '../../experiments/builtInExperiments.ts';
 import type { ModelledRaftSystem } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
-import { type BenchRow, formatCount, median, formatRatio } from './benchTable.ts';
+import { type BenchRow, formatRoundedCount, median, formatRatio } from './benchTable.ts';
 import { isEtcdInstalled } from './etcdCluster.ts';
 import { hasGoLibrary } from './goProgram.ts';
 import { measureEtcdFailovers, measureHashicorpFailovers } from './realFailover.ts';
@@ -30,7 +30,7 @@ function predictFailover({ system, nodes, preVote }: Comparison): readonly [numb
   return [half ?? NaN, p95 ?? NaN];
 }
 
-export async function failoverRows(): Promise<BenchRow[]> {
+export async function benchmarkFailoverTimes(): Promise<BenchRow[]> {
   const comparisons: Comparison[] = [
     ...[true, false].map((preVote) => ({
       system: 'etcd' as const,
@@ -55,11 +55,11 @@ export async function failoverRows(): Promise<BenchRow[]> {
     const real = measured[i]?.toSorted((a, b) => a - b);
     return {
       label: `failover with a timeout of 1 s: ${system}, ${nodes} nodes, PreVote ${preVote ? 'on' : 'off'}`,
-      result: `predicted ${formatCount(half)} ms median, ${formatCount(p95)} ms at the 95th percentile`,
+      result: `predicted ${formatRoundedCount(half)} ms median, ${formatRoundedCount(p95)} ms at the 95th percentile`,
       baseline:
         real === undefined
           ? `${system} is not installed here`
-          : `${formatCount(median(real))} ms and ${formatCount(real[Math.ceil(0.95 * real.length) - 1] ?? NaN)} ms in ${real.length} kills: ${formatRatio(half / median(real))}`,
+          : `${formatRoundedCount(median(real))} ms and ${formatRoundedCount(real[Math.ceil(0.95 * real.length) - 1] ?? NaN)} ms in ${real.length} kills: ${formatRatio(half / median(real))}`,
     };
   });
 }

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { type TraceRecord, workPerFrame } from './frameWork.ts';
+import { type ChromeTraceEvent, cpuMsPerFrame } from './frameWork.ts';
 
 /** The page's clock shows 100 ms when the trace's clock shows 5 s. */
-const stamp: TraceRecord = { name: 'TimeStamp', pid: 1, tid: 1, ts: 5_000_000 };
+const stamp: ChromeTraceEvent = { name: 'TimeStamp', pid: 1, tid: 1, ts: 5_000_000 };
 
-function task(pageMs: number, wallMs: number, threadMs: number, tid = 1): TraceRecord {
+function task(pageMs: number, wallMs: number, threadMs: number, tid = 1): ChromeTraceEvent {
   return { name: 'RunTask', pid: 1, tid, ts: stamp.ts + 1000 * (pageMs - 100), dur: 1000 * wallMs, tdur: 1000 * threadMs };
 }
 
@@ -13,9 +13,9 @@ it('adds up the thread time of the page’s own thread between drawn frames', ()
   const first = [task(109.5, 12, 3), task(126, 1, 0.5)];
   const second = [task(142.5, 4, 2), task(150, 5, 5, 2)];
   const unfinished = task(159.5, 4, 4);
-  expect(workPerFrame([stamp, before, ...first, ...second, unfinished], [110, 143, 160], 100)).toEqual([3.5, 2]);
+  expect(cpuMsPerFrame([stamp, before, ...first, ...second, unfinished], [110, 143, 160], 100)).toEqual([3.5, 2]);
 });
 
 it('refuses a trace without thread times', () => {
-  expect(() => workPerFrame([stamp, { ...stamp, name: 'RunTask', dur: 5 }], [110, 143], 100)).toThrow(/thread times/);
+  expect(() => cpuMsPerFrame([stamp, { ...stamp, name: 'RunTask', dur: 5 }], [110, 143], 100)).toThrow(/thread times/);
 });

@@ -1,6 +1,6 @@
 // Computes the main thread's processor time per frame from the records of a Chromium trace.
 
-export interface TraceRecord {
+export interface ChromeTraceEvent {
   readonly name: string;
   readonly pid: number;
   readonly tid: number;
@@ -17,7 +17,7 @@ export interface TraceRecord {
  * `performance.now()` values. The trace must contain one `console.timeStamp()` call made at `stampedAt`, which aligns the two clocks and
  * identifies the page's thread. Work during a skipped screen refresh is added to the preceding frame.
  */
-export function workPerFrame(records: readonly TraceRecord[], frameStarts: readonly number[], stampedAt: number): number[] {
+export function cpuMsPerFrame(records: readonly ChromeTraceEvent[], frameStarts: readonly number[], stampedAt: number): number[] {
   const stamp = records.find(({ name }) => name === 'TimeStamp');
   if (stamp === undefined) throw new Error('the trace has no time stamp of the page');
   const tasks = records.filter(({ name, pid, tid }) => name === 'RunTask' && pid === stamp.pid && tid === stamp.tid);

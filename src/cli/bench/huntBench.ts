@@ -5,7 +5,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { type BenchRow, median } from './benchTable.ts';
 
-export interface FuzzerTiming {
+export interface BugDetectionTiming {
   /** Seconds of processor time until the first failing run. `shrinkSeconds` is the time from then until the fuzzer finishes. */
   readonly searchSeconds: number;
   readonly shrinkSeconds: number;
@@ -19,7 +19,7 @@ function processorSeconds(): number {
   return (user + system) / 1e6;
 }
 
-export function timeFuzzer(bug: string, seeds: readonly number[]): FuzzerTiming[] {
+export function timeBugDetection(bug: string, seeds: readonly number[]): BugDetectionTiming[] {
   return seeds.map((seed) => {
     const began = processorSeconds();
     const fuzzer = runFuzzer({ bugs: [bug] }, seed);
@@ -48,18 +48,18 @@ function referenceStepCount({ name }: KnownRaftBug): number {
   return decodeScenario(text).steps.filter(({ kind }) => kind !== 'expect').length;
 }
 
-const stepsOf = (timings: readonly FuzzerTiming[]): number[] => timings.flatMap(({ steps }) => steps ?? []);
+const stepsOf = (timings: readonly BugDetectionTiming[]): number[] => timings.flatMap(({ steps }) => steps ?? []);
 
 function formatRow(name: string, ...cells: readonly string[]): string {
   const properties = cells.at(-1);
   return [name.padEnd(44), ...cells.slice(0, -1).map((cell) => cell.padStart(15)), `   ${properties}`].join('');
 }
 
-export function formatZooTableHeader(seeds: number): string {
+export function formatBugTimingHeader(seeds: number): string {
   return `of ${seeds} seeds: median / worst\n${formatRow('', 'found, s', 'shrunk, s', 'steps', 'the zoo’s own', 'as')}`;
 }
 
-export function formatZooTableRow(bug: KnownRaftBug, timings: readonly FuzzerTiming[]): string {
+export function formatBugTimingRow(bug: KnownRaftBug, timings: readonly BugDetectionTiming[]): string {
   const medianAndWorst = (values: readonly number[], digits: number): string =>
     values.length === 0 ? '–' : `${median(values).toFixed(digits)} / ${Math.max(...values).toFixed(digits)}`;
   const seconds = (of: 'searchSeconds' | 'shrinkSeconds'): string =>
@@ -83,9 +83,9 @@ export function formatZooTableRow(bug: KnownRaftBug, timings: readonly FuzzerTim
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
 /** Fuzzes every bug of the zoo with ten seeds, and summarises the results. This takes several minutes. */
-export function bugDetectionRows(): BenchRow[] {
+export function benchmarkBugDetection(): BenchRow[] {
   const bugs = bugZoo.map((bug) => {
-    const timings = timeFuzzer(bug.name, SEEDS);
+    const timings = timeBugDetection(bug.name, SEEDS);
     return {
       found: stepsOf(timings).length,
       searchSeconds: median(timings.map(({ searchSeconds }) => searchSeconds)),

@@ -5,7 +5,7 @@ import { runToCompletion } from '../../base/resumable.ts';
 import { importLogs } from '../../importers/read.ts';
 import { decodeBytes } from '../../session/importedLogs/decodeBytes.ts';
 
-export interface ImportBenchResult {
+export interface LogImportBenchResult {
   readonly lines: number;
   readonly megabytes: number;
   /** Processor time. The wall-clock time is longer on a busy machine. */
@@ -16,7 +16,7 @@ const LINES = 1_000_000;
 const SAMPLES = join('src', 'importers', 'samples', 'etcd-text');
 
 /** Imports the logs of three members, in which a quarter of the lines come from Raft. @throws if too few lines were read */
-export function benchImport(): ImportBenchResult {
+export function benchImport(): LogImportBenchResult {
   const sources = ['n1.log', 'n2.log', 'n3.log'].map((name) => {
     const text = readFileSync(join(SAMPLES, name), 'utf8');
     const lines = text.split('\n').length - 1;

@@ -8,7 +8,7 @@ import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
-import { type BenchRow, formatCount, median } from './benchTable.ts';
+import { type BenchRow, formatRoundedCount, median } from './benchTable.ts';
 
 function processorMs(): number {
   const { user, system } = process.cpuUsage();
@@ -55,7 +55,7 @@ function countReproducibleVerdicts(): number {
   return same.slice(0, VERDICT_SAMPLE_SIZE).filter(Boolean).length;
 }
 
-export function graderRows(): BenchRow[] {
+export function benchmarkGrader(): BenchRow[] {
   allowUserCode(createUserCodeProgram);
   const [first = 0] = timeSpecTests(WHOLE_RAFT, 20);
   const right = median(timeSpecTests(`${WHOLE_RAFT}\n`, 11));
@@ -64,7 +64,7 @@ export function graderRows(): BenchRow[] {
   return [
     {
       label: 'grader: all spec tests after a change, compiling included, in processor time',
-      result: `${formatCount(right)} ms; ${formatCount(wrong)} ms with a mistake and its line (${formatCount(first)} ms in a fresh process)`,
+      result: `${formatRoundedCount(right)} ms; ${formatRoundedCount(wrong)} ms with a mistake and its line (${formatRoundedCount(first)} ms in a fresh process)`,
       baseline: 'target: under 100 ms',
     },
     {
@@ -74,7 +74,7 @@ export function graderRows(): BenchRow[] {
     },
     {
       label: 'grader: verdicts with a finding that are identical on a second run',
-      result: `${formatCount(countReproducibleVerdicts())} of ${formatCount(VERDICT_SAMPLE_SIZE)}`,
+      result: `${formatRoundedCount(countReproducibleVerdicts())} of ${formatRoundedCount(VERDICT_SAMPLE_SIZE)}`,
       baseline: 'target: all',
     },
   ];

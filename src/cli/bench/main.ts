@@ -9,21 +9,27 @@ import { join } from 'node:path';
 import { runTrials, planExperiment } from '../../experiments/trials.ts';
 import { builtInExperiment } from '../../experiments/builtInExperiments.ts';
 import { assertDefined } from '../../base/assert.ts';
-import { processTerminal, type Terminal } from '../io/terminal.ts';
-import { defineCommand, EXIT, runCommand } from '../parser/command.ts';
-import { compareWithCommit } from './againstCommit.ts';
-import { coreRows } from './againstEtcd.ts';
+import { createStdioTerminal, type Terminal } from '../io/terminal.ts';
+import { defineCommand, EXIT_CODES, runCommand } from '../parser/command.ts';
+import { benchmarkAgainstGitCommit } from './againstCommit.ts';
+import { benchmarkCoreAgainstEtcd } from './againstEtcd.ts';
 import { BENCH_SPEC, type BenchArguments, readBenchArguments } from './benchArguments.ts';
 import { resolveCommit } from './sourceTree.ts';
-import { timeWorkload, type Workload, WORKLOAD_COMMAND } from './workloads.ts';
-import { benchExplore, benchFuzz, benchLinearizability, benchShortRuns, type ShortRunBenchResult } from './searchBench.ts';
-import { failoverRows } from './failoverBench.ts';
-import { bugDetectionRows } from './huntBench.ts';
+import { timeWorkload, type Workload, TIME_WORKLOAD_ARGUMENT } from './workloads.ts';
+import { benchExplore, benchFuzz, benchLinearizability, benchShortRuns, type ShortFuzzBenchResult } from './searchBench.ts';
+import { benchmarkFailoverTimes } from './failoverBench.ts';
+import { benchmarkBugDetection } from './huntBench.ts';
 import type { UserCodeBenchResult } from './pageBench.ts';
-import { graderRows } from './judgeBench.ts';
+import { benchmarkGrader } from './judgeBench.ts';
 import { benchImport } from './importBench.ts';
-import { benchRecording, benchSeek, benchSimulation, peakMemoryMb, type SeekBenchResult } from './simulationBench.ts';
-import { type BenchRow, formatCount, formatTable, median, formatRatio } from './benchTable.ts';
+import {
+  benchRecordingOverhead,
+  benchTimelineSeek,
+  benchSimulation,
+  peakMemoryMb,
+  type TimelineSeekBenchResult,
+} from './simulationBench.ts';
+import { type BenchRow, formatRoundedCount, formatBenchMarkdownTable, median, formatRatio } from './benchTable.ts';
 
 /** The speed of RaftScope's model on a comparable machine, in virtual seconds per second. */
 const RAFTSCOPE_SPEED = 225;
@@ -49,7 +55,7 @@ function measureInChild<Figures>(kind: ChildMeasurement): Figures[] {
 /** The child's side of `measureInChild`. It prints the results as JSON: a single measurement, or five after three warm-up runs. */
 async function runChildMeasurement(kind: ChildMeasurement): Promise<void> {
   if (kind === 'seek-once' || kind === 'recording') {
-    process.stdout.write(JSON.stringify([kind === 'recording' ? benchRecording() : await benchSeek()]));
+    process.stdout.write(JSON.stringify([kind === 'recording' ? benchRecordingOverhead() : await benchTimelineSeek()]));
     return;
   }
   const measure = (seed: number): object =>
@@ -73,16 +79,16 @@ function simulationRows(): BenchRow[] {
     median(figures.map(({ virtualSeconds, realSeconds }) => virtualSeconds / realSeconds));
   const violations = [...cold, ...warm].reduce((sum, figures) => sum + figures.violations, 0);
   if (violations > 0) throw new Error(`${violations} invariants were violated while measuring`);
-  const events = formatCount(median(warm.map((figures) => figures.events)));
+  const events = formatRoundedCount(median(warm.map((figures) => figures.events)));
   return [
     {
       label: 'simulation, recorded, every invariant checked: virtual seconds per second',
-      result: `${formatCount(speed(warm))} (${formatCount(speed(cold))} in a fresh process, ${formatCount(speed(held))} with the whole trace held in memory)`,
+      result: `${formatRoundedCount(speed(warm))} (${formatRoundedCount(speed(cold))} in a fresh process, ${formatRoundedCount(speed(held))} with the whole trace held in memory)`,
       baseline: `RaftScope’s model 200–250: ${formatRatio(speed(warm) / RAFTSCOPE_SPEED)}`,
     },
     {
       label: `simulation, 600 virtual seconds, ${events} events: peak memory`,
-      result: `${formatCount(median(cold.map(({ memoryMb }) => memoryMb)))} MB`,
+      result: `${formatRoundedCount(median(cold.map(({ memoryMb }) => memoryMb)))} MB`,
       baseline: 'target: under 200 MB',
     },
     ...measureInChild<number>('recording').map((times) => ({
@@ -96,26 +102,26 @@ function simulationRows(): BenchRow[] {
 function fuzzRows(): BenchRow[] {
   benchFuzz(1, 20);
   const { runs, events, eventsPerSecond } = benchFuzz(101, 100);
-  const short = measureInChild<ShortRunBenchResult>('short-warm').map((figures) => figures.eventsPerSecond);
-  const cold = [1, 2, 3].flatMap(() => measureInChild<ShortRunBenchResult>('short-once')).map((figures) => figures.eventsPerSecond);
+  const short = measureInChild<ShortFuzzBenchResult>('short-warm').map((figures) => figures.eventsPerSecond);
+  const cold = [1, 2, 3].flatMap(() => measureInChild<ShortFuzzBenchResult>('short-once')).map((figures) => figures.eventsPerSecond);
   return [
     {
-      label: `fuzzing, ${formatCount(runs)} broad runs of ${formatCount(events)} events, every feature, fault and invariant: events per second`,
-      result: formatCount(eventsPerSecond),
+      label: `fuzzing, ${formatRoundedCount(runs)} broad runs of ${formatRoundedCount(events)} events, every feature, fault and invariant: events per second`,
+      result: formatRoundedCount(eventsPerSecond),
       baseline: 'no baseline',
     },
     {
       label: 'short runs (150–300 events with commands and faults, as the fuzzer generates them): events per second',
-      result: `${formatCount(median(short))} (${formatCount(median(cold))} in a fresh process)`,
+      result: `${formatRoundedCount(median(short))} (${formatRoundedCount(median(cold))} in a fresh process)`,
       baseline: 'target: 100,000',
     },
   ];
 }
 
 function seekRows(): BenchRow[] {
-  return measureInChild<SeekBenchResult>('seek-once').map(({ events, medianMs, p95Ms, memoryMb }) => ({
-    label: `seeking to a random moment of a run of ${formatCount(events)} events`,
-    result: `${medianMs.toFixed(1)} ms median, ${p95Ms.toFixed(1)} ms at the 95th percentile; ${formatCount(memoryMb)} MB`,
+  return measureInChild<TimelineSeekBenchResult>('seek-once').map(({ events, medianMs, p95Ms, memoryMb }) => ({
+    label: `seeking to a random moment of a run of ${formatRoundedCount(events)} events`,
+    result: `${medianMs.toFixed(1)} ms median, ${p95Ms.toFixed(1)} ms at the 95th percentile; ${formatRoundedCount(memoryMb)} MB`,
     baseline: 'target: under 50 ms, under 250 MB',
   }));
 }
@@ -124,8 +130,8 @@ function exploreRows(): BenchRow[] {
   const { states, statesPerSecond } = benchExplore();
   return [
     {
-      label: `model checking of the core, ${formatCount(states)} states, every invariant checked: states per second`,
-      result: formatCount(statesPerSecond),
+      label: `model checking of the core, ${formatRoundedCount(states)} states, every invariant checked: states per second`,
+      result: formatRoundedCount(statesPerSecond),
       baseline: 'no baseline',
     },
   ];
@@ -137,7 +143,7 @@ function linearizabilityRows(): BenchRow[] {
   return [
     {
       label: 'linearizability, 10,000 operations of 10 clients on one key, checked online: operations per second',
-      result: formatCount(median(runs.map(({ operationsPerSecond }) => operationsPerSecond))),
+      result: formatRoundedCount(median(runs.map(({ operationsPerSecond }) => operationsPerSecond))),
       baseline: 'no baseline',
     },
   ];
@@ -148,7 +154,7 @@ function importRows(): BenchRow[] {
   const [first] = runs;
   return [
     {
-      label: `etcd’s log, ${formatCount(first?.lines ?? 0)} lines of three members, ${formatCount(first?.megabytes ?? 0)} MB: import time`,
+      label: `etcd’s log, ${formatRoundedCount(first?.lines ?? 0)} lines of three members, ${formatRoundedCount(first?.megabytes ?? 0)} MB: import time`,
       result: `${median(runs.map(({ seconds }) => seconds)).toFixed(1)} s of processor time`,
       baseline: 'target: under 5 s',
     },
@@ -172,7 +178,7 @@ function experimentRows(): BenchRow[] {
   const { user, system } = process.cpuUsage(before);
   return [
     {
-      label: `experiment election-timeout: ${formatCount(length)} trials`,
+      label: `experiment election-timeout: ${formatRoundedCount(length)} trials`,
       result: `${((user + system) / 1e6).toFixed(1)} s of processor time on one thread; the whole command on two threads ${onTwo.toFixed(1)} s`,
       baseline: 'target: under 5 s on two cores',
     },
@@ -196,15 +202,15 @@ function sandboxRows({ replayMs, framesPerSecond, frameMs }: UserCodeBenchResult
 
 async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
   // Imported lazily, because Playwright would add to the memory use that other sections measure.
-  const { benchUserCode, benchWorkerHost, launchBrowser, pageRows } = await import('./pageBench.ts');
+  const { benchUserCode, benchWorkerHost, launchBrowser, benchmarkWebPage: pageRows } = await import('./pageBench.ts');
   const browser = await launchBrowser();
   const rows: BenchRow[] = [];
   if (sections.has('workers')) {
     const { eventsPerSecond, roundTripsPerSecond } = await benchWorkerHost(browser);
     rows.push({
       label: 'five nodes in workers: events per second',
-      result: formatCount(eventsPerSecond),
-      baseline: `bare round trips in the same page ${formatCount(roundTripsPerSecond)}: ${Math.round((100 * eventsPerSecond) / roundTripsPerSecond)} %`,
+      result: formatRoundedCount(eventsPerSecond),
+      baseline: `bare round trips in the same page ${formatRoundedCount(roundTripsPerSecond)}: ${Math.round((100 * eventsPerSecond) / roundTripsPerSecond)} %`,
     });
   }
   if (sections.has('page')) rows.push(...(await pageRows(browser)));
@@ -215,16 +221,16 @@ async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
 
 async function allRows({ sections, etcd, rounds }: BenchArguments, scratch: string): Promise<BenchRow[]> {
   return [
-    ...(sections.has('core') ? await coreRows(etcd, rounds, scratch) : []),
+    ...(sections.has('core') ? await benchmarkCoreAgainstEtcd(etcd, rounds, scratch) : []),
     ...(sections.has('simulation') ? simulationRows() : []),
     ...(sections.has('seek') ? seekRows() : []),
     ...(sections.has('fuzz') ? fuzzRows() : []),
-    ...(sections.has('hunt') ? bugDetectionRows() : []),
+    ...(sections.has('hunt') ? benchmarkBugDetection() : []),
     ...(sections.has('explore') ? exploreRows() : []),
     ...(sections.has('linearizability') ? linearizabilityRows() : []),
     ...(sections.has('ask') ? experimentRows() : []),
-    ...(sections.has('failover') ? await failoverRows() : []),
-    ...(sections.has('judge') ? graderRows() : []),
+    ...(sections.has('failover') ? await benchmarkFailoverTimes() : []),
+    ...(sections.has('judge') ? benchmarkGrader() : []),
     ...(sections.has('import') ? importRows() : []),
     ...(['workers', 'page', 'sandbox'].some((name) => sections.has(name)) ? await browserRows(sections) : []),
   ];
@@ -235,9 +241,9 @@ async function report(given: BenchArguments): Promise<string> {
   process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
   const processor = cpus()[0]?.model ?? 'unknown processor';
   const machine = `Node ${process.version}, ${cpus().length} × ${processor}, ${new Date().toISOString().slice(0, 10)}`;
-  if (given.against === null) return `${formatTable(await allRows(given, scratch))}\n\n${machine}`;
+  if (given.against === null) return `${formatBenchMarkdownTable(await allRows(given, scratch))}\n\n${machine}`;
   const commit = resolveCommit(given.against);
-  const table = formatTable(await compareWithCommit({ ...given, commit, scratch }));
+  const table = formatBenchMarkdownTable(await benchmarkAgainstGitCommit({ ...given, commit, scratch }));
   const method = `The working tree against ${commit}, in processor time: medians of ${given.rounds} alternating rounds.`;
   return `${table}\n\n${method}\nA ratio is the working tree ÷ the commit, with its 95 % confidence interval.\n${machine}`;
 }
@@ -245,12 +251,12 @@ async function report(given: BenchArguments): Promise<string> {
 const args = process.argv.slice(2);
 const childMeasurement = CHILD_MEASUREMENTS.find((kind) => kind === args[0]);
 if (childMeasurement !== undefined) await runChildMeasurement(childMeasurement);
-else if (args[0] === WORKLOAD_COMMAND) console.log(await timeWorkload(JSON.parse(args[1] ?? '') as Workload, args[2] ?? ''));
+else if (args[0] === TIME_WORKLOAD_ARGUMENT) console.log(await timeWorkload(JSON.parse(args[1] ?? '') as Workload, args[2] ?? ''));
 else {
   const command = defineCommand(BENCH_SPEC, async (parsed, { print }: Terminal) => {
     print(`${await report(readBenchArguments(parsed))}\n`);
-    return EXIT.ok;
+    return EXIT_CODES.ok;
   });
   // Exit explicitly, because the page's server may still be listening.
-  process.exit(await runCommand(command, args, processTerminal()));
+  process.exit(await runCommand(command, args, createStdioTerminal()));
 }

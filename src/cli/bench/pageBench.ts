@@ -12,8 +12,15 @@ import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { RaftCluster } from '../playwright/raftCluster.ts';
 import { showEverything } from '../playwright/showEverything.ts';
 import { type BenchRow, median } from './benchTable.ts';
-import { benchInteractions } from './pageMomentsBench.ts';
-import { type BrowserLoad, measureBrowserLoad, type FrameStats, measureFrames, type MedianAndP95, medianAndP95 } from './playingBench.ts';
+import { benchUiInteractionLatency } from './pageMomentsBench.ts';
+import {
+  type BrowserCpuLoad,
+  measureBrowserCpuLoad,
+  type AnimationFrameStats,
+  measureAnimationFrames,
+  type MedianAndP95,
+  medianAndP95,
+} from './playingBench.ts';
 import type { WorkerBenchResult } from './workerBench.ts';
 
 /** The part of the test harness page's API that this file calls. */
@@ -45,13 +52,13 @@ export async function benchWorkerHost(browser: Browser): Promise<WorkerBenchResu
 
 const NO_BASELINE = 'no baseline';
 
-export async function pageRows(browser: Browser): Promise<BenchRow[]> {
+export async function benchmarkWebPage(browser: Browser): Promise<BenchRow[]> {
   const url = `http://127.0.0.1:${await serveSite({ port: 0, host: '127.0.0.1' })}/`;
   const starts = await startupRows(browser, url);
   const calm = await benchPlaying(browser, 'calm', url);
   const all = await benchPlaying(browser, 'everything', url);
   const crowd = await benchPlaying(browser, 'everything', url + (await busyClusterLink()));
-  const moments = await benchInteractions(browser, url);
+  const moments = await benchUiInteractionLatency(browser, url);
   const phases = (of: keyof MedianAndP95): string[] => framePhases.map((phase) => all.phaseMs[phase][of].toFixed(1));
   return [
     ...starts,
@@ -85,14 +92,14 @@ export async function pageRows(browser: Browser): Promise<BenchRow[]> {
   ];
 }
 
-export interface PageCost {
+export interface WebPageMetric {
   readonly label: string;
   readonly unit: string;
   readonly value: number;
 }
 
 /** Measures one site in a fresh browser, for one round of `--against`. */
-export async function measurePageCosts(url: string): Promise<PageCost[]> {
+export async function measureWebPageMetrics(url: string): Promise<WebPageMetric[]> {
   const browser = await launchBrowser();
   // Discard the first load, which also starts the browser's helper processes.
   await timeFromNavigation(await newPage(browser, 'calm'), url, probePlayButton);
@@ -104,8 +111,8 @@ export async function measurePageCosts(url: string): Promise<PageCost[]> {
     ['nine nodes, about 200 messages', 'everything', await busyClusterLink()],
   ] as const) {
     const page = await openPlayingPage(browser, layout, url + link);
-    const { coreShare } = await measureBrowserLoad(browser, page, WATCH_MS.compared);
-    const { frameMs } = await measureFrames(browser, page, WATCH_MS.compared);
+    const { coreShare } = await measureBrowserCpuLoad(browser, page, WATCH_MS.compared);
+    const { frameMs } = await measureAnimationFrames(browser, page, WATCH_MS.compared);
     costs.push({ label: `${label}: share of a core`, unit: '%', value: 100 * coreShare });
     costs.push({ label: `${label}: main-thread time per frame, 95th percentile`, unit: 'ms', value: frameMs.p95 });
     await page.close();
@@ -114,7 +121,7 @@ export async function measurePageCosts(url: string): Promise<PageCost[]> {
   return costs;
 }
 
-function loadRow(label: string, { coreShare, framesPerSecond }: BrowserLoad, baseline: string): BenchRow {
+function loadRow(label: string, { coreShare, framesPerSecond }: BrowserCpuLoad, baseline: string): BenchRow {
   return {
     label: `${label}: share of a core, all browser processes`,
     result: `${(100 * coreShare).toFixed(0)} %, ${framesPerSecond.toFixed(0)} frames per second`,
@@ -151,18 +158,18 @@ async function startupRows(browser: Browser, url: string): Promise<BenchRow[]> {
   ];
 }
 
-interface PlayingFigures extends FrameStats {
-  readonly playing: BrowserLoad;
-  readonly paused: BrowserLoad;
+interface PlayingFigures extends AnimationFrameStats {
+  readonly playing: BrowserCpuLoad;
+  readonly paused: BrowserCpuLoad;
 }
 
 async function benchPlaying(browser: Browser, layout: PageLayout, url: string): Promise<PlayingFigures> {
   const page = await openPlayingPage(browser, layout, url);
-  const playing = await measureBrowserLoad(browser, page, WATCH_MS.playing);
-  const frames = await measureFrames(browser, page, WATCH_MS.playing);
+  const playing = await measureBrowserCpuLoad(browser, page, WATCH_MS.playing);
+  const frames = await measureAnimationFrames(browser, page, WATCH_MS.playing);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.waitForTimeout(SETTLE_MS);
-  const paused = await measureBrowserLoad(browser, page, WATCH_MS.paused);
+  const paused = await measureBrowserCpuLoad(browser, page, WATCH_MS.paused);
   await page.close();
   return { ...frames, playing, paused };
 }
@@ -207,7 +214,7 @@ export async function benchUserCode(browser: Browser): Promise<UserCodeBenchResu
   }, WHOLE_RAFT);
   await page.close();
   const writing = await openPlayingPage(browser, 'everything', `${url}#write`);
-  const { frameMs, framesPerSecond } = await measureFrames(browser, writing, WATCH_MS.playing);
+  const { frameMs, framesPerSecond } = await measureAnimationFrames(browser, writing, WATCH_MS.playing);
   await writing.close();
   return { replayMs: medianAndP95(times), framesPerSecond, frameMs };
 }

@@ -27,7 +27,7 @@ const REPETITIONS = 7;
 const MULTIPLE_CHOICE_LESSONS = ['first-election', 'label-the-client-sees', 'figure-8'];
 const LESSON = 'section[aria-label=Lesson]';
 
-export async function benchInteractions(browser: Browser, url: string): Promise<InteractionLatencies> {
+export async function benchUiInteractionLatency(browser: Browser, url: string): Promise<InteractionLatencies> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce', serviceWorkers: 'block' });
   await showEverything(page);
   await page.goto(url);

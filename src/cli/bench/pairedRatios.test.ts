@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { measureAlternately, estimateRatio } from './pairedRatios.ts';
+import { measureAlternately, estimateMedianRatio } from './pairedRatios.ts';
 
 // The ranks are those of the usual table of the sign test, at 95 %.
 it.each([
@@ -10,18 +10,18 @@ it.each([
   [20, 6, 15],
   [100, 40, 61],
 ])('of %i ratios, the interval goes from rank %i to rank %i', (pairs, low, high) => {
-  expect(estimateRatio(Array.from({ length: pairs }, (_, i) => pairs - i))).toMatchObject({ low, high });
+  expect(estimateMedianRatio(Array.from({ length: pairs }, (_, i) => pairs - i))).toMatchObject({ low, high });
 });
 
 it('five pairs allow no verdict', () => {
-  expect(() => estimateRatio([2, 2, 2, 2, 2])).toThrow(RangeError);
+  expect(() => estimateMedianRatio([2, 2, 2, 2, 2])).toThrow(RangeError);
 });
 
 it('of nine pairs, one may disagree with a verdict, and two may not', () => {
   const seven = [1.1, 1.1, 1.2, 1.2, 1.3, 1.3, 1.4];
-  expect(estimateRatio([...seven, 1.5, 0.6]).verdict).toBe('higher');
-  expect(estimateRatio([...seven, 1.5, 0.6].map((each) => 1 / each)).verdict).toBe('lower');
-  expect(estimateRatio([...seven, 0.9, 0.6]).verdict).toBe('unclear');
+  expect(estimateMedianRatio([...seven, 1.5, 0.6]).verdict).toBe('higher');
+  expect(estimateMedianRatio([...seven, 1.5, 0.6].map((each) => 1 / each)).verdict).toBe('lower');
+  expect(estimateMedianRatio([...seven, 0.9, 0.6]).verdict).toBe('unclear');
 });
 
 it('the sides take turns at going first, and each figure stays with its side', async () => {

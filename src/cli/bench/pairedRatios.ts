@@ -2,9 +2,9 @@
 import { median } from './benchTable.ts';
 
 /** With fewer pairs, even the smallest and the largest ratio don't bound the median with 95 % confidence. */
-export const MIN_PAIRS = 6;
+export const MIN_PAIRS_FOR_CONFIDENCE = 6;
 
-export interface RatioEstimate {
+export interface RatioWithConfidenceInterval {
   readonly median: number;
   /** The lower end of an interval that contains the true median with at least 95 % confidence. */
   readonly low: number;
@@ -18,9 +18,9 @@ export interface RatioEstimate {
  * ratio is below the true median with probability ½. The interval omits the k smallest and k largest ratios, for the largest k such that
  * a fair coin would show at most k heads with a probability of at most 2.5 %. For nine ratios, k is 1.
  */
-export function estimateRatio(ratios: readonly number[]): RatioEstimate {
+export function estimateMedianRatio(ratios: readonly number[]): RatioWithConfidenceInterval {
   const pairs = ratios.length;
-  if (pairs < MIN_PAIRS) throw new RangeError(`${pairs} pairs are too few.`);
+  if (pairs < MIN_PAIRS_FOR_CONFIDENCE) throw new RangeError(`${pairs} pairs are too few.`);
   let leftOut = -1;
   for (let exactly = 0.5 ** pairs, atMost = exactly; atMost <= 0.025; atMost += exactly) {
     leftOut += 1;
@@ -47,6 +47,6 @@ export async function measureAlternately<Side, Figures>(
 }
 
 /** Formats an estimate, as in `0.98× (0.95 to 1.02)`. */
-export function formatRatioEstimate({ median: middle, low, high }: RatioEstimate): string {
+export function formatRatioEstimate({ median: middle, low, high }: RatioWithConfidenceInterval): string {
   return `${middle.toFixed(2)}× (${low.toFixed(2)} to ${high.toFixed(2)})`;
 }

@@ -3,7 +3,7 @@
 import type { Browser, Page } from 'playwright';
 import { type FramePhase, framePhases, type FrameTiming } from '../../session/page/frameLoop.ts';
 import { median } from './benchTable.ts';
-import { type TraceRecord, workPerFrame } from './frameWork.ts';
+import { type ChromeTraceEvent, cpuMsPerFrame } from './frameWork.ts';
 
 export interface MedianAndP95 {
   readonly median: number;
@@ -24,14 +24,14 @@ function framesSince(page: Page, since: number): Promise<FrameTiming[]> {
   return page.evaluate((from) => (window as unknown as TimedPage).frameTimings().filter(({ at }) => at >= from), since);
 }
 
-export interface BrowserLoad {
+export interface BrowserCpuLoad {
   /** Processor time of all the browser's processes per second, where 1 is one whole core. */
   readonly coreShare: number;
   readonly framesPerSecond: number;
 }
 
 /** Measures the browser's processor load without tracing, which would add to it. `page` must be the browser's only page. */
-export async function measureBrowserLoad(browser: Browser, page: Page, watchMs: number): Promise<BrowserLoad> {
+export async function measureBrowserCpuLoad(browser: Browser, page: Page, watchMs: number): Promise<BrowserCpuLoad> {
   const session = await browser.newBrowserCDPSession();
   const processes = async () => (await session.send('SystemInfo.getProcessInfo')).processInfo;
   const since = await page.evaluate(() => performance.now());
@@ -45,7 +45,7 @@ export async function measureBrowserLoad(browser: Browser, page: Page, watchMs: 
   return { coreShare: used / seconds, framesPerSecond: frames.length / seconds };
 }
 
-export interface FrameStats {
+export interface AnimationFrameStats {
   /** The main thread's processor time from one frame to the next. */
   readonly frameMs: MedianAndP95;
   readonly framesPerSecond: number;
@@ -53,7 +53,7 @@ export interface FrameStats {
   readonly phaseMs: Readonly<Record<FramePhase, MedianAndP95>>;
 }
 
-export async function measureFrames(browser: Browser, page: Page, watchMs: number): Promise<FrameStats> {
+export async function measureAnimationFrames(browser: Browser, page: Page, watchMs: number): Promise<AnimationFrameStats> {
   // Trace only the categories that contain the tasks and the time stamp, because every extra record slows the measured thread.
   await browser.startTracing(page, { categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'] });
   const since = await page.evaluate(() => {
@@ -62,12 +62,12 @@ export async function measureFrames(browser: Browser, page: Page, watchMs: numbe
   });
   await page.waitForTimeout(watchMs);
   const timings = await framesSince(page, since);
-  const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: TraceRecord[] };
+  const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: ChromeTraceEvent[] };
   const starts = timings.map(({ at }) => at);
   const phaseMs = Object.fromEntries(framePhases.map((phase) => [phase, medianAndP95(timings.map((each) => each[phase]))]));
   const framesPerSecond = (1000 * (starts.length - 1)) / ((starts.at(-1) ?? NaN) - (starts[0] ?? NaN));
   return {
-    frameMs: medianAndP95(workPerFrame(traceEvents, starts, since)),
+    frameMs: medianAndP95(cpuMsPerFrame(traceEvents, starts, since)),
     framesPerSecond,
     phaseMs: phaseMs as Record<FramePhase, MedianAndP95>,
   };

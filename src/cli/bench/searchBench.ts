@@ -48,14 +48,14 @@ export function benchFuzz(firstSeed: number, runs: number): FuzzBenchResult {
 
 // The fuzzer's throughput on short runs, with few nodes, commands and faults, and every invariant checked after every event.
 
-export interface ShortRunBenchResult {
+export interface ShortFuzzBenchResult {
   readonly runs: number;
   readonly events: number;
   readonly eventsPerSecond: number;
 }
 
 /** Executes a swarm run of 150 to 300 events for each seed, without a recovery phase. @throws if a run fails */
-export function benchShortRuns(firstSeed: number, runs: number): ShortRunBenchResult {
+export function benchShortRuns(firstSeed: number, runs: number): ShortFuzzBenchResult {
   const began = performance.now();
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {

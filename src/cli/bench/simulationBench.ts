@@ -71,7 +71,7 @@ export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'tra
 }
 
 /** Returns the processor time of a recorded run divided by that of an unrecorded one, as the median of 15 pairs. */
-export function benchRecording(): number {
+export function benchRecordingOverhead(): number {
   const pair = (seed: number): number => benchSimulation(seed, 'run').busySeconds / benchSimulation(seed, 'nothing').busySeconds;
   for (let seed = 1; seed <= 5; seed += 1) pair(seed);
   return median(Array.from({ length: 15 }, (_, i) => pair(i + 1)));
@@ -90,7 +90,7 @@ export function peakMemoryMb(): number {
 
 // The time needed to seek to a random moment of a very long run.
 
-export interface SeekBenchResult {
+export interface TimelineSeekBenchResult {
   readonly events: number;
   readonly p95Ms: number;
   readonly medianMs: number;
@@ -101,7 +101,7 @@ const EVENTS = 1_000_000;
 const SEEKS = 400;
 
 /** Plays five nodes with one write per virtual second up to a million events, then times random seeks in the page's engine. */
-export async function benchSeek(): Promise<SeekBenchResult> {
+export async function benchTimelineSeek(): Promise<TimelineSeekBenchResult> {
   const page = new TestPage();
   await page.open({ seed: 1, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk });
   while (page.state.frame.endEvents < EVENTS) {

@@ -17,7 +17,7 @@ export function resolveCommit(name: string): string {
 }
 
 /** Writes the commit's files and packages under `scratch`, without changing the repository. Returns the new folder. */
-export async function checkOut(commit: string, scratch: string): Promise<string> {
+export async function checkOutGitCommit(commit: string, scratch: string): Promise<string> {
   const folder = join(scratch, commit);
   mkdirSync(folder);
   const options = { cwd: root, env: { ...process.env, GIT_INDEX_FILE: join(scratch, 'index') } };

@@ -18,20 +18,20 @@ export interface Workload {
   readonly unit: string;
 }
 
-export const CORE_WINDOWS = [1, 64, 1024];
-export const CORE_ENTRIES = 200_000;
+export const BENCH_PROPOSAL_WINDOW_SIZES = [1, 64, 1024];
+export const BENCH_ENTRY_COUNT = 200_000;
 
-export const coreWorkload = (window: number): Workload => ({
+export const raftCoreWorkload = (window: number): Workload => ({
   section: 'core',
   label: `core, window ${window}: per entry`,
   exportName: 'benchCore',
-  warmUp: [window, CORE_ENTRIES / 4],
-  args: [window, CORE_ENTRIES],
+  warmUp: [window, BENCH_ENTRY_COUNT / 4],
+  args: [window, BENCH_ENTRY_COUNT],
   unit: 'entries',
 });
 
 export const workloads: readonly Workload[] = [
-  ...CORE_WINDOWS.map(coreWorkload),
+  ...BENCH_PROPOSAL_WINDOW_SIZES.map(raftCoreWorkload),
   {
     section: 'simulation',
     label: 'simulation, recorded and checked: per event',
@@ -62,7 +62,7 @@ export const workloads: readonly Workload[] = [
 ];
 
 /** The first argument that makes the bench program time one workload. */
-export const WORKLOAD_COMMAND = 'workload';
+export const TIME_WORKLOAD_ARGUMENT = 'workload';
 
 /**
  * Times a workload in a fresh process.
@@ -73,7 +73,7 @@ export const WORKLOAD_COMMAND = 'workload';
 export function timeInFreshProcess(workload: Workload, module: string, folder: string): number {
   // With pretenuring on, V8 randomly makes about one process in three 1.5 times slower for its whole lifetime.
   const node = ['--no-allocation-site-pretenuring', assertDefined(process.argv[1], 'the bench program')];
-  const args = [...node, WORKLOAD_COMMAND, JSON.stringify(workload), module];
+  const args = [...node, TIME_WORKLOAD_ARGUMENT, JSON.stringify(workload), module];
   return Number(execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }));
 }
 

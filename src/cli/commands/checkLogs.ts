@@ -25,14 +25,14 @@ import {
 } from '../../session/importedLogs/fileRanges.ts';
 import { inspectLogFile, type InspectedLogFile, loadLogSources } from '../../session/importedLogs/sources.ts';
 import { listFilesRecursively, openSliceableFile } from '../io/fileSlices.ts';
-import { displayName, emptyFileError, fileError } from '../io/files.ts';
+import { displayFileName, emptyFileError, toFileUsageError } from '../io/files.ts';
 import { shellQuoted, resolveUserPath } from '../io/invocation.ts';
 import { runWithProgress, type Terminal } from '../io/terminal.ts';
-import { defineCommand, EXIT } from '../parser/command.ts';
+import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
-import { oneOf } from '../parser/values.ts';
-import { logDocument, logFindings, logSummary } from '../reports/logReport.ts';
+import { choiceParser } from '../parser/values.ts';
+import { buildLogCheckJson, formatLogCheckFindings, formatLogCheckSummary } from '../reports/logReport.ts';
 
 const FORMAT_IDS = logFormats.map(({ id }) => id);
 
@@ -40,7 +40,7 @@ const OPTIONS = {
   json: { help: 'Print the result as JSON, as in a pipe' },
   format: {
     value: 'FORMAT',
-    parse: oneOf(FORMAT_IDS),
+    parse: choiceParser(FORMAT_IDS),
     help: `Don’t detect the format, but read all files as one of: ${FORMAT_IDS.join(', ')}`,
   },
   expression: { value: 'REGEX', help: 'Read lines of an unknown format with a regular expression. Its named groups are the fields' },
@@ -69,14 +69,14 @@ export const checkLogsCommand = defineCommand(
     const sources = await openSources(operands, options, terminal);
     const trace = readTrace(sources, terminal);
     for (const warning of trace.warnings) printError(`note: ${importerWords.trouble(trace, warning)}`);
-    if (trace.files.every(({ told }) => told === 0) && trace.why.length === 0) return EXIT.usage;
+    if (trace.files.every(({ told }) => told === 0) && trace.why.length === 0) return EXIT_CODES.usage;
     const verdicts = runWithProgress(checkImportedTrace(trace), terminal, (share) => `Checking: ${Math.floor(100 * share)} %`);
     if (options.json || !terminal.isInteractive) {
-      print(`${JSON.stringify(logDocument(trace, verdicts), null, 2)}\n`);
-      for (const line of logFindings(trace, verdicts)) printError(line);
-    } else print(logSummary(trace, verdicts, terminal.style));
+      print(`${JSON.stringify(buildLogCheckJson(trace, verdicts), null, 2)}\n`);
+      for (const line of formatLogCheckFindings(trace, verdicts)) printError(line);
+    } else print(formatLogCheckSummary(trace, verdicts, terminal.style));
     const outcome = overallLogOutcome(trace, verdicts);
-    return outcome === 'violated' ? EXIT.failed : outcome === 'undecided' ? EXIT.usage : EXIT.ok;
+    return outcome === 'violated' ? EXIT_CODES.failed : outcome === 'undecided' ? EXIT_CODES.usage : EXIT_CODES.ok;
   },
 );
 
@@ -91,14 +91,14 @@ async function openSources(
   const choice = expression === undefined ? (format === undefined ? {} : { format }) : { expression };
   const files: InspectedLogFile[] = [];
   for (const name of names) {
-    terminal.progress(`Opening ${displayName(name)}`);
+    terminal.progress(`Opening ${displayFileName(name)}`);
     try {
       const found = await filesNamed(name);
       // Among several logs, an empty one only gets a note.
       if (names.length === 1 && found.every(({ blob }) => blob.size === 0)) throw emptyFileError(name);
       for (const file of await unpackArchives(found)) files.push(await inspectLogFile(file.name, file.blob, choice));
     } catch (error) {
-      throw fileError(name, 'read', error);
+      throw toFileUsageError(name, 'read', error);
     }
   }
   const taken = await loadLogSources(files, await chosenRange(files, from, to));

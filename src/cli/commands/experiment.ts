@@ -20,25 +20,25 @@ import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
 import { formatCsv } from '../../session/homework/submissions.ts';
 import { runTrialsOnThreads } from '../experiments/trialThreads.ts';
-import { readFileOrName } from '../io/bundled.ts';
+import { readFileOrBundled } from '../io/bundled.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { defineCommand, EXIT } from '../parser/command.ts';
+import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
-import { integer, invalidValue, oneOf } from '../parser/values.ts';
+import { integerParser, throwInvalidOptionValue, choiceParser } from '../parser/values.ts';
 import { experimentJson, experimentList, experimentText } from '../reports/experimentReport.ts';
 
 const OPTIONS = {
   for: {
     value: 'SYSTEM',
-    parse: oneOf(MODELLED_RAFT_SYSTEMS),
+    parse: choiceParser(MODELLED_RAFT_SYSTEMS),
     help: `Use the timers of ${MODELLED_RAFT_SYSTEMS.join(', ')}. Without an output format, print the advised settings, and their basis on standard error`,
   },
   json: { help: 'Print the advice and each column’s statistics, such as its median, as JSON' },
   csv: { help: 'Print every trial as CSV' },
   play: { value: 'COLUMN:TRIAL', help: 'Print one trial as a scenario, which the page opens' },
   source: { help: 'Print the experiment’s file, as a start for your own' },
-  trials: { value: 'N', alias: 'times', parse: integer(1, TRIAL_COUNT_RANGE.high), help: 'Run N trials for each column' },
-  threads: { value: 'N', parse: integer(1, 64), help: 'Use N threads' },
+  trials: { value: 'N', alias: 'times', parse: integerParser(1, TRIAL_COUNT_RANGE.high), help: 'Run N trials for each column' },
+  threads: { value: 'N', parse: integerParser(1, 64), help: 'Use N threads' },
   list: { help: 'List the bundled experiments and their fields' },
 } as const;
 
@@ -64,13 +64,13 @@ export const experimentCommand = defineCommand(
   async ({ options, operands: [name, ...assignments], given }, terminal) => {
     const done = (text: string): number => {
       terminal.print(text);
-      return EXIT.ok;
+      return EXIT_CODES.ok;
     };
     if (options.list || name === 'list') return done(experimentList());
     if (name === undefined) throw new ArgumentError(`Name an experiment: ${Object.keys(builtInExperimentJson).join(', ')}, or a file.`);
     const outputs = ['csv', 'json', 'play', 'source'].filter((option) => given.includes(option));
     if (outputs.length > 1) throw new ArgumentError(`Choose one of --${outputs.join(' and --')}.`);
-    const source = await readFileOrName(name, 'experiment', () => Object.keys(builtInExperimentJson).map((id) => ({ id })));
+    const source = await readFileOrBundled(name, 'experiment', () => Object.keys(builtInExperimentJson).map((id) => ({ id })));
     const text = typeof source === 'string' ? source : `${JSON.stringify(builtInExperimentJson[source.id], null, 2)}\n`;
     const experiment = parseExperimentFile(name, text);
     if (options.source) return done(text);
@@ -102,9 +102,9 @@ function printAdvisedSettings(plan: ExperimentPlan, result: ExperimentResult, { 
     );
   }
   printError(lines.map((line) => escapeAndTruncate(line, 1000)).join('\n'));
-  if (flags === null) return EXIT.failed;
+  if (flags === null) return EXIT_CODES.failed;
   print(`${flags.text}\n`);
-  return EXIT.ok;
+  return EXIT_CODES.ok;
 }
 
 function parseExperimentFile(name: string, text: string): ExperimentDefinition {
@@ -119,7 +119,7 @@ function fieldValues({ fields }: ExperimentDefinition, assignments: readonly str
   const names = fields.map(({ name }) => name);
   return Object.fromEntries(
     assignments.map((each) => {
-      const [, name = '', text = ''] = /^([^=]*)=(.*)$/s.exec(each) ?? invalidValue('Setting a field', 'FIELD=VALUE', each);
+      const [, name = '', text = ''] = /^([^=]*)=(.*)$/s.exec(each) ?? throwInvalidOptionValue('Setting a field', 'FIELD=VALUE', each);
       const field = fields.find((one) => one.name === name);
       if (field === undefined)
         throw new UsageError(
@@ -134,11 +134,11 @@ function fieldValues({ fields }: ExperimentDefinition, assignments: readonly str
 
 function trialAsScenario(plan: ExperimentPlan, which: string): string {
   const [column = '', number = ''] =
-    /^(\d+):(\d+)$/.exec(which)?.slice(1) ?? invalidValue('--play', 'a column and a trial, such as 7:841', which);
+    /^(\d+):(\d+)$/.exec(which)?.slice(1) ?? throwInvalidOptionValue('--play', 'a column and a trial, such as 7:841', which);
   const played = runTrial(
     plan,
-    integer(1, plan.columns.length)(column, 'The column of --play') - 1,
-    integer(1, TRIAL_COUNT_RANGE.high)(number, 'The trial of --play'),
+    integerParser(1, plan.columns.length)(column, 'The column of --play') - 1,
+    integerParser(1, TRIAL_COUNT_RANGE.high)(number, 'The trial of --play'),
   );
   const title = `${words.whichDot(plan, played.dot)}: ${words.time(played.dot.ms)}`;
   return formatScenario({ description: plainText(words.why(played)), ...exportScenario({ ...played, title }) });

@@ -2,18 +2,18 @@
 import type { CoreBounds } from '../../model/coreMachine.ts';
 import { exploreCore, exploreModel, testedBounds } from '../../model/exploration.ts';
 import { joinLines } from '../io/terminal.ts';
-import { defineCommand, EXIT } from '../parser/command.ts';
+import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
-import { integer } from '../parser/values.ts';
+import { integerParser } from '../parser/values.ts';
 
 const DEFAULT_MAX_STATES = 20_000_000;
 
 export const EXPLORE_OPTIONS = {
-  nodes: { value: 'N', parse: integer(1, 5), help: `The size of the cluster. Default: ${testedBounds.nodes}` },
-  terms: { value: 'N', parse: integer(1, 9), help: `At most N terms. Default: ${testedBounds.terms}` },
-  entries: { value: 'N', parse: integer(0, 9), help: `At most N entries. Default: ${testedBounds.entries}` },
-  crashes: { value: 'N', parse: integer(0, 9), help: `At most N crashes. Default: ${testedBounds.crashes}` },
-  'max-states': { value: 'N', parse: integer(1, 100_000_000), help: `Stop after N states. Default: ${DEFAULT_MAX_STATES}` },
+  nodes: { value: 'N', parse: integerParser(1, 5), help: `The size of the cluster. Default: ${testedBounds.nodes}` },
+  terms: { value: 'N', parse: integerParser(1, 9), help: `At most N terms. Default: ${testedBounds.terms}` },
+  entries: { value: 'N', parse: integerParser(0, 9), help: `At most N entries. Default: ${testedBounds.entries}` },
+  crashes: { value: 'N', parse: integerParser(0, 9), help: `At most N crashes. Default: ${testedBounds.crashes}` },
+  'max-states': { value: 'N', parse: integerParser(1, 100_000_000), help: `Stop after N states. Default: ${DEFAULT_MAX_STATES}` },
   'own-messages': { help: 'Try only the AppendEntries that the implementation sends, not all that the paper allows' },
   'slow-disks': { help: 'Let a write take any time, and a crash lose it' },
   'no-op': { help: 'Let a new leader append a no-op' },
@@ -66,11 +66,11 @@ export const exploreCommand = defineCommand(
     if (counterexample !== null) {
       const schedule = counterexample.schedule.map((action, i) => `${String(i + 1).padStart(4)}  ${action}`);
       print(joinLines(['', style.red(counterexample.violation), ...schedule]));
-      return EXIT.failed;
+      return EXIT_CODES.failed;
     }
     print(
       `${complete ? style.green('Every invariant holds in all of them.') : style.yellow('Stopped before the end; every invariant holds so far.')}\n`,
     );
-    return complete ? EXIT.ok : EXIT.undecided;
+    return complete ? EXIT_CODES.ok : EXIT_CODES.undecided;
   },
 );

@@ -10,17 +10,17 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
 import { parseBugName } from '../fuzz/bugName.ts';
-import { type ReducedFuzzRun, reduceFailure, formatCounterexampleScenario } from '../fuzz/counterexample.ts';
-import { measureZooDetection } from '../fuzz/firstFailure.ts';
-import { fuzzSchedules, type ScheduleFuzzResult } from '../fuzz/schedules.ts';
+import { type ShrunkFuzzRun, shrinkFuzzFailure, formatCounterexampleScenario } from '../fuzz/counterexample.ts';
+import { measureKnownBugDetection } from '../fuzz/firstFailure.ts';
+import { fuzzScheduleExport, type ScheduleFuzzResult } from '../fuzz/schedules.ts';
 import { seedsIn } from '../fuzz/seeds.ts';
-import { DEFAULT_EVENTS, FUZZ_OPTIONS, fuzzSettings, type FuzzSettings } from '../fuzz/settings.ts';
+import { DEFAULT_EVENTS_PER_RUN, FUZZ_OPTIONS, fuzzSettings, type FuzzSettings } from '../fuzz/settings.ts';
 import { FuzzTally } from '../fuzz/tally.ts';
-import { withFile } from '../io/files.ts';
-import { commandPrefix, resolveUserPath } from '../io/invocation.ts';
+import { runFileOperation } from '../io/files.ts';
+import { subcommandLaunchPrefix, resolveUserPath } from '../io/invocation.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { defineCommand, EXIT } from '../parser/command.ts';
-import { fuzzActions } from '../sessionFuzz/runActions.ts';
+import { defineCommand, EXIT_CODES } from '../parser/command.ts';
+import { fuzzUserActions } from '../sessionFuzz/runActions.ts';
 
 const MAX_FAILURES = 5;
 /** Without `--arm` and `--bug`, every 16th seed runs with HashiCorp's timers. */
@@ -45,10 +45,11 @@ export const fuzzCommand = defineCommand(
   (parsed, terminal) => {
     const settings = fuzzSettings(parsed);
     const { first, last, arm, events, zoo, out } = settings;
-    if (settings.actions) return fuzzActions(settings, terminal);
+    if (settings.actions) return fuzzUserActions(settings, terminal);
     // A wrong name is reported before the first run.
     settings.bugs.forEach(parseBugName);
-    if (zoo !== null) return measureZooDetection(first, last - first + 1, zoo, { arm, events }, terminal) ? EXIT.ok : EXIT.failed;
+    if (zoo !== null)
+      return measureKnownBugDetection(first, last - first + 1, zoo, { arm, events }, terminal) ? EXIT_CODES.ok : EXIT_CODES.failed;
     if (out !== null) makeOutputFolder(out);
     return fuzzSeeds(settings, terminal);
   },
@@ -62,13 +63,13 @@ function fuzzSeeds(settings: FuzzSettings, terminal: Terminal): number {
   for (const seed of seedsIn(settings)) {
     if (tally.failures >= MAX_FAILURES) break;
     const arm = settings.arm ?? (bugs.length === 0 && seed % HASHICORP_EVERY === 0 ? 'hashicorp' : null);
-    const result = cones === null ? fuzzOneSeed(seed, { bugs, events, arm }) : fuzzSchedules(seed, { bugs, events, arm }, cones);
+    const result = cones === null ? fuzzOneSeed(seed, { bugs, events, arm }) : fuzzScheduleExport(seed, { bugs, events, arm }, cones);
     tally.add(result);
     reportFailure(result, settings, terminal);
     terminal.progress(`seed ${seed}: ${totals()}`, LOG_PROGRESS_MS);
   }
   const { green, red, yellow } = terminal.style;
-  terminal.print(`${(tally.exitCode === EXIT.ok ? green : tally.exitCode === EXIT.failed ? red : yellow)(totals())}\n`);
+  terminal.print(`${(tally.exitCode === EXIT_CODES.ok ? green : tally.exitCode === EXIT_CODES.failed ? red : yellow)(totals())}\n`);
   return tally.exitCode;
 }
 
@@ -77,11 +78,11 @@ function reportFailure(result: FuzzRunResult | ScheduleFuzzResult, settings: Fuz
   const { seed, finding, run } = result;
   if (finding === null) return;
   const detail = 'harm' in finding ? plainText(describeFailure(finding.harm)) : finding.detail;
-  const command = `${commandPrefix('fuzz')} --seed ${seed}${reproductionOptions(settings)}`;
+  const command = `${subcommandLaunchPrefix('fuzz')} --seed ${seed}${reproductionOptions(settings)}`;
   printLine(`\nseed ${seed} (${result.arm}): ${style.red(finding.property)}, event ${finding.event} at ${finding.time} ms\n  ${detail}`);
   printLine(`  ${command}`);
   const isOnlySeed = settings.first === settings.last;
-  const save = (counterexample: ReducedFuzzRun): void => {
+  const save = (counterexample: ShrunkFuzzRun): void => {
     if (settings.out === null) return;
     const text = formatCounterexampleScenario(
       { ...counterexample, detail: `${counterexample.detail} Found by: ${command}` },
@@ -94,7 +95,7 @@ function reportFailure(result: FuzzRunResult | ScheduleFuzzResult, settings: Fuz
   if (settings.out !== null) printLine(`  Saved as ${join(settings.out, `seed-${seed}.json`)}`);
   if (!('waiting' in result) || (!isOnlySeed && settings.out === null)) return;
   printError('reducing the counterexample …');
-  const small = reduceFailure(result, settings.bugs);
+  const small = shrinkFuzzFailure(result, settings.bugs);
   if (small === null) return printLine(`  Its ${run.commands.length} commands can't be reduced.`);
   save(small);
   if (!isOnlySeed) return;
@@ -108,7 +109,7 @@ function reportFailure(result: FuzzRunResult | ScheduleFuzzResult, settings: Fuz
 
 /** Called before the first run, so that hours of fuzzing don't end with a file that can't be written. */
 function makeOutputFolder(folder: string): void {
-  withFile(folder, 'write', (path) => {
+  runFileOperation(folder, 'write', (path) => {
     mkdirSync(path, { recursive: true });
     accessSync(path, constants.W_OK);
   });
@@ -130,7 +131,7 @@ function reproductionOptions({ arm, events, bugs, cones }: FuzzSettings): string
   const words = [
     cones === null ? '' : `--schedules ${cones}`,
     arm === null ? '' : `--arm ${arm}`,
-    events === DEFAULT_EVENTS ? '' : `--events ${events}`,
+    events === DEFAULT_EVENTS_PER_RUN ? '' : `--events ${events}`,
     ...bugs.map((bug) => `--bug ${bug}`),
   ];
   return words

@@ -12,7 +12,7 @@ import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { writeTaskLink } from '../../session/homework/taskLinks.ts';
 import { makeAnswer, answerUrl, makeTask } from '../../session/homework/class.testkit.ts';
 import { fullOnly } from '../../testing/sweep.ts';
-import { homeworkCommand } from './homework.ts';
+import { gradeHomeworkCommand } from './homework.ts';
 import { runWith } from '../parser/command.testkit.ts';
 import { packageVersion } from '../io/packageFolder.ts';
 import { loadBundledStartCodeProcess } from '../userCode/bundledProcess.testkit.ts';
@@ -30,7 +30,7 @@ function answers(stage: CoursePart, codes: Record<string, string>): string {
 
 async function homework(args: string[], more: Partial<GradingOptions> = {}): Promise<{ code: number; printed: string; complaint: string }> {
   const said = { printed: '', complaint: '' };
-  const code = await runWith(homeworkCommand, args, {
+  const code = await runWith(gradeHomeworkCommand, args, {
     print: (text) => void (said.printed += text),
     printError: (text) => void (said.complaint += text),
     patienceMs: 120_000,
@@ -145,7 +145,7 @@ it('prints each row before the next answer runs, and neither passes nor fails wh
   const file = answers('stand', { Ann: WHOLE_RAFT, Ben: `${WHOLE_RAFT};` });
   const log: string[] = [];
   const start: GradingOptions['start'] = (role, listener) => (role === 'answer' && log.push('runs'), dying(role, listener));
-  const code = await runWith(homeworkCommand, [file, '--run-code', '--csv', '--seed', '42'], {
+  const code = await runWith(gradeHomeworkCommand, [file, '--run-code', '--csv', '--seed', '42'], {
     print: (text) => void log.push(text),
     printError: () => undefined,
     start,

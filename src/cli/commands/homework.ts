@@ -14,17 +14,17 @@ import { LinkError } from '../../session/links/linkContents.ts';
 import { readTextFile } from '../io/files.ts';
 import { packageVersion } from '../io/packageFolder.ts';
 import { runWithProgress } from '../io/terminal.ts';
-import { type CommandContext, defineCommand, EXIT } from '../parser/command.ts';
+import { type CommandContext, defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { homeworkJson, homeworkTable } from '../reports/homeworkReport.ts';
-import { parseGradingSeed, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
-import { startCodeProcess } from '../userCode/codeProcesses.ts';
-import { gradeClass } from '../userCode/gradeClass.ts';
+import { parseGradingSeed, ALLOW_USER_CODE_OPTION } from '../userCode/codeOptions.ts';
+import { startUserCodeProcess } from '../userCode/codeProcesses.ts';
+import { gradeAllSubmissions } from '../userCode/gradeClass.ts';
 
 /** Tests replace the child processes and their timeout. */
 type HomeworkContext = CommandContext & Partial<Pick<GradingOptions, 'start' | 'patienceMs'>>;
 
-export const homeworkCommand = defineCommand(
+export const gradeHomeworkCommand = defineCommand(
   {
     name: 'homework',
     summary: 'Grade students’ answers',
@@ -35,7 +35,7 @@ export const homeworkCommand = defineCommand(
       task: { value: 'LINK', help: 'Grade by this task. Default: the task linked in FILE, or the one with the most answers' },
       csv: { help: 'Print CSV instead of a table' },
       json: { help: 'Print JSON instead of a table' },
-      'run-code': RUN_CODE_OPTION,
+      'run-code': ALLOW_USER_CODE_OPTION,
       seed: {
         value: 'N',
         parse: parseGradingSeed,
@@ -57,9 +57,9 @@ export const homeworkCommand = defineCommand(
     const codeBatch = isCode ? parseCodeBatch(text, hash === null ? null : parseTask(hash, readCodeTaskLink)) : null;
     if (codeBatch !== null) {
       if (!runsCode) throw new UsageError(writeRaftWords.homework.needsFlag);
-      const { start = startCodeProcess, patienceMs } = context;
+      const { start = startUserCodeProcess, patienceMs } = context;
       const grading = { start, ...(patienceMs !== undefined && { patienceMs }), seed: seed ?? randomSeed(), version: packageVersion() };
-      return (await gradeClass(codeBatch, format, grading, context)) ? EXIT.ok : EXIT.failed;
+      return (await gradeAllSubmissions(codeBatch, format, grading, context)) ? EXIT_CODES.ok : EXIT_CODES.failed;
     }
     if (seed !== undefined) throw new ArgumentError('--seed is for answers that are code.');
     const work = gradeBatch(text, hash === null || isCode ? null : parseTask(hash, readTaskLink));
@@ -68,7 +68,7 @@ export const homeworkCommand = defineCommand(
     context.print(
       format === 'json' ? homeworkJson(batch) : format === 'csv' ? formatCsv(words.table(batch.rows)) : homeworkTable(batch, context.style),
     );
-    return batch.rows.filter(isCountedRow).every(({ verdict }) => verdict.kind === 'passed') ? EXIT.ok : EXIT.failed;
+    return batch.rows.filter(isCountedRow).every(({ verdict }) => verdict.kind === 'passed') ? EXIT_CODES.ok : EXIT_CODES.failed;
   },
 );
 

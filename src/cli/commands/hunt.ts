@@ -23,19 +23,19 @@ import { counterexampleToLink } from '../../session/links/counterexampleLink.ts'
 import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import { formatZooTableHeader, formatZooTableRow, timeFuzzer } from '../bench/huntBench.ts';
+import { formatBugTimingHeader, formatBugTimingRow, timeBugDetection } from '../bench/huntBench.ts';
 import { parseBugName } from '../fuzz/bugName.ts';
 import { SEED_OPTIONS, seedRange, type SeedRange, seedsIn } from '../fuzz/seeds.ts';
 import { formatBundledList, mayBeBundledId } from '../io/bundled.ts';
-import { displayName, readTextFile } from '../io/files.ts';
+import { displayFileName, readTextFile } from '../io/files.ts';
 import { LAUNCH_COMMAND } from '../io/invocation.ts';
-import { statusLine } from '../io/style.ts';
+import { formatPassFailLine } from '../io/style.ts';
 import { joinLines, runWithProgress, type Terminal } from '../io/terminal.ts';
-import { defineCommand, EXIT } from '../parser/command.ts';
+import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import type { ParsedArguments } from '../parser/options.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
-import { commaSeparated, integer, invalidValue, oneOf } from '../parser/values.ts';
-import { codeNotAllowedError, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
+import { commaSeparatedParser, integerParser, throwInvalidOptionValue, choiceParser } from '../parser/values.ts';
+import { codeNotAllowedError, ALLOW_USER_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const FORMATS = {
   scenario: (counterexample: FuzzCounterexample, name: string) =>
@@ -49,22 +49,22 @@ const OPTIONS = {
   bug: { value: 'BUG', multiple: true, help: 'Switch on this bug of the zoo' },
   nodes: { value: 'S1,S2', parse: parseNodes, help: 'Run your code on these nodes only, and the built-in Raft on the others' },
   rule: { value: 'NAME', parse: parseRule, help: 'Your file replaces only this rule, such as logIsUpToDate' },
-  'run-code': RUN_CODE_OPTION,
+  'run-code': ALLOW_USER_CODE_OPTION,
   faults: {
     value: 'LIST',
     parse: parseFaults,
     help: `Inject only these faults, separated by commas: ${FAULT_CATEGORIES.join(', ')}; or none`,
   },
   ...SEED_OPTIONS,
-  runs: { value: 'N', parse: integer(1), help: 'Give up a seed after N runs' },
+  runs: { value: 'N', parse: integerParser(1), help: 'Give up a seed after N runs' },
   events: {
     value: 'N',
-    parse: integer(1),
+    parse: integerParser(1),
     help: `Give up a seed after N events. Default: ${formatWithCommas(DEFAULT_FUZZ_EVENT_BUDGET)}, under a minute`,
   },
   as: {
     value: 'FORMAT',
-    parse: oneOf(['scenario', 'link', 'test']),
+    parse: choiceParser(['scenario', 'link', 'test']),
     help: 'Print the counterexample as a scenario (the default in a pipe), a link or a Playwright test',
   },
   json: { help: 'The same as --as scenario' },
@@ -73,7 +73,7 @@ const OPTIONS = {
 
 type HuntArguments = ParsedArguments<typeof OPTIONS>;
 
-export const huntCommand = defineCommand(
+export const findCounterexampleCommand = defineCommand(
   {
     name: 'hunt',
     summary: 'Find a short counterexample to your code or your settings',
@@ -99,7 +99,7 @@ export const huntCommand = defineCommand(
       terminal.print(
         formatBundledList(bugZoo.map(({ number, name, does }) => ({ id: name, name: `${String(number).padStart(2)}  ${does}` }))),
       );
-      return EXIT.ok;
+      return EXIT_CODES.ok;
     }
     if (json && as !== 'scenario') throw new ArgumentError(`Choose one of --json and --as ${as}.`);
     const target = targetOf(parsed);
@@ -126,12 +126,12 @@ function huntSeeds(
       const report = counterexampleLines(counterexample, seed);
       if (terminal.isInteractive && as === undefined && !json) {
         const hint = `To watch it, add "> found.json" to this command, and then run: ${LAUNCH_COMMAND} found.json`;
-        print(joinLines([statusLine('failed', report[0] ?? '', style), ...report.slice(1), '', style.dim(hint)]));
+        print(joinLines([formatPassFailLine('failed', report[0] ?? '', style), ...report.slice(1), '', style.dim(hint)]));
       } else {
         for (const line of report) printError(line);
         print(FORMATS[as ?? 'scenario'](counterexample, fuzzWords.runTitle(counterexample)));
       }
-      return isZoo ? EXIT.ok : EXIT.failed;
+      return isZoo ? EXIT_CODES.ok : EXIT_CODES.failed;
     }
     for (const key of ['runs', 'events', 'incomplete', 'unreproduced'] as const) totals[key] += done[key];
     if (seeds.last > seeds.first) printError(`seed ${seed}: ${fuzzWords.noFind(done)}`);
@@ -141,8 +141,8 @@ function huntSeeds(
       ? `No run shows it: ${formatWithCommas(totals.runs)} runs with ${formatWithCommas(totals.events)} events.`
       : fuzzWords.noFind(totals),
   );
-  if (isZoo) return EXIT.failed;
-  return isFuzzPassConclusive(totals) ? EXIT.ok : EXIT.undecided;
+  if (isZoo) return EXIT_CODES.failed;
+  return isFuzzPassConclusive(totals) ? EXIT_CODES.ok : EXIT_CODES.undecided;
 }
 
 function progressLine(seed: number, { phase, runs, events }: FuzzProgress): string {
@@ -168,17 +168,17 @@ function counterexampleLines(counterexample: FuzzCounterexample, seed: number): 
 }
 
 function printZooTable(seeds: readonly number[], { print, progress }: Terminal): number {
-  print(`${formatZooTableHeader(seeds.length)}\n`);
+  print(`${formatBugTimingHeader(seeds.length)}\n`);
   let missed = false;
   for (const bug of bugZoo) {
     const timings = seeds.flatMap((seed) => {
       progress(`${bug.name}, seed ${seed}`);
-      return timeFuzzer(bug.name, [seed]);
+      return timeBugDetection(bug.name, [seed]);
     });
     missed ||= timings.some(({ steps }) => steps === null);
-    print(`${formatZooTableRow(bug, timings)}\n`);
+    print(`${formatBugTimingRow(bug, timings)}\n`);
   }
-  return missed ? EXIT.failed : EXIT.ok;
+  return missed ? EXIT_CODES.failed : EXIT_CODES.ok;
 }
 
 /** Returns null if the command line names no target. */
@@ -210,21 +210,23 @@ function loadCode(file: string, code: ClusterCode): ClusterCode {
   const { runs, slips } = checkUserCode(code.text, code.rule);
   const [error] = slips;
   if (runs || error === undefined) return code;
-  throw new UsageError(`${displayName(file)}${error.line === null ? '' : `:${error.line}`}: ${formatDiagnostic(error)}`);
+  throw new UsageError(`${displayFileName(file)}${error.line === null ? '' : `:${error.line}`}: ${formatDiagnostic(error)}`);
 }
 
 function parseNodes(text: string, option: string): string[] {
-  return /^S[1-7](,S[1-7])*$/.test(text) ? [...new Set(text.split(','))] : invalidValue(option, 'names from S1 to S7, such as S1,S2', text);
+  return /^S[1-7](,S[1-7])*$/.test(text)
+    ? [...new Set(text.split(','))]
+    : throwInvalidOptionValue(option, 'names from S1 to S7, such as S1,S2', text);
 }
 
 function parseRule(text: string, option: string): string {
   return Object.hasOwn(paperRules, text)
     ? text
-    : invalidValue(option, 'the name of a rule in src/raft/rules.ts', text, Object.keys(paperRules));
+    : throwInvalidOptionValue(option, 'the name of a rule in src/raft/rules.ts', text, Object.keys(paperRules));
 }
 
 /** Keeps the order of `FAULT_CATEGORIES`, so that the order on the command line doesn't change the runs. */
 function parseFaults(text: string, option: string): (typeof FAULT_CATEGORIES)[number][] {
-  const names = text === 'none' ? [] : commaSeparated(oneOf(FAULT_CATEGORIES))(text, option);
+  const names = text === 'none' ? [] : commaSeparatedParser(choiceParser(FAULT_CATEGORIES))(text, option);
   return FAULT_CATEGORIES.filter((fault) => names.includes(fault));
 }

@@ -1,13 +1,13 @@
 /** `raft-playground lesson`: plays a lesson without the page. */
 import { parseJson } from '../../scenarios/decode/json.ts';
 import { readLesson } from '../../scenarios/lesson/readLesson.ts';
-import { bundledLessons, formatBundledList, readFileOrName } from '../io/bundled.ts';
+import { bundledLessons, formatBundledList, readFileOrBundled } from '../io/bundled.ts';
 import { joinLines } from '../io/terminal.ts';
-import { defineCommand, EXIT } from '../parser/command.ts';
+import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError } from '../parser/usageError.ts';
-import { lessonLines } from '../reports/lessonReport.ts';
+import { formatLessonLines } from '../reports/lessonReport.ts';
 
-export const lessonCommand = defineCommand(
+export const printLessonCommand = defineCommand(
   {
     name: 'lesson',
     summary: 'Print a lesson with its events and answers',
@@ -21,11 +21,11 @@ export const lessonCommand = defineCommand(
   async ({ options, operands: [file] }, { print }) => {
     if (options.list) {
       print(formatBundledList(await bundledLessons()));
-      return EXIT.ok;
+      return EXIT_CODES.ok;
     }
     if (file === undefined) throw new ArgumentError('Name a lesson: a file, or one of --list.');
-    const source = await readFileOrName(file, 'lesson', bundledLessons);
-    print(joinLines(lessonLines(typeof source === 'string' ? readLesson(parseJson(source)) : source)));
-    return EXIT.ok;
+    const source = await readFileOrBundled(file, 'lesson', bundledLessons);
+    print(joinLines(formatLessonLines(typeof source === 'string' ? readLesson(parseJson(source)) : source)));
+    return EXIT_CODES.ok;
   },
 );

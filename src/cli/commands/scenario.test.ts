@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { scenarioCommand } from './scenario.ts';
+import { runScenarioFileCommand } from './scenario.ts';
 import { runWith } from '../parser/command.testkit.ts';
 import { rejectionFacts } from '../../scenarios/decode/rejection.testkit.ts';
 
@@ -42,7 +42,7 @@ function spawned(args: readonly string[], input = '') {
 async function scenario(args: readonly string[], terminal: Partial<Terminal> = {}) {
   let stdout = '';
   let stderr = '';
-  const status = await runWith(scenarioCommand, args, {
+  const status = await runWith(runScenarioFileCommand, args, {
     print: (text) => (stdout += text),
     printError: (line) => (stderr += `${line}\n`),
     ...terminal,

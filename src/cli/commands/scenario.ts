@@ -12,28 +12,28 @@ import { buildCausalSchedule, type WorldFactory, type SchedulableRun, buildSched
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import { bundledScenarios, formatBundledList, readFileOrName } from '../io/bundled.ts';
-import { withFile } from '../io/files.ts';
+import { bundledScenarios, formatBundledList, readFileOrBundled } from '../io/bundled.ts';
+import { runFileOperation } from '../io/files.ts';
 import { type Terminal, yieldToEventLoop } from '../io/terminal.ts';
-import { openTrace, formatJsonInNodeOrder } from '../io/traceFile.ts';
-import { defineCommand, EXIT } from '../parser/command.ts';
+import { openTraceFileWriter, formatJsonInNodeOrder } from '../io/traceFile.ts';
+import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
-import { integer } from '../parser/values.ts';
+import { integerParser } from '../parser/values.ts';
 import { scenarioProblems, scenarioSummary } from '../reports/scenarioReport.ts';
-import { codeNotAllowedError, RUN_CODE_OPTION } from '../userCode/codeOptions.ts';
+import { codeNotAllowedError, ALLOW_USER_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const OPTIONS = {
   json: { help: 'Print the final state as JSON, as in a pipe' },
   trace: { value: 'FILE', help: 'Write every event to FILE, one JSON object a line (docs/reference/trace-format.md)' },
   full: { help: 'With --trace: add every node’s state and the messages in flight to each line' },
   schedule: { value: 'FILE', help: 'Write the run as a manual scenario, in which every delivery, loss, timer and write is a step' },
-  event: { value: 'N', parse: integer(1), help: 'With --schedule: write only event N and what led to it' },
-  'run-code': RUN_CODE_OPTION,
+  event: { value: 'N', parse: integerParser(1), help: 'With --schedule: write only event N and what led to it' },
+  'run-code': ALLOW_USER_CODE_OPTION,
   list: { help: 'List the bundled scenarios' },
 } as const;
 
-export const scenarioCommand = defineCommand(
+export const runScenarioFileCommand = defineCommand(
   {
     name: 'scenario',
     summary: 'Run a scenario and print how it ends',
@@ -51,11 +51,11 @@ export const scenarioCommand = defineCommand(
   async ({ options, operands: [file] }, terminal) => {
     if (options.list) {
       terminal.print(formatBundledList(await bundledScenarios()));
-      return EXIT.ok;
+      return EXIT_CODES.ok;
     }
     if (file === undefined) throw new ArgumentError('Name a scenario: a file, or one of --list.');
     if (options.event !== undefined && options.schedule === undefined) throw new ArgumentError('--event needs --schedule.');
-    const source = await readFileOrName(file, 'scenario', bundledScenarios);
+    const source = await readFileOrBundled(file, 'scenario', bundledScenarios);
     const scenario = decodeScenario(typeof source === 'string' ? source : source.text);
     if (holdsCode(scenario)) {
       if (!options['run-code']) throw codeNotAllowedError(file);
@@ -68,14 +68,14 @@ export const scenarioCommand = defineCommand(
 async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPTIONS>, terminal: Terminal): Promise<number> {
   const { trace, full, schedule } = options;
   const { print, printError } = terminal;
-  const traceFile = trace === undefined ? null : withFile(trace, 'write', (path) => openTrace(path, full));
+  const traceFile = trace === undefined ? null : runFileOperation(trace, 'write', (path) => openTraceFileWriter(path, full));
   const world = createInlineWorld(scenario.setup, { listener: (event) => traceFile?.add(event) });
   traceFile?.begin(world.simulation, () => world.violations());
   // The trace ends with a whole line, also after Ctrl+C.
   const outcome = await runInterruptibly(runScenarioResumable(scenario, world, englishReasonFormatter), terminal).finally(() =>
     traceFile?.close(),
   );
-  if (outcome === null) return EXIT.interrupted;
+  if (outcome === null) return EXIT_CODES.interrupted;
   const { eventCount, observed } = world.simulation;
   if (schedule !== undefined) {
     const steps = writeSchedule({ run: outcome.run, title: scenario.name, endEvents: eventCount }, options.event, schedule);
@@ -90,8 +90,8 @@ async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPT
   );
   if (full && trace === undefined) printError('note: --full says what the lines of --trace carry; without --trace it changes nothing');
   if (isJson) for (const line of scenarioProblems(scenario, outcome)) printError(line);
-  if (!outcome.ok) return EXIT.failed;
-  return outcome.undecided ? EXIT.undecided : EXIT.ok;
+  if (!outcome.ok) return EXIT_CODES.failed;
+  return outcome.undecided ? EXIT_CODES.undecided : EXIT_CODES.ok;
 }
 
 /** How long the run may go on before Ctrl+C is noticed. */
@@ -130,6 +130,6 @@ function writeSchedule(run: SchedulableRun, event: EventId | undefined, file: st
   if (event !== undefined && event > run.endEvents) throw new UsageError(`There is no event ${event}: the run has ${run.endEvents}.`);
   const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
   const { document } = event === undefined ? buildSchedule(run, makeWorld) : buildCausalSchedule(run, event, makeWorld);
-  withFile(file, 'write', (path) => writeFileSync(path, formatScenario(document)));
+  runFileOperation(file, 'write', (path) => writeFileSync(path, formatScenario(document)));
   return document.steps?.length ?? 0;
 }

@@ -5,12 +5,12 @@ import { didYouMean } from '../../base/spelling.ts';
 import { quoteForMessage } from '../../base/quote.ts';
 import { bundledLessons, bundledScenarios, mayBeBundledId } from '../io/bundled.ts';
 import { listFilesRecursively } from '../io/fileSlices.ts';
-import { withFile } from '../io/files.ts';
+import { runFileOperation } from '../io/files.ts';
 import { resolveUserPath } from '../io/invocation.ts';
 import { packageVersion } from '../io/packageFolder.ts';
-import { defineCommand, EXIT } from '../parser/command.ts';
+import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { UsageError } from '../parser/usageError.ts';
-import { PAGE_OPTIONS, servePage } from '../site/servePage.ts';
+import { SERVE_PAGE_OPTIONS, servePage } from '../site/servePage.ts';
 import type { ServedFile } from '../site/siteServer.ts';
 
 export const serveCommand = defineCommand(
@@ -26,7 +26,7 @@ export const serveCommand = defineCommand(
     maxOperands: 'any',
     options: {
       host: { value: 'ADDRESS', help: 'Listen at this address (also HOST). 0.0.0.0 lets other machines in. Default: 127.0.0.1' },
-      ...PAGE_OPTIONS,
+      ...SERVE_PAGE_OPTIONS,
       version: { short: 'v', help: 'Print the version' },
     },
     examples: [
@@ -37,7 +37,7 @@ export const serveCommand = defineCommand(
   async ({ options, operands }, context) => {
     if (options.version) {
       context.print(`${packageVersion()}\n`);
-      return EXIT.ok;
+      return EXIT_CODES.ok;
     }
     const [only] = operands.length === 1 ? operands : [];
     const link = only === undefined ? null : (parseLinkArgument(only) ?? (await addressOfName(only)));
@@ -46,7 +46,7 @@ export const serveCommand = defineCommand(
     await servePage({ host, options, files, suffix: link ?? (files.length === 0 ? '' : '?handed') }, context, (text) =>
       context.print(`${text}\n`),
     );
-    return EXIT.ok;
+    return EXIT_CODES.ok;
   },
 );
 
@@ -71,7 +71,7 @@ async function addressOfName(name: string): Promise<string | null> {
 
 function filesToOpen(name: string): ServedFile[] {
   if (name === '-') return [{ name: 'standard input', source: { bytes: readFileSync(0) } }];
-  return withFile(name, 'read', (path) => {
+  return runFileOperation(name, 'read', (path) => {
     const stat = statSync(path);
     if (stat.isDirectory())
       return listFilesRecursively(path).map((below) => ({

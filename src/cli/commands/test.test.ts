@@ -8,8 +8,8 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { readRunLink } from '../../session/links/link.ts';
 import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import { loadBundledStartCodeProcess } from '../userCode/bundledProcess.testkit.ts';
-import { type FileTestRequest, testFile } from '../userCode/testFile.ts';
-import { testCommand, type TestContext } from './test.ts';
+import { type SourceFileTestRequest, testUserSourceFile } from '../userCode/testFile.ts';
+import { testUserRaftCommand, type TestCommandContext } from './test.ts';
 import { runWith } from '../parser/command.testkit.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'own-raft-'));
@@ -20,16 +20,16 @@ function file(name: string, contents: string | Uint8Array): string {
   return join(folder, name);
 }
 
-async function run(args: string[], more: Partial<TestContext> = {}): Promise<{ code: number; out: string; err: string }> {
+async function run(args: string[], more: Partial<TestCommandContext> = {}): Promise<{ code: number; out: string; err: string }> {
   const said = { out: '', err: '' };
-  const code = await runWith(testCommand, args, {
+  const code = await runWith(testUserRaftCommand, args, {
     print: (text) => void (said.out += text),
     printError: (line) => void (said.err += line),
     serve: () => Promise.reject(new Error('no page is wanted')),
     patienceMs: 120_000,
     // A process takes a second to load the sources, so only the tests that need one start it.
     start: (_role, listener) => ({
-      send: (order) => void testFile(order as FileTestRequest, (said) => listener.onMessage(said)),
+      send: (order) => void testUserSourceFile(order as SourceFileTestRequest, (said) => listener.onMessage(said)),
       terminate: () => undefined,
     }),
     ...more,

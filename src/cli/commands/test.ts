@@ -11,24 +11,24 @@ import { normalizePastedCode } from '../../userCode/pastedCode.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
-import { displayName, emptyFileError, readTextFile, withFile } from '../io/files.ts';
-import { commandPrefix, resolveUserPath } from '../io/invocation.ts';
-import { type CommandContext, defineCommand, EXIT } from '../parser/command.ts';
+import { displayFileName, emptyFileError, readTextFile, runFileOperation } from '../io/files.ts';
+import { subcommandLaunchPrefix, resolveUserPath } from '../io/invocation.ts';
+import { type CommandContext, defineCommand, EXIT_CODES } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { ArgumentError, errorMessage, UsageError } from '../parser/usageError.ts';
-import { commaSeparated, oneOf } from '../parser/values.ts';
-import type { SourceFile } from '../reports/testReport.ts';
-import { PAGE_OPTIONS, servePage } from '../site/servePage.ts';
+import { commaSeparatedParser, choiceParser } from '../parser/values.ts';
+import type { UserSourceFile } from '../reports/testReport.ts';
+import { SERVE_PAGE_OPTIONS, servePage } from '../site/servePage.ts';
 import { WatchedFile } from '../site/siteServer.ts';
 import { parseGradingSeed } from '../userCode/codeOptions.ts';
 import { testInChildProcess } from '../userCode/testInChildProcess.ts';
-import { testProgram } from '../userCode/testProgram.ts';
-import type { TestRunContext, TestSettings } from '../userCode/testRun.ts';
+import { testExternalRaftProgram } from '../userCode/testProgram.ts';
+import type { TestRunnerEnvironment, TestCommandSettings } from '../userCode/testRun.ts';
 
 /** In a clone, `npm test` tests the playground itself, so this command's script has another name. */
-const CALL = commandPrefix('test-raft').replace(/test-raft$/, 'test');
+const CALL = subcommandLaunchPrefix('test-raft').replace(/test-raft$/, 'test');
 
-const parseStage = oneOf(courseParts, (name) => name.toLowerCase().replaceAll(/^the|rule$|[^a-z]/g, ''));
+const parseStage = choiceParser(courseParts, (name) => name.toLowerCase().replaceAll(/^the|rule$|[^a-z]/g, ''));
 
 const OPTIONS = {
   new: { help: 'Write a complete, working Raft to FILE, for you to change' },
@@ -37,7 +37,7 @@ const OPTIONS = {
   stage: {
     value: 'NAME',
     multiple: true,
-    parse: commaSeparated(parseStage),
+    parse: commaSeparatedParser(parseStage),
     help: `Run only this part of the course: ${courseParts.join(', ')}`,
   },
   quick: { help: 'Run only the spec tests, without the MIT lab and random faults' },
@@ -49,17 +49,17 @@ const OPTIONS = {
   link: { help: 'Print a link to each failed test’s run' },
   runs: { value: 'FOLDER', help: 'Save each failed test’s run there as a scenario; with --exec, the lines that the program read' },
   watch: { help: 'Serve the page, which follows the file, and test again whenever you save' },
-  ...PAGE_OPTIONS,
+  ...SERVE_PAGE_OPTIONS,
 } as const;
 
 type TestOptions = OptionValues<typeof OPTIONS>;
 
-export interface TestContext extends TestRunContext, CommandContext {
+export interface TestCommandContext extends TestRunnerEnvironment, CommandContext {
   /** Serves the page, and returns a function that sends it new source code. Tests replace it. */
   readonly serve?: (name: string) => Promise<(source: string) => void>;
 }
 
-export const testCommand = defineCommand(
+export const testUserRaftCommand = defineCommand(
   {
     name: 'test',
     summary: 'Test your own Raft implementation',
@@ -75,22 +75,22 @@ export const testCommand = defineCommand(
     ],
     exitCodes: '0: all tests pass. 1: one fails, or your code has an error. 2: invalid input.',
   },
-  async ({ options, operands: [name, other] }, context: TestContext) => {
+  async ({ options, operands: [name, other] }, context: TestCommandContext) => {
     if (options.exec !== undefined) {
       checkExecOptions(options.exec, name, options);
-      return testProgram(options.exec, testSettings(options), context);
+      return testExternalRaftProgram(options.exec, testSettings(options), context);
     }
     if (name === undefined) throw new ArgumentError(`Name the file with your Raft. To get one: ${CALL} --new my-raft.js`);
     if (other !== undefined) throw new ArgumentError(`One at a time: ${quoteForMessage(name)} or ${quoteForMessage(other)}?`);
     if (options.new) {
-      withFile(name, 'write', (path) => writeFileSync(path, options.snapshots ? SNAPSHOT_RAFT_SOURCE : WHOLE_RAFT, { flag: 'wx' }));
-      context.printError(`${displayName(name)} now holds a complete Raft. Change it, and then run: ${CALL} ${displayName(name)}`);
-      if (!options.watch) return EXIT.ok;
+      runFileOperation(name, 'write', (path) => writeFileSync(path, options.snapshots ? SNAPSHOT_RAFT_SOURCE : WHOLE_RAFT, { flag: 'wx' }));
+      context.printError(`${displayFileName(name)} now holds a complete Raft. Change it, and then run: ${CALL} ${displayFileName(name)}`);
+      if (!options.watch) return EXIT_CODES.ok;
     }
     const settings = testSettings(options);
     if (!options.watch) return testInChildProcess(readCode(name), settings, context);
     await watch(name, settings, context.serve ?? ((shown) => serveWatched(shown, options, context)), context);
-    return EXIT.ok;
+    return EXIT_CODES.ok;
   },
 );
 
@@ -101,7 +101,17 @@ function checkExecOptions(command: string, operand: string | undefined, options:
   if (conflict !== undefined) throw new ArgumentError(`--${conflict} works only with a file in JavaScript or TypeScript, not with --exec.`);
 }
 
-function testSettings({ stage, quick, regression, seed, verbose, link, json, runs, 'among-ours': amongOurs }: TestOptions): TestSettings {
+function testSettings({
+  stage,
+  quick,
+  regression,
+  seed,
+  verbose,
+  link,
+  json,
+  runs,
+  'among-ours': amongOurs,
+}: TestOptions): TestCommandSettings {
   const selection = {
     quick,
     ...(seed !== undefined && { seed }),
@@ -116,17 +126,17 @@ const MAX_FILE_BYTES = 16_000_000;
 
 function readSource(name: string): string {
   const text = normalizePastedCode(readTextFile(name, MAX_FILE_BYTES));
-  if (text.includes('\0')) throw new UsageError(`${displayName(name)} isn’t a text file.`);
+  if (text.includes('\0')) throw new UsageError(`${displayFileName(name)} isn’t a text file.`);
   if (text.trim() === '') throw emptyFileError(name);
   return text;
 }
 
-function readCode(name: string): SourceFile {
+function readCode(name: string): UserSourceFile {
   try {
     return { name, text: readSource(name) };
   } catch (error) {
     if (name === '-' || existsSync(resolveUserPath(name))) throw error;
-    throw new UsageError(`${errorMessage(error)}\nTo get one: ${CALL} --new ${displayName(name)}`);
+    throw new UsageError(`${errorMessage(error)}\nTo get one: ${CALL} --new ${displayFileName(name)}`);
   }
 }
 
@@ -137,7 +147,7 @@ function readRegressionTest(name: string): RegressionTest {
     return { name: basename(name), find: { property: '', scenario: JSON.parse(text) as ScenarioDocument, wait: null } };
   } catch (error) {
     if (!(error instanceof ScenarioError || error instanceof SyntaxError)) throw error;
-    throw new UsageError(`${displayName(name)} isn’t a scenario: ${errorMessage(error)}`);
+    throw new UsageError(`${displayFileName(name)} isn’t a scenario: ${errorMessage(error)}`);
   }
 }
 
@@ -151,7 +161,12 @@ async function serveWatched(name: string, options: TestOptions, context: Command
 /** The file is polled, which also works with editors that save by replacing it. */
 const POLL_MS = 150;
 
-async function watch(name: string, settings: TestSettings, serve: NonNullable<TestContext['serve']>, context: TestContext): Promise<void> {
+async function watch(
+  name: string,
+  settings: TestCommandSettings,
+  serve: NonNullable<TestCommandContext['serve']>,
+  context: TestCommandContext,
+): Promise<void> {
   if (name === '-') throw new UsageError('--watch needs a file. Standard input can be read only once.');
   let file = readCode(name);
   const show = await serve(basename(name));
@@ -160,7 +175,7 @@ async function watch(name: string, settings: TestSettings, serve: NonNullable<Te
     context.printError(error.message);
   };
   let running = new AbortController();
-  const test = (tested: SourceFile): void => {
+  const test = (tested: UserSourceFile): void => {
     running.abort();
     running = new AbortController();
     show(tested.text);
@@ -172,7 +187,7 @@ async function watch(name: string, settings: TestSettings, serve: NonNullable<Te
       const saved = { name, text: readSource(name) };
       if (saved.text === file.text) return;
       file = saved;
-      context.printError(`\n── ${displayName(name)} has changed ──\n`);
+      context.printError(`\n── ${displayFileName(name)} has changed ──\n`);
       test(file);
     } catch (error) {
       report(error);

@@ -3,16 +3,16 @@ import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { type ExperimentTrial, type ExperimentPlan, trialBatches, runTrials } from '../../experiments/trials.ts';
-import { childEntry } from '../io/packageFolder.ts';
+import { childProcessEntryFile } from '../io/packageFolder.ts';
 import { type Terminal, yieldToEventLoop } from '../io/terminal.ts';
 
-export interface SharedWork {
+export interface SharedTrialQueue {
   readonly plan: ExperimentPlan;
   /** One shared counter: how many batches have been taken. */
   readonly taken: Int32Array;
 }
 
-export function* runBatches({ plan, taken }: SharedWork): Generator<ExperimentTrial[]> {
+export function* runQueuedTrialBatches({ plan, taken }: SharedTrialQueue): Generator<ExperimentTrial[]> {
   const batches = trialBatches(plan);
   for (let batch; (batch = batches[Atomics.add(taken, 0, 1)]) !== undefined;) yield [...runTrials(plan, batch)];
 }
@@ -30,12 +30,12 @@ export async function runTrialsOnThreads(
     terminal.progress(`${formatWithCommas(trials.length)} of ${formatWithCommas(plan.columns.length * plan.question.times)} trials`);
   };
   const workers = Array.from({ length: Math.min(threads, trialBatches(plan).length) - 1 }, () => {
-    const { path, execArgv } = childEntry('experiments/trialWorker.ts');
+    const { path, execArgv } = childProcessEntryFile('experiments/trialWorker.ts');
     const worker = new Worker(path, { workerData: work, execArgv });
     return new Promise((resolve, reject) => worker.on('message', collect).on('error', reject).on('exit', resolve));
   });
   const runOnThisThread = async (): Promise<void> => {
-    for (const batch of runBatches(work)) {
+    for (const batch of runQueuedTrialBatches(work)) {
       collect(batch);
       await yieldToEventLoop();
     }

@@ -1,5 +1,5 @@
 /** The entry of the worker threads that trialThreads.ts starts. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { runBatches, type SharedWork } from './trialThreads.ts';
+import { runQueuedTrialBatches, type SharedTrialQueue } from './trialThreads.ts';
 
-for (const batch of runBatches(workerData as SharedWork)) parentPort?.postMessage(batch);
+for (const batch of runQueuedTrialBatches(workerData as SharedTrialQueue)) parentPort?.postMessage(batch);

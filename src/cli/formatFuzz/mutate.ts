@@ -18,7 +18,7 @@ interface MutablePlace {
 }
 
 /** Returns the text of the mutated document with this number. */
-export function mutatedDocument(number: number): string {
+export function generateMutatedScenario(number: number): string {
   const prng = createPrng(number, STREAM);
   const document = JSON.parse(pickRandomElement(prng, originals)) as MutableJson;
   // Some documents get only mutations that follow the format, so that the runner is exercised as well as the parser.

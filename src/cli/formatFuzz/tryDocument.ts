@@ -18,7 +18,7 @@ const MAX_SLICE_MS = 2000;
 const MAX_ERROR_LENGTH = 320;
 const INVISIBLE_CHARACTER = /[\p{C}\p{Zl}\p{Zp}]/u;
 
-export interface DocumentTrial {
+export interface ScenarioFuzzOutcome {
   /**
    * How the trial ended.
    * - `refused`: the parser rejected the document.
@@ -33,7 +33,7 @@ export interface DocumentTrial {
   readonly events: number;
 }
 
-export interface DocumentTrialLimits {
+export interface ScenarioFuzzLimits {
   /** The run is cancelled after this many events. With 0, the document is only parsed. */
   readonly events: number;
   /** Returns the real time in ms. Tests pass a constant clock. */
@@ -41,7 +41,7 @@ export interface DocumentTrialLimits {
 }
 
 /** Parses and runs the document in `text`, and reports anything that was mishandled. */
-export function tryDocument(text: string, { events, clock }: DocumentTrialLimits): DocumentTrial {
+export function tryFuzzedScenario(text: string, { events, clock }: ScenarioFuzzLimits): ScenarioFuzzOutcome {
   const findings: string[] = [];
   const started = clock();
   let longestSliceMs = 0;
@@ -50,7 +50,7 @@ export function tryDocument(text: string, { events, clock }: DocumentTrialLimits
     longestSliceMs = Math.max(longestSliceMs, now - since);
     return now;
   };
-  const done = (ending: DocumentTrial['ending'], eventCount = 0): DocumentTrial => {
+  const done = (ending: ScenarioFuzzOutcome['ending'], eventCount = 0): ScenarioFuzzOutcome => {
     endSlice(since);
     if (longestSliceMs > MAX_SLICE_MS) findings.push(`nothing could be called off for ${Math.round(longestSliceMs)} ms`);
     return { ending, findings, longestSliceMs, events: eventCount };

@@ -5,7 +5,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import { reduceFailure, formatCounterexampleScenario } from './counterexample.ts';
+import { shrinkFuzzFailure, formatCounterexampleScenario } from './counterexample.ts';
 
 const bugs = ['votes-blindly'];
 
@@ -27,7 +27,7 @@ function violatedBy(text: string): string[] {
 it('the scenario of a failed run breaks the same invariant, whole and reduced', () => {
   const result = firstFailure();
   const { event, property } = assertDefined(result.finding, 'the finding');
-  const small = assertDefined(reduceFailure(result, bugs), 'a smaller run');
+  const small = assertDefined(shrinkFuzzFailure(result, bugs), 'a smaller run');
   expect(small.event).toBeLessThan(event);
   expect(violatedBy(formatCounterexampleScenario({ run: result.run, event, detail: 'whole' }, 'whole'))).toContain(property);
   expect(violatedBy(formatCounterexampleScenario(small, 'reduced'))).toContain(property);

@@ -12,7 +12,7 @@ import type { Run } from '../../trace/run.ts';
 import { describeFailure } from '../../i18n/en/fuzzWords.ts';
 import { plainText } from '../../i18n/text.ts';
 
-export interface ReducedFuzzRun {
+export interface ShrunkFuzzRun {
   readonly run: Run;
   /** The event at which the run fails. */
   readonly event: EventId;
@@ -21,7 +21,7 @@ export interface ReducedFuzzRun {
 }
 
 /** Returns a smaller run that fails in the same way, or null if none was found. */
-export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): ReducedFuzzRun | null {
+export function shrinkFuzzFailure(result: FuzzRunResult, bugs: readonly string[]): ShrunkFuzzRun | null {
   const { finding } = result;
   if (finding === null || finding.harm.kind === 'overlong') return null;
   const target = createFuzzTarget({ bugs });
@@ -35,7 +35,7 @@ export function reduceFailure(result: FuzzRunResult, bugs: readonly string[]): R
 }
 
 /** Returns the text of a scenario file that replays the run up to the failing event. */
-export function formatCounterexampleScenario({ run, event, detail }: ReducedFuzzRun, name: string): string {
+export function formatCounterexampleScenario({ run, event, detail }: ShrunkFuzzRun, name: string): string {
   const { simulation, host } = startInlineRun(run, run.commands);
   runToEventCount(simulation, host, event);
   return formatScenario({ ...exportScenario(captureRunForExport(simulation, name)), description: detail });

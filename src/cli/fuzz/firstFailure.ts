@@ -8,7 +8,7 @@ export interface FuzzFailure extends FuzzRunResult {
 }
 
 /** How much work it took to find a failure. */
-export interface FailureSearch {
+export interface FailureSearchEffort {
   readonly seeds: number;
   readonly events: number;
   readonly ms: number;
@@ -17,7 +17,7 @@ export interface FailureSearch {
 }
 
 /** Runs the seeds `first`, `first` + 1 and so on until one fails, but at most `maxSeeds` of them. */
-export function findFirstFailure(first: number, maxSeeds: number, options: FuzzRunOptions): FailureSearch {
+export function findFirstFailingSeed(first: number, maxSeeds: number, options: FuzzRunOptions): FailureSearchEffort {
   const began = performance.now();
   let events = 0;
   for (let seeds = 1; seeds <= maxSeeds; seeds += 1) {
@@ -35,7 +35,7 @@ const START_DISTANCE = 1000;
 /**
  * Searches for every bug of the zoo from `starts` starting seeds, and prints a row for each. Returns whether every search found its bug.
  */
-export function measureZooDetection(
+export function measureKnownBugDetection(
   first: number,
   maxSeeds: number,
   starts: number,
@@ -49,13 +49,13 @@ export function measureZooDetection(
   for (const { number, name } of bugZoo) {
     const searches = Array.from({ length: starts }, (_, i) => {
       progress(`${name}: starting seed ${i + 1} of ${starts}`);
-      return findFirstFailure(first + i * START_DISTANCE, maxSeeds, { ...options, bugs: [name] });
+      return findFirstFailingSeed(first + i * START_DISTANCE, maxSeeds, { ...options, bugs: [name] });
     });
     const found = searches.flatMap((one) => (one.found === null ? [] : [one.found]));
     allFound &&= found.length === starts;
     const missed = found.length < starts ? `  not found from ${starts - found.length}` : '';
     const properties = [...new Set(found.map(({ arm, finding }) => `${finding.property} (${arm})`))].join(', ');
-    const ofAll = (measure: (one: FailureSearch) => number, digits: number): string => medianAndWorst(searches.map(measure), digits);
+    const ofAll = (measure: (one: FailureSearchEffort) => number, digits: number): string => medianAndWorst(searches.map(measure), digits);
     printLine(
       row(
         `${number} ${name}`,

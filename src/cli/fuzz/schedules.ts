@@ -28,7 +28,7 @@ export interface ScheduleFuzzResult extends Omit<FuzzRunResult, 'finding' | 'wai
 }
 
 /** The result of building a schedule, playing it, and comparing it with the original run. */
-export interface ScheduleComparison {
+export interface ScheduleReplayComparison {
   readonly schedule: Schedule;
   /** The simulation that played the schedule. */
   readonly simulation: Simulation;
@@ -40,7 +40,7 @@ export interface ScheduleComparison {
  * Generates a run with random faults from `seed`, and compares it with its schedule and with the causal cones of `cones` events. The
  * events are chosen at random, except that the failing event is included if the run fails.
  */
-export function fuzzSchedules(seed: number, options: FuzzRunOptions, cones: number): ScheduleFuzzResult {
+export function fuzzScheduleExport(seed: number, options: FuzzRunOptions, cones: number): ScheduleFuzzResult {
   const arm = options.arm ?? (seed % 5 === 0 ? 'slow' : seed % 2 === 0 ? 'hands' : 'broad');
   const { simulation, finding, isUndecided } = (
     arm === 'hands' ? runManualTimingFaults : arm === 'slow' ? runSlowNodeFaults : runMixedFaults
@@ -48,12 +48,12 @@ export function fuzzSchedules(seed: number, options: FuzzRunOptions, cones: numb
   const { eventCount } = simulation;
   const run = simulation.toRun();
   const prng = createPrng(seed, 0x636f_6e65);
-  const labelled = (which: string, { differences }: ScheduleComparison): string[] =>
+  const labelled = (which: string, { differences }: ScheduleReplayComparison): string[] =>
     differences.map((difference) => `${which}: ${difference}`);
-  const problems = labelled('the schedule', compareSchedule(run, eventCount));
+  const problems = labelled('the schedule', compareScheduleWithRun(run, eventCount));
   for (let left = cones; left > 0; left -= 1) {
     const id = left === 1 && finding !== null ? finding.event : 1 + nextIntBelow(prng, eventCount);
-    problems.push(...labelled(`the cone of event ${id}`, compareCone(run, id)));
+    problems.push(...labelled(`the cone of event ${id}`, compareCausalConeReplay(run, id)));
   }
   const [detail] = problems;
   const found = detail === undefined ? null : { property: 'A schedule is the same run', detail, event: eventCount, time: simulation.now };
@@ -68,7 +68,7 @@ export function fuzzSchedules(seed: number, options: FuzzRunOptions, cones: numb
 /**
  * Compares events 1 to `endEvents` of `run` with their schedule: the final states, requests and messages, and all violations on the way.
  */
-export function compareSchedule(run: Run, endEvents: EventId): ScheduleComparison {
+export function compareScheduleWithRun(run: Run, endEvents: EventId): ScheduleReplayComparison {
   const schedule = buildSchedule({ run, title: null, endEvents }, makeWorld);
   const [original, violationLines] = createMonitoredWorld(run);
   while (original.simulation.eventCount < endEvents && original.runOne(Infinity));
@@ -86,7 +86,7 @@ export function compareSchedule(run: Run, endEvents: EventId): ScheduleCompariso
  * Plays the causal cone of event `id`, and compares it with the run. Each node must end in a state that it had in the run, an event with
  * the same node and notes must occur, and every property that event `id` violated must be violated.
  */
-export function compareCone(run: Run, id: EventId): ScheduleComparison {
+export function compareCausalConeReplay(run: Run, id: EventId): ScheduleReplayComparison {
   const schedule = buildCausalSchedule({ run, title: null, endEvents: id }, id, makeWorld);
   const seen = new Set<string>();
   let last: TraceEvent | null = null;

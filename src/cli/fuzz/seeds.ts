@@ -1,7 +1,7 @@
 /** Declares and parses the options that select seeds for the commands `fuzz` and `hunt`. */
 import type { ParsedArguments } from '../parser/options.ts';
 import { UsageError } from '../parser/usageError.ts';
-import { integer, type IntegerRange, integerRange, invalidValue } from '../parser/values.ts';
+import { integerParser, type IntegerRange, integerRangeParser, throwInvalidOptionValue } from '../parser/values.ts';
 
 export interface SeedRange extends IntegerRange {
   /** This process takes the seeds that leave the remainder `shard` when divided by `shards`. */
@@ -10,15 +10,15 @@ export interface SeedRange extends IntegerRange {
 }
 
 export const SEED_OPTIONS = {
-  seed: { value: 'N', parse: integer(), help: 'Use this seed' },
-  seeds: { value: 'A..B', parse: integerRange, help: 'Use each seed from A to B' },
+  seed: { value: 'N', parse: integerParser(), help: 'Use this seed' },
+  seeds: { value: 'A..B', parse: integerRangeParser, help: 'Use each seed from A to B' },
   shard: { value: 'I/N', parse: parseShard, help: 'Use only the I-th of N equal parts of the seeds, to share them among processes' },
 } as const;
 
 function parseShard(text: string, option: string): Pick<SeedRange, 'shard' | 'shards'> {
-  const [, i, n] = /^(\d+)\/(\d+)$/.exec(text) ?? invalidValue(option, 'a part such as 1/4', text);
+  const [, i, n] = /^(\d+)\/(\d+)$/.exec(text) ?? throwInvalidOptionValue(option, 'a part such as 1/4', text);
   const [shard, shards] = [Number(i), Number(n)];
-  return shard >= 1 && shard <= shards ? { shard: shard - 1, shards } : invalidValue(option, 'a part from 1/n to n/n', text);
+  return shard >= 1 && shard <= shards ? { shard: shard - 1, shards } : throwInvalidOptionValue(option, 'a part from 1/n to n/n', text);
 }
 
 /**

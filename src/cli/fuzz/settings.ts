@@ -2,34 +2,38 @@
 import { type FuzzStrategy, FUZZ_STRATEGIES } from '../../fuzzer/fuzzRun.ts';
 import type { ParsedArguments } from '../parser/options.ts';
 import { ArgumentError } from '../parser/usageError.ts';
-import { integer, integerRange, oneOf } from '../parser/values.ts';
+import { integerParser, integerRangeParser, choiceParser } from '../parser/values.ts';
 import { SEED_OPTIONS, type SeedRange, seedRange } from './seeds.ts';
 
-export const DEFAULT_EVENTS = 1500;
+export const DEFAULT_EVENTS_PER_RUN = 1500;
 
 export const FUZZ_OPTIONS = {
   ...SEED_OPTIONS,
   arm: {
     value: 'NAME',
-    parse: oneOf(FUZZ_STRATEGIES),
+    parse: choiceParser(FUZZ_STRATEGIES),
     help:
       'Use one strategy for every seed: broad (long runs, all faults), swarm (short runs, some kinds of fault left out), liveness (a bare ' +
       'majority must elect a leader), stories (fault scripts that known bugs need), hands (manual elections, writes and deliveries), slow ' +
       '(slow disks and pauses), reported (one fault script in a cluster made for it), load (a node catches up during writes), hashicorp (that library’s timers)',
   },
-  events: { value: 'N', parse: integer(), help: `In a broad run, inject faults for at most N events. Default: ${DEFAULT_EVENTS}` },
+  events: {
+    value: 'N',
+    parse: integerParser(),
+    help: `In a broad run, inject faults for at most N events. Default: ${DEFAULT_EVENTS_PER_RUN}`,
+  },
   bug: { value: 'NAME', multiple: true, help: 'Switch on this bug of the zoo' },
   out: { value: 'FOLDER', help: 'Save each counterexample there as a scenario, seed-N.json, reduced if possible' },
   schedules: {
     value: 'N',
-    parse: integer(),
+    parse: integerParser(),
     help: 'Instead, check that each run equals its manual schedule, and N of its events their causes',
   },
-  zoo: { value: 'N', parse: integer(1), help: 'Instead, measure how many seeds it takes to find each bug, from N starting seeds' },
+  zoo: { value: 'N', parse: integerParser(1), help: 'Instead, measure how many seeds it takes to find each bug, from N starting seeds' },
   actions: {
     value: 'A..B',
     alias: 'acts',
-    parse: integerRange,
+    parse: integerRangeParser,
     help: 'Instead, try random user actions on the page’s engine with these seeds, and check that each run survives an export',
   },
 } as const;
@@ -51,7 +55,7 @@ export interface FuzzSettings extends SeedRange {
 
 /** Converts parsed options to settings. @throws UsageError if options conflict or select no seed */
 export function fuzzSettings(parsed: ParsedArguments<typeof FUZZ_OPTIONS>): FuzzSettings {
-  const { events = DEFAULT_EVENTS, arm = null, zoo = null, bug, schedules = null, actions, out = null } = parsed.options;
+  const { events = DEFAULT_EVENTS_PER_RUN, arm = null, zoo = null, bug, schedules = null, actions, out = null } = parsed.options;
   // Reject options that the chosen mode would ignore, because exit code 0 would suggest that they had been checked.
   const ignored = actions !== undefined ? ['bug', 'arm', 'schedules', 'zoo', 'out'] : zoo !== null ? ['bug', 'schedules', 'out'] : [];
   const conflict = ignored.find((option) => parsed.given.includes(option));

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { lessonCommand } from '../commands/lesson.ts';
+import { printLessonCommand } from '../commands/lesson.ts';
 import { parseLinkArgument } from '../commands/serve.ts';
-import { scenarioCommand } from '../commands/scenario.ts';
+import { runScenarioFileCommand } from '../commands/scenario.ts';
 import { runWith } from '../parser/command.testkit.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'names-'));
@@ -14,7 +14,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-async function call(command: typeof scenarioCommand, name: string) {
+async function call(command: typeof runScenarioFileCommand, name: string) {
   let [stdout, stderr] = ['', ''];
   const status = await runWith(command, [name], {
     print: (text) => (stdout += text),
@@ -28,25 +28,25 @@ it.each([
   ['commits-old-term', 1],
   ['pre-vote', 0],
 ])('scenario %s runs the bundled scenario, and exits with %i', async (name, status) => {
-  expect(await call(scenarioCommand, name)).toMatchObject({ status, stdout: expect.stringContaining('"traceHash"') as string });
+  expect(await call(runScenarioFileCommand, name)).toMatchObject({ status, stdout: expect.stringContaining('"traceHash"') as string });
 });
 
 it.each(['first-election', 'elect-s4', 'find-1'])('lesson %s plays the bundled lesson', async (name) => {
-  expect(await call(lessonCommand, name)).toEqual({ status: 0, stdout: expect.stringMatching(/^\d+ .+\n\n1 /) as string, stderr: '' });
+  expect(await call(printLessonCommand, name)).toEqual({ status: 0, stdout: expect.stringMatching(/^\d+ .+\n\n1 /) as string, stderr: '' });
 });
 
 it('a file of that name comes first, and a folder does not', async () => {
   writeFileSync(join(folder, 'dict'), '{"version": 1, "cluster": {"nodes": ["mine"]}}');
   mkdirSync(join(folder, 'transfer'));
-  expect((await call(scenarioCommand, 'dict')).stdout).toContain('"mine"');
-  expect((await call(scenarioCommand, 'transfer')).status).toBe(0);
+  expect((await call(runScenarioFileCommand, 'dict')).stdout).toContain('"mine"');
+  expect((await call(runScenarioFileCommand, 'transfer')).status).toBe(0);
 });
 
 it.each([
-  [scenarioCommand, 'figure-8-overwriten', 'did you mean "figure-8-overwritten"'],
-  [lessonCommand, 'first-elections', 'did you mean "first-election"'],
-  [lessonCommand, 'xyzzy', 'lesson --list'],
-  [lessonCommand, 'first-election.json', 'There is no file first-election.json'],
+  [runScenarioFileCommand, 'figure-8-overwriten', 'did you mean "figure-8-overwritten"'],
+  [printLessonCommand, 'first-elections', 'did you mean "first-election"'],
+  [printLessonCommand, 'xyzzy', 'lesson --list'],
+  [printLessonCommand, 'first-election.json', 'There is no file first-election.json'],
 ])('an unknown name is an error with a hint: %#', async (command, name, hint) => {
   expect(await call(command, name)).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(hint) as string });
 });

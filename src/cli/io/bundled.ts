@@ -5,12 +5,12 @@ import { quoteForMessage } from '../../base/quote.ts';
 import type { LessonWithId } from '../../scenarios/lesson/readLesson.ts';
 import { UsageError } from '../parser/usageError.ts';
 import { isFile, readTextFile } from './files.ts';
-import { PROGRAM, resolveUserPath } from './invocation.ts';
+import { CLI_PROGRAM_NAME, resolveUserPath } from './invocation.ts';
 import { alignColumns } from './style.ts';
 import { joinLines } from './terminal.ts';
 
 /** A bundled scenario, lesson or other item whose id can be given instead of a file name. */
-export interface BundledItem {
+export interface BundledScenarioOrLesson {
   readonly id: string;
   readonly name: string;
 }
@@ -19,7 +19,7 @@ export interface BundledItem {
  * Returns all bundled scenarios, which are imported lazily because they are slow to load. `kind` is the key in the page's URL, as in
  * `#bug=ID`.
  */
-export async function bundledScenarios(): Promise<(BundledItem & { readonly text: string; readonly kind: string })[]> {
+export async function bundledScenarios(): Promise<(BundledScenarioOrLesson & { readonly text: string; readonly kind: string })[]> {
   const { libraryScenarios: library } = await import('../../scenarios/library.ts');
   const { zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
   const { comparisonPresets: comparisons } = await import('../../scenarios/comparisons.ts');
@@ -43,7 +43,7 @@ export function mayBeBundledId(argument: string): boolean {
  * @param command the command whose `--list` the error message suggests
  * @throws UsageError if there is neither
  */
-export async function readFileOrName<T extends { readonly id: string }>(
+export async function readFileOrBundled<T extends { readonly id: string }>(
   argument: string,
   command: string,
   bundled: () => readonly T[] | Promise<readonly T[]>,
@@ -58,12 +58,12 @@ export async function readFileOrName<T extends { readonly id: string }>(
     items.map(({ id }) => id),
   );
   throw new UsageError(
-    `There is no file or bundled ${command} ${quoteForMessage(argument)}${suggestion}.\nTo list the names: ${PROGRAM} ${command} --list`,
+    `There is no file or bundled ${command} ${quoteForMessage(argument)}${suggestion}.\nTo list the names: ${CLI_PROGRAM_NAME} ${command} --list`,
   );
 }
 
 /** Formats the output of `--list`. If items share an id, only the first is listed, since only it can be selected. */
-export function formatBundledList(items: readonly BundledItem[]): string {
+export function formatBundledList(items: readonly BundledScenarioOrLesson[]): string {
   const reachable = items.filter((item) => items.find(({ id }) => id === item.id) === item);
   return joinLines(alignColumns(reachable.map(({ id, name }) => [id, name])));
 }

@@ -6,7 +6,7 @@ import { errorMessage, UsageError } from '../parser/usageError.ts';
 import { resolveUserPath } from './invocation.ts';
 
 /** Returns a file's name as messages show it: escaped and truncated, or "Standard input" for `-`. */
-export function displayName(name: string): string {
+export function displayFileName(name: string): string {
   return name === '-' ? 'Standard input' : escapeAndTruncate(name, 100);
 }
 
@@ -15,9 +15,9 @@ export function isFile(name: string): boolean {
 }
 
 /** Converts an error of the file system into a message about the file `name`. */
-export function fileError(name: string, action: 'read' | 'write', error: unknown): UsageError {
+export function toFileUsageError(name: string, action: 'read' | 'write', error: unknown): UsageError {
   if (error instanceof UsageError) return error;
-  const shown = displayName(name);
+  const shown = displayFileName(name);
   const { code, path } = error as NodeJS.ErrnoException;
   const isMissing = code === 'ENOENT' || code === 'ENOTDIR';
   if (code === 'EISDIR') return new UsageError(`${shown} is a folder. Name a file.`);
@@ -34,23 +34,23 @@ export function fileError(name: string, action: 'read' | 'write', error: unknown
 }
 
 export function emptyFileError(name: string): UsageError {
-  return new UsageError(`${displayName(name)} is empty.`);
+  return new UsageError(`${displayFileName(name)} is empty.`);
 }
 
 /** Calls `operation` with the path of the file `name`. @throws UsageError if it fails */
-export function withFile<T>(name: string, action: 'read' | 'write', operation: (path: string) => T): T {
+export function runFileOperation<T>(name: string, action: 'read' | 'write', operation: (path: string) => T): T {
   try {
     return operation(resolveUserPath(name));
   } catch (error) {
-    throw fileError(name, action, error);
+    throw toFileUsageError(name, action, error);
   }
 }
 
 /** Reads a text file, or standard input for `-`. @throws UsageError if it is missing, a folder, unreadable, too large or empty */
 export function readTextFile(name: string, maxBytes = Infinity): string {
-  return withFile(name, 'read', (path) => {
+  return runFileOperation(name, 'read', (path) => {
     const size = name === '-' ? 0 : statSync(path).size;
-    if (size > maxBytes) throw new UsageError(`${displayName(name)} is too large: it has ${size} bytes.`);
+    if (size > maxBytes) throw new UsageError(`${displayFileName(name)} is too large: it has ${size} bytes.`);
     const text = decodeFileBytes(readFileSync(name === '-' ? 0 : path));
     if (text.trim() === '') throw emptyFileError(name);
     return text;

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 
 /** The program's name in help texts. */
-export const PROGRAM = 'raft-playground';
+export const CLI_PROGRAM_NAME = 'raft-playground';
 
 const { npm_lifecycle_event: script, npm_lifecycle_script: scriptText = '', INIT_CWD: calledFrom } = process.env;
 
@@ -27,7 +27,7 @@ export function shellQuoted(text: string): string {
  */
 export function launchCommandFor(started: string, npmScript: string): string {
   if (SCRIPT_OF_CLONE.test(npmScript)) return 'npm start --silent --';
-  if (npmScript === '' && !/node_modules[\\/]\.bin[\\/]/.test(started)) return PROGRAM;
+  if (npmScript === '' && !/node_modules[\\/]\.bin[\\/]/.test(started)) return CLI_PROGRAM_NAME;
   const source = npxSourceOf(started);
   if (!/^git(?:\+\w+|hub|lab)?:|^bitbucket:/.test(source)) return 'npx raft-playground';
   const address = source.replace(/^(git\+https?:\/\/)[^/]*@/, '$1');
@@ -54,6 +54,6 @@ function npxSourceOf(started: string): string {
 export const LAUNCH_COMMAND = launchCommandFor(process.argv[1] ?? '', scriptText);
 
 /** Returns the start of a pasteable command line for the subcommand `name`. */
-export function commandPrefix(name: string): string {
+export function subcommandLaunchPrefix(name: string): string {
   return script === name && SCRIPT_OF_CLONE.test(scriptText) ? `npm run --silent ${name} --` : `${LAUNCH_COMMAND} ${name}`;
 }

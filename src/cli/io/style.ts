@@ -1,11 +1,11 @@
 /** Formats text for a terminal: colours, emphasis, status marks and columns. */
 
-export type Style = Readonly<Record<'bold' | 'dim' | 'red' | 'green' | 'yellow', (text: string) => string>> & {
+export type AnsiTextStyles = Readonly<Record<'bold' | 'dim' | 'red' | 'green' | 'yellow', (text: string) => string>> & {
   readonly hasColor: boolean;
 };
 
 /** Creates the functions that add ANSI styles. Without colour, each returns its text unchanged. */
-export function createStyle(hasColor: boolean): Style {
+export function createAnsiTextStyles(hasColor: boolean): AnsiTextStyles {
   const ansi = (on: number, off: number) => (text: string) => (hasColor ? `\x1b[${on}m${text}\x1b[${off}m` : text);
   return { hasColor, bold: ansi(1, 22), dim: ansi(2, 22), red: ansi(31, 39), green: ansi(32, 39), yellow: ansi(33, 39) };
 }
@@ -16,7 +16,7 @@ export function supportsColor(isTerminal: boolean, env: NodeJS.ProcessEnv): bool
 }
 
 /** Colours a result and prefixes it with ✓, ✗ or ?, so that its status is clear without colour too. */
-export function statusLine(status: 'passed' | 'failed' | 'undecided', text: string, style: Style): string {
+export function formatPassFailLine(status: 'passed' | 'failed' | 'undecided', text: string, style: AnsiTextStyles): string {
   return status === 'passed' ? style.green(`✓ ${text}`) : status === 'failed' ? style.red(`✗ ${text}`) : style.yellow(`? ${text}`);
 }
 

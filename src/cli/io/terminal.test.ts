@@ -6,7 +6,7 @@ import tty from 'node:tty';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { launchCommandFor, shellQuoted } from './invocation.ts';
 import { supportsColor } from './style.ts';
-import { processTerminal, writeStdout } from './terminal.ts';
+import { createStdioTerminal, writeStdout } from './terminal.ts';
 
 /** The command's file as npx installs it from `source`, in a cache of its own. */
 function runByNpx(source: string): string {
@@ -73,7 +73,7 @@ it.each([
     vi.unstubAllEnvs();
     syncBuiltinESMExports();
   });
-  const terminal = processTerminal();
+  const terminal = createStdioTerminal();
   terminal.progress('early');
   now = 1000;
   terminal.progress('late');

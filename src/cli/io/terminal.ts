@@ -2,7 +2,7 @@
 import { writeSync } from 'node:fs';
 import { isatty } from 'node:tty';
 import type { Resumable } from '../../base/resumable.ts';
-import { createStyle, type Style, supportsColor } from './style.ts';
+import { createAnsiTextStyles, type AnsiTextStyles, supportsColor } from './style.ts';
 
 export interface Terminal {
   /** Writes to standard output. */
@@ -12,7 +12,7 @@ export interface Terminal {
   /** Whether standard output is a terminal, in which case commands print a summary instead of JSON. */
   readonly isInteractive: boolean;
   /** The styles to use for standard output. */
-  readonly style: Style;
+  readonly style: AnsiTextStyles;
   /**
    * Reports progress on standard error, and is cheap to call often. On a terminal each line replaces the previous one, and any other
    * output erases it. Otherwise a line is logged every `logEveryMs`, by default never.
@@ -30,7 +30,7 @@ const PROGRESS_DELAY_MS = 400;
 const PROGRESS_INTERVAL_MS = 100;
 const ERASE_LINE = '\r\x1b[K';
 
-export function processTerminal(): Terminal {
+export function createStdioTerminal(): Terminal {
   const isInteractive = isatty(1);
   const canRedraw = isatty(2) && process.env.TERM !== 'dumb';
   let updatedAt = performance.now();
@@ -42,7 +42,7 @@ export function processTerminal(): Terminal {
   };
   return {
     isInteractive,
-    style: createStyle(supportsColor(isInteractive, process.env)),
+    style: createAnsiTextStyles(supportsColor(isInteractive, process.env)),
     print(text) {
       clearProgress();
       writeStdout(text);

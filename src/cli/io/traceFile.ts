@@ -11,7 +11,7 @@ import { RUN_VERSION, type RunSetup } from '../../trace/run.ts';
 import type { ScenarioNodeState } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
 
-export interface TraceFile {
+export interface TraceFileWriter {
   /** Starts the trace. Call it once, before the first event. `violations` must return all violations found so far. */
   begin(simulation: Simulation, violations: () => readonly Violation[]): void;
   add(event: TraceEvent): void;
@@ -26,7 +26,7 @@ const FLUSH_THRESHOLD = 1 << 20;
  * and every line has `nodes` and `inFlight`.
  * @throws if the file can't be written
  */
-export function openTrace(file: string, withStates: boolean): TraceFile {
+export function openTraceFileWriter(file: string, withStates: boolean): TraceFileWriter {
   const handle = openSync(file, 'w');
   let full: { readonly lines: TraceLineBuilder; readonly simulation: Simulation } | null = null;
   let buffer = '';
@@ -92,7 +92,7 @@ export interface TracedProcess {
 }
 
 /** A message merged with the fields of its envelope. */
-export type FlatMessage = Message & Omit<Envelope, 'message'>;
+export type MessageWithEnvelopeFields = Message & Omit<Envelope, 'message'>;
 
 /** One line of a full trace. The line with `id` 0 is the start, before any event. */
 export interface TraceLine extends Omit<TraceEvent, 'kind'> {
@@ -106,11 +106,11 @@ export interface TraceLine extends Omit<TraceEvent, 'kind'> {
   /** Each node's state, in the same form as the final state that the command `scenario` prints. */
   readonly nodes: Readonly<Record<NodeId, ScenarioNodeState>>;
   readonly processes: Readonly<Record<NodeId, TracedProcess>>;
-  readonly inFlight: readonly FlatMessage[];
+  readonly inFlight: readonly MessageWithEnvelopeFields[];
 }
 
 /** The first line of a full trace, with the run's setup and initial state. */
-export interface StartLine extends TraceLine {
+export interface TraceHeaderLine extends TraceLine {
   readonly kind: 'start';
   readonly format: typeof TRACE_FORMAT;
   readonly run: RunSetup & { readonly version: typeof RUN_VERSION };
@@ -126,7 +126,7 @@ export class TraceLineBuilder {
     this.#simulation = simulation;
   }
 
-  start(): StartLine {
+  start(): TraceHeaderLine {
     const { setup } = this.#simulation;
     return {
       id: 0,
@@ -200,7 +200,7 @@ function processOf({ id, status, disk }: ObservedNode, simulation: Simulation): 
   };
 }
 
-function flattenEnvelope({ id, message, ...envelope }: Envelope): FlatMessage {
+function flattenEnvelope({ id, message, ...envelope }: Envelope): MessageWithEnvelopeFields {
   return { id, ...message, ...envelope };
 }
 

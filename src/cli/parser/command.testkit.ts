@@ -1,5 +1,5 @@
 /** Runs commands inside the test's own process. */
-import { createStyle } from '../io/style.ts';
+import { createAnsiTextStyles } from '../io/style.ts';
 import { type CliCommand, type CommandContext, runCommand } from './command.ts';
 
 /** A context like that of a pipe, which discards all output. */
@@ -7,7 +7,7 @@ export const silentContext: CommandContext = {
   print: () => undefined,
   printError: () => undefined,
   isInteractive: false,
-  style: createStyle(false),
+  style: createAnsiTextStyles(false),
   progress: () => undefined,
   clearProgress: () => undefined,
   now: () => 0,

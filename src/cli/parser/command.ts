@@ -1,14 +1,14 @@
 /** Defines commands and runs them: parses their arguments, prints help, and reports usage errors. */
 import { quoteForMessage } from '../../base/quote.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
-import { PROGRAM } from '../io/invocation.ts';
+import { CLI_PROGRAM_NAME } from '../io/invocation.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { CommandSpec } from './commandSpec.ts';
 import { commandHelp } from './help.ts';
 import { asksForHelp, type OptionSpecs, parseArguments, type ParsedArguments } from './options.ts';
 import { ArgumentError, UsageError } from './usageError.ts';
 
-export const EXIT = {
+export const EXIT_CODES = {
   ok: 0,
   /** A check or a test failed. */
   failed: 1,
@@ -21,7 +21,7 @@ export const EXIT = {
 } as const;
 
 /** The behaviour that differs between a clone and the installed package. */
-export interface Installation {
+export interface CloneOrPackageBehavior {
   /** The folder of the built site. A clone builds it on the first call. */
   site(): Promise<string>;
   /** Whether the browser opens without `--open`. */
@@ -29,7 +29,7 @@ export interface Installation {
 }
 
 /** A command's access to its environment. Tests pass their own. */
-export type CommandContext = Terminal & Installation;
+export type CommandContext = Terminal & CloneOrPackageBehavior;
 
 export interface CliCommand<Context = CommandContext> extends CommandSpec {
   readonly run: (args: readonly string[], context: Context) => number | Promise<number>;
@@ -64,15 +64,15 @@ export async function runCommand<Context extends Terminal>(
 ): Promise<number> {
   if (asksForHelp(command.options, args)) {
     context.print(commandHelp(command, context.style));
-    return EXIT.ok;
+    return EXIT_CODES.ok;
   }
   try {
     return await command.run(args, context);
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof ScenarioError)) throw error;
     context.printError(error.message);
-    if (error instanceof ArgumentError) context.printError(`For usage and examples: ${PROGRAM} ${command.name} --help`);
-    return EXIT.usage;
+    if (error instanceof ArgumentError) context.printError(`For usage and examples: ${CLI_PROGRAM_NAME} ${command.name} --help`);
+    return EXIT_CODES.usage;
   } finally {
     context.clearProgress();
   }

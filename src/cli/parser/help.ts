@@ -1,6 +1,6 @@
 /** Formats help from the declarations of commands. */
-import { PROGRAM } from '../io/invocation.ts';
-import type { Style } from '../io/style.ts';
+import { CLI_PROGRAM_NAME } from '../io/invocation.ts';
+import type { AnsiTextStyles } from '../io/style.ts';
 import type { CommandSpec } from './commandSpec.ts';
 import { HELP_OPTION, type OptionSpec, type OptionSpecs } from './options.ts';
 
@@ -8,20 +8,20 @@ const WIDTH = 80;
 
 type HelpRow = readonly [term: string, text: string];
 
-export function commandHelp(command: CommandSpec, style: Style): string {
+export function commandHelp(command: CommandSpec, style: AnsiTextStyles): string {
   const { name, summary, description, usage, operands = {}, options, examples, exitCodes } = command;
   return joinSections([
     wrap(`${summary}.${description === undefined ? '' : ` ${description}`}`, WIDTH),
     section(
       'Usage',
-      usage.map((form) => `${PROGRAM} ${name} ${form}`),
+      usage.map((form) => `${CLI_PROGRAM_NAME} ${name} ${form}`),
       style,
     ),
     section('Arguments', definitionList(Object.entries(operands)), style),
     section('Options', definitionList(optionRows(options)), style),
     section(
       'Examples',
-      examples.flatMap(([args, effect]) => [style.dim(`# ${effect}`), `${PROGRAM} ${name} ${args}`.trimEnd()]),
+      examples.flatMap(([args, effect]) => [style.dim(`# ${effect}`), `${CLI_PROGRAM_NAME} ${name} ${args}`.trimEnd()]),
       style,
     ),
     section('Exit codes', exitCodes === undefined ? [] : wrap(exitCodes, WIDTH - 2), style),
@@ -32,15 +32,23 @@ export function commandHelp(command: CommandSpec, style: Style): string {
 export function programHelp(
   commands: readonly (CommandSpec & { readonly alias?: string })[],
   defaultCommand: CommandSpec,
-  style: Style,
+  style: AnsiTextStyles,
 ): string {
   const rows = commands.map(({ name, summary, alias }): HelpRow => [name, alias === undefined ? summary : `${summary} (also: ${alias})`]);
   return joinSections([
     ['Watch, break and test the Raft consensus algorithm.'],
-    section('Usage', [`${PROGRAM} COMMAND [OPTIONS]`, ...defaultCommand.usage.map((form) => `${PROGRAM} ${form}`)], style),
+    section(
+      'Usage',
+      [`${CLI_PROGRAM_NAME} COMMAND [OPTIONS]`, ...defaultCommand.usage.map((form) => `${CLI_PROGRAM_NAME} ${form}`)],
+      style,
+    ),
     section('Commands', definitionList([...rows, ['help', 'Print this help, or the help of a command']]), style),
     section(`Options without a command, which means "${defaultCommand.name}"`, definitionList(optionRows(defaultCommand.options)), style),
-    section('Examples', [PROGRAM, `${PROGRAM} scenario figure-8-overwritten`, `${PROGRAM} help check-logs`], style),
+    section(
+      'Examples',
+      [CLI_PROGRAM_NAME, `${CLI_PROGRAM_NAME} scenario figure-8-overwritten`, `${CLI_PROGRAM_NAME} help check-logs`],
+      style,
+    ),
   ]);
 }
 
@@ -56,7 +64,7 @@ function definitionList(rows: readonly HelpRow[]): string[] {
   return rows.flatMap(([term, text]) => wrap(text, WIDTH - 2 - indent).map((line, i) => (i === 0 ? term : '').padEnd(indent) + line));
 }
 
-function section(title: string, lines: readonly string[], style: Style): string[] {
+function section(title: string, lines: readonly string[], style: AnsiTextStyles): string[] {
   return lines.length === 0 ? [] : [style.bold(`${title}:`), ...lines.map((line) => `  ${line}`)];
 }
 

@@ -5,14 +5,14 @@ import { quoteForMessage } from '../../base/quote.ts';
 import { ArgumentError } from './usageError.ts';
 
 /** Converts an option's text. `option` is the spelling that the user typed. @throws ArgumentError */
-export type ValueParser<T> = (text: string, option: string) => T;
+export type OptionValueParser<T> = (text: string, option: string) => T;
 
 export interface OptionSpec {
   readonly help: string;
   /** The value's placeholder in the help, such as `N`. An option without one is a flag. */
   readonly value?: string;
   /** Without a parser, the value is the text itself. */
-  readonly parse?: ValueParser<unknown>;
+  readonly parse?: OptionValueParser<unknown>;
   /** The option may be repeated, and its values are collected. Otherwise the last one wins. */
   readonly multiple?: true;
   readonly short?: string;
@@ -22,7 +22,7 @@ export interface OptionSpec {
 
 export type OptionSpecs = Readonly<Record<string, OptionSpec>>;
 
-type ValueOf<Spec> = Spec extends { readonly parse: ValueParser<infer T> } ? T : string;
+type ValueOf<Spec> = Spec extends { readonly parse: OptionValueParser<infer T> } ? T : string;
 
 /** Flags are booleans, repeatable options are arrays, and other options are undefined unless given. */
 export type OptionValues<Specs> = {

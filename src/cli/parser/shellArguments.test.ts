@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { expandArguments } from './shellArguments.ts';
+import { expandGlobArguments } from './shellArguments.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'arguments-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -23,11 +23,11 @@ it.each([
   ['*.txt', ['./-x.txt']],
   [`${folder}/logs/*2.log`, [`${folder}/logs/n2.log`]],
 ])('expands %s', (pattern, matches) => {
-  expect(expandArguments(['--json', pattern, '-'], folder, 'linux')).toEqual(['--json', ...matches, '-']);
+  expect(expandGlobArguments(['--json', pattern, '-'], folder, 'linux')).toEqual(['--json', ...matches, '-']);
 });
 
 it('takes backslashes and ignores case on Windows', () => {
-  expect(expandArguments([String.raw`.\logs\*.log`], folder, 'win32')).toEqual(['./logs/N3.LOG', './logs/n1.log', './logs/n2.log']);
+  expect(expandGlobArguments([String.raw`.\logs\*.log`], folder, 'win32')).toEqual(['./logs/N3.LOG', './logs/n1.log', './logs/n2.log']);
 });
 
 it.each([
@@ -37,12 +37,12 @@ it.each([
     ['--from', '2026-11-27 17:44:19', '--to=12', 'n1.log'],
   ],
 ])('removes the single quotes of %j', (given, meant) => {
-  for (const platform of ['linux', 'win32'] as const) expect(expandArguments(given, folder, platform)).toEqual(meant);
+  for (const platform of ['linux', 'win32'] as const) expect(expandGlobArguments(given, folder, platform)).toEqual(meant);
 });
 
 it('removes them from a command or an expression only on Windows', () => {
-  expect(expandArguments(['--exec', "'go", 'run', "./node'"], folder, 'win32')).toEqual(['--exec', 'go run ./node']);
-  expect(expandArguments(['--exec', "'my node'"], folder, 'linux')).toEqual(['--exec', "'my node'"]);
+  expect(expandGlobArguments(['--exec', "'go", 'run', "./node'"], folder, 'win32')).toEqual(['--exec', 'go run ./node']);
+  expect(expandGlobArguments(['--exec', "'my node'"], folder, 'linux')).toEqual(['--exec', "'my node'"]);
 });
 
 it.each([
@@ -53,5 +53,5 @@ it.each([
   [["'tis", "Ann's"]],
   [['http://localhost:4173/?embed=1#v1.r.abc', '']],
 ])('leaves %j as it is', (given) => {
-  for (const platform of ['linux', 'win32'] as const) expect(expandArguments(given, folder, platform)).toEqual(given);
+  for (const platform of ['linux', 'win32'] as const) expect(expandGlobArguments(given, folder, platform)).toEqual(given);
 });

@@ -13,7 +13,7 @@ const TEXT_OPTIONS = ['--exec', '--expression'];
  * changed, and a pattern without a match stays, so that the command can say that there is no such file.
  * @param folder where relative names begin
  */
-export function expandArguments(args: readonly string[], folder: string, platform = process.platform): string[] {
+export function expandGlobArguments(args: readonly string[], folder: string, platform = process.platform): string[] {
   const isWindows = platform === 'win32';
   const expanded: string[] = [];
   for (let at = 0; at < args.length; at += 1) {

@@ -7,7 +7,7 @@ import type { ExperimentPlan } from '../../experiments/trials.ts';
 import { builtInExperiment, builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
 import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
-import type { Style } from '../io/style.ts';
+import type { AnsiTextStyles } from '../io/style.ts';
 
 /** Lists the bundled experiments, with the defaults of their fields. */
 export function experimentList(): string {
@@ -20,7 +20,7 @@ export function experimentList(): string {
     .join('\n');
 }
 
-export function experimentText(plan: ExperimentPlan, result: ExperimentResult, style: Style): string {
+export function experimentText(plan: ExperimentPlan, result: ExperimentResult, style: AnsiTextStyles): string {
   const { name, fields, measure, times } = plan.question;
   const leavesOut = words.leftOut(plan);
   const { headline, detail } = words.advice(plan, result);

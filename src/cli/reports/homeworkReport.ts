@@ -3,14 +3,14 @@ import { escapeAndTruncate } from '../../base/quote.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { type GradedBatch, batchTotals } from '../../session/homework/batch.ts';
 import { isCountedRow } from '../../session/homework/duplicates.ts';
-import type { Style } from '../io/style.ts';
+import type { AnsiTextStyles } from '../io/style.ts';
 
 export const MAX_CELL_LENGTH = 80;
 
 /** The right-aligned columns: actions, time and row. */
 const NUMBER_COLUMNS = [2, 3, 4];
 
-export function homeworkTable(batch: GradedBatch, style: Style): string {
+export function homeworkTable(batch: GradedBatch, style: AnsiTextStyles): string {
   const { task, rows } = batch;
   // The CSV ends with the row's number. Here the long note comes last.
   const all = words.table(rows).map((row) => [...row.slice(0, -2), ...row.slice(-2).reverse()]);
@@ -54,7 +54,7 @@ export function homeworkJson({ task, rows }: GradedBatch): string {
 export function colorByVerdict(
   line: string,
   row: (Parameters<typeof isCountedRow>[0] & { readonly verdict: { readonly kind: string } }) | undefined,
-  style: Style,
+  style: AnsiTextStyles,
 ): string {
   if (row === undefined || !isCountedRow(row)) return style.dim(line);
   return row.verdict.kind === 'passed' ? style.green(line) : line;

@@ -9,7 +9,7 @@ import { fewestActionsToSolve, goalStatus, isPracticeStepDone } from '../../sess
 import type { TraceEvent } from '../../trace/event.ts';
 import { significanceOf } from '../../trace/stepUnit.ts';
 
-export function lessonLines({ number, name, steps }: Lesson): string[] {
+export function formatLessonLines({ number, name, steps }: Lesson): string[] {
   return [`${number} ${name}`, ...steps.flatMap((step, i) => ['', `${i + 1} ${step.kind}, ${whenOf(step)}`, ...linesOf(step)])];
 }
 

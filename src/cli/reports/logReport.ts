@@ -16,11 +16,11 @@ import {
   mostSevereLeaderReport,
 } from '../../importers/why/leaderReport.ts';
 import { formatLogTime } from '../../session/importedLogs/fileRanges.ts';
-import { statusLine, type Style } from '../io/style.ts';
+import { formatPassFailLine, type AnsiTextStyles } from '../io/style.ts';
 import { joinLines } from '../io/terminal.ts';
 
 /** Returns the sentences that accompany the JSON, on standard error. The most important one comes last, where it stays visible. */
-export function logFindings(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
+export function formatLogCheckFindings(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const outcome = overallLogOutcome(trace, verdicts);
   const [summary, changes] = [importerWords.summary(trace, verdicts), leaderChangeLines(trace)];
   return outcome === 'violated' || outcome === 'undecided' ? [...changes, ...summary] : [...summary, ...changes];
@@ -29,7 +29,7 @@ export function logFindings(trace: ImportedTrace, verdicts: readonly LogCheckVer
 const STATUS = { holds: 'passed', partial: 'undecided', unchecked: 'undecided', undecided: 'undecided', violated: 'failed' } as const;
 
 /** Formats the summary that replaces the JSON on a terminal: the input's size, why leaders changed, and finally the verdict. */
-export function logSummary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[], style: Style): string {
+export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[], style: AnsiTextStyles): string {
   const lineCount = trace.files.reduce((sum, { lineStarts }) => sum + lineStarts.length - 1, 0);
   const sizes = [
     countWithNoun(trace.files.length, 'file'),
@@ -45,11 +45,11 @@ export function logSummary(trace: ImportedTrace, verdicts: readonly LogCheckVerd
     '',
     ...(answer === undefined ? [] : [...changes, style.bold(answer), '']),
     ...summary,
-    statusLine(STATUS[overallLogOutcome(trace, verdicts)], verdict, style),
+    formatPassFailLine(STATUS[overallLogOutcome(trace, verdicts)], verdict, style),
   ]);
 }
 
-export function logDocument(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): object {
+export function buildLogCheckJson(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): object {
   return {
     files: trace.files.map(({ name, format, firstLine, lineStarts, told }) => ({
       name,

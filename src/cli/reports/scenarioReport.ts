@@ -11,7 +11,7 @@ import {
 } from '../../i18n/en/scenarioReport.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import type { ScenarioOutcome } from '../../scenarios/runner.ts';
-import { alignColumns, statusLine, type Style } from '../io/style.ts';
+import { alignColumns, formatPassFailLine, type AnsiTextStyles } from '../io/style.ts';
 import { joinLines } from '../io/terminal.ts';
 
 /** The limits of a summary: how many notes and failed steps it lists, and how many entries of each log. */
@@ -40,7 +40,7 @@ export function scenarioSummary(
   scenario: Scenario,
   outcome: ScenarioOutcome,
   { nodeIds, eventCount }: { readonly nodeIds: readonly string[]; readonly eventCount: number },
-  style: Style,
+  style: AnsiTextStyles,
 ): string {
   const { time, nodes, requests } = outcome.state;
   const rows = nodeIds.flatMap((id) => {
@@ -64,7 +64,7 @@ export function scenarioSummary(
   ]);
 }
 
-function verdictLines(scenario: Scenario, outcome: ScenarioOutcome, style: Style): string[] {
+function verdictLines(scenario: Scenario, outcome: ScenarioOutcome, style: AnsiTextStyles): string[] {
   const { violations } = outcome.state;
   const problems = stepProblems(scenario, outcome).map(printableLine);
   const failures = problems.filter((line) => !line.startsWith('note: '));
@@ -74,14 +74,16 @@ function verdictLines(scenario: Scenario, outcome: ScenarioOutcome, style: Style
   );
   const shown = [
     ...notes.slice(0, MAX_STEP_LINES),
-    ...failures.slice(0, MAX_STEP_LINES).map((line) => statusLine('failed', line, style)),
-    ...firstOfEachProperty.map((violation) => statusLine('failed', printableLine(formatViolationLine(violation)), style)),
+    ...failures.slice(0, MAX_STEP_LINES).map((line) => formatPassFailLine('failed', line, style)),
+    ...firstOfEachProperty.map((violation) => formatPassFailLine('failed', printableLine(formatViolationLine(violation)), style)),
   ];
   const hidden = problems.length + violations.length - shown.length;
   return [
     ...shown,
     ...(hidden > 0 ? [style.dim(`${formatWithCommas(hidden)} more not shown. --json lists them all.`)] : []),
-    ...(outcome.undecided ? [statusLine('undecided', LINEARIZABILITY_UNDECIDED, style)] : []),
-    ...(outcome.ok && !outcome.undecided ? [statusLine('passed', 'No expectation failed, and no property was violated.', style)] : []),
+    ...(outcome.undecided ? [formatPassFailLine('undecided', LINEARIZABILITY_UNDECIDED, style)] : []),
+    ...(outcome.ok && !outcome.undecided
+      ? [formatPassFailLine('passed', 'No expectation failed, and no property was violated.', style)]
+      : []),
   ];
 }

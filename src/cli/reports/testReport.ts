@@ -11,15 +11,15 @@ import { graderWords } from '../../i18n/en/graderWords.ts';
 import { plainText } from '../../i18n/text.ts';
 import { singleBranch } from '../../session/contract/singleBranch.ts';
 import { LAUNCH_COMMAND, shellQuoted } from '../io/invocation.ts';
-import { createStyle } from '../io/style.ts';
+import { createAnsiTextStyles } from '../io/style.ts';
 
 /** The user’s code, with its file name as the user typed it. */
-export interface SourceFile {
+export interface UserSourceFile {
   readonly name: string;
   readonly text: string;
 }
 
-export interface ReportOptions {
+export interface TestReportOptions {
   /** Whether to list passing tests too. */
   readonly verbose: boolean;
   /** Whether to print links to failed runs. Null if links aren't possible, as with `--exec`. */
@@ -33,7 +33,7 @@ function runUpTo({ run, event }: TestFailureDetail, title: string): ExportedRun 
   return captureRunForExport(simulation, title);
 }
 
-export function scenarioOfFinding(verdict: TestVerdict, finding: TestFailureDetail): string {
+export function findingToScenarioText(verdict: TestVerdict, finding: TestFailureDetail): string {
   return formatScenario(exportScenario(runUpTo(finding, graderWords.titleOf(verdict))));
 }
 
@@ -51,7 +51,7 @@ function linkOf(verdict: TestVerdict, finding: TestFailureDetail): string | null
 }
 
 /** Returns whether at least one test passed, and none failed or is waiting. Skipped tests don't count. */
-export function isPassed({ verdicts }: CodeGradeResult): boolean {
+export function didAllTestsPass({ verdicts }: CodeGradeResult): boolean {
   const { passed, failed, waiting } = countTestStatuses(verdicts);
   return passed > 0 && failed + waiting === 0;
 }
@@ -60,17 +60,22 @@ const MAX_LINE_LENGTH = 120;
 const MAX_DETAIL_LENGTH = 1000;
 
 /** Formats a location such as `my-raft.js:35`, which editors and terminals recognise, followed by that line's source. */
-export function formatSourceLocation({ name, text }: SourceFile, line: number): string {
+export function formatSourceLocation({ name, text }: UserSourceFile, line: number): string {
   return `${escapeAndTruncate(name, MAX_LINE_LENGTH)}:${line}  ${escapeAndTruncate(text.split('\n')[line - 1]?.trim() ?? '', MAX_LINE_LENGTH)}`;
 }
 
 const marks = { passed: '✓', failed: '✗', waiting: '…', skipped: '–' };
 const REMARK = '!';
 
-function verdictLines(verdict: TestVerdict, file: SourceFile, { links, hasColor = false }: ReportOptions, isShort: boolean): string[] {
+function verdictLines(
+  verdict: TestVerdict,
+  file: UserSourceFile,
+  { links, hasColor = false }: TestReportOptions,
+  isShort: boolean,
+): string[] {
   const { status, finding } = verdict;
   const mark = status === 'passed' && finding !== null ? REMARK : marks[status];
-  const { green, red, yellow } = createStyle(hasColor);
+  const { green, red, yellow } = createAnsiTextStyles(hasColor);
   const color = mark === marks.passed ? green : mark === marks.failed ? red : yellow;
   const head = `  ${color(`${mark} ${escapeAndTruncate(graderWords.titleOf(verdict), MAX_LINE_LENGTH)}`)}`;
   const explanation = graderWords.finding(verdict);
@@ -100,14 +105,14 @@ function groupOf({ test }: TestVerdict): string {
 const MAX_FULL_FAILURES = 2;
 
 /** Prints test results in groups, each as soon as its last verdict has arrived. */
-export class TestReport {
-  readonly #file: SourceFile;
-  readonly #options: ReportOptions;
+export class TestReportPrinter {
+  readonly #file: UserSourceFile;
+  readonly #options: TestReportOptions;
   readonly #print: (text: string) => void;
   readonly #group: TestVerdict[] = [];
   #hasFailed = false;
 
-  constructor(file: SourceFile, options: ReportOptions, print: (text: string) => void) {
+  constructor(file: UserSourceFile, options: TestReportOptions, print: (text: string) => void) {
     this.#file = file;
     this.#options = options;
     this.#print = print;
@@ -143,8 +148,8 @@ export class TestReport {
     this.#flush();
     const { worst, verdicts, cleanRuns } = result;
     const first = verdicts.find(({ status }) => status === 'failed');
-    const { green, red } = createStyle(this.#options.hasColor ?? false);
-    const lines = [(isPassed(result) ? green : red)(graderWords.summary(result))];
+    const { green, red } = createAnsiTextStyles(this.#options.hasColor ?? false);
+    const lines = [(didAllTestsPass(result) ? green : red)(graderWords.summary(result))];
     if (first === undefined && cleanRuns > 0) lines.push(`Nothing broke in ${cleanRuns} runs with random faults.`);
     if (worst !== null && worst !== first) lines.push(`The shortest run that shows it: ${graderWords.titleOf(worst)}`);
     if (first !== undefined) {
@@ -157,7 +162,7 @@ export class TestReport {
 }
 
 /** Returns the document that `--json` prints. */
-export function gradeResultDocument(result: CodeGradeResult, { links }: ReportOptions): object {
+export function buildGradeResultJson(result: CodeGradeResult, { links }: TestReportOptions): object {
   const tests = result.verdicts.map((verdict) => {
     const { test, status, finding } = verdict;
     const head = { test, stage: coursePartOfTest(test), title: graderWords.titleOf(verdict), status };
@@ -179,7 +184,7 @@ export function gradeResultDocument(result: CodeGradeResult, { links }: ReportOp
   });
   const { worst, randomRuns } = result;
   return {
-    passed: isPassed(result),
+    passed: didAllTestsPass(result),
     summary: graderWords.summary(result),
     counts: countTestStatuses(result.verdicts),
     worst: worst && { test: worst.test, harm: worst.finding?.harm },

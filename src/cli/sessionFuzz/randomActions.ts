@@ -18,7 +18,7 @@ const NODE_ID_SETS: readonly (readonly NodeId[])[] = [
 ];
 
 /** Returns a random cluster, network and disk for the run with this seed. */
-export function randomSetup(prng: Prng, seed: number): RunSetup {
+export function randomSessionRunSetup(prng: Prng, seed: number): RunSetup {
   const names = pickRandomElement(prng, NODE_ID_SETS).slice(0, pickRandomElement(prng, [1, 2, 3, 3, 3, 4, 5]));
   const fresh = freshCluster(names.length, {
     electionTimeoutMs: pickRandomElement(prng, [
@@ -62,7 +62,7 @@ export function randomSetup(prng: Prng, seed: number): RunSetup {
 
 // Returns a command of any kind that a user could give on the page. Most are valid, and some will be refused.
 
-export function randomCommand(prng: Prng, frame: Frame): RunCommand {
+export function randomRunCommand(prng: Prng, frame: Frame): RunCommand {
   const draw = nextIntBelow(prng, 104);
   if (draw >= 100) return extremeCommand(prng, frame);
   if (draw < 30) return request(prng, frame);

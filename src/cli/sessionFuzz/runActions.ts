@@ -17,14 +17,14 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { SeedRange } from '../fuzz/seeds.ts';
-import { commandPrefix } from '../io/invocation.ts';
+import { subcommandLaunchPrefix } from '../io/invocation.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { randomCommand, randomSetup } from './randomActions.ts';
+import { randomRunCommand, randomSessionRunSetup } from './randomActions.ts';
 
 const MAX_FAILURES = 5;
 
 /** Runs one sequence of actions for each seed. Returns the exit code. */
-export async function fuzzActions({ first, last, shard, shards }: SeedRange, terminal: Terminal): Promise<number> {
+export async function fuzzUserActions({ first, last, shard, shards }: SeedRange, terminal: Terminal): Promise<number> {
   const started = Date.now();
   let [sequences, events, failures] = [0, 0, 0];
   const sum = (): string => {
@@ -33,7 +33,7 @@ export async function fuzzActions({ first, last, shard, shards }: SeedRange, ter
   };
   for (let seed = first; seed <= last && failures < MAX_FAILURES; seed += 1) {
     if (seed % shards !== shard) continue;
-    const result = await runActions(seed);
+    const result = await runRandomUserActions(seed);
     sequences += 1;
     events += result.events;
     if (result.difference !== null) {
@@ -46,8 +46,8 @@ export async function fuzzActions({ first, last, shard, shards }: SeedRange, ter
   return failures > 0 ? 1 : 0;
 }
 
-async function reportFailure(result: UserActionsResult, shrinks: boolean, terminal: Terminal): Promise<void> {
-  terminal.print(`\nseed ${result.seed}: ${result.difference ?? ''}\n  ${commandPrefix('fuzz')} --acts ${result.seed}\n`);
+async function reportFailure(result: UserActionFuzzResult, shrinks: boolean, terminal: Terminal): Promise<void> {
+  terminal.print(`\nseed ${result.seed}: ${result.difference ?? ''}\n  ${subcommandLaunchPrefix('fuzz')} --acts ${result.seed}\n`);
   if (!shrinks) return;
   const { actions, difference } = await shrinkActions(result);
   terminal.print(`\n${actions.length} of ${result.actions.length} acts are enough: ${difference ?? ''}\n`);
@@ -55,7 +55,7 @@ async function reportFailure(result: UserActionsResult, shrinks: boolean, termin
 }
 
 /** Shrinks a failing sequence by removing ever smaller ranges of actions, as long as it still fails without them. */
-async function shrinkActions(result: UserActionsResult): Promise<UserActionsResult> {
+async function shrinkActions(result: UserActionFuzzResult): Promise<UserActionFuzzResult> {
   let best = result;
   for (let size = Math.ceil(best.actions.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let from = 0; from < best.actions.length;) {
@@ -72,7 +72,7 @@ async function shrinkActions(result: UserActionsResult): Promise<UserActionsResu
 
 // The result of one sequence of user actions.
 
-export interface UserActionsResult {
+export interface UserActionFuzzResult {
   readonly seed: number;
   /** The actions in order, including those that were refused. */
   readonly actions: readonly UserAction[];
@@ -87,9 +87,9 @@ const MAX_ACTIONS = 40;
 const MAX_EVENTS = 1200;
 
 /** Generates and checks the sequence of actions for `seed`. */
-export async function runActions(seed: number): Promise<UserActionsResult> {
+export async function runRandomUserActions(seed: number): Promise<UserActionFuzzResult> {
   const prng = createPrng(seed, 0x61637473);
-  const setup = randomSetup(prng, seed);
+  const setup = randomSessionRunSetup(prng, seed);
   return run(setup, (page, done) => {
     if (done === 0) return firstAction(prng);
     // Half of the runs are exported at their end, and the others wherever the last action left the cursor.
@@ -99,11 +99,11 @@ export async function runActions(seed: number): Promise<UserActionsResult> {
 }
 
 /** Checks the given actions on the cluster that `seed` generates. */
-function runGivenActions(seed: number, actions: readonly UserAction[]): Promise<UserActionsResult> {
-  return run(randomSetup(createPrng(seed, 0x61637473), seed), (_page, done) => actions[done] ?? null);
+function runGivenActions(seed: number, actions: readonly UserAction[]): Promise<UserActionFuzzResult> {
+  return run(randomSessionRunSetup(createPrng(seed, 0x61637473), seed), (_page, done) => actions[done] ?? null);
 }
 
-async function run(setup: RunSetup, next: (page: TestPage, done: number) => UserAction | null): Promise<UserActionsResult> {
+async function run(setup: RunSetup, next: (page: TestPage, done: number) => UserAction | null): Promise<UserActionFuzzResult> {
   const page = new LinkTestPage();
   await page.open(setup);
   const actions: UserAction[] = [];
@@ -193,7 +193,7 @@ function firstAction(prng: Prng): UserAction {
 function randomAction(prng: Prng, state: ClusterState): UserAction {
   const { frame } = state;
   const draw = nextIntBelow(prng, 100);
-  if (draw < 38) return { act: 'command', command: randomCommand(prng, frame), time: awkwardTime(prng, state) };
+  if (draw < 38) return { act: 'command', command: randomRunCommand(prng, frame), time: awkwardTime(prng, state) };
   if (draw < 58) return { act: 'advance', until: awkwardTime(prng, state), budgetMs: ENGINE_BUDGET_MS };
   if (draw < 64) return { act: 'advance', until: frame.time + nextIntBelow(prng, 100_000) / 1003, budgetMs: ENGINE_BUDGET_MS };
   if (draw < 66) return { act: 'advance', until: Infinity, budgetMs: pickRandomElement(prng, [0.15, 0.35, 2]) };

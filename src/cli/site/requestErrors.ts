@@ -8,7 +8,7 @@ import type { Readable } from 'node:stream';
  * in the source (such as a deleted file) would be an uncaught exception, and the source of an aborted connection would stay open until
  * the process ran out of file descriptors.
  */
-export function withErrorHandling(listener: RequestListener): RequestListener {
+export function withRequestErrorHandling(listener: RequestListener): RequestListener {
   return (request, response) => {
     const fail = (error: unknown): void => sendError(response, error);
     response.on('error', fail);

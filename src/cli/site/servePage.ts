@@ -1,21 +1,21 @@
 /** Starts the page's server for a command, prints its address, and opens the browser. */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { Installation } from '../parser/command.ts';
+import type { CloneOrPackageBehavior } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { errorMessage, UsageError } from '../parser/usageError.ts';
-import { integer } from '../parser/values.ts';
+import { integerParser } from '../parser/values.ts';
 import { serverUrls, findFreePort, type ServedFile, openBrowser, isPortFree, serveSite, type WatchedFile } from './siteServer.ts';
 
 /** The options of every command that serves the page. */
-export const PAGE_OPTIONS = {
-  port: { value: 'N', parse: integer(0, 65_535), help: 'Use this port (also PORT). Default: 4173, or the next free one' },
+export const SERVE_PAGE_OPTIONS = {
+  port: { value: 'N', parse: integerParser(0, 65_535), help: 'Use this port (also PORT). Default: 4173, or the next free one' },
   'no-open': { help: 'Don’t open a browser' },
   open: { help: 'Open a browser, which npm start doesn’t by default' },
 } as const;
 
 interface PageRequest {
   readonly host: string;
-  readonly options: OptionValues<typeof PAGE_OPTIONS>;
+  readonly options: OptionValues<typeof SERVE_PAGE_OPTIONS>;
   /** The files that the page may fetch. */
   readonly files: readonly ServedFile[] | WatchedFile;
   /** The query or fragment to append to the server's URL. */
@@ -24,12 +24,12 @@ interface PageRequest {
 
 export async function servePage(
   { host, options, files, suffix }: PageRequest,
-  installation: Installation,
+  installation: CloneOrPackageBehavior,
   printLine: (text: string) => void,
 ): Promise<void> {
   const { PORT } = process.env;
   const site = await installation.site();
-  const port = await choosePort(options.port ?? (PORT ? PAGE_OPTIONS.port.parse(PORT, 'PORT') : undefined), host);
+  const port = await choosePort(options.port ?? (PORT ? SERVE_PAGE_OPTIONS.port.parse(PORT, 'PORT') : undefined), host);
   const server = await serveSite(site, { port, host }, files).catch((error: unknown) => {
     throw new UsageError(`Can’t listen at ${escapeAndTruncate(host, 60)}, port ${port}: ${errorMessage(error)}`);
   });

@@ -5,7 +5,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it } from 'vitest';
-import { browserCommand, type ServedFile, serveSite, type SiteServer, WatchedFile } from './siteServer.ts';
+import { openBrowserCommandLine, type ServedFile, serveSite, type SiteServer, WatchedFile } from './siteServer.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'site-errors-'));
 const script = 'export const words = "many, many, many words";\n'.repeat(100);
@@ -122,5 +122,5 @@ it('keeps publishing a watched file after one page has disconnected', async () =
 
 it('opens an address with & and % on Windows without cmd, which would interpret them', () => {
   const address = 'http://localhost:4931/?a=1&b=%20#ask=election-timeout&roundTripMs=130';
-  expect(browserCommand(address, 'win32')).toEqual(['rundll32', 'url.dll,FileProtocolHandler', address]);
+  expect(openBrowserCommandLine(address, 'win32')).toEqual(['rundll32', 'url.dll,FileProtocolHandler', address]);
 });

@@ -9,14 +9,14 @@ import { join } from 'node:path';
 import compression from '@polka/compression';
 import sirv from 'sirv';
 import { isLoopbackHost } from '../../base/loopback.ts';
-import { withErrorHandling } from './requestErrors.ts';
+import { withRequestErrorHandling } from './requestErrors.ts';
 
 export interface SiteServer {
   readonly port: number;
   close(): void;
 }
 
-export interface SiteAddress {
+export interface ListenAddress {
   /** The port to listen on. 0 picks a free one. */
   readonly port: number;
   readonly host: string;
@@ -37,7 +37,7 @@ interface HtmlPage {
 /** Serves a built site's folder, and the files that its page should open. Rejects if it can't listen at the address. */
 export function serveSite(
   folder: string,
-  { port, host }: SiteAddress,
+  { port, host }: ListenAddress,
   served: readonly ServedFile[] | WatchedFile = [],
 ): Promise<SiteServer> {
   let pages = htmlPages(folder, null);
@@ -48,27 +48,27 @@ export function serveSite(
     etag: true,
     setHeaders: (response, path) =>
       response.setHeader('Cache-Control', path.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache'),
-    onNoMatch: (_request, response) => sendText(response, 404, 'There is nothing at this address.'),
+    onNoMatch: (_request, response) => sendTextResponse(response, 404, 'There is nothing at this address.'),
   });
   const route: RequestListener = (request, response) => {
     response.setHeader('X-Content-Type-Options', 'nosniff');
-    if (request.method !== 'GET' && request.method !== 'HEAD') return sendText(response, 405, 'This server only gives out files.');
+    if (request.method !== 'GET' && request.method !== 'HEAD') return sendTextResponse(response, 405, 'This server only gives out files.');
     const path = pathOf(request);
-    if (path === null) return sendText(response, 400, 'This address has a % that encodes no character.');
+    if (path === null) return sendTextResponse(response, 400, 'This address has a % that encodes no character.');
     // HTTP allows a range request to be answered with the whole file. The page makes none, and sirv misparses several kinds.
     delete request.headers.range;
     if (served instanceof WatchedFile) {
       if (path === WATCHED_PATH) return served.serve(request, response);
     } else if (serveNamedFiles(path, request, response, served, host)) return;
     // Don't serve dotfiles, which can only be the bundler's metadata.
-    if (/[\\/]\./.test(path)) return sendText(response, 404, 'There is nothing at this address.');
+    if (/[\\/]\./.test(path)) return sendTextResponse(response, 404, 'There is nothing at this address.');
     compressed(request, response, () => {
       const page = pages.get(path);
       if (page === undefined) files(request, response);
       else sendPage(response, page);
     });
   };
-  const server = createServer(withErrorHandling(route));
+  const server = createServer(withRequestErrorHandling(route));
   return new Promise((resolve, reject) => {
     // Once the server is listening, an error only means that one connection couldn't be accepted, and `reject` ignores it.
     server.on('error', reject);
@@ -99,10 +99,10 @@ function htmlPages(folder: string, connectSources: string | null): ReadonlyMap<s
 function sendPage(response: ServerResponse, { body, policy }: HtmlPage): void {
   response.setHeader('Cache-Control', 'no-cache');
   if (policy !== null) response.setHeader('Content-Security-Policy', policy);
-  sendText(response, 200, body, 'text/html');
+  sendTextResponse(response, 200, body, 'text/html');
 }
 
-export function sendText(response: ServerResponse, status: number, text: string, type = 'text/plain'): void {
+export function sendTextResponse(response: ServerResponse, status: number, text: string, type = 'text/plain'): void {
   response.writeHead(status, { 'Content-Type': `${type}; charset=utf-8` });
   response.end(response.req.method === 'HEAD' ? undefined : text);
 }
@@ -147,7 +147,7 @@ export class WatchedFile {
   }
 
   serve(request: IncomingMessage, response: ServerResponse): void {
-    if (!hasLoopbackHostHeader(request)) return sendText(response, 403, 'This file is for this machine only.');
+    if (!hasLoopbackHostHeader(request)) return sendTextResponse(response, 403, 'This file is for this machine only.');
     response.writeHead(200, { 'Content-Type': 'text/event-stream', 'Cache-Control': 'no-store' });
     if (request.method === 'HEAD') return void response.end();
     response.write(`retry: 1000\n\n${this.#event}`);
@@ -189,7 +189,7 @@ function sendFile(response: ServerResponse, { source }: ServedFile): void {
   }
   const stat = statSync(source.path);
   const { size } = stat;
-  if (!stat.isFile()) return sendText(response, 404, 'This is no longer a file.');
+  if (!stat.isFile()) return sendTextResponse(response, 404, 'This is no longer a file.');
   if (size === 0 || response.req.method === 'HEAD') return void response.writeHead(200, { ...head, 'Content-Length': size }).end();
   // If the file grows while it is being sent, stop at the size that it had when it was requested.
   const stream = createReadStream(source.path, { end: size - 1 });
@@ -246,7 +246,7 @@ const openers: Partial<Record<NodeJS.Platform, readonly [string, ...string[]]>> 
 };
 
 /** Returns the program and arguments that open a URL in the browser. They aren't interpreted by a shell. */
-export function browserCommand(address: string, platform: NodeJS.Platform): readonly [string, ...string[]] {
+export function openBrowserCommandLine(address: string, platform: NodeJS.Platform): readonly [string, ...string[]] {
   return [...(openers[platform] ?? ['xdg-open']), address];
 }
 
@@ -254,7 +254,7 @@ export function browserCommand(address: string, platform: NodeJS.Platform): read
 export function openBrowser(address: string): void {
   const onLinux =
     process.env.DISPLAY !== undefined || process.env.WAYLAND_DISPLAY !== undefined || process.env.WSL_DISTRO_NAME !== undefined;
-  const [command, ...args] = browserCommand(address, process.platform);
+  const [command, ...args] = openBrowserCommandLine(address, process.platform);
   if (openers[process.platform] === undefined && !onLinux) return;
   const child = spawn(command, args, { stdio: 'ignore', detached: true });
   child.on('error', () => undefined);

@@ -4,13 +4,15 @@
  */
 import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
 import { parseSeed } from '../../session/homework/codeGrade.ts';
-import { displayName } from '../io/files.ts';
+import { displayFileName } from '../io/files.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 
-export const RUN_CODE_OPTION = { help: 'Run the code in the file. It runs on this machine with your rights, so read it first' } as const;
+export const ALLOW_USER_CODE_OPTION = {
+  help: 'Run the code in the file. It runs on this machine with your rights, so read it first',
+} as const;
 
 export function codeNotAllowedError(file: string): UsageError {
-  return new UsageError(`${displayName(file)} holds code, which would run on this machine. Read it first, then add --run-code.`);
+  return new UsageError(`${displayFileName(file)} holds code, which would run on this machine. Read it first, then add --run-code.`);
 }
 
 /** Parses `--seed` of `test` and `homework`. */

@@ -5,7 +5,7 @@
 import { Worker } from 'node:worker_threads';
 import { createGradingSideHandler } from '../../grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from '../../userCode/frozenBuiltIns.ts';
-import { type FileTestRequest, testFile } from './testFile.ts';
+import { type SourceFileTestRequest, testUserSourceFile } from './testFile.ts';
 
 /**
  * A watchdog thread that kills the process if it uses too much memory or its parent exits. Node's own limit covers only the heap, and
@@ -30,5 +30,5 @@ if (role === 'answer' || role === 'grader') {
   process.on('message', ({ order }: { order: unknown }) => sendToParent(serve(order)));
 } else {
   freezeBuiltIns();
-  process.on('message', ({ order }: { order: FileTestRequest }) => void testFile(order, sendToParent));
+  process.on('message', ({ order }: { order: SourceFileTestRequest }) => void testUserSourceFile(order, sendToParent));
 }

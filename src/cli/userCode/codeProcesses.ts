@@ -5,7 +5,7 @@
 import { fork } from 'node:child_process';
 import type { GradingThreadRole } from '../../session/homework/codeGrading.ts';
 import type { SandboxThread, SandboxListener } from '../../session/sandbox/sandboxThread.ts';
-import { childEntry } from '../io/packageFolder.ts';
+import { childProcessEntryFile } from '../io/packageFolder.ts';
 
 export const HEAP_LIMIT_MB = 512;
 /** The limit for the whole process, including buffers, stacks and compiled code. */
@@ -17,11 +17,11 @@ const OUT_OF_MEMORY_PATTERN = /out of memory|invalid size error|invalid (array|t
 export const OUT_OF_MEMORY = 'out of memory';
 
 /** Starts a child process in the given role. If it runs out of memory, `onDeath` gets the error `OUT_OF_MEMORY`. */
-export function startCodeProcess(
+export function startUserCodeProcess(
   role: GradingThreadRole | 'test',
   listener: Pick<SandboxListener, 'onMessage' | 'onDeath'>,
 ): SandboxThread {
-  const { path, execArgv } = childEntry('userCode/codeProcess.ts');
+  const { path, execArgv } = childProcessEntryFile('userCode/codeProcess.ts');
   const child = fork(path, [role, String(PROCESS_LIMIT_BYTES)], {
     execArgv: [...execArgv, `--max-old-space-size=${HEAP_LIMIT_MB}`],
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],

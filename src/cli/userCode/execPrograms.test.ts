@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { requireProgram } from '../../testing/installed.ts';
 import { fullOnly } from '../../testing/sweep.ts';
-import { testCommand } from '../commands/test.ts';
+import { testUserRaftCommand } from '../commands/test.ts';
 import { runWith } from '../parser/command.testkit.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'exec-'));
@@ -16,7 +16,7 @@ async function tested(command: string, args: readonly string[], patienceMs = 60_
   let said = '';
   const print = (text: string): void => void (said += text);
   const serve = (): never => expect.unreachable();
-  const code = await runWith(testCommand, ['--exec', command, ...args], { print, printError: print, serve, patienceMs });
+  const code = await runWith(testUserRaftCommand, ['--exec', command, ...args], { print, printError: print, serve, patienceMs });
   return { code, said };
 }
 

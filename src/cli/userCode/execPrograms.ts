@@ -100,7 +100,11 @@ function shortenStderr(says: string): string {
 }
 
 /** Returns a transport that runs `command` in a shell in `cwd`, once per node, when that node gets its first input. */
-export function startExecPrograms(command: string, cwd: string, timeoutMs = ANSWER_MS): { ask: ExternalProgramTransport; end(): void } {
+export function startExternalNodePrograms(
+  command: string,
+  cwd: string,
+  timeoutMs = ANSWER_MS,
+): { ask: ExternalProgramTransport; end(): void } {
   const { port1: port, port2 } = new MessageChannel();
   const flag = new Int32Array(new SharedArrayBuffer(4));
   const worker = new Worker(PIPE_WORKER_SOURCE, {

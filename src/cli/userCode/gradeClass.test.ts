@@ -4,7 +4,7 @@ import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
 import * as grading from '../../session/homework/codeGrading.ts';
 import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { silentContext } from '../parser/command.testkit.ts';
-import { gradeClass, type HomeworkFormat } from './gradeClass.ts';
+import { gradeAllSubmissions, type GradeOutputFormat } from './gradeClass.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -12,7 +12,7 @@ afterEach(() => vi.restoreAllMocks());
 type Handed = readonly [name: string, code: string, author?: string];
 
 /** `log` has what was printed, and `grades CODE` for each answer at the time when it's graded. */
-async function graded(form: HomeworkFormat, ...handed: readonly Handed[]): Promise<{ allPassed: boolean; log: string[] }> {
+async function graded(form: GradeOutputFormat, ...handed: readonly Handed[]): Promise<{ allPassed: boolean; log: string[] }> {
   const task = { title: 'Task', text: '', stage: 'vote' } as const;
   const table = handed.map(([name, code, author = name]) => `${name},${writeCodeAnswerLink({ task, name: author, code })}`);
   const log: string[] = [];
@@ -22,7 +22,7 @@ async function graded(form: HomeworkFormat, ...handed: readonly Handed[]): Promi
   });
   const batch = parseCodeBatch(['name,link', ...table].join('\n'), null) ?? expect.unreachable();
   const options = { start: () => expect.unreachable(), seed: 1, version: '1' };
-  return { allPassed: await gradeClass(batch, form, options, { ...silentContext, print: (text) => void log.push(text) }), log };
+  return { allPassed: await gradeAllSubmissions(batch, form, options, { ...silentContext, print: (text) => void log.push(text) }), log };
 }
 
 const withDuplicates: readonly Handed[] = [

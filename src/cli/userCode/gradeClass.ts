@@ -7,11 +7,11 @@ import { type CodeAnswerBatch, type CodeAnswerRow, codeBatchTotals } from '../..
 import { type GradingConditions, INCONCLUSIVE_GRADES } from '../../session/homework/codeGrade.ts';
 import { gradeAnswer, type GradingOptions } from '../../session/homework/codeGrading.ts';
 import { isCountedRow, isSameStudent, markDuplicates } from '../../session/homework/duplicates.ts';
-import type { Style } from '../io/style.ts';
+import type { AnsiTextStyles } from '../io/style.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { colorByVerdict, MAX_CELL_LENGTH } from '../reports/homeworkReport.ts';
 
-export type HomeworkFormat = 'table' | 'csv' | 'json';
+export type GradeOutputFormat = 'table' | 'csv' | 'json';
 
 /** Formats the header, each row and the footer of one output format. */
 interface RowPrinter {
@@ -23,7 +23,7 @@ interface RowPrinter {
 const isGraded = ({ verdict }: CodeAnswerRow): boolean => !INCONCLUSIVE_GRADES.includes(verdict.kind);
 
 /** Prints a table. Column widths are computed in advance, so that rows can be printed before all verdicts are known. */
-function tablePrinter({ task, rows: all }: CodeAnswerBatch, conditions: GradingConditions, style: Style): RowPrinter {
+function tablePrinter({ task, rows: all }: CodeAnswerBatch, conditions: GradingConditions, style: AnsiTextStyles): RowPrinter {
   const { columns, name, verdict, verdicts, tests, note } = writeRaftWords.homework;
   const widest = (texts: readonly string[]): number =>
     texts.reduce((max, text) => Math.max(max, escapeAndTruncate(text, MAX_CELL_LENGTH).length), 0);
@@ -96,9 +96,9 @@ const printers = { table: tablePrinter, csv: csvPrinter, json: jsonPrinter };
 const PROGRESS_MS = 200;
 
 /** Grades and prints all submissions. Returns whether every student passed. */
-export async function gradeClass(
+export async function gradeAllSubmissions(
   batch: CodeAnswerBatch,
-  format: HomeworkFormat,
+  format: GradeOutputFormat,
   { version, ...options }: GradingOptions & GradingConditions,
   { print, progress, style }: Terminal,
 ): Promise<boolean> {

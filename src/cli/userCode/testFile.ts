@@ -12,19 +12,19 @@ import type { Diagnostic } from '../../trace/userCodeReport.ts';
 import { formatDiagnostic } from '../../i18n/en/diagnostics.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
 import {
-  isPassed,
-  type SourceFile,
-  gradeResultDocument,
+  didAllTestsPass,
+  type UserSourceFile,
+  buildGradeResultJson,
   formatSourceLocation,
-  type ReportOptions,
-  scenarioOfFinding,
-  TestReport,
+  type TestReportOptions,
+  findingToScenarioText,
+  TestReportPrinter,
 } from '../reports/testReport.ts';
 
-export interface FileTestRequest {
-  readonly file: SourceFile;
+export interface SourceFileTestRequest {
+  readonly file: UserSourceFile;
   readonly request: GradeRequest;
-  readonly reportOptions: ReportOptions;
+  readonly reportOptions: TestReportOptions;
   readonly isJson: boolean;
   readonly wantsRuns: boolean;
 }
@@ -36,14 +36,14 @@ export interface CodeProblem {
 }
 
 /** A message from the child to the parent. Each one resets the parent's timeout, and `gaveUp` and `done` end the tests. */
-export type FileTestMessage =
+export type TestChildProcessMessage =
   | { readonly is: 'alive'; readonly finished: number }
   | { readonly is: 'print'; readonly text: string }
   | { readonly is: 'gaveUp'; readonly problem: CodeProblem }
   /** `runs` has the runs of the failed tests, as scenario files. */
   | { readonly is: 'done'; readonly passed: boolean; readonly runs: readonly { readonly name: string; readonly text: string }[] };
 
-export function formatCodeProblem(file: SourceFile, { line, says }: CodeProblem): string {
+export function formatCodeProblem(file: UserSourceFile, { line, says }: CodeProblem): string {
   return `${line === null ? '' : `${formatSourceLocation(file, line)}\n`}${escapeAndTruncate(says, 1000)}\n`;
 }
 
@@ -52,9 +52,9 @@ const problemOf = (diagnostic: Diagnostic): CodeProblem => ({ line: diagnostic.l
 /** The tests yield to the event loop this often, so that queued messages are sent. */
 const SLICE_MS = 50;
 
-export async function testFile(
-  { file, request, reportOptions, isJson, wantsRuns }: FileTestRequest,
-  send: (message: FileTestMessage) => void,
+export async function testUserSourceFile(
+  { file, request, reportOptions, isJson, wantsRuns }: SourceFileTestRequest,
+  send: (message: TestChildProcessMessage) => void,
 ): Promise<void> {
   const print = (text: string): void => send({ is: 'print', text });
   let finished = 0;
@@ -68,7 +68,7 @@ export async function testFile(
   if (!check.runs && problems[0] !== undefined) return send({ is: 'gaveUp', problem: problems[0] });
   if (!isJson) for (const diagnostic of problems) print(`${formatCodeProblem(file, diagnostic)}\n`);
   const memory = watchMemory();
-  const report = new TestReport(file, reportOptions, print);
+  const report = new TestReportPrinter(file, reportOptions, print);
   const grading = gradeUserCode(request);
   for (let pausedAt = -Infinity; ;) {
     if (performance.now() - pausedAt > SLICE_MS) {
@@ -82,15 +82,15 @@ export async function testFile(
       if (value !== null && !isJson) report.add(value);
       continue;
     }
-    if (isJson) print(`${JSON.stringify({ file: file.name, slips: problems, ...gradeResultDocument(value, reportOptions) }, null, 2)}\n`);
+    if (isJson) print(`${JSON.stringify({ file: file.name, slips: problems, ...buildGradeResultJson(value, reportOptions) }, null, 2)}\n`);
     else report.end(value);
     const runs = (wantsRuns ? value.verdicts : []).flatMap((verdict, i) => {
       const { test, status, finding } = verdict;
       return status === 'failed' && finding !== null
-        ? [{ name: `${test === 'kept' ? `kept-${i}` : test}.json`, text: scenarioOfFinding(verdict, finding) }]
+        ? [{ name: `${test === 'kept' ? `kept-${i}` : test}.json`, text: findingToScenarioText(verdict, finding) }]
         : [];
     });
-    return send({ is: 'done', passed: isPassed(value), runs });
+    return send({ is: 'done', passed: didAllTestsPass(value), runs });
   }
 }
 

@@ -1,25 +1,39 @@
 /** The parent's side of `test FILE`. It starts the child process, prints its output, and kills it if it hangs. */
 import { GRADING_TIMEOUT_MS } from '../../session/homework/codeGrading.ts';
 import { LAUNCH_COMMAND } from '../io/invocation.ts';
-import { EXIT } from '../parser/command.ts';
-import type { SourceFile } from '../reports/testReport.ts';
-import { HEAP_LIMIT_MB, OUT_OF_MEMORY, startCodeProcess } from './codeProcesses.ts';
-import { type FileTestMessage, type FileTestRequest, formatCodeProblem } from './testFile.ts';
-import { saveRuns, testProgressLine, type TestRunContext, type TestSettings } from './testRun.ts';
+import { EXIT_CODES } from '../parser/command.ts';
+import type { UserSourceFile } from '../reports/testReport.ts';
+import { HEAP_LIMIT_MB, OUT_OF_MEMORY, startUserCodeProcess } from './codeProcesses.ts';
+import { type TestChildProcessMessage, type SourceFileTestRequest, formatCodeProblem } from './testFile.ts';
+import { saveFailedTestRuns, testProgressLine, type TestRunnerEnvironment, type TestCommandSettings } from './testRun.ts';
 
 /** Tests the file and returns the exit code. `signal` cancels the tests. */
 export async function testInChildProcess(
-  file: SourceFile,
-  { selection, nodes, verbose, links, json: isJson, runsFolder }: TestSettings,
-  { print, printError, progress, clearProgress, style, patienceMs = GRADING_TIMEOUT_MS, start = startCodeProcess }: TestRunContext,
+  file: UserSourceFile,
+  { selection, nodes, verbose, links, json: isJson, runsFolder }: TestCommandSettings,
+  {
+    print,
+    printError,
+    progress,
+    clearProgress,
+    style,
+    patienceMs = GRADING_TIMEOUT_MS,
+    start = startUserCodeProcess,
+  }: TestRunnerEnvironment,
   signal?: AbortSignal,
 ): Promise<number> {
   const code = { text: file.text, ...(nodes && { nodes }) };
   const reportOptions = { verbose, links, hasColor: style.hasColor };
-  const order: FileTestRequest = { file, request: { ...selection, code }, reportOptions, isJson, wantsRuns: runsFolder !== undefined };
-  const last = await new Promise<FileTestMessage | null>((resolve) => {
+  const order: SourceFileTestRequest = {
+    file,
+    request: { ...selection, code },
+    reportOptions,
+    isJson,
+    wantsRuns: runsFolder !== undefined,
+  };
+  const last = await new Promise<TestChildProcessMessage | null>((resolve) => {
     let timeout: ReturnType<typeof setTimeout> | undefined;
-    const end = (message: FileTestMessage | null): void => {
+    const end = (message: TestChildProcessMessage | null): void => {
       clearTimeout(timeout);
       clearProgress();
       child.terminate();
@@ -28,7 +42,7 @@ export async function testInChildProcess(
     const giveUp = (says: string): void => end({ is: 'gaveUp', problem: { line: null, says } });
     const child = start('test', {
       onMessage(received) {
-        const message = received as FileTestMessage;
+        const message = received as TestChildProcessMessage;
         if (message.is === 'done' || message.is === 'gaveUp') return end(message);
         clearTimeout(timeout);
         timeout = setTimeout(() => giveUp(stuckMessage(patienceMs)), patienceMs);
@@ -46,11 +60,11 @@ export async function testInChildProcess(
     const { problem } = last;
     const document = { file: file.name, passed: false, summary: problem.says, slips: [problem], tests: [] };
     print(isJson ? `${JSON.stringify(document, null, 2)}\n` : formatCodeProblem(file, problem));
-    return EXIT.failed;
+    return EXIT_CODES.failed;
   }
-  if (last?.is !== 'done') return EXIT.interrupted;
-  if (runsFolder !== undefined) printError(saveRuns(last.runs, runsFolder, (path) => `To watch one: ${LAUNCH_COMMAND} ${path}`));
-  return last.passed ? EXIT.ok : EXIT.failed;
+  if (last?.is !== 'done') return EXIT_CODES.interrupted;
+  if (runsFolder !== undefined) printError(saveFailedTestRuns(last.runs, runsFolder, (path) => `To watch one: ${LAUNCH_COMMAND} ${path}`));
+  return last.passed ? EXIT_CODES.ok : EXIT_CODES.failed;
 }
 
 const OUT_OF_MEMORY_MESSAGE = `The code used too much memory, more than ${HEAP_LIMIT_MB} MB, and was ended. Look for a list that keeps growing.`;

@@ -10,24 +10,28 @@ import { ExternalProgramAdapter } from '../../userCode/execNode.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { resolveUserPath } from '../io/invocation.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
-import { EXIT } from '../parser/command.ts';
-import { isPassed, gradeResultDocument, TestReport } from '../reports/testReport.ts';
-import { startExecPrograms } from './execPrograms.ts';
-import { saveRuns, testProgressLine, type TestRunContext, type TestSettings } from './testRun.ts';
+import { EXIT_CODES } from '../parser/command.ts';
+import { didAllTestsPass, buildGradeResultJson, TestReportPrinter } from '../reports/testReport.ts';
+import { startExternalNodePrograms } from './execPrograms.ts';
+import { saveFailedTestRuns, testProgressLine, type TestRunnerEnvironment, type TestCommandSettings } from './testRun.ts';
 
 const LINES_SHOWN = 6;
 
 /** Tests the program that `command` starts, and returns the exit code. */
-export async function testProgram(command: string, settings: TestSettings, context: TestRunContext): Promise<number> {
+export async function testExternalRaftProgram(
+  command: string,
+  settings: TestCommandSettings,
+  context: TestRunnerEnvironment,
+): Promise<number> {
   const { selection, nodes, verbose, json, runsFolder } = settings;
   const { print, printError, patienceMs } = context;
   const reportOptions = { verbose, links: null, hasColor: context.style.hasColor };
   const printDocument = (document: object): void => print(`${JSON.stringify({ command, ...document }, null, 2)}\n`);
-  const programs = startExecPrograms(command, resolveUserPath('.'), patienceMs);
+  const programs = startExternalNodePrograms(command, resolveUserPath('.'), patienceMs);
   try {
     const runner = new ExternalProgramAdapter(programs.ask);
     allowUserCode(runner.createProgram);
-    const report = new TestReport({ name: command, text: '' }, reportOptions, print);
+    const report = new TestReportPrinter({ name: command, text: '' }, reportOptions, print);
     const code = { text: command, ...(nodes && { nodes }) };
     const grading = gradeUserCode({ ...selection, code }, { takesSnapshots: () => runner.takesSnapshots, lens: null });
     let next = grading.next();
@@ -45,7 +49,7 @@ export async function testProgram(command: string, settings: TestSettings, conte
       status === 'failed' && finding?.node ? [{ test, ...finding, node: finding.node }] : [],
     );
     const linesOf = ({ run, event, node }: (typeof failed)[number]) => runner.transcriptOf(run, event, node);
-    if (json) printDocument({ slips: [], ...gradeResultDocument(result, reportOptions) });
+    if (json) printDocument({ slips: [], ...buildGradeResultJson(result, reportOptions) });
     else {
       report.end(result);
       for (const first of failed.slice(0, 1)) {
@@ -59,15 +63,17 @@ export async function testProgram(command: string, settings: TestSettings, conte
           .map(({ is, text }) => (is === 'read' ? `${text}\n` : ''))
           .join('');
       const files = failed.map((one) => ({ name: `${one.test}.jsonl`, text: read(one) }));
-      printError(saveRuns(files, runsFolder, (path) => `To give one to your program: ${escapeAndTruncate(command, 100)} < ${path}`));
+      printError(
+        saveFailedTestRuns(files, runsFolder, (path) => `To give one to your program: ${escapeAndTruncate(command, 100)} < ${path}`),
+      );
     }
-    return isPassed(result) ? EXIT.ok : EXIT.failed;
+    return didAllTestsPass(result) ? EXIT_CODES.ok : EXIT_CODES.failed;
   } catch (error) {
     if (!(error instanceof UserCodeError)) throw error;
     const says = formatDiagnostic(error.slip);
     if (json) printDocument({ passed: false, summary: says, slips: [{ line: null, says }], tests: [] });
     else print(`${says}\n`);
-    return EXIT.failed;
+    return EXIT_CODES.failed;
   } finally {
     programs.end();
   }

@@ -2,14 +2,14 @@
  * Holds the settings and helpers shared by both forms of `test`: for a source file (testInChildProcess.ts) and for a program
  * (testProgram.ts).
  */
-import type { startCodeProcess } from './codeProcesses.ts';
+import type { startUserCodeProcess } from './codeProcesses.ts';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
-import { displayName, withFile } from '../io/files.ts';
+import { displayFileName, runFileOperation } from '../io/files.ts';
 import type { Terminal } from '../io/terminal.ts';
 
-export interface TestSettings {
+export interface TestCommandSettings {
   /** Which tests run, and with which seed. */
   readonly selection: Omit<GradeRequest, 'code'>;
   /** The nodes that run the user's code. Undefined: all of them. */
@@ -21,11 +21,11 @@ export interface TestSettings {
   readonly runsFolder: string | undefined;
 }
 
-export interface TestRunContext extends Terminal {
+export interface TestRunnerEnvironment extends Terminal {
   /** User code that doesn't respond for this long is killed. */
   readonly patienceMs?: number;
   /** Starts the child process. Tests replace it. */
-  readonly start?: typeof startCodeProcess;
+  readonly start?: typeof startUserCodeProcess;
 }
 
 export function testProgressLine(finished: number): string {
@@ -33,10 +33,14 @@ export function testProgressLine(finished: number): string {
 }
 
 /** Saves the runs of failed tests, and returns a sentence that says so. `advice` gets the path of the first file. */
-export function saveRuns(files: readonly { name: string; text: string }[], folder: string, advice: (first: string) => string): string {
-  const shown = displayName(folder);
+export function saveFailedTestRuns(
+  files: readonly { name: string; text: string }[],
+  folder: string,
+  advice: (first: string) => string,
+): string {
+  const shown = displayFileName(folder);
   if (files[0] === undefined) return `No test failed, so nothing is written to ${shown}.`;
-  withFile(folder, 'write', (path) => {
+  runFileOperation(folder, 'write', (path) => {
     mkdirSync(path, { recursive: true });
     for (const { name, text } of files) writeFileSync(join(path, name), text);
   });

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { lessonLines } from '../../cli/reports/lessonReport.ts';
+import { formatLessonLines } from '../../cli/reports/lessonReport.ts';
 import { readLesson } from '../../scenarios/lesson/readLesson.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import type { Json } from '../../trace/scenario.ts';
@@ -27,7 +27,7 @@ const isResult = (line: string): boolean => /^ {2}(x |answer: )|: (not )?done$/.
 
 it.each(sampleOf(lessons, 6))('$file of $commit has the answers and speeds that it had', ({ document, results }) => {
   const lesson = { id: 'earlier', ...readLesson(document) };
-  expect(lessonLines(lesson).filter(isResult)).toEqual(results);
+  expect(formatLessonLines(lesson).filter(isResult)).toEqual(results);
   for (const [at, step] of lesson.steps.entries()) {
     const speed = document.steps[at]?.speed;
     if (speed === undefined) continue;

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { findFirstFailure } from '../../cli/fuzz/firstFailure.ts';
+import { findFirstFailingSeed } from '../../cli/fuzz/firstFailure.ts';
 import { runWriteLoadStrategy } from '../../fuzzer/catchUp.ts';
 import { fuzzStrategyForSeed, fuzzOneSeed } from '../../fuzzer/fuzzRun.ts';
 import { createFuzzTarget } from '../../fuzzer/fuzzTarget.ts';
@@ -25,7 +25,7 @@ describe('a leader that compacts away what follows the snapshot it has just sent
   });
 
   fullOnly(it)('is found within ten seeds of the load arm, in a run that can be shrunk', () => {
-    const found = findFirstFailure(1, 10, { rules, arm: 'load' }).found ?? expect.fail('not found');
+    const found = findFirstFailingSeed(1, 10, { rules, arm: 'load' }).found ?? expect.fail('not found');
     expect(found.finding.property).toBe(PROPERTY);
     const trial = runToCompletion(shrinkFailedRun({ ...createFuzzTarget({}), rules }, found));
     expect(trial?.wait?.for).toBe('catchUp');

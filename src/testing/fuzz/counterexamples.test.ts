@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/resumable.ts';
-import { huntCommand } from '../../cli/commands/hunt.ts';
+import { findCounterexampleCommand } from '../../cli/commands/hunt.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { recheckCounterexample } from '../../fuzzer/explainCounterexample.ts';
@@ -143,7 +143,10 @@ describe('somebody’s code', () => {
 describe('the command', () => {
   async function call(...args: string[]): Promise<{ code: number; out: string; said: string }> {
     let [out, said] = ['', ''];
-    const code = await runWith(huntCommand, args, { print: (text) => (out += text), printError: (line) => (said += `${line}\n`) });
+    const code = await runWith(findCounterexampleCommand, args, {
+      print: (text) => (out += text),
+      printError: (line) => (said += `${line}\n`),
+    });
     return { code, out, said };
   }
   function file(name: string, text: string | Buffer): string {

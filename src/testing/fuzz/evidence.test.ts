@@ -8,9 +8,9 @@ import { rulesWithBugs } from '../../bugs/registry.ts';
 import { ClientHistoryChecker } from '../../checking/linearizability/clientHistory.ts';
 import { FUZZ_OPTIONS, fuzzSettings } from '../../cli/fuzz/settings.ts';
 import { parseArguments } from '../../cli/parser/options.ts';
-import { fuzzSchedules } from '../../cli/fuzz/schedules.ts';
+import { fuzzScheduleExport } from '../../cli/fuzz/schedules.ts';
 import { FuzzTally } from '../../cli/fuzz/tally.ts';
-import { huntCommand } from '../../cli/commands/hunt.ts';
+import { findCounterexampleCommand } from '../../cli/commands/hunt.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { recheckCounterexample } from '../../fuzzer/explainCounterexample.ts';
@@ -25,7 +25,7 @@ afterEach(() => vi.restoreAllMocks());
 
 async function hunted(...args: string[]): Promise<{ status: number; said: string }> {
   let said = '';
-  const status = await runWith(huntCommand, args, { print: (text) => (said += text), printError: (line) => (said += line) });
+  const status = await runWith(findCounterexampleCommand, args, { print: (text) => (said += text), printError: (line) => (said += line) });
   return { status, said };
 }
 
@@ -116,6 +116,6 @@ it('fuzz --schedules fails when the run breaks a property with no bug asked for'
     rules: rulesWithBugs(bugs),
     adaptSetup: (drawn) => ({ ...drawn, cluster: { ...drawn.cluster, bugs } }),
   };
-  expect(fuzzSchedules(seed, { bugs, arm: 'broad' }, 0).finding).toBeNull();
-  expect(fuzzSchedules(seed, { ...brokenCore, arm: 'broad' }, 0).finding).toMatchObject({ property: 'Election Safety' });
+  expect(fuzzScheduleExport(seed, { bugs, arm: 'broad' }, 0).finding).toBeNull();
+  expect(fuzzScheduleExport(seed, { ...brokenCore, arm: 'broad' }, 0).finding).toMatchObject({ property: 'Election Safety' });
 });

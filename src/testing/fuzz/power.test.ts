@@ -5,14 +5,14 @@
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { fuzzOneSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
-import { findFirstFailure, type FuzzFailure } from '../../cli/fuzz/firstFailure.ts';
+import { findFirstFailingSeed, type FuzzFailure } from '../../cli/fuzz/firstFailure.ts';
 import type { Rules } from '../../raft/rules.ts';
 import { brokenRulesFor } from '../brokenVariants.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 
 /** The first run from seed 1 on in which something is wrong. @throws if there is none */
 function firstFinding(options: FuzzRunOptions, most = 300): FuzzFailure {
-  const { found } = findFirstFailure(1, most, options);
+  const { found } = findFirstFailingSeed(1, most, options);
   if (found === null) throw new Error(`${most} runs and nothing found`);
   return found;
 }

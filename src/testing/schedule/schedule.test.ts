@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { runManualTimingFaults, runMixedFaults } from '../../fuzzer/fuzzRun.ts';
-import { compareCone, compareSchedule, fuzzSchedules } from '../../cli/fuzz/schedules.ts';
+import { compareCausalConeReplay, compareScheduleWithRun, fuzzScheduleExport } from '../../cli/fuzz/schedules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
@@ -27,19 +27,19 @@ function untimedRun(seed: number, events = 250) {
 
 const stepsOf = (seed: number): readonly StepDocument[] => {
   const { run, events } = untimedRun(seed);
-  const { document, timed } = compareSchedule(run, events).schedule;
+  const { document, timed } = compareScheduleWithRun(run, events).schedule;
   return timed ? [] : (document.steps ?? []);
 };
 
 describe('a schedule', () => {
   it.each(sampleOf(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks looked at)', (seed) => {
-    expect(fuzzSchedules(seed, { events: 400 }, 2).finding).toBeNull();
+    expect(fuzzScheduleExport(seed, { events: 400 }, 2).finding).toBeNull();
   });
 
   it.each(sampleOf(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks hardly looked at)', (seed) => {
     const { run, events } = untimedRun(seed);
-    expect(compareSchedule(run, events).differences).toEqual([]);
-    expect(compareCone(run, events - (seed % 7)).differences).toEqual([]);
+    expect(compareScheduleWithRun(run, events).differences).toEqual([]);
+    expect(compareCausalConeReplay(run, events - (seed % 7)).differences).toEqual([]);
   });
 
   it.each([
@@ -73,21 +73,21 @@ describe('a schedule', () => {
     const scenario = decodeScenario(JSON.stringify({ version: 1, cluster, steps }));
     const world = createInlineWorld(scenario.setup);
     const { run } = runScenario(scenario, world, englishReasonFormatter);
-    const { differences, schedule } = compareSchedule(run, world.simulation.eventCount);
+    const { differences, schedule } = compareScheduleWithRun(run, world.simulation.eventCount);
     expect(differences).toEqual([]);
     expect(schedule.document.steps?.some((step) => action in step)).toBe(true);
   });
 
   it('takes a request out of the middle of an inbox, past notices of writes (seed 2156)', () => {
     const { simulation } = runMixedFaults(2156, { events: 500 });
-    const { differences, schedule } = compareSchedule(simulation.toRun(), simulation.eventCount);
+    const { differences, schedule } = compareScheduleWithRun(simulation.toRun(), simulation.eventCount);
     expect(differences).toEqual([]);
     expect(schedule.document.steps).toContainEqual({ take: 'S1', nth: 5 });
   });
 
   it('has times where a snapshot waits for a follower that was silent for too long (seed 624, by hand)', () => {
     const { simulation } = runManualTimingFaults(624, { events: 700 });
-    const { differences, schedule } = compareCone(simulation.toRun(), 166);
+    const { differences, schedule } = compareCausalConeReplay(simulation.toRun(), 166);
     expect([differences, schedule.timed]).toEqual([[], true]);
   });
 
@@ -96,7 +96,7 @@ describe('a schedule', () => {
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
     const { run } = runScenario(scenario, world, englishReasonFormatter);
-    const { differences, schedule } = compareCone(run, world.simulation.eventCount);
+    const { differences, schedule } = compareCausalConeReplay(run, world.simulation.eventCount);
     expect([differences, schedule.document.steps?.at(-1)]).toEqual([[], { campaign: 'S1' }]);
   });
 
@@ -104,17 +104,17 @@ describe('a schedule', () => {
     const scenario = decodeScenario('{"version":1,"cluster":{"nodes":["S1","S2","S3"]},"steps":[{"timer":"S2"}]}');
     const world = createInlineWorld(scenario.setup);
     const { run } = runScenario(scenario, world, englishReasonFormatter);
-    const whole = compareSchedule(run, 1);
+    const whole = compareScheduleWithRun(run, 1);
     expect([whole.differences, whole.schedule.document.steps]).toEqual([[], []]);
-    const asked = compareCone(run, 1);
+    const asked = compareCausalConeReplay(run, 1);
     expect([asked.differences, asked.schedule.document.steps]).toEqual([[], [{ timer: 'S2', which: 'clock' }]]);
   });
 
   it('can be written anew, and of a part of a run', () => {
     const { run, events } = untimedRun(3);
-    const { simulation } = compareSchedule(run, events);
-    expect(compareSchedule(simulation.toRun(), simulation.eventCount).differences).toEqual([]);
-    for (const part of [1, 17, 90]) expect(compareSchedule(run, part).differences).toEqual([]);
+    const { simulation } = compareScheduleWithRun(run, events);
+    expect(compareScheduleWithRun(simulation.toRun(), simulation.eventCount).differences).toEqual([]);
+    for (const part of [1, 17, 90]) expect(compareScheduleWithRun(run, part).differences).toEqual([]);
   });
 
   it.each(sampleOf(['forgets-its-vote', 'truncates-always', 'half-is-enough', 'counts-stale-votes', 'changes-members-too-early'], 1))(
@@ -124,16 +124,16 @@ describe('a schedule', () => {
       expect(found.length).toBeGreaterThan(0);
       for (const { simulation, finding } of found.slice(0, sweep(1, 4))) {
         const run = simulation.toRun();
-        const whole = compareSchedule(run, simulation.eventCount);
+        const whole = compareScheduleWithRun(run, simulation.eventCount);
         expect(whole.differences).toEqual([]);
-        expect(compareCone(run, finding?.event ?? 1).differences).toEqual([]);
+        expect(compareCausalConeReplay(run, finding?.event ?? 1).differences).toEqual([]);
       }
     },
   );
 
   it.each(sweep([1], [1, 2, 6, 14]))('has a trace that holds when it is checked from outside (seed %i)', (seed) => {
     const { simulation } = runMixedFaults(seed, { events: 400 });
-    const { document } = compareSchedule(simulation.toRun(), simulation.eventCount).schedule;
+    const { document } = compareScheduleWithRun(simulation.toRun(), simulation.eventCount).schedule;
     expect(checkTrace(scenarioTrace(formatScenario(document)))).toEqual([]);
   });
 

@@ -7,7 +7,7 @@ import { createPrng } from '../../base/prng.ts';
 import { randomFault, randomClientRequest } from '../../fuzzer/randomCommand.ts';
 import { randomRunSetup } from '../../fuzzer/randomSetup.ts';
 import { randomChance, pickRandomElement } from '../../base/random.ts';
-import { openTrace, TraceLineBuilder } from '../../cli/io/traceFile.ts';
+import { openTraceFileWriter, TraceLineBuilder } from '../../cli/io/traceFile.ts';
 import { startInlineRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -22,7 +22,7 @@ export function scenarioTrace(document: string, isFull = true): string {
   const folder = mkdtempSync(join(tmpdir(), 'trace-'));
   try {
     const file = join(folder, 'trace.ndjson');
-    const out = openTrace(file, isFull);
+    const out = openTraceFileWriter(file, isFull);
     const scenario = decodeScenario(document);
     const world = createInlineWorld(scenario.setup, { listener: (event) => out.add(event) });
     out.begin(world.simulation, () => world.violations());

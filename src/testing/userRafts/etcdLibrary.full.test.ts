@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { testCommand } from '../../cli/commands/test.ts';
+import { testUserRaftCommand } from '../../cli/commands/test.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
 import { requireProgram } from '../installed.ts';
 
@@ -29,7 +29,12 @@ test.for([
   let printed = '';
   const print = (text: string): void => void (printed += text);
   const args = ['--exec', `"${program}" ${flags}`, '--json', '--quick'];
-  const code = await runWith(testCommand, args, { print, printError: print, serve: () => expect.unreachable(), patienceMs: 60_000 });
+  const code = await runWith(testUserRaftCommand, args, {
+    print,
+    printError: print,
+    serve: () => expect.unreachable(),
+    patienceMs: 60_000,
+  });
   const { tests } = JSON.parse(printed) as Report;
   expect(tests.find(({ status }) => status === 'failed')).toBeUndefined();
   const skipped = tests.filter(({ status }) => status === 'skipped');

@@ -4,7 +4,7 @@
  */
 import { afterEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { gradeResultDocument, TestReport } from '../../cli/reports/testReport.ts';
+import { buildGradeResultJson, TestReportPrinter } from '../../cli/reports/testReport.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import * as hunts from '../../fuzzer/fuzzer.ts';
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
@@ -31,10 +31,10 @@ function tested(end: Partial<FuzzProgress>, quick = false): { status: string | u
   const judgement = runToCompletion(gradeUserCode({ code: { text: WHOLE_RAFT }, stages: ['holdOut'], quick }));
   let printed = '';
   const wishes = { verbose: false, links: true };
-  const report = new TestReport({ name: 'raft.js', text: '' }, wishes, (more) => void (printed += more));
+  const report = new TestReportPrinter({ name: 'raft.js', text: '' }, wishes, (more) => void (printed += more));
   for (const verdict of judgement.verdicts) report.add(verdict);
   report.end(judgement);
-  const { tests } = gradeResultDocument(judgement, wishes) as { tests: { test: string; status: string }[] };
+  const { tests } = buildGradeResultJson(judgement, wishes) as { tests: { test: string; status: string }[] };
   return { status: tests.find(({ test }) => test === 'randomFaults')?.status, printed };
 }
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { isPassed, gradeResultDocument, TestReport } from '../../cli/reports/testReport.ts';
+import { didAllTestsPass, buildGradeResultJson, TestReportPrinter } from '../../cli/reports/testReport.ts';
 import { allowUserCode, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
@@ -35,7 +35,7 @@ const verdictOn = ({ verdicts }: CodeGradeResult, id: GraderTestId): TestVerdict
 
 function printed(judgement: CodeGradeResult): string {
   let text = '';
-  const report = new TestReport({ name: 'raft.js', text: '' }, { verbose: true, links: false }, (more) => void (text += more));
+  const report = new TestReportPrinter({ name: 'raft.js', text: '' }, { verbose: true, links: false }, (more) => void (text += more));
   for (const verdict of judgement.verdicts) report.add(verdict);
   report.end(judgement);
   return text;
@@ -108,7 +108,7 @@ describe('a test that didn’t ask its question is no pass', () => {
     expect(printed(judgement)).toContain(`Vote: ${passed} pass, ${skipped} skipped\n`);
     expect(printed(judgement)).toContain(`\n${passed} tests pass, ${skipped} skipped.`);
     expect(printed(judgement).match(/✓/g)).toHaveLength(passed);
-    expect(gradeResultDocument(judgement, { verbose: false, links: null })).toMatchObject({ passed: true, counts: { passed, skipped } });
+    expect(buildGradeResultJson(judgement, { verbose: false, links: null })).toMatchObject({ passed: true, counts: { passed, skipped } });
   });
 
   test('one that begins with entries which lack the code’s own fields is skipped, and claims no lost data', () => {
@@ -133,7 +133,7 @@ describe('a test that didn’t ask its question is no pass', () => {
     ),
   )('when all tests are %s, nothing has passed', (_, text) => {
     const judgement = judged(text, 'snapshots');
-    expect(isPassed(judgement)).toBe(false);
+    expect(didAllTestsPass(judgement)).toBe(false);
     expect(printed(judgement)).not.toMatch(/pass|✓/);
     expect(summarizeTestVerdicts('snapshots', text, judgement.verdicts).kind).not.toBe('passed');
   });
@@ -142,7 +142,7 @@ describe('a test that didn’t ask its question is no pass', () => {
     const text = applyReplacements(raftsByStyle.etcdLike, ['const voteGranted = mayVote &&', 'const voteGranted = false &&']);
     const judgement = judged(text, 'vote');
     expect(countTestStatuses(judgement.verdicts)).toMatchObject({ passed: 0, skipped: 0 });
-    expect(isPassed(judgement)).toBe(false);
+    expect(didAllTestsPass(judgement)).toBe(false);
     expect(summarizeTestVerdicts('vote', text, judgement.verdicts).kind).toBe('notYet');
   });
 });
