@@ -6,8 +6,8 @@
  * classic script.
  */
 import { allowUserCode, type NodeProgram } from './hosts/nodeProgram.ts';
-import { createNodeProcess } from './hosts/worker/nodeProcess.ts';
-import type { PortHandover, NodeWorkerRequest } from './hosts/worker/protocol.ts';
+import { createNodeWorkerHandler } from './hosts/worker/nodeProcess.ts';
+import type { MessagePortHandover, NodeWorkerRequest } from './hosts/worker/protocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
 import { createGradingSideHandler } from './grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
@@ -17,7 +17,7 @@ import { Engine } from './session/engine/engine.ts';
 import { createUserCodeHandler } from './session/engine/handlerRun.ts';
 import { createRequestHandler } from './session/engine/requestHandler.ts';
 import { type JobRequest, jobTable, createJobHandler } from './session/sandbox/jobTable.ts';
-import { runProbeWorkload, createSlowWorkerCheck } from './hosts/worker/probe.ts';
+import { runCpuSpeedProbe, createSlowWorkerCheck } from './hosts/worker/probe.ts';
 import { englishReasonFormatter } from './i18n/en/scenarioReasons.ts';
 
 const ALIVE_INTERVAL_MS = 200;
@@ -113,7 +113,7 @@ function serveAsGradingSide(role: 'answer' | 'grader', port: MessagePort): void 
 
 function serveAsNode(port: MessagePort): void {
   allowUserCode(createUserCodeProgram);
-  const answer = createNodeProcess();
+  const answer = createNodeWorkerHandler();
   port.onmessage = ({ data }: MessageEvent<NodeWorkerRequest>) => port.postMessage(answer(data));
 }
 
@@ -122,8 +122,8 @@ self.addEventListener('unhandledrejection', (event) => event.preventDefault());
 
 self.addEventListener(
   'message',
-  ({ data: { port, role } }: MessageEvent<PortHandover & { readonly role?: string }>) => {
-    if (role === 'probe') return port.postMessage(runProbeWorkload());
+  ({ data: { port, role } }: MessageEvent<MessagePortHandover & { readonly role?: string }>) => {
+    if (role === 'probe') return port.postMessage(runCpuSpeedProbe());
     if (role === 'answer' || role === 'grader') return serveAsGradingSide(role, port);
     freezeBuiltIns();
     if (role === 'engine') return serveAsEngine(port);

@@ -1,5 +1,5 @@
 /** Lets a test drive the watchdog timers with which the page and the engine measure how long a worker has been silent. */
-import { WATCHDOG_BEAT_MS } from '../../src/hosts/worker/watchdogTimer.ts';
+import { WATCHDOG_TICK_INTERVAL_MS } from '../../src/hosts/worker/watchdogTimer.ts';
 import type { Page, Worker } from './test.ts';
 
 interface Beating {
@@ -37,13 +37,13 @@ export class WatchdogClock {
 
   /** Takes control of the page's watchdog, which monitors the engine. Call it before the page is opened. */
   static async ofPage(page: Page): Promise<WatchdogClock> {
-    await page.addInitScript(holdBeats, WATCHDOG_BEAT_MS);
+    await page.addInitScript(holdBeats, WATCHDOG_TICK_INTERVAL_MS);
     return new WatchdogClock(page);
   }
 
   /** Takes control of the engine's watchdog, which monitors the nodes. It takes effect with the next run. */
   static async ofEngine(engine: Worker): Promise<WatchdogClock> {
-    await engine.evaluate(holdBeats, WATCHDOG_BEAT_MS);
+    await engine.evaluate(holdBeats, WATCHDOG_TICK_INTERVAL_MS);
     return new WatchdogClock(engine);
   }
 
@@ -51,7 +51,7 @@ export class WatchdogClock {
    * Fires the watchdogs `times` times, `afterMs` apart. A gap of more than a second tells them that their own thread was starved
    * of processor time.
    */
-  async beat(times = 1, afterMs = WATCHDOG_BEAT_MS): Promise<void> {
+  async beat(times = 1, afterMs = WATCHDOG_TICK_INTERVAL_MS): Promise<void> {
     for (let beat = 0; beat < times; beat += 1) {
       const watchdogs = await this.thread.evaluate((ms) => (globalThis as unknown as Beating).beat(ms), afterMs);
       if (watchdogs === 0) throw new Error('This thread has no watchdog that the test can move.');

@@ -15,7 +15,7 @@ import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import { NodeFailure, ProcessLost, type NodeHost } from './host.ts';
 
 /** A point between two events of a run: the virtual time, and the numbers of events and commands so far. */
-export interface RunPosition {
+export interface PositionBetweenEvents {
   readonly time: VirtualMs;
   readonly events: EventId;
   /** The number of commands that have taken effect. */
@@ -29,9 +29,9 @@ export interface RunPosition {
 export class EventLost extends Error {
   override readonly name = 'EventLost';
   readonly loss: ProcessLost;
-  readonly position: RunPosition;
+  readonly position: PositionBetweenEvents;
 
-  constructor(loss: ProcessLost, position: RunPosition) {
+  constructor(loss: ProcessLost, position: PositionBetweenEvents) {
     super(`${loss.node} was lost: ${loss.message}`, { cause: loss });
     this.loss = loss;
     this.position = position;
@@ -52,7 +52,7 @@ export async function bootNodes(simulation: Simulation, host: NodeHost): Promise
  * the checkpoint.
  * @throws ProcessLost
  */
-export async function restoreOnHost(
+export async function restoreCheckpointOnHost(
   checkpoint: SimulationState,
   host: NodeHost,
   commands?: readonly RecordedCommand[],
@@ -73,7 +73,7 @@ export async function restoreOnHost(
  * Runs the next event if it is due by virtual time `until`. Resolves to false if none is due.
  * @throws EventLost
  */
-export function driveOneEvent(simulation: Simulation, host: NodeHost, until: VirtualMs): Promise<boolean> {
+export function runOneEventAsync(simulation: Simulation, host: NodeHost, until: VirtualMs): Promise<boolean> {
   return driveNext(simulation, host, until, new Map());
 }
 
@@ -83,7 +83,12 @@ export function driveOneEvent(simulation: Simulation, host: NodeHost, until: Vir
  *
  * @throws EventLost
  */
-export async function driveUntil(simulation: Simulation, host: NodeHost, until: VirtualMs, shouldStop: () => boolean): Promise<void> {
+export async function runUntilTimeAsync(
+  simulation: Simulation,
+  host: NodeHost,
+  until: VirtualMs,
+  shouldStop: () => boolean,
+): Promise<void> {
   const earlySteps: EarlySteps = new Map();
   for (;;) {
     if (!shouldStop()) {

@@ -12,7 +12,7 @@ import {
   restoreInlineRun,
   runToEventCount,
   runOneEvent,
-  runUntil,
+  runUntilTime,
 } from '../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -89,7 +89,7 @@ describe('a run', () => {
       runOneEvent(simulation, host, Infinity);
       applyCommandNow(simulation, host, { type: 'restart', node: 'S2' });
       applyCommandNow(simulation, host, { type: 'campaign', node: 'S2' });
-      runUntil(simulation, host, 500);
+      runUntilTime(simulation, host, 500);
       expect(traceHashOfRun(simulation.toRun(), simulation.eventCount)).toBe(digest());
     }
   });
@@ -164,11 +164,11 @@ describe('a run', () => {
     for (const seed of SEEDS.slice(0, 8)) {
       const setup: RunSetup = { seed, cluster: freshCluster(5), network, disk: { fsyncMs: [0, 10] } };
       const whole = started(setup);
-      runUntil(whole.simulation, whole.host, 3000);
+      runUntilTime(whole.simulation, whole.host, 3000);
       const sliced = started(setup);
       const prng = createPrng(seed);
       while (sliced.simulation.now < 3000) {
-        runUntil(sliced.simulation, sliced.host, Math.min(3000, sliced.simulation.now + nextDurationMs(prng, 0.001, 40)));
+        runUntilTime(sliced.simulation, sliced.host, Math.min(3000, sliced.simulation.now + nextDurationMs(prng, 0.001, 40)));
       }
       expect(sliced.digest()).toBe(whole.digest());
     }

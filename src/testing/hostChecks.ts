@@ -4,7 +4,7 @@
  */
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { fuzzOneSeed } from '../fuzzer/fuzzRun.ts';
-import { bootNodes, driveUntil } from '../hosts/drive.ts';
+import { bootNodes, runUntilTimeAsync } from '../hosts/drive.ts';
 import { NodeFailure, type NodeHost, type ProcessLost } from '../hosts/host.ts';
 import { startInlineRun, runToEventCount, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { cloneNode } from '../raft/clone.ts';
@@ -171,7 +171,7 @@ async function traceOn(host: NodeHost, run: Run, events: number): Promise<string
     if (event.id <= events) hashEvent(hash, event);
   });
   await bootNodes(simulation, host);
-  await driveUntil(simulation, host, Infinity, () => simulation.eventCount >= events);
+  await runUntilTimeAsync(simulation, host, Infinity, () => simulation.eventCount >= events);
   return traceDigest(hash);
 }
 
@@ -271,7 +271,7 @@ const checks: Record<string, (host: NodeHost, makeHost: HostFactory) => Promise<
         await bootNodes(there, host);
         // Limit the number of events: with a badly broken host, time may never advance.
         const enough = (): boolean => there.eventCount > 2 * here.eventCount;
-        assertEqual(await busyTrace(there, (until) => driveUntil(there, host, until, enough)), expected, 'trace');
+        assertEqual(await busyTrace(there, (until) => runUntilTimeAsync(there, host, until, enough)), expected, 'trace');
       });
     }
   },

@@ -1,7 +1,7 @@
 import { afterAll, expect, it, vi } from 'vitest';
 import { InlineHost } from '../hosts/inline/inlineHost.ts';
-import { createNodeProcess } from '../hosts/worker/nodeProcess.ts';
-import type { PortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
+import { createNodeWorkerHandler } from '../hosts/worker/nodeProcess.ts';
+import type { MessagePortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
 import type { NodeInput, Outcome } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -17,8 +17,8 @@ class NodeWorkerStandIn {
   onerror: ((event: unknown) => void) | null = null;
   #port: MessagePort | null = null;
 
-  postMessage({ port }: PortHandover): void {
-    const answer = createNodeProcess();
+  postMessage({ port }: MessagePortHandover): void {
+    const answer = createNodeWorkerHandler();
     this.#port = port;
     port.onmessage = (event: MessageEvent<NodeWorkerRequest>) => port.postMessage(answer(event.data));
   }

@@ -1,10 +1,10 @@
 /** Checks that a run with user code is deterministic: when repeated, resumed from any checkpoint, run in workers, or traced. */
 import { describe, expect, it } from 'vitest';
-import { bootNodes, driveUntil, restoreOnHost } from '../hosts/drive.ts';
+import { bootNodes, runUntilTimeAsync, restoreCheckpointOnHost } from '../hosts/drive.ts';
 import { startInlineRun, InlineHost, restoreInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
-import { createNodeProcess } from '../hosts/worker/nodeProcess.ts';
-import type { PortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
+import { createNodeWorkerHandler } from '../hosts/worker/nodeProcess.ts';
+import type { MessagePortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
 import { fuzzOneSeed } from '../fuzzer/fuzzRun.ts';
 import { createUserCodeProgram } from '../userCode/userCodeProgram.ts';
@@ -23,8 +23,8 @@ allowUserCode(createUserCodeProgram);
 /** The real process behind the real port, on this thread. */
 function standIn(): Worker {
   let open: MessagePort | null = null;
-  const postMessage = ({ port }: PortHandover): void => {
-    const answer = createNodeProcess();
+  const postMessage = ({ port }: MessagePortHandover): void => {
+    const answer = createNodeWorkerHandler();
     open = port;
     port.onmessage = (event: MessageEvent<NodeWorkerRequest>) => port.postMessage(answer(event.data));
   };
@@ -115,9 +115,9 @@ describe.each(
     for (const to of [wanted.length >> 1, wanted.length]) {
       const now = inWorkers;
       listen(now, apart);
-      await driveUntil(now, host, Infinity, () => now.eventCount >= to);
+      await runUntilTimeAsync(now, host, Infinity, () => now.eventCount >= to);
       // From the mirrors, as the page goes back.
-      inWorkers = await restoreOnHost(now.checkpoint(), host);
+      inWorkers = await restoreCheckpointOnHost(now.checkpoint(), host);
     }
     host.dispose();
     expect(apart.slice(0, wanted.length)).toEqual(wanted);

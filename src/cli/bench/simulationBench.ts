@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { attachChecker } from '../../hosts/inline/harness.ts';
-import { startInlineRun, applyCommandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
 import { BranchHistory } from '../../session/engine/history.ts';
 import { takeCheckpoint, monitorSimulation } from '../../session/engine/replay.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';
@@ -51,13 +51,13 @@ export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'tra
   const began = performance.now();
   const busy = process.cpuUsage();
   for (let i = 1; i <= PROPOSALS; i += 1) {
-    runUntil(simulation, host, (i * SECONDS * 1000) / PROPOSALS);
+    runUntilTime(simulation, host, (i * SECONDS * 1000) / PROPOSALS);
     const leader = simulation.observed.find(({ node }) => node?.role === 'leader');
     if (leader === undefined) continue;
     const command = { set: [`key${i % 100}`, `value ${i}`] } as const;
     applyCommandNow(simulation, host, { type: 'propose', to: leader.id, command });
   }
-  runUntil(simulation, host, SECONDS * 1000 + 500);
+  runUntilTime(simulation, host, SECONDS * 1000 + 500);
   const realSeconds = (performance.now() - began) / 1000;
   const { user, system } = process.cpuUsage(busy);
   return {

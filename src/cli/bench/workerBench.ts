@@ -1,5 +1,5 @@
 /** Measures events per second with each node in a worker, and bare MessageChannel round trips as a baseline. It runs in the browser. */
-import { bootNodes, driveUntil } from '../../hosts/drive.ts';
+import { bootNodes, runUntilTimeAsync } from '../../hosts/drive.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
@@ -71,10 +71,10 @@ async function runEvents(virtualMs: number): Promise<{ perSecond: number; events
   const cluster = freshCluster(5);
   const simulation = Simulation.create({ seed: 1, cluster, network: defaultNetwork, disk: defaultDisk });
   await bootNodes(simulation, host);
-  await driveUntil(simulation, host, WARM_UP_MS, () => false);
+  await runUntilTimeAsync(simulation, host, WARM_UP_MS, () => false);
   const before = simulation.eventCount;
   const began = performance.now();
-  await driveUntil(simulation, host, WARM_UP_MS + virtualMs, () => false);
+  await runUntilTimeAsync(simulation, host, WARM_UP_MS + virtualMs, () => false);
   const seconds = (performance.now() - began) / 1000;
   host.dispose();
   const events = simulation.eventCount - before;

@@ -4,7 +4,7 @@
  */
 import type { Resumable } from '../../base/resumable.ts';
 import { allowUserCode, BuiltInRaftProgram, type NodeProgram } from '../../hosts/nodeProgram.ts';
-import { applyPatch } from '../../hosts/worker/memoryPatch.ts';
+import { applyNodeMemoryPatch } from '../../hosts/worker/memoryPatch.ts';
 import type { NodeInput, Outcome } from '../../raft/contract.ts';
 import { createNode, type NodeStartParams } from '../../raft/node.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
@@ -80,7 +80,7 @@ class GradingPass {
       const reply = this.#reader.readReply(node, formatNodeInputLabel(node.id, input));
       if ('patch' in reply) {
         if (reply.runs && node.own === undefined) this.#markAsUserNode(node);
-        applyPatch(node, NO_OUTCOME, reply.patch);
+        applyNodeMemoryPatch(node, NO_OUTCOME, reply.patch);
         return reply.outcome ?? NO_OUTCOME;
       }
       if (!('kind' in input)) throw new BadReplyError('The code’s thread sent an error in reply to a start.');

@@ -6,7 +6,7 @@ import type { Resumable } from '../../base/resumable.ts';
 import { clonePrng } from '../../base/prng.ts';
 import { toNodeFailure } from '../../hosts/host.ts';
 import { allowUserCode, type NodeProgram } from '../../hosts/nodeProgram.ts';
-import { type PatchBaseline, createPatchBaseline, computePatch } from '../../hosts/worker/memoryPatch.ts';
+import { type PatchBaseline, createPatchBaseline, computeNodeMemoryPatch } from '../../hosts/worker/memoryPatch.ts';
 import { freezeBuiltIns, freezeDeeply, removeFunctionConstructors } from '../../userCode/frozenBuiltIns.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { compileUserSource, memoizeBySource, sandboxedGlobals } from '../../userCode/loadCode.ts';
@@ -63,7 +63,7 @@ function createRecordingProgram(code: ClusterCode, rules: Rules, writer: ReplyWr
       // The grader also starts from the node's disk, so the first patch is relative to that.
       const shadow = createPatchBaseline(createNode({ ...start, prng }, paperRules));
       instances.set(node, { program, shadow });
-      writer.writeStart(formatNodeInputLabel(node.id, start), node.own !== undefined, computePatch(node, shadow));
+      writer.writeStart(formatNodeInputLabel(node.id, start), node.own !== undefined, computeNodeMemoryPatch(node, shadow));
       return node;
     },
     step(node, input) {
@@ -75,7 +75,7 @@ function createRecordingProgram(code: ClusterCode, rules: Rules, writer: ReplyWr
       /^/.test('');
       try {
         const outcome = instance.program.step(node, input);
-        writer.writeStep(formatNodeInputLabel(node.id, input), outcome, computePatch(node, instance.shadow));
+        writer.writeStep(formatNodeInputLabel(node.id, input), outcome, computeNodeMemoryPatch(node, instance.shadow));
         return outcome;
       } catch (error) {
         writer.writeError(formatNodeInputLabel(node.id, input), toNodeFailure(node.id, error));

@@ -9,7 +9,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { createNodeProgram, type NodeProgram } from '../nodeProgram.ts';
-import { applyCommandNow, InlineHost, runOneEvent, runToEventCount, runUntil, startNodes } from './inlineHost.ts';
+import { applyCommandNow, InlineHost, runOneEvent, runToEventCount, runUntilTime, startNodes } from './inlineHost.ts';
 
 export interface CheckingOptions extends CheckerOptions {
   /** Whether the replies to clients are checked too. True by default. */
@@ -61,7 +61,7 @@ export class SimulationHarness {
 
   /** Runs all events up to and including virtual time `until`. */
   runUntil(until: VirtualMs): void {
-    runUntil(this.simulation, this.#host, until);
+    runUntilTime(this.simulation, this.#host, until);
   }
 
   /** Runs events until the run has `count` of them in total, or none is left. */

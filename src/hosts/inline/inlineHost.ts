@@ -14,7 +14,7 @@ import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import { toNodeFailure, NodeFailure, type NodeHost } from '../host.ts';
-import { BuiltInRaftProgram, type NodeProgram, type NodeProgramSetup, createNodeProgram } from '../nodeProgram.ts';
+import { BuiltInRaftProgram, type NodeProgram, type NodeBugsAndCode, createNodeProgram } from '../nodeProgram.ts';
 
 /** A `NodeHost` that runs all nodes synchronously on the current thread. `memory` returns the node itself, not a mirror. */
 export class InlineHost implements NodeHost {
@@ -26,7 +26,7 @@ export class InlineHost implements NodeHost {
   }
 
   /** Creates a host whose nodes run the cluster's program. */
-  static of(cluster: NodeProgramSetup): InlineHost {
+  static of(cluster: NodeBugsAndCode): InlineHost {
     return new InlineHost(createNodeProgram(cluster));
   }
 
@@ -143,7 +143,7 @@ export function runOneEvent(simulation: Simulation, host: InlineHost, until: Vir
 }
 
 /** Runs all events up to and including virtual time `until`, and returns how many there were. */
-export function runUntil(simulation: Simulation, host: InlineHost, until: VirtualMs): number {
+export function runUntilTime(simulation: Simulation, host: InlineHost, until: VirtualMs): number {
   let events = 0;
   while (runOneEvent(simulation, host, until)) events += 1;
   return events;

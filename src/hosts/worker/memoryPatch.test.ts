@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { appendReply, deliver, electLeader, feedInput, createTestNode, setXCommand } from '../../raft/node.testkit.ts';
-import { createPatchBaseline, computePatch } from './memoryPatch.ts';
+import { createPatchBaseline, computeNodeMemoryPatch } from './memoryPatch.ts';
 
 it('a patch stays as it is when the node goes on before it is posted', () => {
   const node = createTestNode({ options: { checkQuorum: true } });
@@ -9,7 +9,7 @@ it('a patch stays as it is when the node goes on before it is posted', () => {
   feedInput(node, { kind: 'propose', request: 1, command: setXCommand }, 10);
   feedInput(node, { kind: 'read', request: 2, key: 'x', mode: 'readIndex' }, 10);
   feedInput(node, { kind: 'heartbeat' }, 10);
-  const patch = computePatch(node, shadow);
+  const patch = computeNodeMemoryPatch(node, shadow);
   const before = structuredClone(patch);
   feedInput(node, { kind: 'propose', request: 3, command: setXCommand }, 20);
   feedInput(node, { kind: 'read', request: 4, key: 'x', mode: 'readIndex' }, 20);

@@ -150,7 +150,7 @@ export function createPatchBaseline(node: RaftNode): PatchBaseline {
  * Returns the changes to `node` since `baseline`, and updates `baseline`. The patch shares no mutable data with the node, so the
  * node may take further steps before the patch is posted.
  */
-export function computePatch(node: RaftNode, baseline: PatchBaseline): MemoryPatch {
+export function computeNodeMemoryPatch(node: RaftNode, baseline: PatchBaseline): MemoryPatch {
   const patch: MemoryPatch = {};
   const appliedBefore = baseline.scalars.lastApplied;
   const changes = baseline.scalars.own?.changes;
@@ -196,7 +196,7 @@ export function computePatch(node: RaftNode, baseline: PatchBaseline): MemoryPat
 }
 
 /** Updates the mirror of a node's memory with the outcome and the patch of one step. */
-export function applyPatch(mirror: RaftNode, outcome: Outcome, patch: MemoryPatch): void {
+export function applyNodeMemoryPatch(mirror: RaftNode, outcome: Outcome, patch: MemoryPatch): void {
   if (patch.scalars !== undefined) Object.assign(mirror, patch.scalars);
   if (patch.log !== undefined) {
     const { kept, entries, snapshot = mirror.snapshot, ...ends } = patch.log;

@@ -7,7 +7,7 @@ import type { RaftNode } from '../../raft/state.ts';
 import { EntryCodec } from '../../trace/entryCodec.ts';
 import { toNodeFailure, canBatchNextStep } from '../host.ts';
 import { type NodeProgram, createNodeProgram } from '../nodeProgram.ts';
-import { createPatchBaseline, computePatch, type PatchBaseline } from './memoryPatch.ts';
+import { createPatchBaseline, computeNodeMemoryPatch, type PatchBaseline } from './memoryPatch.ts';
 import { decodeInputs, encodeStepResults, type NodeWorkerResponse, type NodeStepResult, type NodeWorkerRequest } from './protocol.ts';
 
 interface RunningNode {
@@ -21,7 +21,7 @@ interface RunningNode {
  * Creates the request handler of one node process. Once the node's program has thrown, every step request gets that error as its
  * response.
  */
-export function createNodeProcess(): (request: NodeWorkerRequest) => NodeWorkerResponse {
+export function createNodeWorkerHandler(): (request: NodeWorkerRequest) => NodeWorkerResponse {
   let running: RunningNode | null = null;
   const known = new EntryCodec();
   let failure = toNodeFailure('', 'this process has not started');
@@ -63,7 +63,7 @@ function runBatch(running: RunningNode, inputs: readonly NodeInput[], fail: (thr
       if (last !== undefined && !canBatchNextStep(last.outcome, input)) break;
       if (input.code !== undefined) running.program = createNodeProgram({ bugs, code: input.code });
       const outcome = running.program.step(node, input);
-      done.push({ outcome, patch: computePatch(node, shadow) });
+      done.push({ outcome, patch: computeNodeMemoryPatch(node, shadow) });
     }
   } catch (thrown) {
     fail(thrown);

@@ -2,8 +2,8 @@
  * Entry point of the Web Worker that runs one node. The first message hands over a `MessagePort`; the worker then answers each
  * request that arrives on that port.
  */
-import { createNodeProcess } from './nodeProcess.ts';
-import type { PortHandover, NodeWorkerRequest } from './protocol.ts';
+import { createNodeWorkerHandler } from './nodeProcess.ts';
+import type { MessagePortHandover, NodeWorkerRequest } from './protocol.ts';
 
 // Report unhandled rejections as errors, so that they reach the `onerror` handler of the thread that started this worker.
 self.addEventListener('unhandledrejection', (event) => {
@@ -13,9 +13,9 @@ self.addEventListener('unhandledrejection', (event) => {
 
 self.addEventListener(
   'message',
-  ({ data }: MessageEvent<PortHandover>) => {
+  ({ data }: MessageEvent<MessagePortHandover>) => {
     const { port } = data;
-    const handleRequest = createNodeProcess();
+    const handleRequest = createNodeWorkerHandler();
     port.onmessage = (event: MessageEvent<NodeWorkerRequest>) => {
       port.postMessage(handleRequest(event.data));
     };

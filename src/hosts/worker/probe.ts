@@ -7,7 +7,7 @@
  * whatever slows the worker slows the probe too. A worker counts as stuck only if it still hasn't answered when its probe has
  * finished.
  */
-import type { PortHandover } from './protocol.ts';
+import type { MessagePortHandover } from './protocol.ts';
 
 /** The size of the probe's workload: about 200 ms on a laptop. */
 const ROUNDS = 100_000_000;
@@ -15,7 +15,7 @@ const ROUNDS = 100_000_000;
 const PROBE_LIMIT_MS = 60_000;
 
 /** Runs the fixed CPU workload of a probe worker. Send the result back, so that the JIT compiler can't remove the loop. */
-export function runProbeWorkload(): number {
+export function runCpuSpeedProbe(): number {
   let hash = 0;
   for (let round = 0; round < ROUNDS; round += 1) hash = Math.imul(hash ^ round, 0x01000193);
   return hash;
@@ -49,5 +49,5 @@ function runProbe(worker: Worker, finished: () => void): void {
   const limit = setTimeout(end, PROBE_LIMIT_MS);
   port1.onmessage = end;
   worker.onerror = end;
-  worker.postMessage({ role: 'probe', port } satisfies PortHandover & { role: string }, [port]);
+  worker.postMessage({ role: 'probe', port } satisfies MessagePortHandover & { role: string }, [port]);
 }

@@ -7,7 +7,7 @@ import type { MemoryPatch } from './memoryPatch.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
 
 /** The first message to a node's worker, posted to the worker itself. It hands over the port used for all later messages. */
-export interface PortHandover {
+export interface MessagePortHandover {
   readonly port: MessagePort;
 }
 

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { WATCHDOG_BEAT_MS, WatchdogTimer } from './watchdogTimer.ts';
+import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from './watchdogTimer.ts';
 
 it('counts beats that come in time, and none after a time in which this thread stood still itself', () => {
   const pulse = new WatchdogTimer();
   let now = 0;
   const after = (ms: number): boolean => pulse.beat((now += ms));
   expect(after(0)).toBe(false);
-  expect([after(WATCHDOG_BEAT_MS), after(WATCHDOG_BEAT_MS + 300), after(40)]).toEqual([true, true, true]);
+  expect([after(WATCHDOG_TICK_INTERVAL_MS), after(WATCHDOG_TICK_INTERVAL_MS + 300), after(40)]).toEqual([true, true, true]);
   // The machine slept for an hour.
   expect(after(3_600_000)).toBe(false);
-  expect(after(WATCHDOG_BEAT_MS)).toBe(true);
-  expect(after(2 * WATCHDOG_BEAT_MS)).toBe(false);
+  expect(after(WATCHDOG_TICK_INTERVAL_MS)).toBe(true);
+  expect(after(2 * WATCHDOG_TICK_INTERVAL_MS)).toBe(false);
 });

@@ -6,9 +6,9 @@ import type { NodeStartParams } from '../../raft/node.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
 import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { ProcessLost } from '../host.ts';
-import { createNodeProcess } from './nodeProcess.ts';
-import type { PortHandover, NodeWorkerRequest } from './protocol.ts';
-import { WATCHDOG_BEAT_MS } from './watchdogTimer.ts';
+import { createNodeWorkerHandler } from './nodeProcess.ts';
+import type { MessagePortHandover, NodeWorkerRequest } from './protocol.ts';
+import { WATCHDOG_TICK_INTERVAL_MS } from './watchdogTimer.ts';
 import { WorkerHost } from './workerHost.ts';
 
 /** The real node process over the real port, which may be struck dumb. */
@@ -23,8 +23,8 @@ class StandIn {
     StandIn.all.push(this);
   }
 
-  postMessage({ port }: PortHandover): void {
-    const answer = createNodeProcess();
+  postMessage({ port }: MessagePortHandover): void {
+    const answer = createNodeWorkerHandler();
     this.#port = port;
     port.onmessage = (event: MessageEvent<NodeWorkerRequest>) => {
       if (!this.dumb) port.postMessage(answer(event.data));
@@ -76,9 +76,9 @@ afterEach(() => {
 it('a worker that gives no answer for 4 seconds is ended, and its process lost', async () => {
   worker(0).dumb = true;
   const step = lossOf(host.step('S1', beat));
-  vi.advanceTimersByTime(8 * WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(8 * WATCHDOG_TICK_INTERVAL_MS);
   expect(worker(0).ended).toBe(false);
-  vi.advanceTimersByTime(WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(WATCHDOG_TICK_INTERVAL_MS);
   expect(worker(0).ended).toBe(true);
   expect(await step).toEqual(new ProcessLost('S1', 'its worker gave no answer for 4 seconds'));
   // From then on it is gone, until it is started again.
@@ -95,13 +95,13 @@ it('an overdue worker is waited for while it may only be slow', async () => {
   await host.start(start('S1'));
   worker(1).dumb = true;
   const step = lossOf(host.step('S1', beat));
-  vi.advanceTimersByTime(3 * WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(3 * WATCHDOG_TICK_INTERVAL_MS);
   expect(mayBeSlow).not.toHaveBeenCalled();
-  vi.advanceTimersByTime(40 * WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(40 * WATCHDOG_TICK_INTERVAL_MS);
   expect(worker(1).ended).toBe(false);
   expect(new Set(mayBeSlow.mock.calls.flat()).size).toBe(1);
   mayBeSlow.mockReturnValue(false);
-  vi.advanceTimersByTime(WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(WATCHDOG_TICK_INTERVAL_MS);
   expect(await step).toBeInstanceOf(ProcessLost);
 });
 
@@ -112,7 +112,7 @@ it('while the waiting thread has no time itself, nobody is taken for dead', asyn
   let slept = 0;
   const now = vi.spyOn(performance, 'now').mockImplementation(() => clock() + slept);
   for (let i = 0; i < 20; i += 1) {
-    vi.advanceTimersByTime(5 * WATCHDOG_BEAT_MS);
+    vi.advanceTimersByTime(5 * WATCHDOG_TICK_INTERVAL_MS);
     // The machine sleeps: the clock goes on without the timer.
     slept += 3_600_000;
   }
@@ -123,16 +123,16 @@ it('while the waiting thread has no time itself, nobody is taken for dead', asyn
 });
 
 it('a worker that owes nothing may be quiet', () => {
-  vi.advanceTimersByTime(1000 * WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(1000 * WATCHDOG_TICK_INTERVAL_MS);
   expect(worker(0).ended).toBe(false);
 });
 
 it('a worker whose code is on its way is given 30 seconds', async () => {
   const slow = lossOf(host.start(start('S2')));
   worker(1).dumb = true;
-  vi.advanceTimersByTime(59 * WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(59 * WATCHDOG_TICK_INTERVAL_MS);
   expect(worker(1).ended).toBe(false);
-  vi.advanceTimersByTime(2 * WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(2 * WATCHDOG_TICK_INTERVAL_MS);
   expect(await slow).toEqual(new ProcessLost('S2', 'its worker gave no answer for 30 seconds'));
 });
 

@@ -12,16 +12,16 @@ import type { NodeId } from '../../raft/types.ts';
 import { EntryCodec } from '../../trace/entryCodec.ts';
 import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { NodeFailure, ProcessLost, type NodeHost } from '../host.ts';
-import { applyPatch } from './memoryPatch.ts';
+import { applyNodeMemoryPatch } from './memoryPatch.ts';
 import {
   decodeStepResults,
   encodeInputs,
   type NodeWorkerResponse,
-  type PortHandover,
+  type MessagePortHandover,
   type NodeStepResult,
   type NodeWorkerRequest,
 } from './protocol.ts';
-import { WATCHDOG_BEAT_MS, WatchdogTimer } from './watchdogTimer.ts';
+import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from './watchdogTimer.ts';
 
 /** The timeout for a response, 4 seconds. A step takes well under a millisecond, and a large snapshot tens of milliseconds. */
 const RESPONSE_TIMEOUT_BEATS = 8;
@@ -115,7 +115,7 @@ export class WorkerHost implements NodeHost {
     const process = assertDefined(this.#processes.get(id), `process ${id}`);
     const mirror = assertDefined(process.mirror, `memory of ${id}`);
     const next = process.pending.shift();
-    if (next !== undefined) applyPatch(mirror, next.outcome, next.patch);
+    if (next !== undefined) applyNodeMemoryPatch(mirror, next.outcome, next.patch);
     return mirror;
   }
 
@@ -178,8 +178,8 @@ export class WorkerHost implements NodeHost {
       process.loaded = true;
       waiting?.resolve(data);
     };
-    this.#watchdogInterval ??= setInterval(this.#beat, WATCHDOG_BEAT_MS);
-    const handover: PortHandover = { port: port2 };
+    this.#watchdogInterval ??= setInterval(this.#beat, WATCHDOG_TICK_INTERVAL_MS);
+    const handover: MessagePortHandover = { port: port2 };
     worker.postMessage(handover, [port2]);
     this.#processes.set(id, process);
     return process;
@@ -206,7 +206,7 @@ export class WorkerHost implements NodeHost {
       process.silentBeats = isOnTime ? process.silentBeats + 1 : 0;
       const { timeoutBeats } = process;
       if (process.silentBeats < timeoutBeats || this.#options.mayBeSlow?.(process.waiting) === true) continue;
-      this.#markLost(id, process, `its worker gave no answer for ${(timeoutBeats * WATCHDOG_BEAT_MS) / 1000} seconds`);
+      this.#markLost(id, process, `its worker gave no answer for ${(timeoutBeats * WATCHDOG_TICK_INTERVAL_MS) / 1000} seconds`);
     }
   };
 

@@ -12,7 +12,7 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/resumable.ts';
-import { driveOneEvent, EventLost } from '../../hosts/drive.ts';
+import { runOneEventAsync, EventLost } from '../../hosts/drive.ts';
 import type { NodeHost } from '../../hosts/host.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -286,7 +286,7 @@ export class Engine {
     const host = this.#run.replay?.host ?? null;
     const next = async (until: VirtualMs): Promise<boolean> => {
       if (this.work.isPauseDue()) await this.work.pause(simulationProgress(simulation));
-      return host === null ? driveOneEvent(simulation, this.#nodes.host, until) : runOneEvent(simulation, host, until);
+      return host === null ? runOneEventAsync(simulation, this.#nodes.host, until) : runOneEvent(simulation, host, until);
     };
     await advanceToMoment({ simulation, tally, runOne: next }, moment, this.#run.history.commands);
     return this.#buildUpdate();

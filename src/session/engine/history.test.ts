@@ -1,6 +1,6 @@
 import { expect, it, test } from 'vitest';
 import { createChecker } from '../../checking/checker.ts';
-import { startInlineRun, applyCommandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
+import { startInlineRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { MetricsCounter } from './metricsCounter.ts';
@@ -33,11 +33,11 @@ it('however long a run is, from no moment is it far back to a checkpoint', () =>
 /** A cluster of three with 300 entries in every log, and writes and messages under way. */
 function busy(): Simulation {
   const { simulation, host } = startInlineRun({ seed: 7, cluster: freshCluster(3), network: defaultNetwork, disk: { fsyncMs: [5, 20] } });
-  runUntil(simulation, host, 2000);
+  runUntilTime(simulation, host, 2000);
   const leader = simulation.observed.find(({ node }) => node?.role === 'leader')?.id ?? '';
   for (let i = 0; i < 300; i += 1) {
     applyCommandNow(simulation, host, { type: 'propose', to: leader, command: { set: ['x', String(i)] } });
-    runUntil(simulation, host, simulation.now + 3);
+    runUntilTime(simulation, host, simulation.now + 3);
   }
   return simulation;
 }

@@ -1,6 +1,6 @@
 /** Runs the nodes on the engine's host when the run plays forwards, and records the death of a node's worker as a crash. */
 import { assertDefined } from '../../base/assert.ts';
-import { driveUntil, driveOneEvent, EventLost, restoreOnHost } from '../../hosts/drive.ts';
+import { runUntilTimeAsync, runOneEventAsync, EventLost, restoreCheckpointOnHost } from '../../hosts/drive.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
 import { catchRunLimit } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -91,7 +91,7 @@ export class LiveNodes {
     }
     const { simulation } = await this.resume();
     return catchRunLimit<RefusalReason | null>(async () => {
-      const happened = await driveOneEvent(simulation, this.host, Infinity);
+      const happened = await runOneEventAsync(simulation, this.host, Infinity);
       return happened ? null : { kind: 'atRest' };
     });
   }
@@ -102,7 +102,7 @@ export class LiveNodes {
    */
   drive(simulation: Simulation, until: VirtualMs, shouldStop: () => boolean): Promise<RefusalReason | null> {
     return catchRunLimit<RefusalReason | null>(async () => {
-      await driveUntil(simulation, this.host, until, shouldStop);
+      await runUntilTimeAsync(simulation, this.host, until, shouldStop);
       return null;
     });
   }
@@ -123,7 +123,7 @@ export class LiveNodes {
   async #restoreOnHost({ simulation }: Replay): Promise<Simulation> {
     for (;;) {
       try {
-        return await restoreOnHost(simulation.checkpoint(), this.host, this.#shown.history.commands);
+        return await restoreCheckpointOnHost(simulation.checkpoint(), this.host, this.#shown.history.commands);
       } catch (error) {
         if (!(error instanceof ProcessLost)) throw error;
         this.#crash(error);

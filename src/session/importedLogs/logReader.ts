@@ -4,7 +4,7 @@
 // expression is in use, the worker reports progress after every block of lines, and a watchdog terminates it after 2 s without a
 // report. A second worker then repeats the unfinished block line by line, to find the line to name in the error.
 
-import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
+import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
 import type { LogRange, OversizedLogs } from './fileRanges.ts';
 import type { LoggedElectionHistory } from './replay/electionsFromLogs.ts';
 import type { ElectionReplay } from './replay/replayElections.ts';
@@ -182,7 +182,7 @@ class Watchdog {
       this.end();
       this.#stop();
       giveUp();
-    }, WATCHDOG_BEAT_MS);
+    }, WATCHDOG_TICK_INTERVAL_MS);
   }
 
   reset(): void {

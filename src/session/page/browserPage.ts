@@ -1,6 +1,6 @@
 // Creates a `Page` that is wired to the real browser: Web Workers for the engine, animation frames, and a watchdog timer.
 
-import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
+import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
 import type { EngineReply, EngineChannel } from '../contract/engineProtocol.ts';
 import type { Page } from '../contract/page.ts';
 import { acquireEngineThread } from './channel/engineThread.ts';
@@ -19,7 +19,7 @@ export function createBrowserPage(): Page {
       setInterval(() => {
         const inTime = pulse.beat(performance.now());
         beat(inTime && document.visibilityState === 'visible');
-      }, WATCHDOG_BEAT_MS);
+      }, WATCHDOG_TICK_INTERVAL_MS);
     },
   });
 }

@@ -1,6 +1,6 @@
 /** Supervises the first cluster's engine: reports when it is silent or dead, and replaces it with a new one. */
 import type { StoreApi } from 'zustand/vanilla';
-import { WATCHDOG_BEAT_MS } from '../../hosts/worker/watchdogTimer.ts';
+import { WATCHDOG_TICK_INTERVAL_MS } from '../../hosts/worker/watchdogTimer.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import type { EngineChannel, EngineUpdate, SavedRunCommands, SavedRun } from '../contract/engineProtocol.ts';
@@ -85,7 +85,7 @@ export class EngineSupervisor {
   createClient(line: EngineChannel): EngineClient {
     return createEngineClient(line, {
       onSilence: (beats) => {
-        this.#store.setState({ trouble: beats === null ? null : { is: 'silent', seconds: (beats * WATCHDOG_BEAT_MS) / 1000 } });
+        this.#store.setState({ trouble: beats === null ? null : { is: 'silent', seconds: (beats * WATCHDOG_TICK_INTERVAL_MS) / 1000 } });
       },
       onDeath: (reason) => {
         this.reportDeath(reason);

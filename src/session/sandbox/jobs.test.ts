@@ -3,7 +3,7 @@
  * this thread.
  */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { WATCHDOG_BEAT_MS } from '../../hosts/worker/watchdogTimer.ts';
+import { WATCHDOG_TICK_INTERVAL_MS } from '../../hosts/worker/watchdogTimer.ts';
 import { SandboxJobQueue } from './jobs.ts';
 import { type JobRequest, type SandboxJob, createJobHandler } from './jobTable.ts';
 import { startSandboxThread } from './sandboxThread.ts';
@@ -126,15 +126,15 @@ it('cancels a job that runs and one that waits, and says no more of either', asy
 it('ends a silent worker after three beats and a probe but never an idle one, and gives the next job a fresh worker, which goes after long rest', async () => {
   const lane = laneOf();
   await lane.run({ job: 'count', input: 1 }, {});
-  vi.advanceTimersByTime(100 * WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(100 * WATCHDOG_TICK_INTERVAL_MS);
   const { end: stuck } = await hang(lane);
   const next = lane.run({ job: 'count', input: 1 }, {});
-  vi.advanceTimersByTime(2 * WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(2 * WATCHDOG_TICK_INTERVAL_MS);
   expect(probes).toEqual([]);
-  vi.advanceTimersByTime(WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(WATCHDOG_TICK_INTERVAL_MS);
   await probes[0]?.answer();
   expect(workers.map(({ ended }) => ended)).toEqual([false]);
-  vi.advanceTimersByTime(WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(WATCHDOG_TICK_INTERVAL_MS);
   expect(probes.map(({ ended }) => ended)).toEqual([true]);
   expect([await stuck, await next]).toEqual([{ is: 'stuck' }, { is: 'done', result: 'counted' }]);
   expect(workers.map(({ ended }) => ended)).toEqual([true, false]);
@@ -145,18 +145,18 @@ it('ends a silent worker after three beats and a probe but never an idle one, an
 it('waits for a silent worker while the machine is too slow to finish a probe, and needs a new probe for the next silence', async () => {
   const lane = laneOf();
   await hang(lane);
-  vi.advanceTimersByTime(40 * WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(40 * WATCHDOG_TICK_INTERVAL_MS);
   expect([...workers, ...probes].map(({ ended }) => ended)).toEqual([false, false]);
   await probes[0]?.answer();
   workers[0]?.port.postMessage(null);
   await portsDelivered();
-  vi.advanceTimersByTime(40 * WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(40 * WATCHDOG_TICK_INTERVAL_MS);
   expect([...workers, ...probes].map(({ ended }) => ended)).toEqual([false, true, false]);
 });
 
 it('ends a silent worker when its probe never starts', async () => {
   const { end } = await hang(laneOf());
-  vi.advanceTimersByTime(130 * WATCHDOG_BEAT_MS);
+  vi.advanceTimersByTime(130 * WATCHDOG_TICK_INTERVAL_MS);
   expect(await end).toEqual({ is: 'stuck' });
   expect(probes.map(({ ended }) => ended)).toEqual([true]);
 });

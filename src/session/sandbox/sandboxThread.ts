@@ -6,7 +6,7 @@
  * probe: a second worker with a fixed amount of work. Only if the probe finishes while the first worker is still silent does that
  * worker count as stuck. It is then terminated by removing its frame.
  */
-import { WATCHDOG_BEAT_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
+import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
 
 /** Why a sandbox worker was terminated. `stuck` means that it owed a reply and was silent for too long. */
 export type SandboxFailure = { readonly is: 'stuck' } | { readonly is: 'failed'; readonly error: string };
@@ -86,7 +86,7 @@ export function startSandboxThread(
     if (maxSilentBeats === LOAD_BEATS) fail('the sandbox did not start');
     else if (isProbeDone) die({ is: 'stuck' });
     else probe ??= startSandboxThread('probe', { onMessage: probeDone, onDeath: probeDone, isReplyPending: () => !isProbeDone }, launch);
-  }, WATCHDOG_BEAT_MS);
+  }, WATCHDOG_TICK_INTERVAL_MS);
   const close = launch(role, port2, fail);
   port.onmessageerror = () => fail('what the sandbox said could not be read');
   port.onmessage = ({ data }: MessageEvent<unknown>) => {

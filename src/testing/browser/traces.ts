@@ -1,6 +1,6 @@
 /** Runs the same commands on the worker host and on the inline host, so that a browser test can compare their traces. */
-import { bootNodes, driveUntil } from '../../hosts/drive.ts';
-import { startInlineRun, applyCommandNow, runUntil } from '../../hosts/inline/inlineHost.ts';
+import { bootNodes, runUntilTimeAsync } from '../../hosts/drive.ts';
+import { startInlineRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -28,20 +28,20 @@ export async function compareHosts(script: CommandScript): Promise<HostCompariso
   const there = withTraceHash(Simulation.create(script.setup));
   await bootNodes(there.simulation, workerHost);
   for (const { at, command } of script.steps) {
-    await driveUntil(there.simulation, workerHost, at, () => false);
+    await runUntilTimeAsync(there.simulation, workerHost, at, () => false);
     applyIfPossible(there.simulation, command);
-    await driveUntil(there.simulation, workerHost, at, () => false);
+    await runUntilTimeAsync(there.simulation, workerHost, at, () => false);
   }
-  await driveUntil(there.simulation, workerHost, script.until, () => false);
+  await runUntilTimeAsync(there.simulation, workerHost, script.until, () => false);
   const { simulation, host } = startInlineRun(script.setup);
   const here = withTraceHash(simulation);
   for (const { at, command } of script.steps) {
-    runUntil(here.simulation, host, at);
+    runUntilTime(here.simulation, host, at);
     const chosen = resolveCommand(here.simulation, command);
     if (chosen !== null) applyCommandNow(here.simulation, host, chosen);
-    runUntil(here.simulation, host, at);
+    runUntilTime(here.simulation, host, at);
   }
-  runUntil(here.simulation, host, script.until);
+  runUntilTime(here.simulation, host, script.until);
   const memories = (simulation: Simulation): string =>
     JSON.stringify(simulation.observed.map(({ node }) => node && { ...node, dict: [...node.dict] }));
   const sameMemories = memories(there.simulation) === memories(here.simulation);

@@ -1,6 +1,6 @@
 // Starts and ends the second cluster of a side-by-side comparison, and decides which of the two clusters has the next event.
 
-import { WATCHDOG_BEAT_MS } from '../../../hosts/worker/watchdogTimer.ts';
+import { WATCHDOG_TICK_INTERVAL_MS } from '../../../hosts/worker/watchdogTimer.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { SetupChange } from '../../contract/comparison.ts';
 import type { EngineChannel } from '../../contract/engineProtocol.ts';
@@ -94,7 +94,7 @@ function createSecondEngineListener(
       if (beats === null) return;
       page.notify(
         'bad',
-        { kind: 'twinSilent', seconds: (beats * WATCHDOG_BEAT_MS) / 1000 },
+        { kind: 'twinSilent', seconds: (beats * WATCHDOG_TICK_INTERVAL_MS) / 1000 },
         {
           label: { kind: 'endComparison' },
           run: () => {
