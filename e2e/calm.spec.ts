@@ -2,13 +2,13 @@
  * Browser tests of the calm page, the reduced layout for new visitors: it has few controls, its layout never shifts on its own,
  * and every panel can still be reached.
  */
-import { actionWords } from '../src/i18n/en/actionWords.ts';
+import { userActionWords } from '../src/i18n/en/actionWords.ts';
 import { accessibilityViolations } from './support/axe.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { CalmPage } from './support/calmPage.ts';
 import { Playground } from './support/playground.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
-import { suggestionWords } from '../src/i18n/en/sidePanelWords.ts';
+import { suggestedActionWords } from '../src/i18n/en/sidePanelWords.ts';
 
 const CONTROLS = 'button, a, input, select, textarea, summary, [role=button], [role=slider], [role=tab]';
 
@@ -43,7 +43,7 @@ async function clickTwice(playground: Playground, first: Locator, second: Locato
   await playground.idle();
 }
 
-type ActionName = keyof typeof actionWords.names;
+type ActionName = keyof typeof userActionWords.names;
 
 /** They act on the run or on the browser, and need no part of the page. Other journeys have them, and a lesson's and a story's own. */
 type NeedsNoPart =
@@ -104,7 +104,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
       await playground.idle();
       expect(await placesOf(frame)).toEqual(before);
     }
-    await expect(now).toContainText(suggestionWords.announced);
+    await expect(now).toContainText(suggestedActionWords.announced);
     await expect(logs.or(lanes)).toHaveCount(0);
   });
 
@@ -274,7 +274,7 @@ test('what Find offers works without Show everything', { tag: '@full' }, async (
     hunt: page.getByTestId('hunt'),
   };
   const find = async (name: string) => playground.find(name, new RegExp(`^${name}`));
-  const labelOf = (id: string) => actionWords.names[id as ActionName].split(': ')[0] ?? '';
+  const labelOf = (id: string) => userActionWords.names[id as ActionName].split(': ')[0] ?? '';
   const windows = [
     ['Properties', dialog(/./).getByText('Election Safety').first()],
     ['Network and disks', dialog(/./).getByRole('slider').first()],

@@ -15,7 +15,7 @@ import { playStory, shippedStory } from './support/stories.ts';
 import { Visitor } from './support/visitor.ts';
 import { builtInRaftLineOf, STUDENT_VOTE_HANDLER, EditorPageObject } from './support/editorPage.ts';
 import { specTestWords } from '../src/i18n/en/graderTestTitles.ts';
-import { writeRaftWords } from '../src/i18n/en/writeRaftWords.ts';
+import { writeRaftCourseWords } from '../src/i18n/en/writeRaftWords.ts';
 import { editorWords } from '../src/i18n/en/editorWords.ts';
 
 test.use({ everything: true });
@@ -267,10 +267,10 @@ test('a learner writes the vote by themselves, in a working cluster', { tag: '@f
 
   // The next function builds on it, also after a reload.
   await rail.getByRole('button', { name: 'Next' }).click();
-  await expect(rail).toContainText(writeRaftWords.steps.terms.question);
+  await expect(rail).toContainText(writeRaftCourseWords.steps.terms.question);
   await expect(page).toHaveURL(/#write=terms$/);
   await page.reload();
-  await expect(rail).toContainText(writeRaftWords.steps.terms.question);
+  await expect(rail).toContainText(writeRaftCourseWords.steps.terms.question);
   await desk.retype('voteGranted: yes }', 'voteGranted: !yes }');
   await expect(desk.text).toContainText('term: node.currentTerm, voteGranted: !yes });');
 });

@@ -1,6 +1,6 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
-import { formWords } from '../src/i18n/en/appWords.ts';
+import { formValidationWords } from '../src/i18n/en/appWords.ts';
 import { newRunWords } from '../src/i18n/en/runWords.ts';
 
 test.use({ everything: true });
@@ -100,12 +100,19 @@ test(
     await dialog.getByRole('textbox', { name: 'Election timeout, lowest' }).fill('900');
     await dialog.getByRole('textbox', { name: 'Heartbeat' }).fill('soon');
     await dialog.getByRole('textbox', { name: 'Loss' }).fill('250');
-    await expect(dialog).toContainText(formWords.lowAboveHigh(newRunWords.fields.election.label, 900, 300));
+    await expect(dialog).toContainText(formValidationWords.lowAboveHigh(newRunWords.fields.election.label, 900, 300));
     await expect(dialog).toContainText(
-      formWords.number({ where: newRunWords.fields.heartbeat.label, low: 1, high: 60_000, whole: false, unit: ' ms', found: 'soon' }),
+      formValidationWords.number({
+        where: newRunWords.fields.heartbeat.label,
+        low: 1,
+        high: 60_000,
+        whole: false,
+        unit: ' ms',
+        found: 'soon',
+      }),
     );
     await expect(dialog).toContainText(
-      formWords.number({ where: newRunWords.fields.loss.label, low: 0, high: 100, whole: false, unit: ' %', found: '250' }),
+      formValidationWords.number({ where: newRunWords.fields.loss.label, low: 0, high: 100, whole: false, unit: ' %', found: '250' }),
     );
     await expect(dialog.getByRole('textbox', { name: 'Loss' })).toHaveAttribute('aria-invalid', 'true');
     await expect(dialog.getByRole('button', { name: 'Start' })).toBeDisabled();

@@ -6,7 +6,7 @@ import { type DeployedSite, deploySite, NON_LOCAL_HOST_ARGUMENTS } from './suppo
 import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
 import { Playground } from './support/playground.ts';
 import { helpWords } from '../src/i18n/en/helpWords.ts';
-import { failureWords } from '../src/i18n/en/failure.ts';
+import { fatalErrorWords } from '../src/i18n/en/failure.ts';
 import { noticeWords } from '../src/i18n/en/noticeWords.ts';
 
 const test = base.extend<{ site: DeployedSite }>({
@@ -169,12 +169,12 @@ test.describe('in a browser that keeps no sites', () => {
     await site.deployNewVersion();
     // A small one is left out.
     await playground.facts.getByRole('button', { name: 'term', exact: true }).hover();
-    await expect(playground.messages).toContainText(failureWords.missing);
+    await expect(playground.messages).toContainText(fatalErrorWords.missing);
     await playground.crash(leader);
 
     await page.getByRole('button', { name: 'Library', exact: true }).click();
     const failure = page.getByRole('alert');
-    await expect(failure).toContainText(failureWords.missing);
+    await expect(failure).toContainText(fatalErrorWords.missing);
     await failure.getByRole('button', { name: 'Reload' }).click();
     await expect(playground.messages).toContainText('Here’s your last run');
     // The library is, too.

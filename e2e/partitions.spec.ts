@@ -1,7 +1,7 @@
 import { CalmPage } from './support/calmPage.ts';
 import { expect, test } from './support/test.ts';
 import { centerOf, Playground } from './support/playground.ts';
-import { faultWords } from '../src/i18n/en/faultWords.ts';
+import { faultInjectionWords } from '../src/i18n/en/faultWords.ts';
 
 test('a line drawn across the links cuts the leader off; its write is lost when the cut is healed', async ({ page }) => {
   const calm = await CalmPage.open(page);
@@ -26,7 +26,7 @@ test('a line drawn across the links cuts the leader off; its write is lost when 
   await dialog.getByRole('button', { name: 'Leader in the minority' }).click();
   const groups = dialog.getByRole('list', { name: 'Groups' }).getByRole('listitem');
   await expect(groups.filter({ hasText: await calm.leader() })).toContainText(
-    faultWords.partition.verdict({ have: 2, of: 5, majority: false }),
+    faultInjectionWords.partition.verdict({ have: 2, of: 5, majority: false }),
   );
   await dialog.getByRole('button', { name: 'Apply' }).click();
   await expect(page.locator('[data-cut=both]')).toHaveCount(6);
@@ -117,7 +117,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(groups).toHaveText(/5 of 5, a majority/);
     await dialog.getByRole('button', { name: 'Leader in the minority' }).click();
     await expect(groups.getByRole('listitem').filter({ hasText: leader })).toContainText(
-      faultWords.partition.verdict({ have: 2, of: 5, majority: false }),
+      faultInjectionWords.partition.verdict({ have: 2, of: 5, majority: false }),
     );
     await dialog.getByRole('button', { name: 'All nodes alone' }).click();
     await expect(groups.getByRole('listitem')).toHaveCount(5);

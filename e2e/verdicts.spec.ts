@@ -3,7 +3,7 @@ import { legalRaftVariants } from '../src/testing/userRafts/legalVariants.ts';
 import { accessibilityViolations } from './support/axe.ts';
 import { expect, test } from './support/test.ts';
 import { EditorPageObject } from './support/editorPage.ts';
-import { writeRaftWords } from '../src/i18n/en/writeRaftWords.ts';
+import { writeRaftCourseWords } from '../src/i18n/en/writeRaftWords.ts';
 
 const VERDICTS = ['passed', 'remark', 'failed'].map((status) => `[data-status=${status}], [data-tests=${status}]`).join();
 
@@ -13,7 +13,7 @@ test('verdicts turn grey with the keystroke, and stay so when a result for the o
   const status = page.locator('[data-tests]');
   const group = (name: string) => page.getByRole('button', { name: new RegExp(`${name} \\d+ of`) });
   await expect(status).toHaveAttribute('data-tests', 'passed');
-  await expect(status).toContainText(writeRaftWords.testList.longNotRun);
+  await expect(status).toContainText(writeRaftCourseWords.testList.longNotRun);
 
   await desk.beforeAnyCheck(async () => {
     // This starts the long tests.

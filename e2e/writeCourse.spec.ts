@@ -6,7 +6,7 @@ import { accessibilityViolations } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
 import { STUDENT_VOTE_HANDLER, EditorPageObject } from './support/editorPage.ts';
-import { writeRaftWords } from '../src/i18n/en/writeRaftWords.ts';
+import { writeRaftCourseWords } from '../src/i18n/en/writeRaftWords.ts';
 
 test.use({ everything: true });
 
@@ -15,7 +15,7 @@ test('one rule: a wrong answer shows its harm and who had it, the right one the 
   await page.goto('./#write=rule/followerCommit');
   const verdict = page.locator('[data-verdict]');
   const rail = page.getByRole('region', { name: 'Task' });
-  await expect(verdict).toContainText(writeRaftWords.rule.headlines.unwritten);
+  await expect(verdict).toContainText(writeRaftCourseWords.rule.headlines.unwritten);
   await expect(desk.text).toBeFocused();
   await page.keyboard.insertText('return Math.min(leaderCommit, lastIndex);');
   await expect(verdict).toContainText('Your rule gives 4, and should give 2. In this run that breaks State Machine Safety.');
@@ -44,15 +44,15 @@ test('one rule: a wrong answer shows its harm and who had it, the right one the 
 
   await rail.getByRole('button', { name: 'Next' }).click();
   await expect(page).toHaveURL(/#write=rule\/mayCommit$/);
-  await expect(verdict).toContainText(writeRaftWords.rule.headlines.unwritten);
+  await expect(verdict).toContainText(writeRaftCourseWords.rule.headlines.unwritten);
   await desk.playground.idle();
   await rail.getByRole('button', { name: 'Show to a class' }).click();
   const room = page.locator('[data-presenter]');
-  await expect(room).toContainText(writeRaftWords.rules.mayCommit.question);
+  await expect(room).toContainText(writeRaftCourseWords.rules.mayCommit.question);
   await page.keyboard.press('PageDown');
   await expect(room).toContainText('LogCabin');
   await page.keyboard.press('PageUp');
-  await expect(room).toContainText(writeRaftWords.rule.headlines.unwritten);
+  await expect(room).toContainText(writeRaftCourseWords.rule.headlines.unwritten);
   await room.getByRole('button', { name: /End|Leave/ }).click();
 
   // One step back, however many runs the rule has shown.

@@ -23,7 +23,7 @@ const engine = new Engine(
   () => performance.now(),
   () => new Promise((resolve) => setTimeout(resolve)),
 );
-const loadWording = async (): Promise<ReasonFormatter> => (await import('./i18n/en/scenarioReasons.ts')).englishReasonFormatter;
+const loadWording = async (): Promise<ReasonFormatter> => (await import('./i18n/en/scenarioReasons.ts')).englishScenarioReasonFormatter;
 const handleCall = createRequestHandler(engine, postToPage, loadWording);
 
 // Turn unhandled rejections into worker errors, so that the page learns about them too.

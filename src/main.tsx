@@ -14,7 +14,7 @@ import { ErrorPanel } from './ui/app/ErrorBoundary.tsx';
 import { preloadFirstLayout } from './ui/app/lazyLayouts.ts';
 import { openFromUrl, openFromUrlOnFirstVisit } from './ui/state/address/historyEntry.ts';
 import { loadTranslation, loadWords, tagChunkLoadErrors, pageLanguage } from './ui/state/language.tsx';
-import { failureWords } from './i18n/en/failure.ts';
+import { fatalErrorWords } from './i18n/en/failure.ts';
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
 
@@ -55,6 +55,6 @@ async function start(container: HTMLElement): Promise<void> {
   } catch (error) {
     // Reached, for example, in a browser that lacks or forbids module workers.
     const sentence = error instanceof Error ? error.message : String(error);
-    root.render(<ErrorPanel what={failureWords.noStart} sentence={sentence} details={null} words={failureWords} />);
+    root.render(<ErrorPanel what={fatalErrorWords.noStart} sentence={sentence} details={null} words={fatalErrorWords} />);
   }
 }

@@ -18,7 +18,7 @@ import { createUserCodeHandler } from './session/engine/handlerRun.ts';
 import { createRequestHandler } from './session/engine/requestHandler.ts';
 import { type JobRequest, jobTable, createJobHandler } from './session/sandbox/jobTable.ts';
 import { runCpuSpeedProbe, createSlowWorkerCheck } from './hosts/worker/probe.ts';
-import { englishReasonFormatter } from './i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from './i18n/en/scenarioReasons.ts';
 
 const ALIVE_INTERVAL_MS = 200;
 /** Number of 500 ms timer beats after which a node's step counts as stuck, which amounts to 1 to 1.5 seconds. */
@@ -81,7 +81,12 @@ function serveAsEngine(port: MessagePort): void {
     mayBeSlow: createSlowWorkerCheck(start),
   });
   const engine = new Engine((bugs) => host.reuseForRun(bugs), now, yieldToEventLoop);
-  const answer = createRequestHandler(engine, postToPage, () => Promise.resolve(englishReasonFormatter), createUserCodeHandler(engine));
+  const answer = createRequestHandler(
+    engine,
+    postToPage,
+    () => Promise.resolve(englishScenarioReasonFormatter),
+    createUserCodeHandler(engine),
+  );
   port.onmessage = ({ data }: MessageEvent<EngineCall | EngineCancel | EnginePing>) => {
     if ('ping' in data) postToPage({ alive: true });
     else if ('cancel' in data) engine.work.cancel(data.cancel);

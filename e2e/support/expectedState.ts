@@ -6,7 +6,7 @@ import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';
 import { leadershipInputOf } from '../../src/session/engine/leadershipInput.ts';
 import { computeLeadership } from '../../src/session/facts/whoLeads.ts';
 import type { ObservedNode } from '../../src/trace/event.ts';
-import { englishReasonFormatter } from '../../src/i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../../src/i18n/en/scenarioReasons.ts';
 
 export interface ExpectedNodeState {
   readonly id: string;
@@ -54,7 +54,7 @@ export function momentKindOf({ nodes, leaders, hindered, broken }: ExpectedMomen
 function sampleMoments(text: string): ExpectedMoment[] {
   const scenario = decodeScenario(text);
   const fullRun = createInlineWorld(scenario.setup);
-  const { run } = runToCompletion(runScenarioResumable(scenario, fullRun, englishReasonFormatter));
+  const { run } = runToCompletion(runScenarioResumable(scenario, fullRun, englishScenarioReasonFormatter));
   const last = fullRun.simulation.eventCount;
   const events = new Set(Array.from({ length: SAMPLE_COUNT }, (_, i) => Math.max(1, Math.round((last * (i + 1)) / SAMPLE_COUNT))));
 

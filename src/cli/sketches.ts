@@ -20,7 +20,7 @@ import { estimateStoryMinutes } from '../session/facts/story/playbackSpeed.ts';
 import type { RecordedCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RunSetup } from '../trace/run.ts';
-import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
 const whole: ThumbnailArea = { top: 0, height: thumbnailSize.height };
 const upper: ThumbnailArea = { top: 0, height: thumbnailSize.height / 2 };
@@ -57,7 +57,7 @@ function buildPreview(text: string, options: Partial<RaftOptions> | null): RunPr
   const { setup, story } = scenario;
   const { world, sketch } = createRecordedWorld(setup);
   const ends = new ChapterEndTracker(world.simulation, story.chapters);
-  const { run } = runToCompletion(runScenarioResumable(scenario, world, englishReasonFormatter, ends.afterStep));
+  const { run } = runToCompletion(runScenarioResumable(scenario, world, englishScenarioReasonFormatter, ends.afterStep));
   const minutes = estimateStoryMinutes(setup, story, ends.now());
   if (options === null) return { minutes, paths: sketch(whole) };
   const { cluster } = setup;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { english } from './en/english.ts';
+import { englishCatalogueLoaders } from './en/english.ts';
 import { pickLanguage } from './languages.ts';
 
 describe('the page’s language', () => {
@@ -14,7 +14,7 @@ describe('the page’s language', () => {
 
   it('can be one that is made from English, part by part', async () => {
     const pseudo = await pickLanguage(['en-XA']).load();
-    expect(Object.keys(pseudo)).toEqual(Object.keys(english));
+    expect(Object.keys(pseudo)).toEqual(Object.keys(englishCatalogueLoaders));
     const { app } = await pseudo.first();
     expect(app.panels.stage.label).toMatch(/^⟦.*·⟧$/);
   });

@@ -12,7 +12,7 @@ import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { EventId } from '../trace/ids.ts';
 
 /** The node, term, log entry, event or message that a part of a sentence refers to. */
-export type TextReference =
+export type RichTextLinkTarget =
   | { readonly term: Term }
   | { readonly node: NodeId }
   /** `of` is the node whose copy of the entry is meant. Without it, the newest leader's copy is meant, or else that of any node. */
@@ -21,22 +21,22 @@ export type TextReference =
   | { readonly message: number };
 
 /** A part of a sentence that refers to something in the run. `text` is displayed, and `names` is the reference. */
-export interface ReferencePart {
+export interface RichTextLink {
   readonly text: string;
-  readonly names: TextReference;
+  readonly names: RichTextLinkTarget;
 }
 
-export type TextPart = string | ReferencePart;
+export type RichTextPart = string | RichTextLink;
 
 /** A sentence or phrase as a list of parts, which are displayed in order with no separator. */
-export type RichText = readonly TextPart[];
+export type RichText = readonly RichTextPart[];
 
 /** A value that can be interpolated into a `say` template. */
-export type TextArgument = string | number | ReferencePart | RichText;
+export type RichTextTemplateArgument = string | number | RichTextLink | RichText;
 
 /** Template tag that builds rich text, flattening any nested texts: say`${node('S1')} leads ${term(3)}.` */
-export function say(strings: TemplateStringsArray, ...pieces: readonly TextArgument[]): RichText {
-  const parts: TextPart[] = [];
+export function say(strings: TemplateStringsArray, ...pieces: readonly RichTextTemplateArgument[]): RichText {
+  const parts: RichTextPart[] = [];
   strings.forEach((string, i) => {
     appendToParts(parts, string);
     const piece = pieces[i];
@@ -47,7 +47,7 @@ export function say(strings: TemplateStringsArray, ...pieces: readonly TextArgum
 
 /** Joins texts with the separator `between`, skipping empty texts. */
 export function joinTexts(texts: readonly RichText[], between = ' '): RichText {
-  const parts: TextPart[] = [];
+  const parts: RichTextPart[] = [];
   for (const text of texts) {
     if (text.length === 0) continue;
     if (parts.length > 0) appendToParts(parts, between);
@@ -57,12 +57,12 @@ export function joinTexts(texts: readonly RichText[], between = ' '): RichText {
 }
 
 /** A table with one sentence builder for each `kind` of a discriminated union. A missing kind is a compile error. */
-export type SentenceTable<Of extends { readonly kind: string }> = {
+export type SentenceBuildersByKind<Of extends { readonly kind: string }> = {
   readonly [K in Of['kind']]: (of: Extract<Of, { readonly kind: K }>) => RichText;
 };
 
 /** Builds the sentence for `of`, using the table's entry for its `kind`. */
-export function sentenceFor<Of extends { readonly kind: string }>(sentences: SentenceTable<Of>, of: Of): RichText {
+export function buildSentenceForKind<Of extends { readonly kind: string }>(sentences: SentenceBuildersByKind<Of>, of: Of): RichText {
   const sentence = sentences[of.kind as Of['kind']] as (of: Of) => RichText;
   return sentence(of);
 }
@@ -73,7 +73,7 @@ export function plainText(text: RichText): string {
 }
 
 /** Appends a value to `parts`. Adjacent strings are merged, so that equal sentences are deeply equal. */
-function appendToParts(parts: TextPart[], piece: TextArgument): void {
+function appendToParts(parts: RichTextPart[], piece: RichTextTemplateArgument): void {
   if (typeof piece === 'object' && 'names' in piece) parts.push(piece);
   else if (typeof piece === 'object') for (const part of piece) appendToParts(parts, part);
   else {

@@ -12,7 +12,7 @@ import { importLogs } from '../importers/read.ts';
 import { type NamedFile, unpackArchives } from '../session/importedLogs/archives.ts';
 import { decodeBytes } from '../session/importedLogs/decodeBytes.ts';
 import { inspectLogFile, loadLogSources } from '../session/importedLogs/sources.ts';
-import { importerWords } from '../i18n/en/importerWords.ts';
+import { logImporterWords } from '../i18n/en/importerWords.ts';
 import { sampleOf } from './sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'limits-'));
@@ -102,7 +102,7 @@ async function troublesOf(files: readonly NamedFile[], mostBytes: number): Promi
   const unpacked = await unpackArchives(await unpackArchives(files, mostBytes), mostBytes);
   const taken = await loadLogSources(await Promise.all(unpacked.map(({ name, blob }) => inspectLogFile(name, blob, {}))), null);
   const trace = runToCompletion(importLogs('sources' in taken ? taken.sources : [], decodeBytes));
-  return trace.warnings.map((trouble) => importerWords.trouble(trace, trouble));
+  return trace.warnings.map((trouble) => logImporterWords.trouble(trace, trouble));
 }
 
 const twoLogs: Entries = [

@@ -12,7 +12,7 @@ import { runScenario } from '../scenarios/runner.ts';
 import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { ObservedNode } from '../trace/event.ts';
-import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleOf } from './sweep.ts';
 
 /** A run in which nobody leads for so many of the longest election timeouts, though a majority could, isn't live. */
@@ -38,7 +38,7 @@ function play(text: string, bugs: readonly string[]): Played {
       },
     },
   );
-  const { state } = runScenario({ ...scenario, setup: { ...setup, cluster } }, world, englishReasonFormatter);
+  const { state } = runScenario({ ...scenario, setup: { ...setup, cluster } }, world, englishScenarioReasonFormatter);
   return { violated: state.violations.map(({ property }) => property), stalled: worst / longest };
 }
 
@@ -106,7 +106,7 @@ describe('a leader doesn’t repeat one message for ever', () => {
       JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'], options, bugs }, steps }),
     );
     const world = createInlineWorld(setup);
-    runScenario({ ...scenario, setup }, world, englishReasonFormatter);
+    runScenario({ ...scenario, setup }, world, englishScenarioReasonFormatter);
     return world.simulation.eventCount;
   }
 

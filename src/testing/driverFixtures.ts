@@ -15,9 +15,9 @@ import { FakeBrowser, FakeEngineWorker } from '../session/page/fakeBrowser.testk
 import type { SandboxThreadFactory } from '../session/sandbox/sandboxThread.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import { createDriver } from '../ui/app/driving/driver.ts';
-import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
-const englishLine = (): FakeEngineWorker => Object.assign(new FakeEngineWorker(), { wording: englishReasonFormatter });
+const englishLine = (): FakeEngineWorker => Object.assign(new FakeEngineWorker(), { wording: englishScenarioReasonFormatter });
 
 const sandboxThread: SandboxThreadFactory = (_role, { onMessage }) => {
   const line = englishLine();

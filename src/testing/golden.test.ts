@@ -13,7 +13,7 @@ import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { decidingRuleOf } from '../trace/noteRanking.ts';
 import { englishWords } from '../i18n/en/en.ts';
-import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { plainText } from '../i18n/text.ts';
 
 const told = [
@@ -53,7 +53,7 @@ function transcript(id: string): string {
   const scenario = decodeScenario(entry?.text ?? '');
   const lines: string[] = [];
   const world = createInlineWorld(scenario.setup, { listener: (event) => lines.push(line(event)) });
-  runScenario(scenario, world, englishReasonFormatter);
+  runScenario(scenario, world, englishScenarioReasonFormatter);
   return `${scenario.name ?? id}\n\n${lines.join('\n')}\n`;
 }
 

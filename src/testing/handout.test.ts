@@ -4,7 +4,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { printedLogsAt } from '../session/facts/handout.ts';
 
@@ -18,7 +18,7 @@ it('the logs on paper are those on the disks, all along a run', () => {
       events.push(event);
       disks.push(observed.map((node) => `${node.id}: ${node.disk.log.entries.map(({ term }) => term).join()}`).join(' | '));
     });
-    runToCompletion(runScenarioResumable(scenario, world, englishReasonFormatter));
+    runToCompletion(runScenarioResumable(scenario, world, englishScenarioReasonFormatter));
     for (let until = 1; until <= events.length; until += 7) {
       const made = printedLogsAt({ events, changes: [], setup: scenario.setup }, until);
       expect(

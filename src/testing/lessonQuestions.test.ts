@@ -17,8 +17,8 @@ import { findDoomedEntryBlocks } from '../session/facts/logFacts.ts';
 import { summarizeDictTable, buildDictTable } from '../session/facts/dictTable.ts';
 import { latestViolation } from '../session/facts/brokenInvariants.ts';
 import { appWords } from '../i18n/en/appWords.ts';
-import { dictWords } from '../i18n/en/sidePanelWords.ts';
-import { buildHeadline } from '../i18n/en/headline.ts';
+import { keyValuePanelWords } from '../i18n/en/sidePanelWords.ts';
+import { buildClusterStatusHeadline } from '../i18n/en/headline.ts';
 import { logMatrixWords } from '../i18n/en/logWords.ts';
 import { stageNodeWords } from '../i18n/en/stageWords.ts';
 import { plainText } from '../i18n/text.ts';
@@ -29,7 +29,7 @@ import { sampleOf } from './sweep.ts';
 function saidOn({ first, store }: Page): string[] {
   const state = first.store.getState();
   const { frame, setup } = state;
-  const { title, detail } = buildHeadline(headlineFacts(frame, setup.cluster.options), latestViolation(frame), true);
+  const { title, detail } = buildClusterStatusHeadline(headlineFacts(frame, setup.cluster.options), latestViolation(frame), true);
   const views = frame.nodes.map((node) => buildNodeView(frame, node, null));
   return [
     ...title.map(({ text }) => plainText(text)),
@@ -39,7 +39,7 @@ function saidOn({ first, store }: Page): string[] {
     logMatrixWords.committed(nodesAssumingCommit(frame)),
     ...(['leader', 'disks'] as const).map((view) => logMatrixWords.need(findCommitBlocker(frame, view))),
     ...findDoomedEntryBlocks(frame).map((run) => logMatrixWords.doom(run)),
-    plainText(dictWords.summary(summarizeDictTable(buildDictTable(frame.nodes, null, frame.hidesConclusions)))),
+    plainText(keyValuePanelWords.summary(summarizeDictTable(buildDictTable(frame.nodes, null, frame.hidesConclusions)))),
     ...state.frame.requests.map((request) => JSON.stringify(predictClientReply(request, state))),
   ];
 }

@@ -8,7 +8,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
-import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
 test.each([
   [23, 'late acknowledgements had everything sent again and again'],
@@ -99,7 +99,7 @@ test.each<[string, ScenarioDocument]>([
   ],
 ])('%s', (_what, document) => {
   const scenario = decodeScenario(JSON.stringify(document));
-  const { ok, reports, state } = runScenario(scenario, createInlineWorld(scenario.setup), englishReasonFormatter);
+  const { ok, reports, state } = runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter);
   expect([reports, state.violations, ok]).toEqual([[], [], true]);
 });
 
@@ -116,7 +116,7 @@ test('a read through the log whose leader stops leading was told to be of unknow
   ];
   const document = { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, network: { mode: 'manual' }, steps };
   const scenario = decodeScenario(JSON.stringify(document));
-  const { state } = runScenario(scenario, createInlineWorld(scenario.setup), englishReasonFormatter);
+  const { state } = runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter);
   expect(state.requests).toMatchObject([{ op: 'read', status: 'refused' }]);
 });
 
@@ -131,7 +131,7 @@ function play(document: ScenarioDocument): { failed: unknown[]; installs: number
   const world = createInlineWorld(scenario.setup, {
     listener: ({ node, notes }) => void (installs += Number(node === 'C' && notes.some(({ what }) => what === 'snapshotInstalled'))),
   });
-  return { failed: runScenario(scenario, world, englishReasonFormatter).reports.filter(({ kind }) => kind !== 'idle'), installs };
+  return { failed: runScenario(scenario, world, englishScenarioReasonFormatter).reports.filter(({ kind }) => kind !== 'idle'), installs };
 }
 
 test('a follower got snapshot after snapshot while a client wrote (dgraph #9793, consul #9609)', () => {

@@ -16,7 +16,7 @@ import { defaultClient } from '../trace/client.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
-import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { startBasicRun } from './basicRun.ts';
 import { replayRun } from './replayRun.ts';
 import { sweep } from './sweep.ts';
@@ -46,7 +46,7 @@ function fuzzedRun(seed: number): ExportedRun & { readonly hash: string } {
 
 function replayed(document: ScenarioDocument) {
   const scenario = decodeScenario(formatScenario(document));
-  return runScenario(scenario, createInlineWorld(scenario.setup), englishReasonFormatter);
+  return runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter);
 }
 
 const seeds = Array.from({ length: sweep(2, 16) }, (_, i) => i + 1);
@@ -176,7 +176,7 @@ describe('an exported run', () => {
       '{"version":1,"seed":2,"cluster":{"nodes":["S1",{"id":"S2","log":[1,{"term":2,"set":["x","1"]}],"up":false}],"learners":["S2"]},"steps":[{"run":100},{"campaign":"S1"},{"run":50},{"propose":{"to":"S1","set":["x","1"]}},{"run":20.5}]}';
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
-    runScenario(scenario, world, englishReasonFormatter);
+    runScenario(scenario, world, englishScenarioReasonFormatter);
     expect(formatScenario(exportScenario(captureRunForExport(world.simulation, 'mine')))).toBe(
       [
         '{',

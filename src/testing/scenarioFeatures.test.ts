@@ -5,7 +5,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { NodeDocument, OptionsDocument, StepDocument } from '../trace/scenario.ts';
-import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
 interface Head {
   readonly nodes?: readonly (string | NodeDocument)[];
@@ -21,7 +21,7 @@ function play(steps: readonly StepDocument[], head: Head = {}): ScenarioOutcome 
   const scenario = decodeScenario(JSON.stringify({ version: 1, cluster: { nodes, ...cluster }, network: { mode: 'manual' }, steps }));
   const notes: Note[] = [];
   const world = createInlineWorld(scenario.setup, { thorough: true, listener: (event) => notes.push(...event.notes) });
-  return { ...runScenario(scenario, world, englishReasonFormatter), notes };
+  return { ...runScenario(scenario, world, englishScenarioReasonFormatter), notes };
 }
 
 const elect: StepDocument[] = [{ campaign: 'S1' }, { settle: true }];

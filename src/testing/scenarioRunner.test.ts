@@ -3,7 +3,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { StepDocument } from '../trace/scenario.ts';
-import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
 interface Head {
   readonly nodes?: readonly unknown[];
@@ -28,7 +28,7 @@ function play(steps: readonly StepDocument[], head: Head = {}): ScenarioOutcome 
       steps,
     }),
   );
-  return runScenario(scenario, createInlineWorld(scenario.setup, { thorough: true }), englishReasonFormatter);
+  return runScenario(scenario, createInlineWorld(scenario.setup, { thorough: true }), englishScenarioReasonFormatter);
 }
 
 const elect: StepDocument[] = [{ campaign: 'S1' }, { settle: true }];

@@ -14,7 +14,7 @@ import { zooScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { Chapter, StoryPointer } from '../trace/scenario.ts';
-import { englishReasonFormatter } from '../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleOf } from './sweep.ts';
 
 type Nodes = ReturnType<typeof nodeStatesOf>;
@@ -24,7 +24,7 @@ function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: 
   const { setup, story } = scenario;
   const told = createInlineWorld(setup);
   const ends = new ChapterEndTracker(told.simulation, story.chapters);
-  const { run } = runToCompletion(runScenarioResumable(scenario, told, englishReasonFormatter, ends.afterStep));
+  const { run } = runToCompletion(runScenarioResumable(scenario, told, englishScenarioReasonFormatter, ends.afterStep));
   const shown = createInlineWorld(setup, { commands: run.commands });
   return ends.chapters().map((chapter) => {
     while (shown.simulation.eventCount < chapter.until.event && shown.runOne(Infinity));
@@ -35,7 +35,9 @@ function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: 
 /** Each `campaign` step of a timed story: its node, the node whose timer would have fired first, and the text of its chapter. */
 function forcedElections(scenario: Scenario): { readonly node: string; readonly first: string | undefined; readonly text: string }[] {
   if (scenario.setup.network.mode === 'manual') return [];
-  const { commands } = runToCompletion(runScenarioResumable(scenario, createInlineWorld(scenario.setup), englishReasonFormatter)).run;
+  const { commands } = runToCompletion(
+    runScenarioResumable(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter),
+  ).run;
   const chapters = play(scenario).map(({ chapter }) => chapter);
   const { simulation, runOne } = createInlineWorld(scenario.setup, { commands });
   const timeoutOf = (id: string): number => simulation.timersOf(id).electionAt ?? Infinity;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { createContext, Script } from 'node:vm';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { importerWords, importDialogWords } from '../../i18n/en/importerWords.ts';
+import { logImporterWords, importDialogWords } from '../../i18n/en/importerWords.ts';
 import { checkImportedTrace } from '../../importers/checks/checkImportedTrace.ts';
 import { overallLogOutcome } from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
@@ -68,7 +68,7 @@ export const checkLogsCommand = defineCommand(
     if (operands.length === 0) throw new ArgumentError('Name the log files to check.');
     const sources = await openSources(operands, options, terminal);
     const trace = readTrace(sources, terminal);
-    for (const warning of trace.warnings) printError(`note: ${importerWords.trouble(trace, warning)}`);
+    for (const warning of trace.warnings) printError(`note: ${logImporterWords.trouble(trace, warning)}`);
     if (trace.files.every(({ told }) => told === 0) && trace.why.length === 0) return EXIT_CODES.usage;
     const verdicts = runWithProgress(checkImportedTrace(trace), terminal, (share) => `Checking: ${Math.floor(100 * share)} %`);
     if (options.json || !terminal.isInteractive) {
@@ -86,7 +86,7 @@ async function openSources(
   terminal: Terminal,
 ): Promise<readonly LogInputFile[]> {
   const fault = expression === undefined ? null : validateLogRegex(expression);
-  if (fault !== null) throw new ArgumentError(importerWords.expressionFault(fault));
+  if (fault !== null) throw new ArgumentError(logImporterWords.expressionFault(fault));
   if (format !== undefined && expression !== undefined) throw new ArgumentError('Choose either --format or --expression.');
   const choice = expression === undefined ? (format === undefined ? {} : { format }) : { expression };
   const files: InspectedLogFile[] = [];
@@ -165,6 +165,6 @@ function readTrace(sources: readonly LogInputFile[], terminal: Terminal): Import
     // The error belongs to the script's realm, so `instanceof Error` is false.
     const { code } = error as { readonly code?: string };
     if (code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT' || source === undefined) throw error;
-    throw new UsageError(importerWords.slowExpression(`${importerWords.fileName(source.name)}:${source.expression?.linesStarted}`));
+    throw new UsageError(logImporterWords.slowExpression(`${logImporterWords.fileName(source.name)}:${source.expression?.linesStarted}`));
   }
 }

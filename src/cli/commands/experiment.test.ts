@@ -15,7 +15,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import { fullOnly, sampleOf, sweep } from '../../testing/sweep.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { experimentWords } from '../../i18n/en/experimentWords.ts';
-import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { plainText } from '../../i18n/text.ts';
 import { experimentCommand } from './experiment.ts';
 import { runWith } from '../parser/command.testkit.ts';
@@ -77,7 +77,7 @@ describe('a trial', () => {
         const scenario = decodeScenario((await call(id, '--play', `${column + 1}:${number}`)).out);
         const events: TraceEvent[] = [];
         const world = createInlineWorld(scenario.setup, { listener: (event) => events.push(event) });
-        const { state, reports } = runScenario(scenario, world, englishReasonFormatter);
+        const { state, reports } = runScenario(scenario, world, englishScenarioReasonFormatter);
         // A local read may be stale, which is what that experiment measures.
         const broken = state.violations.filter(({ property }) => id !== 'stale-reads' || !/linear/i.test(property));
         expect([reports, broken, state.time, events.length]).toEqual([[], [], played.endTime, played.endEvents]);
@@ -129,7 +129,7 @@ describe('experiment', () => {
     const { state } = runScenario(
       scenario,
       createInlineWorld(scenario.setup, { listener: (event) => events.push(event) }),
-      englishReasonFormatter,
+      englishScenarioReasonFormatter,
     );
     expect([state.violations, state.time, events.some((event) => says(event, 'contactChecked'))]).toEqual([[], played.endTime, true]);
   });

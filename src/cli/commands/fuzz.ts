@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fuzzOneSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { englishWords } from '../../i18n/en/en.ts';
-import { describeFailure } from '../../i18n/en/fuzzWords.ts';
+import { describeFuzzFailure } from '../../i18n/en/fuzzWords.ts';
 import { plainText } from '../../i18n/text.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
@@ -77,7 +77,7 @@ function reportFailure(result: FuzzRunResult | ScheduleFuzzResult, settings: Fuz
   const printLine = (line: string): void => print(`${line}\n`);
   const { seed, finding, run } = result;
   if (finding === null) return;
-  const detail = 'harm' in finding ? plainText(describeFailure(finding.harm)) : finding.detail;
+  const detail = 'harm' in finding ? plainText(describeFuzzFailure(finding.harm)) : finding.detail;
   const command = `${subcommandLaunchPrefix('fuzz')} --seed ${seed}${reproductionOptions(settings)}`;
   printLine(`\nseed ${seed} (${result.arm}): ${style.red(finding.property)}, event ${finding.event} at ${finding.time} ms\n  ${detail}`);
   printLine(`  ${command}`);

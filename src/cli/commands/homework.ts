@@ -1,7 +1,7 @@
 /** `raft-playground homework`: grades students' answers. docs/teach/homework.md */
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
-import { describeLinkError } from '../../i18n/en/shareWords.ts';
-import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
+import { describeShareLinkError } from '../../i18n/en/shareWords.ts';
+import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
 import { gradeBatch } from '../../session/homework/batch.ts';
 import { formatCsv } from '../../session/homework/submissions.ts';
 import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
@@ -56,7 +56,7 @@ export const gradeHomeworkCommand = defineCommand(
     const isCode = hash === null || linkKindOf(hash) === 'w';
     const codeBatch = isCode ? parseCodeBatch(text, hash === null ? null : parseTask(hash, readCodeTaskLink)) : null;
     if (codeBatch !== null) {
-      if (!runsCode) throw new UsageError(writeRaftWords.homework.needsFlag);
+      if (!runsCode) throw new UsageError(writeRaftCourseWords.homework.needsFlag);
       const { start = startUserCodeProcess, patienceMs } = context;
       const grading = { start, ...(patienceMs !== undefined && { patienceMs }), seed: seed ?? randomSeed(), version: packageVersion() };
       return (await gradeAllSubmissions(codeBatch, format, grading, context)) ? EXIT_CODES.ok : EXIT_CODES.failed;
@@ -76,7 +76,7 @@ function parseTask<T>(hash: string, read: (hash: string) => T): T {
   try {
     return read(hash);
   } catch (error) {
-    if (error instanceof LinkError) throw new UsageError(`--task: ${describeLinkError(error.reason)}`);
+    if (error instanceof LinkError) throw new UsageError(`--task: ${describeShareLinkError(error.reason)}`);
     throw error;
   }
 }

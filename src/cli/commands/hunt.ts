@@ -13,7 +13,7 @@ import {
 } from '../../fuzzer/fuzzTypes.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { fuzzWords } from '../../i18n/en/fuzzWords.ts';
-import { formatDiagnostic } from '../../i18n/en/diagnostics.ts';
+import { formatCodeDiagnostic } from '../../i18n/en/diagnostics.ts';
 import { plainText } from '../../i18n/text.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -210,7 +210,7 @@ function loadCode(file: string, code: ClusterCode): ClusterCode {
   const { runs, slips } = checkUserCode(code.text, code.rule);
   const [error] = slips;
   if (runs || error === undefined) return code;
-  throw new UsageError(`${displayFileName(file)}${error.line === null ? '' : `:${error.line}`}: ${formatDiagnostic(error)}`);
+  throw new UsageError(`${displayFileName(file)}${error.line === null ? '' : `:${error.line}`}: ${formatCodeDiagnostic(error)}`);
 }
 
 function parseNodes(text: string, option: string): string[] {

@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import type { Resumable } from '../../base/resumable.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { formatProgress } from '../../i18n/en/appWords.ts';
-import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
+import { formatWorkProgress } from '../../i18n/en/appWords.ts';
+import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import { formatScenario } from '../../scenarios/export/export.ts';
@@ -72,7 +72,7 @@ async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPT
   const world = createInlineWorld(scenario.setup, { listener: (event) => traceFile?.add(event) });
   traceFile?.begin(world.simulation, () => world.violations());
   // The trace ends with a whole line, also after Ctrl+C.
-  const outcome = await runInterruptibly(runScenarioResumable(scenario, world, englishReasonFormatter), terminal).finally(() =>
+  const outcome = await runInterruptibly(runScenarioResumable(scenario, world, englishScenarioReasonFormatter), terminal).finally(() =>
     traceFile?.close(),
   );
   if (outcome === null) return EXIT_CODES.interrupted;
@@ -108,10 +108,10 @@ async function runInterruptibly<T>(work: Resumable<WorkProgress, T>, terminal: T
       if (next.done === true) return next.value;
       if (terminal.now() < pauseAt) continue;
       const { share } = next.value;
-      terminal.progress(`${share === null ? '' : `${Math.floor(share * 100)} %, `}${formatProgress(next.value)}`, LOG_PROGRESS_MS);
+      terminal.progress(`${share === null ? '' : `${Math.floor(share * 100)} %, `}${formatWorkProgress(next.value)}`, LOG_PROGRESS_MS);
       await yieldToEventLoop();
       if (isInterrupted) {
-        terminal.printError(`stopped at ${formatProgress(next.value)}; the state was not printed`);
+        terminal.printError(`stopped at ${formatWorkProgress(next.value)}; the state was not printed`);
         return null;
       }
       pauseAt = terminal.now() + SLICE_MS;

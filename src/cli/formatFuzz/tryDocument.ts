@@ -8,7 +8,7 @@ import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import { type ScenarioOutcome, runScenarioResumable } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
-import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { scenarioProblems } from '../reports/scenarioReport.ts';
 
 /** A run is cancelled after this much real time. */
@@ -62,7 +62,7 @@ export function tryFuzzedScenario(text: string, { events, clock }: ScenarioFuzzL
   if (events === 0) return done('read');
   try {
     const world = createInlineWorld(scenario.setup);
-    const work = runScenarioResumable(scenario, world, englishReasonFormatter);
+    const work = runScenarioResumable(scenario, world, englishScenarioReasonFormatter);
     for (;;) {
       const next = work.next();
       since = endSlice(since);

@@ -9,7 +9,7 @@ import { exportScenario, formatScenario } from '../../scenarios/export/export.ts
 import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
-import { describeFailure } from '../../i18n/en/fuzzWords.ts';
+import { describeFuzzFailure } from '../../i18n/en/fuzzWords.ts';
 import { plainText } from '../../i18n/text.ts';
 
 export interface ShrunkFuzzRun {
@@ -30,7 +30,11 @@ export function shrinkFuzzFailure(result: FuzzRunResult, bugs: readonly string[]
   const small = createReproductionRun(target, candidate.setup, finding.harm);
   playShrinkCandidate(small, candidate);
   return (
-    small.finding && { run: small.simulation.toRun(), event: small.finding.event, detail: plainText(describeFailure(small.finding.harm)) }
+    small.finding && {
+      run: small.simulation.toRun(),
+      event: small.finding.event,
+      detail: plainText(describeFuzzFailure(small.finding.harm)),
+    }
   );
 }
 

@@ -15,8 +15,8 @@ import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
 import type { DetectedFailure } from '../../fuzzer/checkedRun.ts';
-import { describeFailure } from '../../i18n/en/fuzzWords.ts';
-import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
+import { describeFuzzFailure } from '../../i18n/en/fuzzWords.ts';
+import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { plainText } from '../../i18n/text.ts';
 import { runManualTimingFaults, runSlowNodeFaults, type FuzzRunOptions, type FuzzRunResult, runMixedFaults } from '../../fuzzer/fuzzRun.ts';
 
@@ -60,7 +60,7 @@ export function fuzzScheduleExport(seed: number, options: FuzzRunOptions, cones:
   // With a bug enabled, the run is expected to fail. Without one, a failure is reported even if the schedule agrees with the run.
   const isCoreFailure = finding !== null && (options.bugs ?? []).length === 0;
   const coreFailure = isCoreFailure
-    ? { property: finding.property, detail: plainText(describeFailure(finding.harm)), event: finding.event, time: finding.time }
+    ? { property: finding.property, detail: plainText(describeFuzzFailure(finding.harm)), event: finding.event, time: finding.time }
     : null;
   return { seed, arm, events: eventCount, finding: coreFailure ?? found, undecided: isUndecided, run };
 }
@@ -153,7 +153,7 @@ function playSchedule({ document }: Schedule): {
       recordViolations(world, event, violationLines);
     },
   });
-  const { reports } = runScenario(scenario, world, englishReasonFormatter);
+  const { reports } = runScenario(scenario, world, englishScenarioReasonFormatter);
   const idle = reports.flatMap((report) =>
     report.kind === 'idle' || report.kind === 'failed' ? [`step ${report.step}: ${report.reason.kind}`] : [],
   );

@@ -1,7 +1,7 @@
 /** Formats the result of `check-logs`: the JSON document, and the same findings as sentences. */
 import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import { importerWords } from '../../i18n/en/importerWords.ts';
+import { logImporterWords } from '../../i18n/en/importerWords.ts';
 import { lostLeaderWords as leaderWords } from '../../i18n/en/lostLeader.ts';
 import { type LogCheckVerdict, logLinesProvingViolation } from '../../importers/checks/checkVerdict.ts';
 import { overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
@@ -22,7 +22,7 @@ import { joinLines } from '../io/terminal.ts';
 /** Returns the sentences that accompany the JSON, on standard error. The most important one comes last, where it stays visible. */
 export function formatLogCheckFindings(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const outcome = overallLogOutcome(trace, verdicts);
-  const [summary, changes] = [importerWords.summary(trace, verdicts), leaderChangeLines(trace)];
+  const [summary, changes] = [logImporterWords.summary(trace, verdicts), leaderChangeLines(trace)];
   return outcome === 'violated' || outcome === 'undecided' ? [...changes, ...summary] : [...summary, ...changes];
 }
 
@@ -36,7 +36,7 @@ export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly L
     countWithNoun(lineCount, 'line'),
     ...(trace.lanes.length > 0 ? [countWithNoun(trace.lanes.length, 'node')] : []),
   ];
-  const summary = importerWords.summary(trace, verdicts);
+  const summary = logImporterWords.summary(trace, verdicts);
   const verdict = summary.pop() ?? '';
   const changes = leaderChangeLines(trace);
   const answer = changes.pop();
@@ -63,22 +63,22 @@ export function buildLogCheckJson(trace: ImportedTrace, verdicts: readonly LogCh
     terms: termsOf(trace),
     outcome: overallLogOutcome(trace, verdicts),
     unread: unreadInputWarnings(trace).map((warning) => ({
-      says: importerWords.trouble(trace, warning),
-      line: importerWords.place(trace, warning),
+      says: logImporterWords.trouble(trace, warning),
+      line: logImporterWords.place(trace, warning),
       count: warning.count,
     })),
     verdicts: verdicts.map((verdict) => ({
       check: verdict.check,
       result: verdict.result,
-      says: importerWords.verdict(verdict),
+      says: logImporterWords.verdict(verdict),
       ...(verdict.result !== 'unasked' && { compared: verdict.asked }),
       ...(verdict.result === 'holds' && verdict.isPartial === true && { partial: true }),
       ...(verdict.result === 'holds' && verdict.initial !== undefined && { initialValues: verdict.initial }),
       ...(verdict.result === 'violated'
         ? {
             violations: verdict.found.map((found) => ({
-              says: importerWords.violation(trace, found),
-              lines: logLinesProvingViolation(trace, found).map((line) => importerWords.place(trace, line)),
+              says: logImporterWords.violation(trace, found),
+              lines: logLinesProvingViolation(trace, found).map((line) => logImporterWords.place(trace, line)),
             })),
           }
         : {}),
@@ -156,7 +156,7 @@ function timeText(report: LeaderChangeReport, change: LeaderChange): string {
 }
 
 function placesOf(trace: ImportedTrace, statements: readonly LeaderLossStatement[]): string[] {
-  return [...new Set(statements.flatMap(({ lines }) => lines.map((line) => importerWords.place(trace, line))))];
+  return [...new Set(statements.flatMap(({ lines }) => lines.map((line) => logImporterWords.place(trace, line))))];
 }
 
 /** Explains the leader changes. The evidence comes first and the conclusion last, where it stays visible in a terminal. */

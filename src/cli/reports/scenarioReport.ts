@@ -4,9 +4,9 @@ import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import {
   MAX_REPORT_LINE_LENGTH,
-  formatStepReport,
-  formatEmptyExpectation,
-  LINEARIZABILITY_UNDECIDED,
+  formatScenarioStepProblem,
+  formatEmptyExpectWarning,
+  LINEARIZABILITY_UNDECIDED_MESSAGE,
   formatViolationLine,
 } from '../../i18n/en/scenarioReport.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
@@ -21,13 +21,15 @@ const MAX_LOG_ENTRIES = 16;
 /** Returns a line for every note, failed step and violation. These accompany the JSON, on standard error. */
 export function scenarioProblems(scenario: Scenario, outcome: ScenarioOutcome): string[] {
   const violations = outcome.state.violations.map((violation) => `violated: ${formatViolationLine(violation)}`);
-  return [...stepProblems(scenario, outcome), ...(outcome.undecided ? [LINEARIZABILITY_UNDECIDED] : []), ...violations].map(printableLine);
+  return [...stepProblems(scenario, outcome), ...(outcome.undecided ? [LINEARIZABILITY_UNDECIDED_MESSAGE] : []), ...violations].map(
+    printableLine,
+  );
 }
 
 function stepProblems({ steps }: Scenario, { reports, unchecked }: ScenarioOutcome): string[] {
   return [
-    ...unchecked.map((each) => formatEmptyExpectation(each, steps.length)),
-    ...reports.flatMap((report) => formatStepReport(report, steps.length)),
+    ...unchecked.map((each) => formatEmptyExpectWarning(each, steps.length)),
+    ...reports.flatMap((report) => formatScenarioStepProblem(report, steps.length)),
   ];
 }
 
@@ -81,7 +83,7 @@ function verdictLines(scenario: Scenario, outcome: ScenarioOutcome, style: AnsiT
   return [
     ...shown,
     ...(hidden > 0 ? [style.dim(`${formatWithCommas(hidden)} more not shown. --json lists them all.`)] : []),
-    ...(outcome.undecided ? [formatPassFailLine('undecided', LINEARIZABILITY_UNDECIDED, style)] : []),
+    ...(outcome.undecided ? [formatPassFailLine('undecided', LINEARIZABILITY_UNDECIDED_MESSAGE, style)] : []),
     ...(outcome.ok && !outcome.undecided
       ? [formatPassFailLine('passed', 'No expectation failed, and no property was violated.', style)]
       : []),

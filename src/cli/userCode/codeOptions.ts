@@ -2,7 +2,7 @@
  * Defines the options shared by commands that run user code. The command line has no sandbox, so code inside a document runs only with
  * `--run-code`.
  */
-import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
+import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
 import { parseSeed } from '../../session/homework/codeGrade.ts';
 import { displayFileName } from '../io/files.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
@@ -18,6 +18,6 @@ export function codeNotAllowedError(file: string): UsageError {
 /** Parses `--seed` of `test` and `homework`. */
 export function parseGradingSeed(text: string, option: string): number {
   const seed = parseSeed(text);
-  if (seed === null) throw new ArgumentError(`${option}: ${writeRaftWords.homework.badSeed}`);
+  if (seed === null) throw new ArgumentError(`${option}: ${writeRaftCourseWords.homework.badSeed}`);
   return seed;
 }

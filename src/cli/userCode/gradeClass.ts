@@ -1,7 +1,7 @@
 /** Implements `homework --run-code`. It grades code submissions one at a time, and prints each row as soon as it is final. */
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
-import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
+import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
 import { formatCsv } from '../../session/homework/submissions.ts';
 import { type CodeAnswerBatch, type CodeAnswerRow, codeBatchTotals } from '../../session/homework/codeBatch.ts';
 import { type GradingConditions, INCONCLUSIVE_GRADES } from '../../session/homework/codeGrade.ts';
@@ -24,7 +24,7 @@ const isGraded = ({ verdict }: CodeAnswerRow): boolean => !INCONCLUSIVE_GRADES.i
 
 /** Prints a table. Column widths are computed in advance, so that rows can be printed before all verdicts are known. */
 function tablePrinter({ task, rows: all }: CodeAnswerBatch, conditions: GradingConditions, style: AnsiTextStyles): RowPrinter {
-  const { columns, name, verdict, verdicts, tests, note } = writeRaftWords.homework;
+  const { columns, name, verdict, verdicts, tests, note } = writeRaftCourseWords.homework;
   const widest = (texts: readonly string[]): number =>
     texts.reduce((max, text) => Math.max(max, escapeAndTruncate(text, MAX_CELL_LENGTH).length), 0);
   const [nameWidth, verdictWidth] = [widest([columns.name, ...all.map(name)]), widest(verdicts)];
@@ -40,19 +40,19 @@ function tablePrinter({ task, rows: all }: CodeAnswerBatch, conditions: GradingC
       .join('  ')
       .trimEnd();
   return {
-    head: `${writeRaftWords.homework.terms(conditions)}\n\n${style.dim(line(columns))}\n`,
+    head: `${writeRaftCourseWords.homework.terms(conditions)}\n\n${style.dim(line(columns))}\n`,
     row: (row) =>
       `${colorByVerdict(line({ row: `${row.row}`, name: name(row), verdict: verdict(row), tests: tests(row), note: note(row) }), row, style)}\n`,
     foot(marked) {
       const { passed, students, notJudged } = codeBatchTotals(marked);
-      const rest = notJudged === 0 ? '' : `, ${notJudged} ${writeRaftWords.homework.notJudged}`;
+      const rest = notJudged === 0 ? '' : `, ${notJudged} ${writeRaftCourseWords.homework.notJudged}`;
       return `\n${escapeAndTruncate(task.title, MAX_CELL_LENGTH)}: ${words.answers.of(passed, students)} ${words.answers.passed}${rest}\n`;
     },
   };
 }
 
 function csvPrinter(_batch: CodeAnswerBatch, conditions: GradingConditions): RowPrinter {
-  const { table } = writeRaftWords.homework;
+  const { table } = writeRaftCourseWords.homework;
   return { head: formatCsv(table([], conditions)), row: (row) => formatCsv(table([row], conditions).slice(1)), foot: () => '' };
 }
 
@@ -70,7 +70,7 @@ function jsonPrinter({ task }: CodeAnswerBatch, conditions: GradingConditions): 
             leftOut: verdict.leftOut,
           }
         : null;
-    const note = writeRaftWords.homework.note(each);
+    const note = writeRaftCourseWords.homework.note(each);
     return {
       row,
       name,

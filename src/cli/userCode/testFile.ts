@@ -9,7 +9,7 @@ import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
-import { formatDiagnostic } from '../../i18n/en/diagnostics.ts';
+import { formatCodeDiagnostic } from '../../i18n/en/diagnostics.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
 import {
   didAllTestsPass,
@@ -47,7 +47,7 @@ export function formatCodeProblem(file: UserSourceFile, { line, says }: CodeProb
   return `${line === null ? '' : `${formatSourceLocation(file, line)}\n`}${escapeAndTruncate(says, 1000)}\n`;
 }
 
-const problemOf = (diagnostic: Diagnostic): CodeProblem => ({ line: diagnostic.line, says: formatDiagnostic(diagnostic) });
+const problemOf = (diagnostic: Diagnostic): CodeProblem => ({ line: diagnostic.line, says: formatCodeDiagnostic(diagnostic) });
 
 /** The tests yield to the event loop this often, so that queued messages are sent. */
 const SLICE_MS = 50;

@@ -5,7 +5,7 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { formatDiagnostic } from '../../i18n/en/diagnostics.ts';
+import { formatCodeDiagnostic } from '../../i18n/en/diagnostics.ts';
 import { ExternalProgramAdapter } from '../../userCode/execNode.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { resolveUserPath } from '../io/invocation.ts';
@@ -70,7 +70,7 @@ export async function testExternalRaftProgram(
     return didAllTestsPass(result) ? EXIT_CODES.ok : EXIT_CODES.failed;
   } catch (error) {
     if (!(error instanceof UserCodeError)) throw error;
-    const says = formatDiagnostic(error.slip);
+    const says = formatCodeDiagnostic(error.slip);
     if (json) printDocument({ passed: false, summary: says, slips: [{ line: null, says }], tests: [] });
     else print(`${says}\n`);
     return EXIT_CODES.failed;

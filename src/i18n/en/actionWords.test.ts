@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { memberActionWords } from './actionWords.ts';
+import { membershipActionWords } from './actionWords.ts';
 
 it('says to whom one can hand over, and why not', () => {
-  expect([memberActionWords.handOverTo('S2', 0), memberActionWords.handOverTo('S2', 3)]).toEqual(['To S2', 'To S2, 3 behind']);
-  expect(memberActionWords.notNow('nobodyLeads')).toMatchInlineSnapshot(`"Not now: no node leads now."`);
+  expect([membershipActionWords.handOverTo('S2', 0), membershipActionWords.handOverTo('S2', 3)]).toEqual(['To S2', 'To S2, 3 behind']);
+  expect(membershipActionWords.notNow('nobodyLeads')).toMatchInlineSnapshot(`"Not now: no node leads now."`);
 });

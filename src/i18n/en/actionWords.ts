@@ -6,7 +6,7 @@ import type { MemberAction } from '../../session/facts/members/memberFacts.ts';
 
 // The name of every action, and the messages shown when an action can't be performed.
 
-export const actionWords = {
+export const userActionWords = {
   groups: {
     time: 'Time',
     nodes: 'Nodes',
@@ -96,7 +96,7 @@ export const actionWords = {
 
 // Labels of the actions on a node's membership, leadership and snapshot, and the reasons why one is unavailable.
 
-export const memberActionWords = {
+export const membershipActionWords = {
   labels: {
     learner: 'Make learner',
     voter: 'Make voter',
@@ -127,5 +127,5 @@ export const memberActionWords = {
     notThere: 'it isn’t in this run',
     noOtherVoter: 'there is no other voter',
   } satisfies Record<MemberActionBlocker, string>,
-  notNow: (reason: MemberActionBlocker) => `Not now: ${memberActionWords.whyNot[reason]}.`,
+  notNow: (reason: MemberActionBlocker) => `Not now: ${membershipActionWords.whyNot[reason]}.`,
 };

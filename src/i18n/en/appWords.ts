@@ -212,7 +212,7 @@ export const commonWords = {
 
 // Messages and recovery buttons shown when the simulation engine stops or doesn't respond.
 
-export const engineWords = {
+export const engineStatusWords = {
   label: 'Engine',
   silent: (seconds: number) => `The engine hasn’t answered for ${seconds} seconds.`,
   maybe: 'It may be busy, or it may have crashed.',
@@ -237,17 +237,17 @@ const workTitles: Readonly<Partial<Record<LongWorkStatus['op'], string>>> = {
 };
 
 /** Formats the progress of a long-running operation: `step 3 of 18, 120,000 events, 4,500 ms of virtual time`. */
-export function formatProgress({ step, events, time }: WorkProgress): string {
+export function formatWorkProgress({ step, events, time }: WorkProgress): string {
   const at = step === null ? '' : `step ${formatWithCommas(step.number)} of ${formatWithCommas(step.of)}, `;
   return `${at}${formatWithCommas(events)} ${events === 1 ? 'event' : 'events'}, ${formatWithCommas(Math.round(time))} ms of virtual time`;
 }
 
 /** Labels of the progress indicator for long-running engine operations. */
-export const progressWords = {
+export const progressIndicatorWords = {
   label: 'Under way',
   title: (op: LongWorkStatus['op']) => workTitles[op] ?? 'Working',
   percent: (share: number) => `${Math.floor(share * 100)} %`,
-  progress: formatProgress,
+  progress: formatWorkProgress,
   /** The progress announcement for screen readers, repeated from time to time. */
   spoken: (title: string, share: number | null) =>
     `${title}${share === null ? '' : `: ${Math.floor(share * 100)} percent`}. Escape cancels it.`,
@@ -256,7 +256,7 @@ export const progressWords = {
 };
 
 /** Labels for situations in which the user has to choose how to continue: slow playback, a new run, or a violation. */
-export const promptWords = {
+export const decisionPromptWords = {
   /** Shown when the machine can't keep up with the requested playback speed. */
   slower: {
     short: (reached: string) => `(${reached})`,
@@ -289,7 +289,7 @@ export interface NumberFieldError {
   readonly found: string | null;
 }
 
-export const formWords = {
+export const formValidationWords = {
   number: ({ where, low, high, whole, unit, found }: NumberFieldError) => {
     const upTo = high === null ? `of at least ${low}` : `from ${low} to ${high}`;
     return `${where}: expected ${whole ? 'a whole number' : 'a number'} ${upTo}${unit}, found ${found === null ? 'nothing' : `“${found}”`}.`;
@@ -306,7 +306,7 @@ export const formWords = {
 
 // Messages about opening scenario files and exporting the run as one.
 
-export const fileWords = {
+export const fileOpeningWords = {
   pasted: 'Pasted text',
   tooLarge: (name: string, bytes: number) => `${name}: expected a scenario of at most 5 MB, found ${Math.round(bytes / 1e6)} MB.`,
   notOpened: (name: string, why: FailureReason) => `${name} couldn’t be opened: ${formatFailureReason(why)}`,
@@ -322,7 +322,7 @@ export const fileWords = {
 
 // Messages about exporting a run as a schedule: a scenario in which every delivery, loss, timer and disk write is an explicit step.
 
-export const scheduleWords = {
+export const scheduleExportWords = {
   ledTo: 'Only what led to this',
   ledToTitle: 'Download a scenario with only the steps that lead to this event',
   /** Returns the title from which the exported file's name is made. */
@@ -333,7 +333,7 @@ export const scheduleWords = {
 
 // Labels of the calm layout, which shows only the stage and a short narration, with buttons that reveal the other panels.
 
-export const calmLayoutWords = {
+export const simplifiedLayoutWords = {
   /** The accessible name of the narration column. */
   now: 'Now',
   everything: { label: 'Show everything', on: 'Everything is shown. Show less (Shift E)', off: 'Show everything (Shift E)' },

@@ -6,13 +6,13 @@ import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { RequestAttempt } from '../../session/facts/requestAttempts.ts';
 import type { ClientOperation, ClientSettings } from '../../trace/client.ts';
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
-import { operationLabels, formatOperation } from './operationWords.ts';
+import { clientOperationLabels, formatClientOperation } from './operationWords.ts';
 import { countWithNoun, formatMs } from './nouns.ts';
 import { plainText } from '../text.ts';
 import { describeRequestFailure } from './refusals.ts';
 
 export const autoClientWords = {
-  labels: operationLabels,
+  labels: clientOperationLabels,
   add: 'Add client',
   stopAll: 'Stop all',
   timeShown: 'Time shown',
@@ -28,7 +28,7 @@ export const autoClientWords = {
   interval: describeInterval,
   choose: 'Each bar runs from the first request to the final answer. Choose a bar to see its tries.',
   chosen: 'Chosen operation',
-  operation: formatOperation,
+  operation: formatClientOperation,
   story: summarizeOperation,
   tries: 'Tries',
   took: formatMs,
@@ -90,7 +90,7 @@ const outcomes: Record<ClientOperation['outcome'], string> = { open: 'still wait
 
 function describeInterval(of: ClientOperation): string {
   const { client, number, outcome, attempts } = of;
-  return `${client} #${number}: ${formatOperation(of)}, ${outcomes[outcome]}, ${countWithNoun(attempts, 'try', 'tries')}`;
+  return `${client} #${number}: ${formatClientOperation(of)}, ${outcomes[outcome]}, ${countWithNoun(attempts, 'try', 'tries')}`;
 }
 
 /** Summarises an operation's timing, attempts and outcome. `nodes` are the nodes that the client contacted. */

@@ -1,7 +1,7 @@
 /** Formats citations of sections of the Raft paper and the thesis. */
 
 /** A formatted citation of a section or figure in the Raft paper or dissertation, such as `§5.3`. */
-export interface SectionLabel {
+export interface PaperCitationLabel {
   readonly label: string;
   /** The citation with the publication's full title, for a tooltip. */
   readonly title: string;
@@ -16,7 +16,7 @@ const publications = {
  * Formats a citation code: `P5.3` is §5.3 of the paper, `T6.4` is §6.4 of the dissertation, and `P Fig. 2` is Figure 2. An
  * unknown code is returned unchanged.
  */
-export function sectionLabel(section: string): SectionLabel {
+export function formatPaperCitation(section: string): PaperCitationLabel {
   const found = /^([PT])\s*(?:Fig\. (\d+)|([\d.]+))$/.exec(section.trim());
   if (found === null) return { label: section, title: section };
   const [, text, figure, number] = found;
@@ -28,12 +28,12 @@ export function sectionLabel(section: string): SectionLabel {
  * Formats a comma-separated list of citation codes, such as `P8, T6.4`. A bare figure, as in `P7, Fig. 13`, belongs to the
  * publication cited before it.
  */
-export function sectionLabels(section: string): SectionLabel[] {
+export function formatPaperCitations(section: string): PaperCitationLabel[] {
   let text = '';
   return section.split(',').map((part) => {
     const place = part.trim();
     const named = /^[PT]/.exec(place)?.[0];
     text = named ?? text;
-    return sectionLabel(place.startsWith('Fig.') ? `${text} ${place}` : place);
+    return formatPaperCitation(place.startsWith('Fig.') ? `${text} ${place}` : place);
   });
 }

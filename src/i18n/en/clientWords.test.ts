@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientRequest } from '../../raft/types.ts';
 import type { RequestState, RequestRecord } from '../../trace/event.ts';
-import { clientWords } from './clientWords.ts';
+import { clientRequestFormWords } from './clientWords.ts';
 
 function request(is: Partial<RequestState> = {}, asks: ClientRequest = { op: 'propose', command: { set: ['x', '7'] } }): RequestRecord {
   return {
@@ -20,18 +20,24 @@ function request(is: Partial<RequestState> = {}, asks: ClientRequest = { op: 'pr
 
 describe('what became of a request', () => {
   it('waits, and says where', () => {
-    expect(clientWords.asked(request())).toBe('set x=7');
-    expect(clientWords.outcome(request(), 19)).toMatchInlineSnapshot(`"waiting for a majority at index 19"`);
-    expect(clientWords.outcome(request(), null)).toMatchInlineSnapshot(`"waiting for S2"`);
-    expect(clientWords.outcome(request({}, { op: 'change', voters: ['S1'], learners: [] }), null)).toMatchInlineSnapshot(
+    expect(clientRequestFormWords.asked(request())).toBe('set x=7');
+    expect(clientRequestFormWords.outcome(request(), 19)).toMatchInlineSnapshot(`"waiting for a majority at index 19"`);
+    expect(clientRequestFormWords.outcome(request(), null)).toMatchInlineSnapshot(`"waiting for S2"`);
+    expect(clientRequestFormWords.outcome(request({}, { op: 'change', voters: ['S1'], learners: [] }), null)).toMatchInlineSnapshot(
       `"waiting until the new members are committed"`,
     );
-    expect(clientWords.outcome(request({}, { op: 'transfer', target: 'S3' }), null)).toMatchInlineSnapshot(`"waiting until S3 leads"`);
+    expect(clientRequestFormWords.outcome(request({}, { op: 'transfer', target: 'S3' }), null)).toMatchInlineSnapshot(
+      `"waiting until S3 leads"`,
+    );
   });
 
   it('is done, with the index and the time it took', () => {
-    expect(clientWords.outcome(request({ status: 'ok' }), 19)).toMatchInlineSnapshot(`"done at index 19"`);
-    expect([clientWords.took(null), clientWords.took(0), clientWords.took(34)]).toEqual(['', 'at once', '34 ms']);
+    expect(clientRequestFormWords.outcome(request({ status: 'ok' }), 19)).toMatchInlineSnapshot(`"done at index 19"`);
+    expect([clientRequestFormWords.took(null), clientRequestFormWords.took(0), clientRequestFormWords.took(34)]).toEqual([
+      '',
+      'at once',
+      '34 ms',
+    ]);
   });
 
   it.each([
@@ -41,7 +47,7 @@ describe('what became of a request', () => {
     [{ cas: ['x', '1', '2'] }, false, 'not swapped, another value was there'],
     [{ append: ['l', 'v'] }, 3, 'appended, 3 in the list'],
   ] as const)('tells the result of %o → %s', (command, result, words) => {
-    expect(clientWords.outcome(request({ status: 'ok', result }, { op: 'propose', command }), null)).toBe(words);
+    expect(clientRequestFormWords.outcome(request({ status: 'ok', result }, { op: 'propose', command }), null)).toBe(words);
   });
 
   it.each([
@@ -53,15 +59,17 @@ describe('what became of a request', () => {
     [{ op: 'transfer', target: 'S3' }, null, 'hand over to S3', 'done, S3 leads'],
   ] as const)('tells what came of %o → %s', (asks, result, command, outcome) => {
     const done = request({ status: 'ok', result }, asks);
-    expect([clientWords.asked(done), clientWords.outcome(done, null)]).toEqual([command, outcome]);
+    expect([clientRequestFormWords.asked(done), clientRequestFormWords.outcome(done, null)]).toEqual([command, outcome]);
   });
 
   it('was refused, or is unknown when the leader was gone first', () => {
     const reason = { kind: 'notLeader', node: 'S2', leader: 'S5' } as const;
-    expect(clientWords.outcome(request({ status: 'refused', reason, leader: 'S5' }), null)).toMatchInlineSnapshot(
+    expect(clientRequestFormWords.outcome(request({ status: 'refused', reason, leader: 'S5' }), null)).toMatchInlineSnapshot(
       `"S2 is not the leader; ask S5"`,
     );
-    expect(clientWords.outcome(request({ status: 'refused' }), null)).toBe('S2 refused');
-    expect(clientWords.outcome(request({ status: 'unknown' }), 19)).toMatchInlineSnapshot(`"S2 stopped leading before it could tell"`);
+    expect(clientRequestFormWords.outcome(request({ status: 'refused' }), null)).toBe('S2 refused');
+    expect(clientRequestFormWords.outcome(request({ status: 'unknown' }), 19)).toMatchInlineSnapshot(
+      `"S2 stopped leading before it could tell"`,
+    );
   });
 });

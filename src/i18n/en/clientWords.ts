@@ -9,19 +9,19 @@ import type { DictRefusal } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import { plainText } from '../text.ts';
-import { formatCommand, formatMembers } from './commandWords.ts';
+import { formatLogEntryCommand, formatVotersAndLearners } from './commandWords.ts';
 import { truncateText, formatMs, readModeWord } from './nouns.ts';
-import { describeRefusal, describeRequestFailure } from './refusals.ts';
+import { describeCommandRefusal, describeRequestFailure } from './refusals.ts';
 
 /** Formats a request on one line: `set x=7`, `read x (lease)`, `members S1 S2 +S3`, `hand over to S3`. */
-export function formatRequest(request: ClientRequest): string {
+export function formatClientRequest(request: ClientRequest): string {
   switch (request.op) {
     case 'propose':
-      return formatCommand(request.command);
+      return formatLogEntryCommand(request.command);
     case 'read':
       return `read ${request.key} (${readModeWord(request.mode)})`;
     case 'change':
-      return `members ${formatMembers(request.voters, request.learners)}`;
+      return `members ${formatVotersAndLearners(request.voters, request.learners)}`;
     case 'transfer':
       return `hand over to ${request.target}`;
     default:
@@ -99,7 +99,7 @@ function readResult(local: boolean, result: RequestRecord['result']): string {
 
 // Labels of the client bar, in which the user sends requests manually (paper §8, dissertation §6.3 and §6.4).
 
-export const clientWords = {
+export const clientRequestFormWords = {
   form: 'Client request',
   operation: 'Operation',
   operations: { set: 'set', delete: 'delete', cas: 'compare-and-set', append: 'append', read: 'read' },
@@ -118,7 +118,7 @@ export const clientWords = {
   noLeader: 'There’s no leader right now. Wait for an election, or choose a node to send to.',
   noNode: (node: NodeId) => `There’s no node ${node} in this cluster. Choose another one.`,
   /** Explains why a command can't be sent. */
-  problem: (of: DictRefusal) => plainText(describeRefusal(of)),
+  problem: (of: DictRefusal) => plainText(describeCommandRefusal(of)),
   addActing: 'Add an automatic client',
   session: {
     label: 'Client session',
@@ -131,7 +131,7 @@ export const clientWords = {
       'A client with a name numbers its commands. The cluster applies each number only once, even if several nodes get it. ' +
       'Without a name, a retry takes effect again.',
   },
-  asked: formatRequest,
+  asked: formatClientRequest,
   outcome: describeOutcome,
   answerAhead: describeExpectedReply,
   states: { waiting: 'waiting', done: 'done', refused: 'refused', unknown: 'unknown' },
@@ -166,10 +166,10 @@ function formatDuration(ms: number | null): string {
 // Short labels for the operations of automatic clients, which have to fit on a timeline mark (paper §8, dissertation §6.3).
 
 /** Formats a request without its session: `append list←c1.3`, `set x=c1.4`, `read x`. The written value already identifies the client. */
-export function formatRequestShort(request: ClientRequest): string {
+export function formatClientRequestShort(request: ClientRequest): string {
   if (request.op === 'propose' && request.command !== null) {
     const { client: _client, seq: _seq, ...command } = request.command;
-    return formatCommand(command);
+    return formatLogEntryCommand(command);
   }
   return request.op === 'read' ? `read ${request.key}` : request.op;
 }
@@ -178,7 +178,7 @@ export function formatRequestShort(request: ClientRequest): string {
  * Formats an operation's result, such as `→ 4`: the list's length, the value read, or whether a deleted key existed. Empty if the
  * operation hasn't succeeded or has no result.
  */
-export function formatResultShort({ outcome, asks: asked, result }: ClientOperation): string {
+export function formatOperationResultShort({ outcome, asks: asked, result }: ClientOperation): string {
   if (outcome !== 'ok') return '';
   const words = resultWords(result);
   if (asked.op === 'read') return `→ ${words || 'nothing'}`;

@@ -6,22 +6,22 @@ import { unreachable } from '../../base/assert.ts';
 import type { Command, DictCommand, NodeId, SessionFields } from '../../raft/types.ts';
 import type { DiskSettings, LinkEnd, LinkSettings, RunCommand } from '../../trace/command.ts';
 import { joinTexts, plainText, say, type RichText } from '../text.ts';
-import { truncateText, configLabel, nodeGroups, formatMs, node, readModeWord } from './nouns.ts';
+import { truncateText, formatConfigMembers, nodeGroups, formatMs, node, readModeWord } from './nouns.ts';
 
 /**
  * Formats a log entry's command on one line: `set x=7`, `delete x`, `cas x: 7→8`, `append l←v`, `no-op`, `read x`,
  * `members S1 S2`. A command from a client session ends with the client and sequence number: `set x=7 (c1 #2)`.
  */
-export function formatCommand(command: Command): string {
+export function formatLogEntryCommand(command: Command): string {
   if (command === null) return 'no-op';
   if ('read' in command) return `read ${command.read}`;
-  if ('config' in command) return `members ${configLabel(command.config)}`;
-  const stamp = formatSessionStamp(command);
+  if ('config' in command) return `members ${formatConfigMembers(command.config)}`;
+  const stamp = formatClientAndSequence(command);
   return `${formatDictCommand(command)}${stamp === null ? '' : ` (${stamp})`}`;
 }
 
 /** Formats a command's client and sequence number: `c1 #2`. Null if the command has no session. */
-export function formatSessionStamp({ client, seq }: SessionFields): string | null {
+export function formatClientAndSequence({ client, seq }: SessionFields): string | null {
   if (client === undefined) return null;
   return seq === undefined ? client : `${client} #${seq}`;
 }
@@ -78,8 +78,8 @@ function percent(share: number): string {
 }
 
 /** Formats a list of voters and learners: `S1 S2 S3`, or `S1 S2 +S3` if S3 is a learner. */
-export function formatMembers(voters: readonly NodeId[], learners: readonly NodeId[]): string {
-  return configLabel({ voters, votersOutgoing: [], learners });
+export function formatVotersAndLearners(voters: readonly NodeId[], learners: readonly NodeId[]): string {
+  return formatConfigMembers({ voters, votersOutgoing: [], learners });
 }
 
 /** Describes a run command briefly enough for a timeline flag: `crash S1`, `set x=9 at S3`. */
@@ -108,11 +108,11 @@ export function describeRunCommand(command: RunCommand): string {
     case 'heal':
       return command.links === null ? 'heal all links' : `heal ${formatLinks(command.links)}`;
     case 'propose':
-      return `${truncateText(formatCommand(command.command))} at ${command.to}`;
+      return `${truncateText(formatLogEntryCommand(command.command))} at ${command.to}`;
     case 'read':
       return `read ${truncateText(command.key, 24)} (${readModeWord(command.mode)}) at ${command.to}`;
     case 'change':
-      return `change members to ${formatMembers(command.voters, command.learners)} at ${command.via}`;
+      return `change members to ${formatVotersAndLearners(command.voters, command.learners)} at ${command.via}`;
     case 'transfer':
       return `transfer leadership from ${command.from} to ${command.to}`;
     case 'compact':

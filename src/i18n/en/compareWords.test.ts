@@ -3,9 +3,9 @@ import { compareMetrics, diffSetups } from '../../session/facts/comparedMetrics.
 import { emptyRunMetrics } from '../../session/contract/comparison.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
-import { compareWords } from './compareWords.ts';
+import { clusterComparisonWords } from './compareWords.ts';
 
-const { figures } = compareWords;
+const { figures } = clusterComparisonWords;
 
 it('tells the figures that differ in one sentence', () => {
   const busy = { ...emptyFrame, metrics: { ...emptyRunMetrics, elections: 2, messages: 1234, leaderlessMs: 187.4 } };
@@ -26,7 +26,7 @@ it('calls the sides by what they differ in', () => {
   const a: RunSetup = { seed: 1, cluster, network: defaultNetwork, disk: defaultDisk };
   const named = (b: RunSetup) => {
     const all = diffSetups(a, b);
-    return [compareWords.subject(all), compareWords.side(all, a, 0), compareWords.side(all, b, 1)];
+    return [clusterComparisonWords.subject(all), clusterComparisonWords.side(all, a, 0), clusterComparisonWords.side(all, b, 1)];
   };
   const with_ = (is: Partial<RunSetup['cluster']>): RunSetup => ({ ...a, cluster: { ...cluster, ...is } });
   expect(named(a)).toEqual(['nothing', 'first cluster', 'second cluster']);
@@ -35,9 +35,9 @@ it('calls the sides by what they differ in', () => {
 });
 
 it('says how many options differ', () => {
-  expect(compareWords.dialog.differs([])).toMatchInlineSnapshot(`"The same so far."`);
-  expect(compareWords.dialog.differs(['PreVote'])).toMatchInlineSnapshot(`"Differs in PreVote."`);
-  expect(compareWords.dialog.differs(['PreVote', 'CheckQuorum'])).toMatchInlineSnapshot(
+  expect(clusterComparisonWords.dialog.differs([])).toMatchInlineSnapshot(`"The same so far."`);
+  expect(clusterComparisonWords.dialog.differs(['PreVote'])).toMatchInlineSnapshot(`"Differs in PreVote."`);
+  expect(clusterComparisonWords.dialog.differs(['PreVote', 'CheckQuorum'])).toMatchInlineSnapshot(
     `"Differs in 2 options. With only one, it’s easier to see what it does."`,
   );
 });

@@ -7,10 +7,10 @@ import { appWords } from './appWords.ts';
 import { describeRunCommand } from './commandWords.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
-import { optionWords } from './runWords.ts';
-import { describeRefusal } from './refusals.ts';
+import { raftOptionWords } from './runWords.ts';
+import { describeCommandRefusal } from './refusals.ts';
 
-export const compareWords = {
+export const clusterComparisonWords = {
   dialog: {
     title: 'Compare with a second cluster',
     detail: 'It runs beside this one, with the same seed and the same commands. Which option should differ?',
@@ -31,7 +31,7 @@ export const compareWords = {
     change: 'Change…',
     onlyInA: 'Only in A',
     command: (command: RunCommand) => describeRunCommand(command),
-    refused: (time: number, reason: RefusalReason) => `at ${formatMsAsSeconds(time)} s. ${plainText(describeRefusal(reason))}`,
+    refused: (time: number, reason: RefusalReason) => `at ${formatMsAsSeconds(time)} s. ${plainText(describeCommandRefusal(reason))}`,
     before: (count: number) => `and ${count} before.`,
   },
   subject: listDifferences,
@@ -66,13 +66,13 @@ export const compareWords = {
 
 /** Lists what differs between the two clusters, such as `PreVote` or `PreVote, Bugs`. */
 function listDifferences({ options, bugs, code }: SetupDifferences): string {
-  const all = [...options.map(({ key }) => optionWords.table[key].label), ...(bugs ? ['Bugs'] : []), ...(code ? ['Code'] : [])];
+  const all = [...options.map(({ key }) => raftOptionWords.table[key].label), ...(bugs ? ['Bugs'] : []), ...(code ? ['Code'] : [])];
   return all.length === 0 ? 'nothing' : all.join(', ');
 }
 
 /** Names one cluster by its values of the settings that differ. `which` is 0 for the first cluster and 1 for the second. */
 function clusterLabel({ options, bugs, code }: SetupDifferences, { cluster }: RunSetup, which: 0 | 1): string {
-  const values = options.map((entry) => `${optionWords.table[entry.key].label} ${optionWords.value(entry, cluster.options)}`);
+  const values = options.map((entry) => `${raftOptionWords.table[entry.key].label} ${raftOptionWords.value(entry, cluster.options)}`);
   if (bugs) values.push(cluster.bugs.length === 0 ? 'no bug' : cluster.bugs.join(', '));
   if (code) values.push(cluster.code?.nodes?.length === 0 ? 'the paper' : 'your code');
   return values.length === 0 ? (which === 0 ? 'first cluster' : 'second cluster') : values.join(', ');
@@ -103,6 +103,6 @@ function formatMetric(value: MetricValue): string {
 function announceMetrics(figures: readonly ComparedMetric[]): string {
   const differing = figures
     .filter((figure) => figure.differs)
-    .map(({ id, a, b }) => `${compareWords.figures.rows[id].label}: ${formatMetric(a)} and ${formatMetric(b)}`);
+    .map(({ id, a, b }) => `${clusterComparisonWords.figures.rows[id].label}: ${formatMetric(a)} and ${formatMetric(b)}`);
   return differing.length === 0 ? 'No figure differs so far.' : `${differing.join('; ')}.`;
 }

@@ -6,10 +6,10 @@ import { MAX_CONSOLE_LINES, type ConsoleLine, createConsoleReader } from '../../
 import { buildNodeFile, formatNodeFile as textOf, type NodeFile } from '../../session/facts/console/nodeFiles.ts';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../session/facts/frame.testkit.ts';
 import { plainText } from '../text.ts';
-import { consoleWords } from './consoleWords.ts';
+import { nodeConsoleWords } from './consoleWords.ts';
 
-const read = (line: ConsoleLine): string => plainText(consoleWords.line(line.fact));
-const fileText = (file: NodeFile): string => textOf(file, consoleWords.notOnDisk);
+const read = (line: ConsoleLine): string => plainText(nodeConsoleWords.line(line.fact));
+const fileText = (file: NodeFile): string => textOf(file, nodeConsoleWords.notOnDisk);
 
 const heard = (id: number, leader: string): TraceEvent =>
   traceEvent({ id, time: id * 10, notes: [note('leaderKnown', 'recognisesLeader', { leader, term: id })] });
@@ -240,14 +240,14 @@ describe('a node’s files', () => {
     const file = buildNodeFile({ ...node, durableIndex: 2 }, '.log');
     expect(file.durable).toEqual(['{"index":1,"term":1,"command":{"set":["x","3"]}}', '{"index":2,"term":1,"command":null}']);
     expect(file.volatile).toEqual(['{"index":3,"term":2,"command":{"delete":"x"}}']);
-    expect(fileText(file)).toBe([...file.durable, consoleWords.notOnDisk, ...file.volatile, ''].join('\n'));
+    expect(fileText(file)).toBe([...file.durable, nodeConsoleWords.notOnDisk, ...file.volatile, ''].join('\n'));
   });
 
   it('count from the snapshot', () => {
     const file = buildNodeFile(makeNodeFrame('S2', { snapshotIndex: 12, entries: makeEntries([1, 2], 12), durableIndex: 13 }), '.log');
     expect([file.durable.length, file.volatile.length]).toEqual([1, 1]);
     expect(file.remark).toEqual({ kind: 'snapshot', upTo: 12 });
-    expect(consoleWords.remark({ kind: 'snapshot', upTo: 12 })).toMatchInlineSnapshot(`"Entries up to 12 are in the snapshot."`);
+    expect(nodeConsoleWords.remark({ kind: 'snapshot', upTo: 12 })).toMatchInlineSnapshot(`"Entries up to 12 are in the snapshot."`);
   });
 
   it('show a new term in memory beside the old one on disk', () => {

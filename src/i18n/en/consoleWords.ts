@@ -6,12 +6,12 @@ import type { NodeFrame } from '../../session/contract/frame.ts';
 import type { ConsoleFact } from '../../session/facts/console/consoleLines.ts';
 import type { NodeFileRemark, NodeFile } from '../../session/facts/console/nodeFiles.ts';
 import { say, type RichText } from '../text.ts';
-import { formatCommand } from './commandWords.ts';
+import { formatLogEntryCommand } from './commandWords.ts';
 import {
   formatCharRange,
   truncateText,
-  configClause,
-  configMembersText,
+  describeClusterConfig,
+  describeConfigMembers,
   countWithNoun,
   entry,
   index,
@@ -27,7 +27,7 @@ import { describeRequestFailure } from './refusals.ts';
 
 // Labels and lines of a node's console and file views. The lines are terse, like the log output of the raftos lab.
 
-export const consoleWords = {
+export const nodeConsoleWords = {
   line,
   /** The separator between a file's durable lines and those only in memory, on screen and in downloads. */
   notOnDisk: '— not yet on disk —',
@@ -94,7 +94,7 @@ function line(fact: ConsoleFact): RichText {
 function entriesLine({ did, from, to, commands, more }: Extract<ConsoleFact, { kind: 'entries' }>): RichText {
   const which = `${did === 'append' ? 'Appended' : 'Applied'} ${formatIndexRange(from, to)}`;
   if (commands.length === 0) return [which];
-  return say`${which}: ${commands.map((command) => truncateText(formatCommand(command), MAX_COMMAND_LENGTH)).join(', ')}${more ? ', …' : ''}`;
+  return say`${which}: ${commands.map((command) => truncateText(formatLogEntryCommand(command), MAX_COMMAND_LENGTH)).join(', ')}${more ? ', …' : ''}`;
 }
 
 /** Explains why a node's file is empty, or which state is kept outside it. */
@@ -241,15 +241,15 @@ function snapshotLine(note: Note): RichText | null {
 function membersLine(note: Note): RichText | null {
   switch (note.what) {
     case 'configInForce':
-      return say`Members now: ${configMembersText(note.values.config)}`;
+      return say`Members now: ${describeConfigMembers(note.values.config)}`;
     case 'configReverted':
-      return say`Members again: ${configMembersText(note.values.config)}`;
+      return say`Members again: ${describeConfigMembers(note.values.config)}`;
     case 'catchUpStarted':
       return say`${nodes(note.values.peers)} to catch up to ${note.values.target}, round ${note.values.round}`;
     case 'catchUpGivenUp':
       return say`Gave up on ${node(note.values.peer)}: the members stay`;
     case 'changeDone':
-      return say`Members changed: ${configClause(note.values.config)}`;
+      return say`Members changed: ${describeClusterConfig(note.values.config)}`;
     default:
       return null;
   }

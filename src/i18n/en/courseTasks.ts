@@ -3,7 +3,7 @@ import type { CourseStepId } from '../../grader/course/courseSteps.ts';
 import type { CoursePart } from '../../grader/testList.ts';
 
 /** The instructions for one step of the course. `section` cites the Raft paper. */
-export interface StepTask {
+export interface CourseStepInstructions {
   readonly question: string;
   readonly section: string;
   readonly text: string;
@@ -11,7 +11,7 @@ export interface StepTask {
 }
 
 /** A one-line summary of each part of the course. */
-export const coursePartTasks: Readonly<Record<CoursePart, { readonly about: string }>> = {
+export const coursePartSummaries: Readonly<Record<CoursePart, { readonly about: string }>> = {
   stand: { about: 'Ask for votes, and count them.' },
   vote: { about: 'Give one vote a term, to a log that is up to date.' },
   copy: { about: 'Take a command, copy it to all nodes, and apply it.' },
@@ -22,7 +22,7 @@ export const coursePartTasks: Readonly<Record<CoursePart, { readonly about: stri
   holdOut: { about: 'Pass the MIT lab’s tests, and random faults.' },
 };
 
-export const stepTasks: Readonly<Record<CourseStepId, StepTask>> = {
+export const courseStepInstructions: Readonly<Record<CourseStepId, CourseStepInstructions>> = {
   stand: {
     question: 'What does a node do when it hears no leader?',
     section: '§5.2',

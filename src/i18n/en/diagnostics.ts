@@ -145,6 +145,6 @@ const sentences: { readonly [Kind in Diagnostic['kind']]: (slip: Diagnostic & { 
 };
 
 /** Returns the message for a diagnostic. It has no line number, because the caller decides where to show that. */
-export function formatDiagnostic(slip: Diagnostic): string {
+export function formatCodeDiagnostic(slip: Diagnostic): string {
   return (sentences[slip.kind] as (slip: Diagnostic) => string)(slip);
 }

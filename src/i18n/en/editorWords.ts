@@ -10,7 +10,7 @@ import type { CodeTracePoint, Diagnostic, CodeTrace } from '../../trace/userCode
 import type { VirtualMs } from '../../trace/ids.ts';
 import { plainText } from '../text.ts';
 import { pluralize, capitalize, spellNumber, joinWithAnd, nodes } from './nouns.ts';
-import { formatDiagnostic } from './diagnostics.ts';
+import { formatCodeDiagnostic } from './diagnostics.ts';
 
 const HALF_A_DAY_MS = 12 * 3600_000;
 
@@ -160,11 +160,11 @@ export const editorWords = {
   },
   spoken: {
     trace: announceTrace,
-    slip: (slip: Diagnostic) => `${slip.line === null ? '' : `Line ${slip.line}: `}${formatDiagnostic(slip)}`,
+    slip: (slip: Diagnostic) => `${slip.line === null ? '' : `Line ${slip.line}: `}${formatCodeDiagnostic(slip)}`,
   },
   /** Diagnostics and their quick fixes, shown under a line or above the source code. */
   slips: {
-    sentence: formatDiagnostic,
+    sentence: formatCodeDiagnostic,
     stuck:
       'This text didn’t come back, so the page ended it. Look for a regular expression that takes for ever, or for data that keeps growing.',
     stopped: (node: NodeId) => `${node} stopped here.`,

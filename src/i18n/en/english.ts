@@ -2,7 +2,7 @@
 import type { TranslationLookup } from '../../scenarios/translation.ts';
 
 /** The English catalogue, as one loader for each part. Its type is the `Language` that every translation has to match. */
-export const english = {
+export const englishCatalogueLoaders = {
   /** Messages needed for the first render. */
   first: async () => (await import('./first.ts')).firstWords,
   /** Messages that describe and explain events, needed once the run has started. */
@@ -17,7 +17,7 @@ export const english = {
   /** Translates the texts of lessons, stories, rules, invariants and bugs. They are written in English, so this returns them unchanged. */
   documents: () => Promise.resolve<TranslationLookup>((text) => text),
   /** The views of logs imported from other systems. */
-  foreign: async () => (await import('./importedWords.ts')).importedWords,
+  foreign: async () => (await import('./importedWords.ts')).importedLogViewWords,
   /** The code editor. */
   editor: async () => (await import('./editorWords.ts')).editorWords,
   /** Titles and results of the tests that grade user code. */
@@ -27,5 +27,5 @@ export const english = {
   /** The fuzzer's panel and its counterexamples. */
   hunt: async () => (await import('./fuzzWords.ts')).fuzzWords,
   /** The course "Write Raft". */
-  write: async () => (await import('./writeRaftWords.ts')).writeRaftWords,
+  write: async () => (await import('./writeRaftWords.ts')).writeRaftCourseWords,
 };

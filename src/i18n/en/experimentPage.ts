@@ -10,9 +10,9 @@ import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import type { LogExperimentWords } from '../../session/experiments/experimentFromLogs.ts';
 import type { FieldValueOrigin } from '../../session/experiments/experimentInput.ts';
 import type { TrialId } from '../../session/experiments/trialProtocol.ts';
-import { type AdviceText, experimentWords } from './experimentWords.ts';
+import { type ExperimentAdviceText, experimentWords } from './experimentWords.ts';
 import { capitalize, countWithNoun } from './nouns.ts';
-import { systemConfigWarnings } from './systemWords.ts';
+import { advisedConfigWarnings } from './systemWords.ts';
 
 const { measures, time } = experimentWords;
 
@@ -60,7 +60,7 @@ export const experimentPageWords = {
     label: 'Your numbers',
     hints: HINTS,
     wrong: (takes: string) => `This field takes ${takes}.`,
-    invalid: (label: string): AdviceText => ({
+    invalid: (label: string): ExperimentAdviceText => ({
       headline: `Correct “${label}” to get an answer.`,
       detail: 'The plot still shows the runs for its last valid value.',
     }),
@@ -82,7 +82,7 @@ export const experimentPageWords = {
     again: 'Try again',
   },
   /** Returns the advice, or the reason why there is none. */
-  status(plan: ExperimentPlan, answer: ExperimentResult, count: string | { readonly failed: string }): AdviceText {
+  status(plan: ExperimentPlan, answer: ExperimentResult, count: string | { readonly failed: string }): ExperimentAdviceText {
     if (typeof count === 'object') return { headline: 'The runs couldn’t be made.', detail: `The browser says: ${count.failed}.` };
     return count === 'stopped' && answer.advice.kind === 'counting'
       ? { headline: 'Stopped before there were enough runs for advice.', detail: 'Continue, or change a number.' }
@@ -91,7 +91,7 @@ export const experimentPageWords = {
   /** Returns the warnings that must accompany any advice for a real system. */
   warnings(plan: ExperimentPlan, answer: ExperimentResult): string[] {
     const flags = buildAdvisedConfigSnippet(plan, answer);
-    return flags === null ? [] : systemConfigWarnings(flags);
+    return flags === null ? [] : advisedConfigWarnings(flags);
   },
   ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderChangeReport): LogExperimentWords => ({
     timeout: electionTimeout.isLogged ? 'your timeout' : 'the assumed timeout',

@@ -27,15 +27,15 @@ import { assertDefined } from '../../base/assert.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { RichText } from '../text.ts';
-import { explainTrial, formatMeasuredTime } from './trialReasons.ts';
+import { explainExperimentTrial, formatMeasuredTime } from './trialReasons.ts';
 import { pluralize, capitalize, countWithNoun } from './nouns.ts';
 import {
-  systemConfigWarnings,
-  describeMinTimeout,
-  listModelAssumptions,
+  advisedConfigWarnings,
+  describeMinElectionTimeout,
+  listTimerModelAssumptions,
   formatToleratedStall,
-  describeMaxTimeout,
-  describeTuningRules,
+  describeMaxElectionTimeout,
+  describeTimeoutTuningRules,
 } from './systemWords.ts';
 
 /** Formats an estimate to two significant digits: `5,300`, `23`, `0.4`. */
@@ -190,7 +190,7 @@ function publishedKeys(printed: PublishedReferenceStatistics): (keyof PublishedR
 }
 
 /** An experiment's advice: a short headline, and a detail paragraph with the supporting figures. */
-export interface AdviceText {
+export interface ExperimentAdviceText {
   readonly headline: string;
   readonly detail: string;
 }
@@ -217,7 +217,7 @@ function belowMinimum(plan: ExperimentPlan, place: number): string {
   const { values, settings } = assertDefined(plan.columns[place], 'the column');
   const minimum = minAdvisedTimeout(settings);
   if (values.timeoutMs === undefined || resolveClusterTiming(settings).nominalMs >= minimum.ms) return '';
-  return ` That’s too short for a real cluster: ${describeMinTimeout(null, minimum)}.`;
+  return ` That’s too short for a real cluster: ${describeMinElectionTimeout(null, minimum)}.`;
 }
 
 /** Builds the values and helpers that all advice sentences share. */
@@ -236,7 +236,7 @@ const ADVICE: {
   readonly [Kind in ExperimentAdvice['kind']]: (
     given: ExperimentAdvice & { readonly kind: Kind },
     terms: ReturnType<typeof adviceContext>,
-  ) => AdviceText;
+  ) => ExperimentAdviceText;
 } = {
   counting: (_given, { dots }) => ({ headline: `Counting ${dots}…`, detail: '' }),
   noMajority: () => ({
@@ -251,7 +251,7 @@ const ADVICE: {
     const lease = hasLeaderLease(assertDefined(plan.columns[0], 'a column').settings)
       ? 'The leader steps down when its lease, half of the timeout, ends without answers. '
       : '';
-    const limit = plan.system !== null && usesTimeoutMultiplier(plan.system) ? ` ${describeMaxTimeout(plan.system)}` : '';
+    const limit = plan.system !== null && usesTimeoutMultiplier(plan.system) ? ` ${describeMaxElectionTimeout(plan.system)}` : '';
     return {
       headline: `Every one of these timeouts is too short for a stall of ${formatMeasuredTime(given.stallMs)}.`,
       detail: `${lease}It would take a timeout of more than ${formatMeasuredTime(given.neededMs)}.${limit} Find the cause of the stalls instead.`,
@@ -260,7 +260,7 @@ const ADVICE: {
   belowMinimum: ({ best, minimum }, { plan, name }) => ({
     headline: 'None of these timeouts leaves enough margin.',
     detail:
-      `${name(best)} is enough for these runs, which have no sudden delays. But ${describeMinTimeout(plan.system, minimum)}. ${describeMaxTimeout(plan.system)}`.trim(),
+      `${name(best)} is enough for these runs, which have no sudden delays. But ${describeMinElectionTimeout(plan.system, minimum)}. ${describeMaxElectionTimeout(plan.system)}`.trim(),
   }),
   timeout(given, { plan, answer, at, name, figures, withUsual }) {
     const shorter = {
@@ -284,7 +284,7 @@ const ADVICE: {
     const costMs = Math.max(0, (at(given.column).half ?? 0) - (at(given.best).half ?? 0));
     const best =
       given.shorter === 'minimum'
-        ? `These runs have no sudden delays, and do best at ${name(given.best)}${edge}. But ${describeMinTimeout(plan.system, given.minimum)}. Taking ${name(given.column)} costs ${formatMeasuredTime(costMs)} more in a typical crash. `
+        ? `These runs have no sudden delays, and do best at ${name(given.best)}${edge}. But ${describeMinElectionTimeout(plan.system, given.minimum)}. Taking ${name(given.column)} costs ${formatMeasuredTime(costMs)} more in a typical crash. `
         : edge === ''
           ? ''
           : `That’s${edge.slice(1)}. `;
@@ -309,7 +309,7 @@ const ADVICE: {
     const calm =
       given.column === best
         ? `With ${name(best)} or more, expect none${best === 0 ? '; no shorter timeout was tried' : ''}.`
-        : `These runs have none from ${name(best)} on${edgeOfPlot(plan, best)}. But ${describeMinTimeout(plan.system, given.minimum)}, so take ${name(given.column ?? 0)} or more.`;
+        : `These runs have none from ${name(best)} on${edgeOfPlot(plan, best)}. But ${describeMinElectionTimeout(plan.system, given.minimum)}, so take ${name(given.column ?? 0)} or more.`;
     const before = given.column === best ? best - 1 : -1;
     const risk =
       before >= 0 && at(before).figure === 0 && at(before).trippedByStalls
@@ -319,7 +319,7 @@ const ADVICE: {
       headline: `${withUsual || `With ${name(place)}`}, expect ${at(place).never > 0 ? 'long times without a leader' : count}.`,
       detail:
         given.column === null
-          ? `Even the longest of these timeouts doesn’t prevent them all. ${plan.system !== null && usesTimeoutMultiplier(plan.system) ? describeMaxTimeout(plan.system) : ''}`.trim()
+          ? `Even the longest of these timeouts doesn’t prevent them all. ${plan.system !== null && usesTimeoutMultiplier(plan.system) ? describeMaxElectionTimeout(plan.system) : ''}`.trim()
           : `${calm}${risk} With a longer timeout, the nodes also take longer to notice a real crash.`,
     };
   },
@@ -428,8 +428,11 @@ function explainRetries(plan: ExperimentPlan, { columns }: ExperimentResult, adv
   return ` A shorter timeout starts the election sooner, but then the first try fails more often: ${there} times in 100 at ${columnLabel(plan, shorter)}, and ${here} at ${columnLabel(plan, advised)}.`;
 }
 
-function advice(plan: ExperimentPlan, answer: ExperimentResult): AdviceText {
-  const buildAdvice = ADVICE[answer.advice.kind] as (given: ExperimentAdvice, terms: ReturnType<typeof adviceContext>) => AdviceText;
+function advice(plan: ExperimentPlan, answer: ExperimentResult): ExperimentAdviceText {
+  const buildAdvice = ADVICE[answer.advice.kind] as (
+    given: ExperimentAdvice,
+    terms: ReturnType<typeof adviceContext>,
+  ) => ExperimentAdviceText;
   return buildAdvice(answer.advice, adviceContext(plan, answer));
 }
 
@@ -453,7 +456,7 @@ function explainUnfinished(plan: ExperimentPlan, place: number, { causes, dots }
 
 /** Lists the limitations of the experiment and of its model, each in a sentence or two. */
 function listLimitations(plan: ExperimentPlan): string[] {
-  return [...plan.question.leavesOut, ...listModelAssumptions(plan)];
+  return [...plan.question.leavesOut, ...listTimerModelAssumptions(plan)];
 }
 
 /**
@@ -467,8 +470,8 @@ function systemConfigNotes(plan: ExperimentPlan, flags: AdvisedTimeoutConfigSnip
     return `${label}: ${formatSettingValue(name, is)}${origin}`;
   });
   return {
-    warnings: systemConfigWarnings(flags),
-    notes: [...(inputs.length === 0 ? [] : [`This rests on ${inputs.join('; ')}.`]), describeTuningRules(flags)],
+    warnings: advisedConfigWarnings(flags),
+    notes: [...(inputs.length === 0 ? [] : [`This rests on ${inputs.join('; ')}.`]), describeTimeoutTuningRules(flags)],
   };
 }
 
@@ -530,7 +533,7 @@ export const experimentWords = {
   advice,
   whyNever: explainUnfinished,
   /** Explains why one trial took as long as it did. */
-  why: ({ reason, dot }: Pick<ReplayableTrial, 'reason' | 'dot'>): RichText => explainTrial(reason, dot.ms),
+  why: ({ reason, dot }: Pick<ReplayableTrial, 'reason' | 'dot'>): RichText => explainExperimentTrial(reason, dot.ms),
   /** Names one trial: `failure 841 of 1,000 at 300 ms`. */
   whichDot: (plan: ExperimentPlan, dot: Pick<ExperimentTrial, 'column' | 'number'>): string =>
     `${MEASURES[plan.question.measure].dot} ${formatWithCommas(dot.number)} of ${formatWithCommas(plan.question.times)} ${plan.question.varies.join() === 'timeoutMs' ? `at ${columnLabel(plan, dot.column)}` : `with ${columnPhrase(plan, dot.column)}`}`,

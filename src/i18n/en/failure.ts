@@ -2,7 +2,7 @@
  * Defines the error screens' messages. They are bundled with the page itself, because the failure may be that the other messages
  * can't be fetched.
  */
-export const failureWords = {
+export const fatalErrorWords = {
   noStart: 'The page didn’t start',
   engine: 'The engine stopped',
   noReason: 'It gave no reason.',

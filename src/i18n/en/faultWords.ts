@@ -8,7 +8,7 @@ import { pluralize } from './nouns.ts';
 
 // Labels of the controls for crashes, the autopilot, partitions, and network and disk settings.
 
-export const faultWords = {
+export const faultInjectionWords = {
   /** The crash button's label while there is no leader. */
   crash: 'Crash',
   crashLeader: (leader: NodeId | null) => `Crash ${leader ?? 'leader'}`,

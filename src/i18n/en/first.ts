@@ -1,49 +1,49 @@
 /** Collects the messages that the page needs for its first render. They are preloaded and count towards the page's size budget. */
-import { actionWords, memberActionWords } from './actionWords.ts';
+import { userActionWords, membershipActionWords } from './actionWords.ts';
 import {
   appWords,
-  calmLayoutWords,
-  engineWords,
-  fileWords,
-  formWords,
-  promptWords,
-  scheduleWords,
+  simplifiedLayoutWords,
+  engineStatusWords,
+  fileOpeningWords,
+  formValidationWords,
+  decisionPromptWords,
+  scheduleExportWords,
   statusLineWords,
   commonWords,
-  progressWords,
+  progressIndicatorWords,
 } from './appWords.ts';
-import { clientWords } from './clientWords.ts';
-import { failureWords } from './failure.ts';
-import { faultWords, invariantWords, knownBugWords } from './faultWords.ts';
-import { buildHeadline } from './headline.ts';
+import { clientRequestFormWords } from './clientWords.ts';
+import { fatalErrorWords } from './failure.ts';
+import { faultInjectionWords, invariantWords, knownBugWords } from './faultWords.ts';
+import { buildClusterStatusHeadline } from './headline.ts';
 import { messageWords } from './messageWords.ts';
-import { sectionLabels } from './citations.ts';
+import { formatPaperCitations } from './citations.ts';
 import { stageWords } from './stageWords.ts';
 import { storyWords } from './story.ts';
 import { playbackWords } from './transportWords.ts';
 
 export const firstWords = {
-  actions: actionWords,
+  actions: userActionWords,
   app: appWords,
-  calm: calmLayoutWords,
-  client: clientWords,
-  memberActions: memberActionWords,
-  engine: engineWords,
-  failure: failureWords,
-  faults: faultWords,
-  files: fileWords,
-  forms: formWords,
-  headline: buildHeadline,
+  calm: simplifiedLayoutWords,
+  client: clientRequestFormWords,
+  memberActions: membershipActionWords,
+  engine: engineStatusWords,
+  failure: fatalErrorWords,
+  faults: faultInjectionWords,
+  files: fileOpeningWords,
+  forms: formValidationWords,
+  headline: buildClusterStatusHeadline,
   invariants: invariantWords,
   messages: messageWords,
-  moments: promptWords,
-  schedule: scheduleWords,
-  sections: sectionLabels,
+  moments: decisionPromptWords,
+  schedule: scheduleExportWords,
+  sections: formatPaperCitations,
   statusLine: statusLineWords,
   stage: stageWords,
   story: storyWords,
   transport: playbackWords,
   ui: commonWords,
-  work: progressWords,
+  work: progressIndicatorWords,
   zoo: knownBugWords,
 };

@@ -18,11 +18,18 @@ import {
 } from '../../fuzzer/fuzzTypes.ts';
 import { mainNoteOf } from '../../trace/noteRanking.ts';
 import type { Violation } from '../../trace/verdict.ts';
-import { plainText, say, type TextArgument, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
+import {
+  plainText,
+  say,
+  type RichTextTemplateArgument,
+  type SentenceBuildersByKind,
+  type RichText,
+  buildSentenceForKind,
+} from '../text.ts';
 import { describeEventBriefly, describeNote } from './events/describeEvent.ts';
 import { pluralize, countWithNoun, entry, node, nodes, term } from './nouns.ts';
-import { formatDiagnostic } from './diagnostics.ts';
-import { describeViolation } from './violations.ts';
+import { formatCodeDiagnostic } from './diagnostics.ts';
+import { describeViolationExactly } from './violations.ts';
 
 const parts: Readonly<Record<UnconvergedStatePart, string>> = {
   log: 'log',
@@ -52,9 +59,9 @@ function lagText(lag: NonConvergenceReason): RichText {
   }
 }
 
-const failureSentences: SentenceTable<FailureKind> = {
-  violated: (of) => describeViolation(of.violation.detail),
-  stopped: (of) => say`${node(of.node)} stopped${of.slip ? `. ${formatDiagnostic(of.slip)}` : `: ${of.error}`}`,
+const failureSentences: SentenceBuildersByKind<FailureKind> = {
+  violated: (of) => describeViolationExactly(of.violation.detail),
+  stopped: (of) => say`${node(of.node)} stopped${of.slip ? `. ${formatCodeDiagnostic(of.slip)}` : `: ${of.error}`}`,
   overlong: (of) => say`After ${formatWithCommas(of.events)} events the run still goes on.`,
   storm: () => say`Everything works again, but the nodes keep answering each other without a pause.`,
   restless: (of) => say`No node is down and every message arrives, but there were ${of.elections} new elections in a row.`,
@@ -75,8 +82,8 @@ const failureSentences: SentenceTable<FailureKind> = {
 };
 
 /** Describes a failure that the fuzzer found, in a full sentence. */
-export function describeFailure(harm: FailureKind): RichText {
-  return sentenceFor(failureSentences, harm);
+export function describeFuzzFailure(harm: FailureKind): RichText {
+  return buildSentenceForKind(failureSentences, harm);
 }
 
 // Titles and key moments of a counterexample.
@@ -106,7 +113,7 @@ function violationTitle({ detail: of, property, nodes: [first = ''] }: Violation
   return titles[property] ?? say`${who} broke ${property}`;
 }
 
-const failureTitles: SentenceTable<FailureKind> = {
+const failureTitles: SentenceBuildersByKind<FailureKind> = {
   violated: (of) => violationTitle(of.violation),
   stopped: (of) => say`${node(of.node)} stopped with an error`,
   overlong: () => say`The run doesn’t end`,
@@ -130,14 +137,16 @@ const failureTitles: SentenceTable<FailureKind> = {
 const valueOf = (value: DivergenceFromPaper['is']): string => (value === null ? 'empty' : String(value));
 const differs =
   (name: string) =>
-  (who: TextArgument, { is, paper }: DivergenceFromPaper): RichText =>
+  (who: RichTextTemplateArgument, { is, paper }: DivergenceFromPaper): RichText =>
     say`${who}’s ${name} is ${valueOf(is)} now. By the paper it’s ${valueOf(paper)}.`;
 const would =
   (yes: string, no: string) =>
-  (who: TextArgument, { paper }: DivergenceFromPaper): RichText =>
+  (who: RichTextTemplateArgument, { paper }: DivergenceFromPaper): RichText =>
     say`By the paper, ${who} ${paper === true ? yes : no} here.`;
 
-const divergenceSentences: Readonly<Record<ComparedStepOutput, (who: TextArgument, departure: DivergenceFromPaper) => RichText>> = {
+const divergenceSentences: Readonly<
+  Record<ComparedStepOutput, (who: RichTextTemplateArgument, departure: DivergenceFromPaper) => RichText>
+> = {
   term: differs('currentTerm'),
   claims: (who, { is, paper }) => say`${who} says that its log ends with ${valueOf(is)}, but it ends with ${valueOf(paper)}.`,
   grants: would('gives its vote', 'refuses its vote'),
@@ -166,7 +175,7 @@ function moment(
   const note = event.kind === 'command' ? mainNoteOf(event) : null;
   const title = say`${note === null ? describeEventBriefly(event) : describeNote(event, note).brief}.`;
   if (divergence !== null) return { title, detail: divergenceSentences[divergence.aspect](node(event.node ?? ''), divergence) };
-  return { title, detail: event.id === last ? describeFailure(harm) : [] };
+  return { title, detail: event.id === last ? describeFuzzFailure(harm) : [] };
 }
 
 function describeBlame({ blame: of }: FuzzCounterexample): string | null {
@@ -202,15 +211,15 @@ function cancelled(evidence: FuzzRunCounts, isShrinking: boolean): string {
 }
 
 export const fuzzWords = {
-  title: ({ harm }: FuzzCounterexample): RichText => sentenceFor(failureTitles, harm),
-  harm: ({ harm }: FuzzCounterexample): RichText => describeFailure(harm),
+  title: ({ harm }: FuzzCounterexample): RichText => buildSentenceForKind(failureTitles, harm),
+  harm: ({ harm }: FuzzCounterexample): RichText => describeFuzzFailure(harm),
   label,
   moment,
   blame: describeBlame,
   origin: (counterexample: FuzzCounterexample) =>
     `Random run ${formatWithCommas(counterexample.origin.run)} broke after ${formatWithCommas(counterexample.origin.events)} events. It’s down to ${steps(counterexample)}.`,
   noFind: describeNoCounterexample,
-  testName: (counterexample: FuzzCounterexample) => `Never again: ${plainText(sentenceFor(failureTitles, counterexample.harm))}`,
+  testName: (counterexample: FuzzCounterexample) => `Never again: ${plainText(buildSentenceForKind(failureTitles, counterexample.harm))}`,
   runTitle: (counterexample: FuzzCounterexample) => `Found: ${label(counterexample)}`,
   find: {
     moments: 'How it comes about',

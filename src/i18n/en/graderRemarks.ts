@@ -21,7 +21,7 @@ const remarkWords: Readonly<Partial<Record<GraderTestId, string>>> = {
 };
 
 /** Explains why a deviation from the paper doesn't fail the test. Null if there is no explanation for this test. */
-export function explainTestRemark(test: GraderTestId, mismatch: TestExpectationMismatch): string | null {
+export function explainToleratedDeviation(test: GraderTestId, mismatch: TestExpectationMismatch): string | null {
   if (mismatch.kind !== 'property') return remarkWords[test] ?? null;
   const isEarlyRequest = mismatch.violation.detail.kind === 'voteNotDurable';
   return isEarlyRequest ? 'That is safe as long as it doesn’t lead before its vote is on disk.' : 'No data depends on that.';

@@ -458,7 +458,7 @@ export const specTestWords: Readonly<Record<SpecTestId, SpecTestWords>> = {
 };
 
 /** Descriptions of the tests that aren't spec tests. For a test of the MIT lab, the description is shown after the test's name. */
-export const longTestWords: Readonly<Record<Exclude<GraderTestId, SpecTestId>, string>> = {
+export const longRunningTestWords: Readonly<Record<Exclude<GraderTestId, SpecTestId>, string>> = {
   InitialElection: 'one leader, and it stays',
   ReElection: 'a leader is cut off, and another leads',
   ManyElections: 'four of seven are enough, nine times over',

@@ -18,16 +18,16 @@ import {
 } from '../../grader/testVerdict.ts';
 import type { NodeId, Role } from '../../raft/types.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
-import { describeFailure, describeNoCounterexample } from './fuzzWords.ts';
+import { describeFuzzFailure, describeNoCounterexample } from './fuzzWords.ts';
 import { pluralize, capitalize, truncateText, countWithNoun, spellNumber, joinWithAnd, node, nodes, roleWord, term } from './nouns.ts';
-import { explainTestRemark } from './graderRemarks.ts';
-import { longTestWords, specTestWords } from './graderTestTitles.ts';
-import { formatDiagnostic } from './diagnostics.ts';
-import { describeViolation } from './violations.ts';
+import { explainToleratedDeviation } from './graderRemarks.ts';
+import { longRunningTestWords, specTestWords } from './graderTestTitles.ts';
+import { formatCodeDiagnostic } from './diagnostics.ts';
+import { describeViolationExactly } from './violations.ts';
 
 function title(test: GraderTestId): string {
   if (isSpecTest(test)) return specTestWords[test][0];
-  return /^[A-Z]/.test(test) ? `${test}: ${longTestWords[test]}.` : longTestWords[test];
+  return /^[A-Z]/.test(test) ? `${test}: ${longRunningTestWords[test]}.` : longRunningTestWords[test];
 }
 
 function role(is: Role): string {
@@ -162,11 +162,11 @@ const mismatchSentences: {
   ],
   overLimit: (of) => [say`The lab allows ${limits[of.what](of.most)} here.`, say`Your Raft needs ${limits[of.what](of.got)}.`],
 
-  property: (of) => [say`${of.violation.property} should hold.`, describeViolation(of.violation.detail)],
-  stopped: (of) => [[], say`${node(of.node)} stops. ${of.slip === null ? of.error : formatDiagnostic(of.slip)}`],
+  property: (of) => [say`${of.violation.property} should hold.`, describeViolationExactly(of.violation.detail)],
+  stopped: (of) => [[], say`${node(of.node)} stops. ${of.slip === null ? of.error : formatCodeDiagnostic(of.slip)}`],
   endless: (of) => [say`The nodes should come to rest.`, say`After ${formatWithCommas(of.events)} events they still answer each other.`],
   otherFormat: (of) => [[], joinTexts([say`It goes wrong among our nodes, but not when all nodes run your code.`, ...formatReasons(of)])],
-  hunted: (of) => [[], describeFailure(of.found)],
+  hunted: (of) => [[], describeFuzzFailure(of.found)],
   inconclusive: (of) => [[], [describeNoCounterexample(of.evidence)]],
   unsteady: (of) => [
     say`The same messages should always get the same answers.`,
@@ -200,7 +200,7 @@ function severityLabel({ status }: TestVerdict, finding: TestFailureDetail): str
 }
 
 /** The explanation of a test's failure, remark or skip, ready for display. */
-export interface TestFindingText {
+export interface TestFailureText {
   /** The test case's situation and the expected behaviour. May be empty. */
   readonly should: RichText;
   /** The actual behaviour. */
@@ -213,12 +213,12 @@ export interface TestFindingText {
 
 /** Returns the `why` of a finding. A rule's reason describes what breaking it can cause, so it is given only for a failure. */
 function findingReason({ test, status }: TestVerdict, { mismatch, isEarly }: TestFailureDetail): string | null {
-  if (status === 'passed') return explainTestRemark(test, mismatch);
+  if (status === 'passed') return explainToleratedDeviation(test, mismatch);
   if (status !== 'failed' || !isSpecTest(test) || isEarly === true || mismatch.kind === 'stopped') return null;
   return `Why the rule is there: ${specTestWords[test][1]}`;
 }
 
-function findingText(verdict: TestVerdict): TestFindingText | null {
+function findingText(verdict: TestVerdict): TestFailureText | null {
   const { test, status, finding } = verdict;
   if (finding === null) return null;
   const { mismatch, scene, broke } = finding;
@@ -230,7 +230,7 @@ function findingText(verdict: TestVerdict): TestFindingText | null {
   const isViolationCovered = broke === undefined || mismatch.kind === 'property';
   return {
     should: mismatch.kind === 'unfit' || mismatch.kind === 'otherFormat' ? [] : joinTexts([say`${happens}`, should]),
-    did: joinTexts([did, isViolationCovered ? [] : say`The same run breaks ${broke.property}: ${describeViolation(broke.detail)}`]),
+    did: joinTexts([did, isViolationCovered ? [] : say`The same run breaks ${broke.property}: ${describeViolationExactly(broke.detail)}`]),
     why: findingReason(verdict, finding),
     harm: severityLabel(verdict, finding),
   };

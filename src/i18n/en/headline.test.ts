@@ -9,7 +9,7 @@ import { violationBeforeCursor } from '../../session/facts/brokenInvariants.ts';
 import type { Envelope } from '../../trace/event.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
-import { buildHeadline as sentences } from './headline.ts';
+import { buildClusterStatusHeadline as sentences } from './headline.ts';
 
 const headline = (frame: Frame) => sentences(headlineFacts(frame, defaultRaftOptions), violationBeforeCursor(frame));
 

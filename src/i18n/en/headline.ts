@@ -21,9 +21,9 @@ import type { Violation } from '../../trace/verdict.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
 import {
   pluralize,
-  formatAssignment,
+  formatKeyValueWrite,
   capitalize,
-  configClause,
+  describeClusterConfig,
   countWithNoun,
   entry,
   index,
@@ -32,20 +32,20 @@ import {
   node,
   nodes,
   formatTimelinePosition,
-  describeTally,
+  describeQuorumTally,
   term,
 } from './nouns.ts';
 
 /** One sentence of the headline's title. */
-export interface TitleSentence {
+export interface HeadlineTitleSentence {
   readonly text: RichText;
   /** The term in whose colour the sentence is shown, or null for the default text colour. */
   readonly term: Term | null;
   readonly tone: 'strong' | 'plain' | 'bad';
 }
 
-export interface Headline {
-  readonly title: readonly TitleSentence[];
+export interface ClusterStatusHeadline {
+  readonly title: readonly HeadlineTitleSentence[];
   readonly detail: RichText;
 }
 
@@ -58,18 +58,18 @@ const MAX_NAMED_CANDIDATES = 3;
  * @param waits whether playback is waiting for the user to press play
  * @param log the status of the latest write; if given, the detail names that write instead of log indexes
  */
-export function buildHeadline(
+export function buildClusterStatusHeadline(
   facts: HeadlineFacts,
   broken: Violation | null = null,
   waits = false,
   log: LastWriteStatus | null = null,
-): Headline {
+): ClusterStatusHeadline {
   const { title, detail } = describeMoment(facts, waits, log);
   if (broken === null) return { title, detail };
   return { title: [...title, sentence(say`${broken.property} was violated at event ${broken.event}.`, null, 'bad')], detail };
 }
 
-function describeMoment(facts: HeadlineFacts, waits: boolean, log: LastWriteStatus | null): Headline {
+function describeMoment(facts: HeadlineFacts, waits: boolean, log: LastWriteStatus | null): ClusterStatusHeadline {
   switch (facts.kind) {
     case 'starting':
       return { title: [sentence(say`Starting the nodes.`)], detail: [] };
@@ -140,11 +140,11 @@ function firstCampaign({ node: first, term: next, voters, preVote }: HeadlineOf<
 
 type HeadlineOf<K extends HeadlineFacts['kind']> = Extract<HeadlineFacts, { kind: K }>;
 
-function sentence(text: RichText, inTerm: Term | null = null, tone: TitleSentence['tone'] = 'strong'): TitleSentence {
+function sentence(text: RichText, inTerm: Term | null = null, tone: HeadlineTitleSentence['tone'] = 'strong'): HeadlineTitleSentence {
   return { text, term: inTerm === 0 ? null : inTerm, tone };
 }
 
-function noLeaderTitle(inTerm: Term): TitleSentence {
+function noLeaderTitle(inTerm: Term): HeadlineTitleSentence {
   return inTerm === 0 ? sentence(say`No node leads yet.`) : sentence(say`No node leads ${term(inTerm)}.`, inTerm);
 }
 
@@ -154,7 +154,16 @@ const blockedClauses: Readonly<Record<LeaderBlockReason, string>> = {
   terms: ', but can’t commit',
 };
 
-function leaderTitle({ leader, rivals, term: own, hindrance, followed, replaced, challenge, task }: HeadlineOf<'leads'>): TitleSentence[] {
+function leaderTitle({
+  leader,
+  rivals,
+  term: own,
+  hindrance,
+  followed,
+  replaced,
+  challenge,
+  task,
+}: HeadlineOf<'leads'>): HeadlineTitleSentence[] {
   const several = say`${nodes([leader, ...rivals])} ${rivals.length > 1 ? 'all' : 'both'} lead ${term(own)}.`;
   const rest =
     hindrance !== null
@@ -172,11 +181,11 @@ function leaderTitle({ leader, rivals, term: own, hindrance, followed, replaced,
   return title;
 }
 
-function staleLeaderTitle({ node: old, term: led, commits = false }: LeaderClaim): TitleSentence {
+function staleLeaderTitle({ node: old, term: led, commits = false }: LeaderClaim): HeadlineTitleSentence {
   return sentence(commits ? say`${node(old)} leads ${term(led)}.` : say`${node(old)} still thinks it leads ${term(led)}.`, led);
 }
 
-function challengeTitle(challenge: LeaderChallenge): TitleSentence {
+function challengeTitle(challenge: LeaderChallenge): HeadlineTitleSentence {
   switch (challenge.kind) {
     case 'hopeless': {
       const { candidates } = challenge;
@@ -201,7 +210,7 @@ function election({ candidates, needed, split, joint }: ElectionTally): RichText
   const [first] = candidates;
   const need = spellNumber(needed);
   if (first === undefined) return [];
-  if (joint !== null) return say`${node(first.node)} has ${describeTally(joint, 'votes')}.`;
+  if (joint !== null) return say`${node(first.node)} has ${describeQuorumTally(joint, 'votes')}.`;
   if (candidates.length === 1)
     return say`${node(first.node)} has ${votes(first.votes)} ${first.votes === 0 ? 'yet ' : ''}and needs ${need}.`;
   if (candidates.length > MAX_NAMED_CANDIDATES) {
@@ -229,7 +238,7 @@ function fewUp({ up, voters }: HeadlineOf<'tooFewUp'>): string {
 
 function preVoteTitle({ askers, promised }: HeadlineOf<'asking'>): RichText {
   if (askers.length > 1) return say`${nodes(askers)} ask whether they could win.`;
-  return say`${nodes(askers)} asks whether it could win. So far it would get ${describeTally(promised, 'votes')}.`;
+  return say`${nodes(askers)} asks whether it could win. So far it would get ${describeQuorumTally(promised, 'votes')}.`;
 }
 
 function taskTitle(task: LeaderActivity): RichText {
@@ -319,7 +328,7 @@ function taskDetail(task: LeaderActivity, leader: NodeId): RichText {
     }
     case 'joint': {
       const until = task.until === null ? say`Until the new configuration is appended` : say`Until ${entry(task.until)} is committed`;
-      return say`${until}, ${configClause(task.config)}.`;
+      return say`${until}, ${describeClusterConfig(task.config)}.`;
     }
     case 'catchUp': {
       const matches = task.joining.map((each) => say`${node(each.node)} has ${each.matchIndex} of ${index(task.target)}`);
@@ -341,11 +350,11 @@ function describeLastWrite(log: LastWriteStatus, leader: NodeId): RichText {
     case 'elected':
       return say`A majority voted for ${node(leader)}. As long as the others hear its heartbeats, none of them asks for votes.`;
     case 'copying':
-      return say`${node(leader)} is sending ${formatAssignment(log)} to the others. Once it knows that ${spellNumber(log.needed)} of the ${spellNumber(log.voters)} have saved it, ${formatAssignment(log)} is committed.`;
+      return say`${node(leader)} is sending ${formatKeyValueWrite(log)} to the others. Once it knows that ${spellNumber(log.needed)} of the ${spellNumber(log.voters)} have saved it, ${formatKeyValueWrite(log)} is committed.`;
     case 'committed':
-      return say`${formatAssignment(log)} is committed. More than half of the nodes have saved it, and every later leader will have it too.`;
+      return say`${formatKeyValueWrite(log)} is committed. More than half of the nodes have saved it, and every later leader will have it too.`;
     case 'inherited':
-      return say`${formatAssignment(log)} is still there. ${node(leader)} had saved it before it won this election.`;
+      return say`${formatKeyValueWrite(log)} is still there. ${node(leader)} had saved it before it won this election.`;
   }
 }
 

@@ -136,7 +136,7 @@ const vocabulary: StopWordsAndSynonyms = {
   ],
 };
 
-export const paletteWords = {
+export const commandPaletteWords = {
   vocabulary,
   title: 'Find anything',
   hint: 'crash, split brain, 12.4 s, set x=1 …',

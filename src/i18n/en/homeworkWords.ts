@@ -8,9 +8,9 @@ import type { GradedRow, UngradableAnswer } from '../../session/homework/batch.t
 import { type DuplicateRef, isCountedRow } from '../../session/homework/duplicates.ts';
 import type { StudentActionKind, TaskGoal } from '../../session/homework/task.ts';
 import type { GoalProgress, TaskProgress, TaskVerdict } from '../../session/homework/gradeRunAnswer.ts';
-import { plainText, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
+import { plainText, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
 import { truncateText, countWithNoun, entry, spellNumber, node, term, capitalize } from './nouns.ts';
-import { describeLinkError } from './shareWords.ts';
+import { describeShareLinkError } from './shareWords.ts';
 
 const actionNames: Readonly<Record<StudentActionKind, string>> = {
   request: 'send requests',
@@ -25,7 +25,7 @@ const actionNames: Readonly<Record<StudentActionKind, string>> = {
   conditions: 'network, disk, clocks',
 };
 
-const goals: SentenceTable<TaskGoal> = {
+const goals: SentenceBuildersByKind<TaskGoal> = {
   leader: ({ node: id }) => say`${node(id)} is leader`,
   leaders: ({ count }) =>
     count === 0 ? ['no node is leader'] : [`${spellNumber(count)} ${count === 1 ? 'node is leader' : 'nodes are leader at once'}`],
@@ -40,7 +40,7 @@ const goals: SentenceTable<TaskGoal> = {
 };
 
 function goal(of: TaskGoal): RichText {
-  return sentenceFor(goals, of);
+  return buildSentenceForKind(goals, of);
 }
 
 const firstUnmetGoal = ({ goals: all }: TaskProgress): GoalProgress | undefined => all.find(({ holds }) => !holds);
@@ -48,7 +48,7 @@ const firstUnmetGoal = ({ goals: all }: TaskProgress): GoalProgress | undefined 
 const shortName = (name: string): string => truncateText(name, 40);
 
 /** The explanation of each verdict, as a clause without a full stop. Empty if the answer passed. */
-const verdictNotes: SentenceTable<TaskVerdict | UngradableAnswer> = {
+const verdictNotes: SentenceBuildersByKind<TaskVerdict | UngradableAnswer> = {
   passed: () => [],
   notYet: (reached) => {
     const lacks = firstUnmetGoal(reached);
@@ -62,7 +62,7 @@ const verdictNotes: SentenceTable<TaskVerdict | UngradableAnswer> = {
   otherStart: () => say`the run was changed before the task begins`,
   otherCore: ({ core }) => say`made by version ${core} of the core, which plays it differently`,
   tooLong: ({ most }) => say`more than ${formatWithCommas(most)} events`,
-  unreadable: ({ trouble }) => [trouble === null ? 'not a link to an answer' : describeLinkError(trouble).replace(/\.$/, '')],
+  unreadable: ({ trouble }) => [trouble === null ? 'not a link to an answer' : describeShareLinkError(trouble).replace(/\.$/, '')],
   missing: () => say`no link`,
 };
 
@@ -92,23 +92,23 @@ const columns = { name: 'name', verdict: 'verdict', actions: 'actions', time: 'v
 const nameless = (row: number): string => `row ${row}`;
 
 /** The verdict shown for a duplicate answer, so that a spreadsheet that counts "passed" gets the same total as the page. */
-export const NOT_COUNTED_LABEL = 'not counted';
+export const DUPLICATE_HOMEWORK_LABEL = 'not counted';
 
-const rowVerdict = (row: GradedRow): string => (isCountedRow(row) ? verdicts[row.verdict.kind] : NOT_COUNTED_LABEL);
+const rowVerdict = (row: GradedRow): string => (isCountedRow(row) ? verdicts[row.verdict.kind] : DUPLICATE_HOMEWORK_LABEL);
 
 /** Explains that a row isn't counted because it duplicates another row. Null if it isn't a duplicate. */
-export function duplicateNote(duplicateOf: DuplicateRef | undefined): string | null {
+export function describeDuplicateHomework(duplicateOf: DuplicateRef | undefined): string | null {
   return duplicateOf === undefined
     ? null
-    : `${NOT_COUNTED_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
+    : `${DUPLICATE_HOMEWORK_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
 }
 
 /** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
 function note(graded: GradedRow): string {
   const { verdict, linkNames } = graded;
   return [
-    duplicateNote(graded.duplicateOf),
-    plainText(sentenceFor(verdictNotes, verdict)),
+    describeDuplicateHomework(graded.duplicateOf),
+    plainText(buildSentenceForKind(verdictNotes, verdict)),
     linkNames === null ? null : `the link is ${shortName(linkNames)}’s`,
     copyNote(graded),
   ]
@@ -196,7 +196,7 @@ export const homeworkWords = {
     notYet: 'not yet',
     invalid: 'without a valid answer',
     of: (part: number, whole: number) => `${part} of ${whole}`,
-    notCounted: NOT_COUNTED_LABEL,
+    notCounted: DUPLICATE_HOMEWORK_LABEL,
     figures: (fewest: number, median: number) => `fewest actions ${fewest}, median ${median}`,
     open: (name: string) => `Open the run of ${name}`,
     openShort: 'Open run',
@@ -241,7 +241,7 @@ export const homeworkWords = {
   },
   /** Describes the verdict on one answer in full sentences. */
   summary: (verdict: TaskVerdict) => {
-    const about = plainText(sentenceFor(verdictNotes, verdict));
+    const about = plainText(buildSentenceForKind(verdictNotes, verdict));
     if (verdict.kind === 'passed')
       return `Passed with ${countWithNoun(verdict.actions, 'action')}, ${formatMsAsSeconds(verdict.ms)} s after the start.`;
     return verdict.kind === 'notYet' ? `Not yet. ${capitalize(about)}.` : `This doesn’t count: ${about}.`;

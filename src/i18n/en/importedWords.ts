@@ -15,8 +15,8 @@ import type {
 } from '../../importers/importedTrace.ts';
 import type { InferredNodeState } from '../../importers/knownState.ts';
 import type { Role } from '../../raft/types.ts';
-import { logReplayWords } from './logReplayWords.ts';
-import { importerWords, importDialogWords } from './importerWords.ts';
+import { importedLogReplayWords } from './logReplayWords.ts';
+import { logImporterWords, importDialogWords } from './importerWords.ts';
 import { lostLeaderWords } from './lostLeader.ts';
 import { countWithNoun } from './nouns.ts';
 
@@ -98,7 +98,7 @@ const history = {
 // Sentences for the events in imported logs.
 
 /** An imported event with the context needed to describe it. `label` maps a node's id to its display name. */
-export interface ImportedEventContext {
+export interface ImportedEventWithLabels {
   readonly event: ImportedEvent;
   readonly message: ImportedMessage | null;
   readonly node: string;
@@ -114,7 +114,7 @@ const becomes: Readonly<Record<Role, string>> = {
   learner: 'learns',
 };
 
-function describeImportedEvent({ event, message, node, known, label }: ImportedEventContext): string {
+function describeImportedEvent({ event, message, node, known, label }: ImportedEventWithLabels): string {
   const { reported, kind } = event;
   const inTerm = known?.term === null || known === null ? '' : ` in term ${known.term}`;
   if (reported.tally !== undefined)
@@ -215,7 +215,7 @@ function title(files: readonly ImportedFile[]): string {
   const read = files.filter(({ told, isServerLog }) => told > 0 || isServerLog);
   const [first] = read;
   if (first === undefined) return 'Nothing';
-  const format = first.format === null ? '' : importerWords.formats[first.format];
+  const format = first.format === null ? '' : logImporterWords.formats[first.format];
   if (read.length === 1) return `${escapeAndTruncate(first.name, 60)}, ${format}`;
   return first.format !== 'expression' && read.every((file) => file.format === first.format)
     ? `${read.length} logs of ${format}`
@@ -231,7 +231,7 @@ function statusBadge(verdicts: readonly LogCheckVerdict[], outcome: LogCheckOutc
     case 'violated': {
       const check = violated.length === 1 ? violated[0]?.check : undefined;
       if (check === undefined) return `${violated.length} of ${asked} violated`;
-      return check === 'linearizability' ? 'Not linearizable' : `${importerWords.checks[check]} violated`;
+      return check === 'linearizability' ? 'Not linearizable' : `${logImporterWords.checks[check]} violated`;
     }
     case 'undecided':
       return 'No verdict';
@@ -244,11 +244,11 @@ function statusBadge(verdicts: readonly LogCheckVerdict[], outcome: LogCheckOutc
   }
 }
 
-export const importedWords = {
-  ...importerWords,
+export const importedLogViewWords = {
+  ...logImporterWords,
   history,
   lostLeader: lostLeaderWords,
-  played: logReplayWords,
+  played: importedLogReplayWords,
   told: describeImportedEvent,
   roles,
   types,
@@ -344,7 +344,7 @@ export const importedWords = {
     lanes: 'Timeline',
     history: 'Operations',
     verdicts: 'Verdicts',
-    run: logReplayWords.tab,
+    run: importedLogReplayWords.tab,
   },
   reading: importDialogWords,
 };

@@ -412,7 +412,7 @@ function name(text: string): string {
   return escapeAndTruncate(text, 40);
 }
 
-export const importerWords = {
+export const logImporterWords = {
   formats,
   checks,
   fileName,

@@ -2,7 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../session/facts/frame.testkit.ts';
 import { makeProgress } from '../../session/facts/why/manualCluster.testkit.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { formatRoundAcks, formatLogInMemory, formatLogOnDisk, nodeTitle, formatTimeUntil } from './inspectorWords.ts';
+import {
+  formatHeartbeatRoundAcks,
+  formatLogInMemory,
+  formatLogOnDisk,
+  formatNodeInspectorTitle,
+  formatTimeUntil,
+} from './inspectorWords.ts';
 
 describe('the inspector’s words', () => {
   it('part a log at what is durable', () => {
@@ -17,10 +23,10 @@ describe('the inspector’s words', () => {
   it('name a node by its role in the cluster, not by its own belief alone', () => {
     const old = makeNodeFrame('S3', { role: 'leader', currentTerm: 2 });
     const frame = makeFrame([old, makeNodeFrame('S5', { role: 'leader', currentTerm: 4 })]);
-    expect(nodeTitle(old, frame)).toMatchInlineSnapshot(`"S3, old leader of term 2"`);
-    expect(nodeTitle({ ...old, status: 'paused' }, frame)).toMatchInlineSnapshot(`"S3, paused old leader of term 2"`);
-    expect(nodeTitle({ ...old, status: 'down', role: 'follower' }, frame)).toMatchInlineSnapshot(`"S3, crashed in term 2"`);
-    expect(nodeTitle(makeNodeFrame('S1', { role: 'candidate', currentTerm: 5 }), frame)).toMatchInlineSnapshot(
+    expect(formatNodeInspectorTitle(old, frame)).toMatchInlineSnapshot(`"S3, old leader of term 2"`);
+    expect(formatNodeInspectorTitle({ ...old, status: 'paused' }, frame)).toMatchInlineSnapshot(`"S3, paused old leader of term 2"`);
+    expect(formatNodeInspectorTitle({ ...old, status: 'down', role: 'follower' }, frame)).toMatchInlineSnapshot(`"S3, crashed in term 2"`);
+    expect(formatNodeInspectorTitle(makeNodeFrame('S1', { role: 'candidate', currentTerm: 5 }), frame)).toMatchInlineSnapshot(
       `"S1, candidate for term 5"`,
     );
   });
@@ -42,7 +48,7 @@ it('counts who has confirmed a read, in each half', () => {
     config,
     progress: { S2: known, S3: { ...known, ackedRound: 6 }, S4: { ...known, ackedRound: 6 } },
   });
-  expect(formatRoundAcks(leader, 7)).toMatchInlineSnapshot(`"2 of 2 and 1 of 2"`);
-  expect(formatRoundAcks(leader, 8)).toMatchInlineSnapshot(`"1 of 2 and 1 of 2"`);
+  expect(formatHeartbeatRoundAcks(leader, 7)).toMatchInlineSnapshot(`"2 of 2 and 1 of 2"`);
+  expect(formatHeartbeatRoundAcks(leader, 8)).toMatchInlineSnapshot(`"1 of 2 and 1 of 2"`);
   expect(formatWithCommas(1234567)).toBe('1,234,567');
 });

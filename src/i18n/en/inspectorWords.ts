@@ -9,9 +9,9 @@ import { voterSetsOf } from '../../session/facts/members/memberFacts.ts';
 import type { Slowness } from '../../trace/command.ts';
 import type { MessageId } from '../../trace/ids.ts';
 import { formatMsAsSeconds, formatWithCommas } from '../../base/numberFormat.ts';
-import { formatCommand, formatMsRange } from './commandWords.ts';
-import { describeSlowness } from './events/commandEvents.ts';
-import { configLabel, countWithNoun, formatIndexRange, formatCountdown, readModeWord } from './nouns.ts';
+import { formatLogEntryCommand, formatMsRange } from './commandWords.ts';
+import { describeNodeSlowness } from './events/commandEvents.ts';
+import { formatConfigMembers, countWithNoun, formatIndexRange, formatCountdown, readModeWord } from './nouns.ts';
 
 // Formatting of nodes and times for the inspector.
 
@@ -30,7 +30,7 @@ function roleWord(node: NodeFrame, frame: Frame): string {
 }
 
 /** Returns the inspector's title for a node: `S5, leader of term 4`. */
-export function nodeTitle(node: NodeFrame, frame: Frame): string {
+export function formatNodeInspectorTitle(node: NodeFrame, frame: Frame): string {
   const word = roleWord(node, frame);
   return node.role === 'leader' || node.role === 'candidate'
     ? `${node.id}, ${word} ${node.role === 'leader' ? 'of' : 'for'} term ${node.currentTerm}`
@@ -56,7 +56,7 @@ function ranges(snapshot: number, from: number, to: number): string {
  * Formats how many voters have acknowledged a heartbeat round, out of the majority needed: `2 of 3`, or `2 of 3 and 1 of 2` in a
  * joint configuration (dissertation §6.4).
  */
-export function formatRoundAcks(node: NodeFrame, round: number): string {
+export function formatHeartbeatRoundAcks(node: NodeFrame, round: number): string {
   const has = (id: string) => id === node.id || (node.progress[id]?.ackedRound ?? 0) >= round;
   return voterSetsOf(node.config)
     .map(({ voters, majority }) => `${voters.filter(has).length} of ${majority}`)
@@ -111,7 +111,7 @@ export const inspectorWords = {
     holds: { disk: 'on disk', memory: 'in memory', snapshot: 'snapshot', other: 'another', none: 'none' },
     client: 'Its client is waiting.',
     inFull: 'The command in full',
-    command: formatCommand,
+    command: formatLogEntryCommand,
   },
   incoming: {
     title: (node: NodeId, count: number) => `On the way to ${node}: ${count}`,
@@ -171,7 +171,7 @@ export const inspectorWords = {
   node: {
     kicker: 'Node',
     gone: 'This run has no such node.',
-    title: nodeTitle,
+    title: formatNodeInspectorTitle,
     role: roleWord,
     diskIntact: 'its disk is intact',
     paused: 'paused: it does nothing until you resume it',
@@ -183,7 +183,7 @@ export const inspectorWords = {
       pause: 'paused: it will resume on its own',
       busy: 'paused: it waits for the processor',
     },
-    slowAs: (settings: Slowness) => (describeSlowness(settings) === '' ? '' : ` · slow: ${describeSlowness(settings)}`),
+    slowAs: (settings: Slowness) => (describeNodeSlowness(settings) === '' ? '' : ` · slow: ${describeNodeSlowness(settings)}`),
     clockAt: (rate: number) => ` · clock at ${rate}×`,
     restart: 'Restart',
     crash: 'Crash',
@@ -282,7 +282,7 @@ export const inspectorWords = {
     hint: (request: RequestId, round: number, index: LogIndex | null) =>
       `Request ${request} will be answered once heartbeat round ${round} is confirmed and index ${index ?? '?'} is applied (T6.4)`,
     waitsForTerm: 'waits for own term',
-    confirmations: formatRoundAcks,
+    confirmations: formatHeartbeatRoundAcks,
   },
   sessions: {
     title: 'Sessions',
@@ -306,7 +306,7 @@ export const inspectorWords = {
     holds: 'holds',
     contents: (keys: number, sessions: number) => `${countWithNoun(keys, 'key')}, ${countWithNoun(sessions, 'session')}`,
     configuration: 'configuration',
-    members: configLabel,
+    members: formatConfigMembers,
     incoming: 'Incoming snapshot',
     from: (leader: NodeId) => `from ${leader}`,
     received: 'received',

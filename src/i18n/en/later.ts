@@ -3,11 +3,11 @@
  * loaded panels.
  */
 import { logMatrixWords } from './logWords.ts';
-import { dictWords, handoutWords, guidedLayoutWords, suggestionWords } from './sidePanelWords.ts';
-import { describeEventBriefly, listSideEffects, describeEvent, describeRuleDecision } from './events/describeEvent.ts';
+import { keyValuePanelWords, printedHandoutWords, guidedLayoutWords, suggestedActionWords } from './sidePanelWords.ts';
+import { describeEventBriefly, listEventSideEffects, describeEvent, describeRuleDecision } from './events/describeEvent.ts';
 import { inspectorWords, whatIfWords } from './inspectorWords.ts';
 import { timelineWords } from './timelineWords.ts';
-import { explainViolation } from './violations.ts';
+import { explainInvariantViolation } from './violations.ts';
 import { whyWords } from './why/whyWords.ts';
 
 /**
@@ -17,9 +17,9 @@ import { whyWords } from './why/whyWords.ts';
 export const laterWords = {
   logs: logMatrixWords,
   briefly: describeEventBriefly,
-  dict: dictWords,
-  followed: listSideEffects,
-  handout: handoutWords,
+  dict: keyValuePanelWords,
+  followed: listEventSideEffects,
+  handout: printedHandoutWords,
   happened: describeEvent,
   ruled: describeRuleDecision,
   inspector: inspectorWords,
@@ -27,6 +27,6 @@ export const laterWords = {
   told: guidedLayoutWords,
   whatIf: whatIfWords,
   why: whyWords,
-  breach: explainViolation,
-  yourTurn: suggestionWords,
+  breach: explainInvariantViolation,
+  yourTurn: suggestedActionWords,
 };

@@ -5,7 +5,7 @@ import { buildTimeAxis } from '../../session/importedLogs/axis.ts';
 import { replayElections } from '../../session/importedLogs/replay/replayElections.ts';
 import { extractElectionHistory } from '../../session/importedLogs/replay/electionsFromLogs.ts';
 import { termsAfterEvents } from '../../session/importedLogs/logs.ts';
-import { logReplayWords as words } from './logReplayWords.ts';
+import { importedLogReplayWords as words } from './logReplayWords.ts';
 
 function chapters(trace: ImportedTrace): string[] {
   const story = extractElectionHistory({ trace, terms: termsAfterEvents(trace), axis: buildTimeAxis(trace) }, 0, Infinity);

@@ -100,7 +100,7 @@ const deviationReasons: Readonly<Record<ReplayDeviation, (who: string) => string
   wins: () => 'a node wins here that didn’t win in the logs.',
 };
 
-export const logReplayWords = {
+export const importedLogReplayWords = {
   chapter,
   /** Returns the chapter text for the election at index `at`. */
   text: (story: LoggedElectionHistory, at: number, { writes, resigned }: Pick<ElectionReplay, 'writes' | 'resigned'>): string => {

@@ -8,7 +8,7 @@ import type { CommitBlocker } from '../../session/facts/entryCopies.ts';
 import type { DoomedEntryBlock } from '../../session/facts/logFacts.ts';
 import type { VoterSet, MembershipStatus } from '../../session/facts/members/memberFacts.ts';
 import { plainText } from '../text.ts';
-import { formatCommand } from './commandWords.ts';
+import { formatLogEntryCommand } from './commandWords.ts';
 import { pluralize, countWithNoun, nodes } from './nouns.ts';
 
 // The text of one cell.
@@ -70,7 +70,7 @@ const statusWords: Record<LogCellStatus, string> = {
 /** Returns a cell's tooltip, which shows the whole entry without truncating its values. */
 export function logCellTooltip(node: NodeId, entry: Entry, fate: LogCellStatus, down: boolean): string {
   const where = down ? `${node} (crashed)` : node;
-  return `${where}, index ${entry.index}, term ${entry.term}: ${formatCommand(entry.command)}\n${statusWords[fate]}`;
+  return `${where}, index ${entry.index}, term ${entry.term}: ${formatLogEntryCommand(entry.command)}\n${statusWords[fate]}`;
 }
 
 // Labels, annotations and legend of the log matrix.

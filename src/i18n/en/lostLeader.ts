@@ -17,12 +17,12 @@ import {
 } from '../../importers/why/leaderReport.ts';
 import {
   leaderLossCauseNouns,
-  formatPossibleCauses,
-  hasStatement,
+  formatLeaderLossCauses,
+  leaderChangeHasStatement,
   formatDuration,
   formatMemberNames,
   formatDurationRange,
-  describeLogStatement,
+  describeLeaderLossStatement,
   formatOccurrences,
   describeLeaderChangeCause,
 } from './lostLeaderClauses.ts';
@@ -34,7 +34,7 @@ function summarizeGroup(changes: readonly LeaderChange[]): string {
   const cause = changes[0]?.cause ?? 'unknown';
   const tied = new Set(changes.flatMap(({ isTie, rivals = [] }) => (isTie === true ? rivals : [])));
   const isSure = cause === 'unknown' || changes.every(({ certain }) => certain);
-  const common = tied.size > 0 ? formatPossibleCauses([cause, ...tied]) : `${isSure ? '' : 'probably '}${leaderLossCauseNouns[cause]}`;
+  const common = tied.size > 0 ? formatLeaderLossCauses([cause, ...tied]) : `${isSure ? '' : 'probably '}${leaderLossCauseNouns[cause]}`;
   return `${formatOccurrences(changes.length)}: ${clausesOfAll.size === 1 ? [...clausesOfAll].join('') : common}`;
 }
 
@@ -61,7 +61,7 @@ function membersWithoutLogs({ coverage: { missing, hasUnnamed } }: LeaderChangeR
 function withoutLeader(report: LeaderChangeReport, change: LeaderChange): string {
   const { to, withoutLeaderMs, leaderlessUntil, leaderless, until, at } = change;
   const [least = 0] = withoutLeaderMs ?? [];
-  const isSkipping = hasStatement(change, 'termsSkipped');
+  const isSkipping = leaderChangeHasStatement(change, 'termsSkipped');
   if (to !== null && withoutLeaderMs === null) return '';
   if (to !== null && withoutLeaderMs !== null)
     return change.isDated && !isSkipping
@@ -108,13 +108,13 @@ function openingHeadline(report: LeaderChangeReport, change: LeaderChange): stri
       cause === 'unknown' ? 'No line says who led before, or why it stopped.' : sentence(describeLeaderChangeCause(change)),
     );
   }
-  const asked = hasStatement(change, 'stood') ? ' and asked for votes' : '';
+  const asked = leaderChangeHasStatement(change, 'stood') ? ' and asked for votes' : '';
   const none = `${formatMemberNames(leaderless === null ? [] : [leaderless.who], 'A member')} had no leader${asked}. No line shows a member becoming leader.`;
   return joinSentences(none, gap === '' ? othersMayLead(report, change) : gap, sentence(describeLeaderChangeCause(change)));
 }
 
 const twoLeadersOf = ({ twoLeaders: [first] }: LeaderChangeReport): string =>
-  first === undefined ? '' : `${describeLogStatement(first)} That is no change of leader: Raft allows one leader in a term.`;
+  first === undefined ? '' : `${describeLeaderLossStatement(first)} That is no change of leader: Raft allows one leader in a term.`;
 
 function headline(report: LeaderChangeReport, change = report.changes[report.main]): string {
   if (change === undefined) return twoLeadersOf(report) || joinSentences(noChangeHeadline(report));
@@ -125,9 +125,9 @@ function headline(report: LeaderChangeReport, change = report.changes[report.mai
     const delays = (['slowSync', 'lateHeartbeat'] as const).flatMap((kind) => went.find((each) => each.kind === kind) ?? []);
     const lost = 'That is longer than followers wait, so it probably lost the lead. No line shows the election.';
     return joinSentences(
-      ...delays.map(describeLogStatement),
+      ...delays.map(describeLeaderLossStatement),
       lost,
-      hasStatement(change, 'slowSync') ? '' : sentence(describeLeaderChangeCause(change)),
+      leaderChangeHasStatement(change, 'slowSync') ? '' : sentence(describeLeaderChangeCause(change)),
     );
   }
   const down = went.filter(({ kind }) => kind === 'alreadyDown').flatMap(({ who }) => who);
@@ -136,12 +136,12 @@ function headline(report: LeaderChangeReport, change = report.changes[report.mai
     down.length === 0
       ? ''
       : `${formatMemberNames(down)} ${pluralize(down.length, 'was', 'were')} already down${isTooFew ? ', so too few members were left for an election' : ''}.`;
-  const result = !change.who.includes(from) && hasStatement(change, 'quorumLost') ? `, so ${leader} lost its majority` : '';
+  const result = !change.who.includes(from) && leaderChangeHasStatement(change, 'quorumLost') ? `, so ${leader} lost its majority` : '';
   if (certain) return joinSentences(sentence(describeLeaderChangeCause(change) + result), before, withoutLeader(report, change));
   const how =
     loss === 'reported'
       ? 'was no longer heard'
-      : hasStatement(change, 'quorumLost')
+      : leaderChangeHasStatement(change, 'quorumLost')
         ? 'stepped down, as it no longer heard a majority'
         : 'lost the lead';
   return joinSentences(`${leader} ${how}.`, before, withoutLeader(report, change), sentence(describeLeaderChangeCause(change)));
@@ -153,7 +153,7 @@ function noChangeSummary(report: LeaderChangeReport): string {
   const [longest] = closeCalls.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
   const remark = remarks.find(({ lines, kind }) => lines.length > 0 && kind !== 'notRaft');
   const worst = [remark, remark === undefined || (longest?.ms ?? 0) >= electionTimeout.ms ? longest : undefined];
-  const found = worst.flatMap((each) => (each === undefined ? [] : describeLogStatement(each)));
+  const found = worst.flatMap((each) => (each === undefined ? [] : describeLeaderLossStatement(each)));
   if (firstLeader === null) return joinSentences('A log at level “warn”, or a filtered one, leaves that out.', ...found);
   const isPartial = !isSingleServer && (coverage.lacksMajority || ledUntil === null);
   const limit =
@@ -187,7 +187,7 @@ function summary(report: LeaderChangeReport): string {
     lost === 0 ? '' : `The leader was lost ${skips.length > 0 ? 'at least ' : ''}${formatOccurrences(lost)} in these logs.`,
     skips.length > 1
       ? 'The lines skip several runs of terms, in which other members may have led.'
-      : skips.map(describeLogStatement).join(''),
+      : skips.map(describeLeaderLossStatement).join(''),
     overlong === 0 ? '' : `${planned} of leader went wrong: no new leader followed in time.`,
     wantedChanges(changes, lost),
     remarks.some(({ kind }) => kind === 'full') ? 'Space ran out, and writes fail then even with a leader.' : '',
@@ -240,20 +240,20 @@ const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerP
     command: 'chronyc tracking',
   }),
   ended: (who, program, change) =>
-    hasStatement(change, 'logStops') && change.isTie !== true
+    leaderChangeHasStatement(change, 'logStops') && change.isTie !== true
       ? {
           text: `Why the process ended. A kill -9, a lack of memory and a crash all look like this, and so does a stop whose lines were filtered out. Ask on ${who}.`,
           command: 'journalctl -k | grep -i "out of memory"',
         }
       : {
-          text: `${hasStatement(change, 'crashed') || hasStatement(change, 'outOfMemory') || hasStatement(change, 'outOfSpace') ? 'What led up to the error' : 'Whether the process was stopped or crashed'}. Ask on ${who}.`,
+          text: `${leaderChangeHasStatement(change, 'crashed') || leaderChangeHasStatement(change, 'outOfMemory') || leaderChangeHasStatement(change, 'outOfSpace') ? 'What led up to the error' : 'Whether the process was stopped or crashed'}. Ask on ${who}.`,
           command: journal(program),
         },
   stopped: (who, program) => ({ text: `Who told ${who} to stop. Look for a rollout or a reboot at that time.`, command: journal(program) }),
   moved: () => ({ text: 'Who asked for the hand-over: an operator, a script or a scheduler.' }),
   members: (_, program) => ({ text: 'Who changed the members, and which of them run now.', ...memberList(program) }),
   disturbed: (who, _, change) => ({
-    text: `Why ${who} had been out of touch. Read its log from the minute before. ${hasStatement(change, 'laterTermOfNonVoter') ? 'If it had been removed, empty its data directory before it comes back, or update to hashicorp/raft 1.3.11.' : 'With pre-vote, such a member leaves the leader alone.'}`,
+    text: `Why ${who} had been out of touch. Read its log from the minute before. ${leaderChangeHasStatement(change, 'laterTermOfNonVoter') ? 'If it had been removed, empty its data directory before it comes back, or update to hashicorp/raft 1.3.11.' : 'With pre-vote, such a member leaves the leader alone.'}`,
   }),
   address: (who) => ({ text: `Where to find ${who} now. Compare the answer with the list of members.`, command: 'getent hosts NAME' }),
   timeouts: (_, program) => ({
@@ -292,7 +292,7 @@ function openQuestion({ program, closeCalls: [call] }: LeaderChangeReport, chang
     };
   return {
     ...question,
-    text: `Whether it was ${formatPossibleCauses(change.rivals)} instead, which fits these lines too. ${question.text}`,
+    text: `Whether it was ${formatLeaderLossCauses(change.rivals)} instead, which fits these lines too. ${question.text}`,
   };
 }
 
@@ -335,7 +335,7 @@ export const lostLeaderWords = {
   label: 'Why the leader changed',
   headline,
   summary,
-  statement: describeLogStatement,
+  statement: describeLeaderLossStatement,
   why: describeLeaderChangeCause,
   open: openQuestion,
   absent: describeMissingLogs,

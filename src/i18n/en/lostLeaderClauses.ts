@@ -128,7 +128,7 @@ const statements: Readonly<Record<LeaderLossStatementKind, (parts: StatementPart
 };
 
 /** Describes one fact found in the logs, in full sentences. */
-export function describeLogStatement({ kind, who, whom, ms, term, lastTerm, count }: LeaderLossStatement): string {
+export function describeLeaderLossStatement({ kind, who, whom, ms, term, lastTerm, count }: LeaderLossStatement): string {
   const text = statements[kind]({
     who: formatMemberNames(who, 'The leader'),
     whom: formatMemberNames(whom, 'another member'),
@@ -143,36 +143,39 @@ export function describeLogStatement({ kind, who, whom, ms, term, lastTerm, coun
 }
 
 /** Returns whether the course of a leader change includes a statement of this kind. */
-export const hasStatement = ({ went }: LeaderChange, kind: LeaderLossStatementKind): boolean => went.some((each) => each.kind === kind);
+export const leaderChangeHasStatement = ({ went }: LeaderChange, kind: LeaderLossStatementKind): boolean =>
+  went.some((each) => each.kind === kind);
 
 /** A clause for each cause of a lost leader. */
 const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChange) => string>> = {
   disk: (who, change) =>
-    change.who.length > 1 || (!change.certain && hasStatement(change, 'quorumLost')) ? 'the disks were slow' : `${who}’s disk was slow`,
+    change.who.length > 1 || (!change.certain && leaderChangeHasStatement(change, 'quorumLost'))
+      ? 'the disks were slow'
+      : `${who}’s disk was slow`,
   cpu: (who, change) => `${who} ${pluralize(change.who.length, 'was', 'were')} overloaded`,
   stalled: (who) => `${who} stood still`,
   network: (who, change) =>
-    hasStatement(change, 'quorumLost') || change.from === null
+    leaderChangeHasStatement(change, 'quorumLost') || change.from === null
       ? `the network cut ${who} off from the others`
       : `the network to ${who} failed`,
   clock: (who) => `the clock of ${who} jumped`,
   ended: (who, change) =>
     change.who.length > 1
-      ? change.certain || hasStatement(change, 'closed')
+      ? change.certain || leaderChangeHasStatement(change, 'closed')
         ? `the processes of ${who} ended`
         : `${who} weren’t running, as their addresses refused connections`
-      : hasStatement(change, 'outOfMemory')
+      : leaderChangeHasStatement(change, 'outOfMemory')
         ? `${who} ran out of memory`
         : change.certain || change.went.some(({ kind }) => kind === 'closed' || kind === 'logStops')
           ? `${who}’s process ended`
           : `${who} wasn’t running, as its address refused connections`,
   stopped: (who, change) => `${who} ${pluralize(change.who.length, 'was', 'were')} told to stop${handOver(change)}`,
   moved: (who, change) =>
-    hasStatement(change, 'handOverBegun')
-      ? `${who} began to hand over${hasStatement(change, 'handOverFailed') ? ', and that failed' : ', as asked'}`
+    leaderChangeHasStatement(change, 'handOverBegun')
+      ? `${who} began to hand over${leaderChangeHasStatement(change, 'handOverFailed') ? ', and that failed' : ', as asked'}`
       : `${who} handed over${successorClause(change)}, as asked`,
   members: (who, change) =>
-    hasStatement(change, 'removed') ? `${who} was removed from the cluster` : `the new voter ${who} didn’t answer`,
+    leaderChangeHasStatement(change, 'removed') ? `${who} was removed from the cluster` : `the new voter ${who} didn’t answer`,
   disturbed: (who, { from }) => `${who} came back with a later term, so ${escapeAndTruncate(from ?? '', 40)} stepped down`,
   address: (who) => `the address of ${who} led nowhere`,
   timeouts: () => 'the election timeout is too short for this cluster',
@@ -184,8 +187,8 @@ const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChan
 const successorClause = ({ to }: LeaderChange): string => (to === null ? '' : ` to ${escapeAndTruncate(to, 40)}`);
 
 function handOver(change: LeaderChange): string {
-  if (hasStatement(change, 'handOverFailed')) return ', and the hand-over failed';
-  return hasStatement(change, 'handedOver') ? ` and handed over${successorClause(change)} first` : '';
+  if (leaderChangeHasStatement(change, 'handOverFailed')) return ', and the hand-over failed';
+  return leaderChangeHasStatement(change, 'handedOver') ? ` and handed over${successorClause(change)} first` : '';
 }
 
 /** A noun phrase for each cause of a lost leader, such as `a slow disk`. */
@@ -208,7 +211,7 @@ export const leaderLossCauseNouns: Readonly<Record<LeaderLossCause, string>> = {
 };
 
 /** Lists causes as alternatives: `a slow disk or an overloaded machine`. */
-export const formatPossibleCauses = (all: readonly LeaderLossCause[]): string => {
+export const formatLeaderLossCauses = (all: readonly LeaderLossCause[]): string => {
   const nouns = all.map((cause) => leaderLossCauseNouns[cause]);
   return nouns.length < 2 ? nouns.join('') : `${nouns.slice(0, -1).join(', ')} or ${nouns.at(-1)}`;
 };
@@ -220,7 +223,7 @@ const observed: Partial<Record<LeaderLossCause, string>> = { network: ' didn’t
 export function describeLeaderChangeCause(change: LeaderChange): string {
   const who = formatMemberNames(change.who, 'the leader');
   if (change.isTie === true) {
-    return `${who}${hasStatement(change, 'logStops') ? '’s log stops' : (observed[change.cause] ?? ' was held up')}, which fits ${formatPossibleCauses([change.cause, ...(change.rivals ?? [])])}`;
+    return `${who}${leaderChangeHasStatement(change, 'logStops') ? '’s log stops' : (observed[change.cause] ?? ' was held up')}, which fits ${formatLeaderLossCauses([change.cause, ...(change.rivals ?? [])])}`;
   }
   const clause = clauses[change.cause](who, change);
   return change.certain || change.cause === 'unknown' ? clause : `probably ${clause}`;

@@ -1,7 +1,7 @@
 /** Describes Raft messages (RPCs and their replies), using the field names of the paper's Figure 2. */
 import { unreachable } from '../../base/assert.ts';
 import type { InstallSnapshot, InstallSnapshotReply, Message } from '../../raft/messages.ts';
-import { formatCommand } from './commandWords.ts';
+import { formatLogEntryCommand } from './commandWords.ts';
 import type { Entry, LogIndex } from '../../raft/types.ts';
 import type { Envelope } from '../../trace/event.ts';
 import { say, type RichText } from '../text.ts';
@@ -217,7 +217,7 @@ function refusalHints(message: Extract<Message, { type: 'AppendEntriesReply' }>)
 
 function formatEntries(message: Extract<Message, { type: 'AppendEntries' }>): string {
   if (message.entries.length === 0) return 'none';
-  return message.entries.map((entry) => `${entry.index}: t${entry.term} ${formatCommand(entry.command)}`).join('\n');
+  return message.entries.map((entry) => `${entry.index}: t${entry.term} ${formatLogEntryCommand(entry.command)}`).join('\n');
 }
 
 function field(name: string, value: string | number | boolean): MessageField {

@@ -3,9 +3,15 @@ import type { NodeId } from '../../raft/types.ts';
 import type { StorageNoticeFact, NoticeFact, NoticeButtonLabel, SavedRunName, CursorPosition } from '../../session/contract/notice.ts';
 import { plainText } from '../text.ts';
 import { describeRunCommand } from './commandWords.ts';
-import { memberActionWords } from './actionWords.ts';
+import { membershipActionWords } from './actionWords.ts';
 import { capitalize, joinWithAnd, nodes, formatTimelinePosition } from './nouns.ts';
-import { formatFailureReason, describeRefusal, describeRequestFailure, describeRequestRefusal, describeStepFailure } from './refusals.ts';
+import {
+  formatFailureReason,
+  describeCommandRefusal,
+  describeRequestFailure,
+  describeRequestRefusal,
+  describeScenarioStepFailure,
+} from './refusals.ts';
 import { playbackWords } from './transportWords.ts';
 
 export const noticeWords = {
@@ -25,17 +31,17 @@ function noticeText(fact: NoticeFact): string {
     case 'mismatch':
       return `Step ${fact.step} expected ${fact.path} to be ${fact.expected}, but it is ${fact.got}.`;
     case 'stepFailed':
-      return `Step ${fact.step} ${plainText(describeStepFailure(fact.reason))}`;
+      return `Step ${fact.step} ${plainText(describeScenarioStepFailure(fact.reason))}`;
     case 'stepBroke':
       return `In step ${fact.step} ${fact.node} stopped: ${fact.reason}`;
     case 'documentRefused':
-      return `${fact.document}: ${plainText(describeRefusal(fact.reason))}`;
+      return `${fact.document}: ${plainText(describeCommandRefusal(fact.reason))}`;
     case 'refused':
-      return plainText(describeRefusal(fact.reason));
+      return plainText(describeCommandRefusal(fact.reason));
     case 'refusedByA':
-      return `Commands go to both clusters, and A can’t do this one. ${plainText(describeRefusal(fact.reason))}`;
+      return `Commands go to both clusters, and A can’t do this one. ${plainText(describeCommandRefusal(fact.reason))}`;
     case 'leftOut':
-      return `With this code ${fact.count === 1 ? 'one step doesn’t fit' : `${fact.count} steps don’t fit. The first is`}: ${describeRunCommand(fact.command)}. ${plainText(describeRefusal(fact.reason))}`;
+      return `With this code ${fact.count === 1 ? 'one step doesn’t fit' : `${fact.count} steps don’t fit. The first is`}: ${describeRunCommand(fact.command)}. ${plainText(describeCommandRefusal(fact.reason))}`;
     case 'noLeaderToCrash':
       return `No node leads ${fact.inB ? 'in B ' : ''}right now, so there is no leader to crash.`;
     case 'branched':
@@ -75,7 +81,7 @@ function noticeText(fact: NoticeFact): string {
     case 'outside':
       return nonMemberNotice(fact.nodes);
     case 'notNow':
-      return `Not now, ${fact.node}: ${memberActionWords.whyNot[fact.reason]}.`;
+      return `Not now, ${fact.node}: ${membershipActionWords.whyNot[fact.reason]}.`;
     case 'onBranch':
       return `This is now the branch “${playbackWords.branch(fact)}”.`;
     case 'outcomeUnknown':
@@ -94,7 +100,7 @@ type ComparisonKind = 'onlyInA' | 'crashesFollowerInB' | 'twinNotStarted' | 'twi
 function comparisonNotice(fact: Extract<NoticeFact, { kind: ComparisonKind }>): string {
   switch (fact.kind) {
     case 'onlyInA':
-      return `Only A did it: ${describeRunCommand(fact.command)}. In B: ${plainText(describeRefusal(fact.reason))}`;
+      return `Only A did it: ${describeRunCommand(fact.command)}. In B: ${plainText(describeCommandRefusal(fact.reason))}`;
     case 'crashesFollowerInB': {
       const there = fact.leader === null ? 'no node leads' : `${fact.leader} leads`;
       return `${fact.crashed} crashes in both clusters. In B ${there}, so B doesn’t lose its leader.`;

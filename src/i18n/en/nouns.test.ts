@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { makeVoterConfig } from '../../session/facts/frame.testkit.ts';
 import { countVotes } from '../../session/facts/entryCopies.ts';
-import { describeTally, formatTally } from './nouns.ts';
+import { describeQuorumTally, formatQuorumTally } from './nouns.ts';
 
 const among =
   (...ids: string[]) =>
@@ -10,15 +10,15 @@ const among =
 
 it('says how many agree of those that are needed, in each half', () => {
   const plain = countVotes(makeVoterConfig(5), among('S1', 'S2'));
-  expect([describeTally(plain, 'votes'), formatTally(plain)]).toMatchInlineSnapshot(`
+  expect([describeQuorumTally(plain, 'votes'), formatQuorumTally(plain)]).toMatchInlineSnapshot(`
     [
       "2 of the 3 votes it needs",
       "2 < 3",
     ]
   `);
-  expect(describeTally(countVotes(makeVoterConfig(1), among('S1')), 'copies')).toMatchInlineSnapshot(`"1 of the 1 copy it needs"`);
+  expect(describeQuorumTally(countVotes(makeVoterConfig(1), among('S1')), 'copies')).toMatchInlineSnapshot(`"1 of the 1 copy it needs"`);
   const joint = countVotes({ voters: ['S3', 'S4', 'S5'], votersOutgoing: ['S1', 'S2', 'S3'], learners: [] }, among('S1', 'S2', 'S3'));
-  expect([describeTally(joint, 'votes'), formatTally(joint)]).toMatchInlineSnapshot(`
+  expect([describeQuorumTally(joint, 'votes'), formatQuorumTally(joint)]).toMatchInlineSnapshot(`
     [
       "a majority of the old half, 1 of the 2 votes it needs from the new",
       "3 ≥ 2, 1 < 2",

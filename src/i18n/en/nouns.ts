@@ -5,25 +5,25 @@ import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { Configuration, LogIndex, NodeId, ReadMode, RequestOp, Role, Term } from '../../raft/types.ts';
 import type { VoteCount } from '../../session/facts/entryCopies.ts';
 import type { TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
-import { joinTexts, type ReferencePart, type TextArgument, plainText, say, type RichText } from '../text.ts';
+import { joinTexts, type RichTextLink, type RichTextTemplateArgument, plainText, say, type RichText } from '../text.ts';
 
 /** Returns a node's name as a clickable reference. */
-export function node(id: NodeId): ReferencePart {
+export function node(id: NodeId): RichTextLink {
   return { text: id, names: { node: id } };
 }
 
 /** Returns `term 3` as a reference to that term. */
-export function term(number: Term): ReferencePart {
+export function term(number: Term): RichTextLink {
   return { text: `term ${number}`, names: { term: number } };
 }
 
 /** Returns `entry 16` as a reference to that log entry. */
-export function entry(index: LogIndex): ReferencePart {
+export function entry(index: LogIndex): RichTextLink {
   return { text: `entry ${index}`, names: { entry: index } };
 }
 
 /** Returns a bare log index, such as `16`, as a reference to that entry. */
-export function index(index: LogIndex): ReferencePart {
+export function index(index: LogIndex): RichTextLink {
   return { text: String(index), names: { entry: index } };
 }
 
@@ -38,7 +38,7 @@ export function formatIndexRange(from: LogIndex, to: LogIndex): string {
 }
 
 /** Joins items as an English list: `S1`, `S1 and S2`, `S1, S2 and S3`. Returns `nobody` for an empty list. */
-export function joinWithAnd(items: readonly TextArgument[]): RichText {
+export function joinWithAnd(items: readonly RichTextTemplateArgument[]): RichText {
   if (items.length === 0) return ['nobody'];
   // Intl.ListFormat isn't used, because loading its locale data adds 15 ms to the page's startup.
   return items.reduce<RichText>((text, item, i) => say`${text}${i === 0 ? '' : i === items.length - 1 ? ' and ' : ', '}${item}`, []);
@@ -90,7 +90,7 @@ export function capitalize(word: string): string {
  * Describes a configuration as a clause: `S1, S2 and S3 vote; S4 listens`, or if it is joint, `a majority of S1 and S2 and a
  * majority of S3 and S4 have to agree`.
  */
-export function configClause({ voters, votersOutgoing, learners }: Configuration): RichText {
+export function describeClusterConfig({ voters, votersOutgoing, learners }: Configuration): RichText {
   const learn = learners.length === 0 ? '' : say`; ${nodes(learners)} ${pluralize(learners.length, 'listens', 'listen')}`;
   if (votersOutgoing.length > 0)
     return say`a majority of ${nodes(votersOutgoing)} and a majority of ${nodes(voters)} have to agree${learn}`;
@@ -101,14 +101,14 @@ export function configClause({ voters, votersOutgoing, learners }: Configuration
  * Lists a configuration's members compactly: `S1 S2 S3`, `S1 S2 | S2 S3` if it is joint (old voters first), or `S1 S2 +S3` if S3
  * is a learner.
  */
-export function configMembersText({ voters, votersOutgoing, learners }: Configuration): RichText {
+export function describeConfigMembers({ voters, votersOutgoing, learners }: Configuration): RichText {
   const halves = votersOutgoing.length === 0 ? [voters] : [votersOutgoing, voters];
   return joinTexts([nodeGroups(halves), ...learners.map((id) => say`+${node(id)}`)]);
 }
 
 /** Returns the result of `configMembersText` as a plain string. */
-export function configLabel(config: Configuration): string {
-  return plainText(configMembersText(config));
+export function formatConfigMembers(config: Configuration): string {
+  return plainText(describeConfigMembers(config));
 }
 
 /** Truncates user-supplied text to at most `length` characters, including the ellipsis. */
@@ -117,7 +117,7 @@ export function truncateText(text: string, length = 48): string {
 }
 
 /** Formats a write as `x = 1`, with non-breaking spaces. The key and the value are truncated to 12 characters. */
-export function formatAssignment({ key, value }: { readonly key: string; readonly value: string }): string {
+export function formatKeyValueWrite({ key, value }: { readonly key: string; readonly value: string }): string {
   return `${truncateText(key, 12)}\u00a0=\u00a0${value === '' ? '“”' : truncateText(value, 12)}`;
 }
 
@@ -172,7 +172,7 @@ export function formatTimelinePosition(axis: TimelineAxis, at: number): string {
  * Describes progress towards a majority: `1 of the 3 votes it needs`. In a joint configuration it covers both sets of voters: `a
  * majority of the old half, 1 of the 2 votes it needs from the new`.
  */
-export function describeTally({ halves }: VoteCount, what: 'votes' | 'copies'): string {
+export function describeQuorumTally({ halves }: VoteCount, what: 'votes' | 'copies'): string {
   return halves
     .map(({ name, have, majority }, i) => {
       const half = i > 0 ? 'the new' : `the ${name}`;
@@ -184,6 +184,6 @@ export function describeTally({ halves }: VoteCount, what: 'votes' | 'copies'): 
 }
 
 /** Formats progress towards a majority as a comparison: `1 < 3`, or `2 ≥ 2, 1 < 2` in a joint configuration (old voters first). */
-export function formatTally({ halves }: VoteCount): string {
+export function formatQuorumTally({ halves }: VoteCount): string {
   return halves.map(({ have, majority }) => `${have} ${have >= majority ? '≥' : '<'} ${majority}`).join(', ');
 }

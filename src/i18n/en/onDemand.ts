@@ -3,26 +3,26 @@
  * forms for new runs and comparisons, automatic clients, consoles, the event list, and sharing.
  */
 import { autoClientWords } from './autoClientWords.ts';
-import { compareWords } from './compareWords.ts';
-import { consoleWords, eventListWords } from './consoleWords.ts';
+import { clusterComparisonWords } from './compareWords.ts';
+import { nodeConsoleWords, eventListWords } from './consoleWords.ts';
 import { glossaryWords } from './glossary.ts';
 import { figure2Words } from './figure2Words.ts';
-import { paletteWords, helpWords } from './helpWords.ts';
-import { memberWords, optionWords, newRunWords } from './runWords.ts';
+import { commandPaletteWords, helpWords } from './helpWords.ts';
+import { membershipEditorWords, raftOptionWords, newRunWords } from './runWords.ts';
 import { embedWords, imageExportWords, shareWords } from './shareWords.ts';
 
 export const onDemandWords = {
   clients: autoClientWords,
-  compare: compareWords,
-  console: consoleWords,
+  compare: clusterComparisonWords,
+  console: nodeConsoleWords,
   embed: embedWords,
   feed: eventListWords,
   figure2: figure2Words,
-  find: paletteWords,
+  find: commandPaletteWords,
   glossary: glossaryWords,
   help: helpWords,
-  members: memberWords,
-  options: optionWords,
+  members: membershipEditorWords,
+  options: raftOptionWords,
   pictures: imageExportWords,
   run: newRunWords,
   share: shareWords,

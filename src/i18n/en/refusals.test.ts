@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { RefusalReason } from '../../session/contract/refusalReason.ts';
 import { plainText } from '../text.ts';
-import { describeRefusal, describeRequestFailure, describeRequestRefusal } from './refusals.ts';
+import { describeCommandRefusal, describeRequestFailure, describeRequestRefusal } from './refusals.ts';
 
 test.each<[RefusalReason, string]>([
   [{ kind: 'unknownNode', node: 'S9', known: ['S1', 'S2', 'S3'] }, 'There is no node S9 here; the nodes are S1, S2, S3.'],
@@ -35,7 +35,7 @@ test.each<[RefusalReason, string]>([
     'No RequestVoteReply of term 1 is on its way from S1 to S2.',
   ],
 ])('%j', (why, sentence) => {
-  expect(plainText(describeRefusal(why))).toBe(sentence);
+  expect(plainText(describeCommandRefusal(why))).toBe(sentence);
 });
 
 test('a refused request names the section of the rule that decided', () => {

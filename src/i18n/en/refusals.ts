@@ -6,7 +6,7 @@ import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { FailureReason, RefusalReason, RequestRefusal } from '../../session/contract/refusalReason.ts';
 import type { SettingName } from '../../trace/command.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
-import { plainText, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
+import { plainText, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
 import { capitalize, entry, node, formatTimelinePosition, nodeCommaList, term } from './nouns.ts';
 
 const settings: Record<SettingName, string> = {
@@ -45,7 +45,7 @@ const noneAhead: Record<StepUnit, string> = {
   violation: 'No property is violated',
 };
 
-const sentences: SentenceTable<RefusalReason> = {
+const sentences: SentenceBuildersByKind<RefusalReason> = {
   unknownNode: (of) => say`There is no node ${of.node} here; the nodes are ${nodeCommaList(of.known)}.`,
   isAlready: (of) => say`${node(of.node)} is ${of.status} already.`,
   isNot: (of) => say`${node(of.node)} is not ${of.status}.`,
@@ -118,33 +118,33 @@ export function describeRequestRefusal({ node: id, reason, section }: RequestRef
 }
 
 /** Explains in full sentences why a command or operation was refused. */
-export function describeRefusal(of: RefusalReason): RichText {
-  return sentenceFor(sentences, of);
+export function describeCommandRefusal(of: RefusalReason): RichText {
+  return buildSentenceForKind(sentences, of);
 }
 
 /** Formats the reason for a failure, for use after a colon. A reason that is already a string is returned unchanged. */
 export function formatFailureReason(why: FailureReason): string {
-  return typeof why === 'string' ? why : plainText(describeRefusal(why));
+  return typeof why === 'string' ? why : plainText(describeCommandRefusal(why));
 }
 
 /** Reasons why a scenario step failed. Each continues a sentence that begins with the step, such as `Step 3`. */
-const stepFailures: SentenceTable<StepFailureReason> = {
-  unsupported: (of) => say`was left out. ${describeRefusal(of.refusal)}`,
+const stepFailures: SentenceBuildersByKind<StepFailureReason> = {
+  unsupported: (of) => say`was left out. ${describeCommandRefusal(of.refusal)}`,
   fewerEvents: (of) => say`finds only ${of.done} of ${of.count} events: nothing else is due`,
   cannotWait: (of) =>
     say`can’t leave virtual time at ${of.until} ms after ${of.count} events: ${of.until < of.now ? `it is ${of.now} ms by then` : `another is due at ${String(of.next)} ms`}`,
   tooManyEvents: (of) => say`is where the run ends. ${of.most} events have happened, the most that a scenario can have.`,
-  limit: (of) => say`is where the run ends. ${describeRefusal(of.limit)}`,
+  limit: (of) => say`is where the run ends. ${describeCommandRefusal(of.limit)}`,
 };
 
 /** Explains why a scenario step failed. The caller puts the subject, such as `Step 3`, in front. */
-export function describeStepFailure(fault: StepFailureReason): RichText {
-  return sentenceFor(stepFailures, fault);
+export function describeScenarioStepFailure(fault: StepFailureReason): RichText {
+  return buildSentenceForKind(stepFailures, fault);
 }
 
 // Reasons why a client's request failed, each as a clause: `S2 is not the leader; ask S5` (paper §8).
 
-const clauses: SentenceTable<RequestFailureReason> = {
+const clauses: SentenceBuildersByKind<RequestFailureReason> = {
   notLeader: (of) => say`${node(of.node)} is not the leader; ${of.leader === null ? 'it knows of none' : say`ask ${node(of.leader)}`}`,
   handsOver: (of) => say`${node(of.node)} is handing over leadership to ${node(of.target)}`,
 
@@ -182,5 +182,5 @@ const clauses: SentenceTable<RequestFailureReason> = {
 
 /** Explains in a clause why a client's request failed. */
 export function describeRequestFailure(reason: RequestFailureReason): RichText {
-  return sentenceFor(clauses, reason);
+  return buildSentenceForKind(clauses, reason);
 }

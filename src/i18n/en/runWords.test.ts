@@ -2,12 +2,12 @@ import { describe, expect, it, test } from 'vitest';
 import { clusterOptionTable } from '../../session/facts/optionTable.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
-import { formWords } from './appWords.ts';
+import { formValidationWords } from './appWords.ts';
 import { autoClientWords } from './autoClientWords.ts';
-import { memberWords, newRunWords, optionWords } from './runWords.ts';
+import { membershipEditorWords, newRunWords, raftOptionWords } from './runWords.ts';
 
 describe('a change of members, in words', () => {
-  const said = (fact: Parameters<typeof memberWords.plan>[0]) => plainText(memberWords.plan(fact));
+  const said = (fact: Parameters<typeof membershipEditorWords.plan>[0]) => plainText(membershipEditorWords.plan(fact));
 
   it('names who catches up, and the leader that steps down', () => {
     const consequences = { catchUp: ['S4', 'S5'], stepsDown: 'S1' };
@@ -31,22 +31,22 @@ describe('a change of members, in words', () => {
 
   it('says which configuration is in force', () => {
     const config = { voters: ['S1', 'S2', 'S3'], votersOutgoing: [], learners: ['S4'] };
-    expect(plainText(memberWords.now({ config, index: 7, committed: false }))).toMatchInlineSnapshot(
+    expect(plainText(membershipEditorWords.now({ config, index: 7, committed: false }))).toMatchInlineSnapshot(
       `"Now S1, S2 and S3 vote; S4 listens. That comes from entry 7, which isn’t committed yet."`,
     );
-    expect(plainText(memberWords.now({ config: { ...config, voters: [] }, index: 0, committed: true }))).toMatchInlineSnapshot(
+    expect(plainText(membershipEditorWords.now({ config: { ...config, voters: [] }, index: 0, committed: true }))).toMatchInlineSnapshot(
       `"No configuration yet."`,
     );
   });
 });
 
 test('each option is told in a sentence or two', () => {
-  for (const { key } of clusterOptionTable) expect(optionWords.table[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
+  for (const { key } of clusterOptionTable) expect(raftOptionWords.table[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
 });
 
 test('values are told as a reader says them', () => {
   const changed = { ...defaultRaftOptions, membership: 'single', maxInflightAppends: 4 } as const;
-  const told = Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, optionWords.value(entry, changed)]));
+  const told = Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, raftOptionWords.value(entry, changed)]));
   expect(told).toMatchObject({
     preVote: 'off',
     fastBacktracking: 'on',
@@ -57,7 +57,7 @@ test('values are told as a reader says them', () => {
     hashicorpTimers: 'off',
   });
   const threshold = clusterOptionTable.find(({ key }) => key === 'snapshotThreshold');
-  const every = (entries: number) => threshold && optionWords.value(threshold, { ...defaultRaftOptions, snapshotThreshold: entries });
+  const every = (entries: number) => threshold && raftOptionWords.value(threshold, { ...defaultRaftOptions, snapshotThreshold: entries });
   expect([every(8), every(1)]).toEqual(['8 entries', '1 entry']);
 });
 
@@ -74,10 +74,17 @@ test('each number of nodes says what it gives you', () => {
 
 test('a form’s errors and warnings name the field, the limits and the value', () => {
   expect([
-    formWords.number({ where: 'Nodes', low: 1, high: 9, whole: true, unit: '', found: '10' }),
-    formWords.number({ where: 'Seed', low: 0, high: null, whole: true, unit: '', found: '-1' }),
-    formWords.number({ where: formWords.lowest('Disk write'), low: 0, high: 60_000, whole: false, unit: ' ms', found: null }),
-    formWords.lowAboveHigh('Latency', 50, 20),
+    formValidationWords.number({ where: 'Nodes', low: 1, high: 9, whole: true, unit: '', found: '10' }),
+    formValidationWords.number({ where: 'Seed', low: 0, high: null, whole: true, unit: '', found: '-1' }),
+    formValidationWords.number({
+      where: formValidationWords.lowest('Disk write'),
+      low: 0,
+      high: 60_000,
+      whole: false,
+      unit: ' ms',
+      found: null,
+    }),
+    formValidationWords.lowAboveHigh('Latency', 50, 20),
     newRunWords.warnings.rareHeartbeat(160, 150),
     autoClientWords.form.length('Key', 256, 0),
   ]).toMatchInlineSnapshot(`

@@ -6,7 +6,7 @@ import type { ActiveConfiguration } from '../../session/facts/members/memberFact
 import type { ConfigChangeEffects, ConfigChangePlan } from '../../session/facts/members/configChangePlan.ts';
 import type { OptionDescriptor } from '../../session/facts/optionTable.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
-import { pluralize, capitalize, configClause, countWithNoun, spellNumber, node, nodes } from './nouns.ts';
+import { pluralize, capitalize, describeClusterConfig, countWithNoun, spellNumber, node, nodes } from './nouns.ts';
 import { formatFailureReason, describeRequestRefusal } from './refusals.ts';
 
 export const newRunWords = {
@@ -94,7 +94,7 @@ function describeFaultTolerance(nodes: number): string {
 const none = { noLimit: 'no limit', never: 'never' };
 const choices: Record<RaftOptions['membership'], string> = { joint: 'joint', single: 'one by one' };
 
-export const optionWords = {
+export const raftOptionWords = {
   /** The label and plain description of each option. */
   table: {
     preVote: {
@@ -181,7 +181,7 @@ function optionValue(entry: OptionDescriptor, values: RaftOptions): string {
 
 // Labels of the members dialog, and descriptions of what a membership change will do.
 
-export const memberWords = {
+export const membershipEditorWords = {
   title: 'Members',
   now: describeCurrentConfig,
   propose: 'Propose',
@@ -217,7 +217,7 @@ function describeCurrentConfig({ config, index, committed }: ActiveConfiguration
     index === 0
       ? 'That hasn’t changed since the run began.'
       : `That comes from entry ${index}${committed ? '' : ', which isn’t committed yet'}.`;
-  return say`Now ${configClause(config)}. ${since}`;
+  return say`Now ${describeClusterConfig(config)}. ${since}`;
 }
 
 function describePlan(fact: ConfigChangePlan): RichText {

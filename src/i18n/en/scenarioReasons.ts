@@ -4,20 +4,20 @@
  */
 import type { IdleStepReason, ReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { plainText, say, type RichText } from '../text.ts';
-import { describeRefusal, describeRequestFailure } from './refusals.ts';
-import { describeViolation } from './violations.ts';
+import { describeCommandRefusal, describeRequestFailure } from './refusals.ts';
+import { describeViolationExactly } from './violations.ts';
 
 /** Explains why a scenario step had no effect. */
-export function describeIdleStep(reason: IdleStepReason): RichText {
-  return reason.kind === 'noMessageMatches' ? say`No message in flight matches.` : describeRefusal(reason);
+export function describeIneffectiveScenarioStep(reason: IdleStepReason): RichText {
+  return reason.kind === 'noMessageMatches' ? say`No message in flight matches.` : describeCommandRefusal(reason);
 }
 
 /**
  * Formats reasons for scenario results. They are always English, whatever the page's language, because a scenario's `expect`
  * compares them as text.
  */
-export const englishReasonFormatter: ReasonFormatter = {
+export const englishScenarioReasonFormatter: ReasonFormatter = {
   reply: (reason) => plainText(describeRequestFailure(reason)),
-  idle: (reason) => plainText(describeIdleStep(reason)),
-  violation: (breach) => plainText(describeViolation(breach)),
+  idle: (reason) => plainText(describeIneffectiveScenarioStep(reason)),
+  violation: (breach) => plainText(describeViolationExactly(breach)),
 };

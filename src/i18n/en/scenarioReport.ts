@@ -3,9 +3,9 @@ import { escapeAndTruncate } from '../../base/quote.ts';
 import type { NodeException, StepReport, UncheckedPath } from '../../scenarios/runner.ts';
 import type { ScenarioState } from '../../trace/scenario.ts';
 import { plainText } from '../text.ts';
-import { describeStepFailure } from './refusals.ts';
-import { formatDiagnostic } from './diagnostics.ts';
-import { englishReasonFormatter } from './scenarioReasons.ts';
+import { describeScenarioStepFailure } from './refusals.ts';
+import { formatCodeDiagnostic } from './diagnostics.ts';
+import { englishScenarioReasonFormatter } from './scenarioReasons.ts';
 
 /**
  * The maximum length of a report line, in characters. It is enough for a whole violation, unless that contains very long keys or
@@ -13,38 +13,39 @@ import { englishReasonFormatter } from './scenarioReasons.ts';
  */
 export const MAX_REPORT_LINE_LENGTH = 1500;
 
-export const LINEARIZABILITY_UNDECIDED = 'Linearizability is undecided: the search for an order of the clients’ operations gave up.';
+export const LINEARIZABILITY_UNDECIDED_MESSAGE =
+  'Linearizability is undecided: the search for an order of the clients’ operations gave up.';
 
 /** Names a step by both its number and its JSON path: `step 3 of 18 (steps[2])`. */
-export function formatStepPosition(step: number, steps: number): string {
+export function formatScenarioStepPosition(step: number, steps: number): string {
   return `step ${step} of ${steps} (steps[${step - 1}])`;
 }
 
 /** Formats the report on one step. `steps` is the total number of steps in the scenario. */
-export function formatStepReport(report: StepReport, steps: number): string[] {
-  const place = formatStepPosition(report.step, steps);
+export function formatScenarioStepProblem(report: StepReport, steps: number): string[] {
+  const place = formatScenarioStepPosition(report.step, steps);
   switch (report.kind) {
     case 'mismatch':
       return report.differences.map(({ path, expected, got }) => `${place}: ${path}: expected ${expected}, got ${got}`);
     case 'failed':
-      return [`${place} ${plainText(describeStepFailure(report.reason))}`];
+      return [`${place} ${plainText(describeScenarioStepFailure(report.reason))}`];
     case 'broken':
       return [formatNodeError(report)];
     case 'idle':
-      return [`note: ${place} had nothing to do: ${englishReasonFormatter.idle(report.reason)}`];
+      return [`note: ${place} had nothing to do: ${englishScenarioReasonFormatter.idle(report.reason)}`];
   }
 }
 
 /** Formats the warning for an expectation that is empty and therefore checks nothing. */
-export function formatEmptyExpectation({ step, path }: UncheckedPath, steps: number): string {
+export function formatEmptyExpectWarning({ step, path }: UncheckedPath, steps: number): string {
   const what = path === '' ? 'names no value, so it checks nothing' : `has {} for ${path}, which checks nothing: that is not empty`;
-  return `note: ${formatStepPosition(step, steps)} ${what}`;
+  return `note: ${formatScenarioStepPosition(step, steps)} ${what}`;
 }
 
 /** Formats the line for a node that stopped with an error. */
 export function formatNodeError({ node, reason, slip }: NodeException): string {
   return escapeAndTruncate(
-    `${node} stopped by itself: ${reason}${slip === undefined ? '' : `. ${formatDiagnostic(slip)}`}`,
+    `${node} stopped by itself: ${reason}${slip === undefined ? '' : `. ${formatCodeDiagnostic(slip)}`}`,
     MAX_REPORT_LINE_LENGTH,
   );
 }

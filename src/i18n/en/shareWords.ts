@@ -5,18 +5,18 @@ import type { NodeId } from '../../raft/types.ts';
 import type { BranchInfo } from '../../session/contract/frame.ts';
 import type { RunFingerprint, LinkErrorReason } from '../../session/links/linkContents.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import { plainText, say, type SentenceTable, sentenceFor } from '../text.ts';
+import { plainText, say, type SentenceBuildersByKind, buildSentenceForKind } from '../text.ts';
 import { countWithNoun } from './nouns.ts';
 import { formatFailureReason } from './refusals.ts';
 import { playbackWords } from './transportWords.ts';
 
 // Explains why a shared link can't be opened.
 
-export function describeLinkError(of: LinkErrorReason): string {
-  return plainText(sentenceFor(linkErrors, of));
+export function describeShareLinkError(of: LinkErrorReason): string {
+  return plainText(buildSentenceForKind(linkErrors, of));
 }
 
-const linkErrors: SentenceTable<LinkErrorReason> = {
+const linkErrors: SentenceBuildersByKind<LinkErrorReason> = {
   noRun: () => say`This address doesn’t contain a run.`,
   newer: ({ version }) =>
     say`This link was made by a later version of the page (its format is ${version}). Reload the page to get that version.`,
@@ -78,7 +78,7 @@ export const shareWords = {
   },
   core: (version: number) => `Made by version ${version} of the core. If another version plays this run differently, it will say so.`,
 
-  trouble: describeLinkError,
+  trouble: describeShareLinkError,
   notOpened: formatFailureReason,
   gone: 'This browser no longer has the run that was here. The runs that it saved are in the library.',
   noLesson: (name: string) => `This version of the page has no lesson named ${name}.`,

@@ -8,11 +8,11 @@ import { suggestQuestion, suggestActions } from '../../session/facts/suggestions
 import { sweep } from '../../testing/sweep.ts';
 import { defaultDisk, defaultNetwork, defaultRaftOptions, freshCluster } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
-import { buildHeadline } from './headline.ts';
-import { dictWords, suggestionWords } from './sidePanelWords.ts';
+import { buildClusterStatusHeadline } from './headline.ts';
+import { keyValuePanelWords, suggestedActionWords } from './sidePanelWords.ts';
 
 it('says over the dicts who is behind, or that something is wrong', () => {
-  const said = (fact: Parameters<typeof dictWords.summary>[0]) => plainText(dictWords.summary(fact));
+  const said = (fact: Parameters<typeof keyValuePanelWords.summary>[0]) => plainText(keyValuePanelWords.summary(fact));
   expect(said({ kind: 'behind', nodes: ['S3', 'S4'] })).toMatchInlineSnapshot(`"S3 and S4 are behind"`);
   expect(said({ kind: 'wrong', nodes: ['S2', 'S3'] })).toMatchInlineSnapshot(
     `"S2 and S3 applied as many entries, but their data differs: State Machine Safety is broken"`,
@@ -24,11 +24,11 @@ it('says over the dicts who is behind, or that something is wrong', () => {
 
 it('says under a dict how it stands', () => {
   const column = { down: false, wrong: false, behind: 0 };
-  expect(dictWords.foot(column, null)).toBe('');
-  expect(dictWords.foot({ ...column, behind: 3 }, null)).toBe('3 behind');
-  expect(dictWords.foot({ ...column, behind: 3 }, 12)).toBe('restored ≤12, 3 behind');
-  expect(dictWords.foot({ ...column, down: true }, 12)).toBe('memory lost');
-  expect(dictWords.foot({ ...column, wrong: true }, 12)).toBe('differs');
+  expect(keyValuePanelWords.foot(column, null)).toBe('');
+  expect(keyValuePanelWords.foot({ ...column, behind: 3 }, null)).toBe('3 behind');
+  expect(keyValuePanelWords.foot({ ...column, behind: 3 }, 12)).toBe('restored ≤12, 3 behind');
+  expect(keyValuePanelWords.foot({ ...column, down: true }, 12)).toBe('memory lost');
+  expect(keyValuePanelWords.foot({ ...column, wrong: true }, 12)).toBe('differs');
 });
 
 // What the calm page's column says and offers, in real runs.
@@ -56,17 +56,19 @@ class Reader {
   }
 
   get buttons(): string[] {
-    return suggestActions(this.page.state.frame).map((offer) => spaced(suggestionWords.offer(offer)));
+    return suggestActions(this.page.state.frame).map((offer) => spaced(suggestedActionWords.offer(offer)));
   }
 
   get words(): string {
     const { frame } = this.page.state;
-    const { title, detail } = buildHeadline(headlineFacts(frame, defaultRaftOptions), null, false, lastWriteStatus(frame));
+    const { title, detail } = buildClusterStatusHeadline(headlineFacts(frame, defaultRaftOptions), null, false, lastWriteStatus(frame));
     const question = suggestQuestion(frame);
     return spaced(
-      [...title.map(({ text }) => plainText(text)), plainText(detail), question === null ? '' : suggestionWords.question(question)].join(
-        ' ',
-      ),
+      [
+        ...title.map(({ text }) => plainText(text)),
+        plainText(detail),
+        question === null ? '' : suggestedActionWords.question(question),
+      ].join(' '),
     );
   }
 }

@@ -5,11 +5,11 @@ import type { DictValue, LogIndex, NodeId, Role } from '../../raft/types.ts';
 import { type DictColumn, type DictSummary, formatDictValue } from '../../session/facts/dictTable.ts';
 import type { SuggestedQuestion, SuggestedAction } from '../../session/facts/suggestions.ts';
 import { say, type RichText } from '../text.ts';
-import { pluralize, formatAssignment, truncateText, nodes, formatTimelinePosition, roleWord } from './nouns.ts';
+import { pluralize, formatKeyValueWrite, truncateText, nodes, formatTimelinePosition, roleWord } from './nouns.ts';
 
 // Labels of the table that shows every node's key-value data side by side.
 
-export const dictWords = {
+export const keyValuePanelWords = {
   title: 'Dictionary',
   subtitle: 'applied entries only',
   plainTitle: 'Data',
@@ -53,7 +53,7 @@ function columnFooter(column: Pick<DictColumn, 'down' | 'wrong' | 'behind'>, res
 
 // Text that appears only when the page is printed.
 
-export const handoutWords = {
+export const printedHandoutWords = {
   untitled: 'A Raft cluster',
   now: (time: number, event: number) => `The logs at ${formatTimelinePosition('time', time)}, after event ${event}`,
   role: (role: Role, old: boolean) => (old ? 'old leader' : roleWord(role)),
@@ -91,7 +91,7 @@ export const guidedLayoutWords = {
 
 // Labels of the actions and questions that the calm layout suggests once the run has started.
 
-export const suggestionWords = {
+export const suggestedActionWords = {
   label: 'Your turn',
   /** Announced to screen readers when the action buttons appear. */
   announced: 'You can write now.',
@@ -119,7 +119,7 @@ export const suggestionWords = {
 function suggestionLabel(what: SuggestedAction): string {
   switch (what.kind) {
     case 'write':
-      return `Write ${formatAssignment(what)}`;
+      return `Write ${formatKeyValueWrite(what)}`;
     case 'crash':
     case 'restart':
       return `${what.kind === 'crash' ? 'Crash' : 'Restart'} ${what.node ?? 'the leader'}`;
@@ -131,7 +131,7 @@ function suggestionLabel(what: SuggestedAction): string {
 }
 
 function question({ kind, about: { node }, hopeless = false, write }: SuggestedQuestion): string {
-  const entry = write === undefined ? 'this entry' : formatAssignment(write);
+  const entry = write === undefined ? 'this entry' : formatKeyValueWrite(write);
   return {
     thinksItLeads: `Why does ${node} still think it leads?`,
     notElected: hopeless ? `Why can’t ${node} win?` : `Why isn’t ${node} the leader yet?`,

@@ -9,7 +9,7 @@ import { type LegendMark, messageKind } from '../../session/facts/messageKind.ts
 import type { MessageDetail, NodeActivity, NodeAppearance, NodeView } from '../../session/facts/stageFacts.ts';
 import type { Envelope, RequestRecord } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
-import { formatRequest, formatRequestShort as askedFor, formatResultShort } from './clientWords.ts';
+import { formatClientRequest, formatClientRequestShort as askedFor, formatOperationResultShort } from './clientWords.ts';
 import { indexSpanOf } from './messageWords.ts';
 import { pluralize, formatCharRange, countWithNoun, formatIndexRange, formatCountdown, formatTimeLeft } from './nouns.ts';
 
@@ -301,7 +301,7 @@ export const stageWords = {
     links: (cut: number, crossed: number) => (cut === crossed ? countWithNoun(cut, 'link') : `${cut} of ${crossed} links`),
   },
   /** Labels a manually sent request, beside the node that received it. */
-  request: { asked: formatRequest, outcome },
+  request: { asked: formatClientRequest, outcome },
   client: { label: clientLabel, asks: currentRequestLabel, doing: describeClientActivity },
   menu: {
     ofNode: (id: NodeId) => `Actions on ${id}`,
@@ -396,7 +396,7 @@ function describeClientActivity({ doing: what, operation }: ClientView): string 
       return 'begins';
     case 'done':
       if (operation?.outcome === 'gaveUp') return 'gave up';
-      return ['done', operation === null ? '' : formatResultShort(operation)].filter((part) => part !== '').join(' ');
+      return ['done', operation === null ? '' : formatOperationResultShort(operation)].filter((part) => part !== '').join(' ');
     case 'stopped':
       return 'stopped';
     case 'sessionExpired':

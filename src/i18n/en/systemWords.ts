@@ -19,14 +19,14 @@ import { formatMeasuredTime } from './trialReasons.ts';
 const ms = (count: number): string => `${formatWithCommas(count)} ms`;
 
 /** Cites the source of the minimum recommended timeout, as a clause: `etcd’s tuning guide asks for at least ten round trips, 1,300 ms`. */
-export function describeMinTimeout(system: ModelledRaftSystem | null, minimum: MinAdvisedTimeout): string {
+export function describeMinElectionTimeout(system: ModelledRaftSystem | null, minimum: MinAdvisedTimeout): string {
   if (minimum.by === 'paper') return `the Raft paper recommends at least ${ms(minimum.ms)}`;
   const who = system === 'etcd' ? 'etcd’s tuning guide asks' : 'the Raft paper and etcd’s tuning guide ask';
   return `${who} for ${system === 'etcd' ? 'at least' : 'a margin of'} ten round trips, ${ms(minimum.ms)}`;
 }
 
 /** States the longest election timeout that a system allows, as a sentence. Empty if `system` is null or has no limit. */
-export function describeMaxTimeout(system: ModelledRaftSystem | null): string {
+export function describeMaxElectionTimeout(system: ModelledRaftSystem | null): string {
   if (system === null || realSystemProfiles[system].maxMs === Infinity) return '';
   const max = ms(realSystemProfiles[system].maxMs);
   return usesTimeoutMultiplier(system)
@@ -45,7 +45,7 @@ export function formatToleratedStall(settings: ExperimentSettings): string {
  * Lists the model's assumptions about timers, which add to the limitations that the experiment itself declares. Empty unless the
  * experiment advises a timeout.
  */
-export function listModelAssumptions({ system, question, columns }: ExperimentPlan): string[] {
+export function listTimerModelAssumptions({ system, question, columns }: ExperimentPlan): string[] {
   const [first] = columns;
   if (first === undefined || !recommendsElectionTimeout(question)) return [];
   const { timers, preVote, heartbeatShare } = first.settings;
@@ -74,7 +74,7 @@ function describeDefault(system: ModelledRaftSystem): string {
 }
 
 /** Lists the risks of an advised configuration that an operator should know before applying it. */
-export function systemConfigWarnings({
+export function advisedConfigWarnings({
   system,
   settings,
   timeoutMs,
@@ -102,7 +102,7 @@ export function systemConfigWarnings({
 }
 
 /** Describes a system's default election timeout and its rules for tuning it. */
-export function describeTuningRules({ system }: AdvisedTimeoutConfigSnippet): string {
+export function describeTimeoutTuningRules({ system }: AdvisedTimeoutConfigSnippet): string {
   const rule =
     system === 'etcd'
       ? ' Its tuning guide asks for a timeout of at least ten round trips, and a heartbeat of 0.5 to 1.5 round trips. Below a round trip of 10 ms, this heartbeat may be as long as the default.'

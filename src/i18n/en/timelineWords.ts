@@ -6,11 +6,11 @@ import type { LaneState, TimelineSummary, TooltipFacts } from '../../session/fac
 import type { CommandMark, TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { plainText } from '../text.ts';
-import { describeRunCommand, formatCommand } from './commandWords.ts';
+import { describeRunCommand, formatLogEntryCommand } from './commandWords.ts';
 import { describeEventBriefly, describeEvent, messageLossReason } from './events/describeEvent.ts';
 import { messageWithRoute } from './messageWords.ts';
 import { truncateText, joinWithAnd, formatTimelinePosition, roleWord } from './nouns.ts';
-import { explainViolation } from './violations.ts';
+import { explainInvariantViolation } from './violations.ts';
 
 export const timelineWords = {
   label: 'Timeline',
@@ -43,7 +43,7 @@ export const timelineWords = {
 function flag({ command, toLeader, link, refused }: CommandMark): string {
   const act =
     command.type === 'propose' && toLeader
-      ? truncateText(formatCommand(command.command))
+      ? truncateText(formatLogEntryCommand(command.command))
       : link !== null
         ? `${command.type} ${link.from}→${link.to}`
         : describeRunCommand(command);
@@ -74,7 +74,7 @@ function tooltip(facts: TooltipFacts): TimelineTooltip {
       const { time, event, property, detail } = facts.violation;
       return {
         when: formatTimelinePosition(axis, axis === 'time' ? time : event),
-        what: `${property} is violated. ${plainText(explainViolation(detail))}`,
+        what: `${property} is violated. ${plainText(explainInvariantViolation(detail))}`,
       };
     }
     case 'chapter': {

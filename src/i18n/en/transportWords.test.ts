@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatRealDuration, playbackWords } from './transportWords.ts';
+import { formatWallClockDuration, playbackWords } from './transportWords.ts';
 
 const { speedText, speedSentence, branchLine } = playbackWords;
 
@@ -12,7 +12,7 @@ test('words', () => {
   expect(speedSentence(10, 30)).toMatchInlineSnapshot(`"10×: each second shows 10 virtual seconds; a 30 ms message flies for 3 ms."`);
   expect(speedSentence(1, 30)).toMatchInlineSnapshot(`"1×: virtual time runs like real time; a 30 ms message flies for 30 ms."`);
   expect(speedSentence(Infinity, 30)).toMatchInlineSnapshot(`"As fast as it can: no waiting between events."`);
-  expect([3, 600, 20_000, 1_000_000].map(formatRealDuration)).toEqual(['3 ms', '0.6 s', '20 seconds', '17 minutes']);
+  expect([3, 600, 20_000, 1_000_000].map(formatWallClockDuration)).toEqual(['3 ms', '0.6 s', '20 seconds', '17 minutes']);
 });
 
 test('branches say what began them, where they parted and how far they go', () => {

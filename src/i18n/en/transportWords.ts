@@ -108,14 +108,14 @@ function speedSentence(speed: number, latencyMs: number): string {
     speed === 1
       ? 'virtual time runs like real time'
       : speed < 1
-        ? `one virtual second takes ${formatRealDuration(1000 / speed)}`
+        ? `one virtual second takes ${formatWallClockDuration(1000 / speed)}`
         : `each second shows ${roundToSignificantDigits(speed)} virtual seconds`;
-  const flight = `a ${roundToSignificantDigits(latencyMs)} ms message flies for ${formatRealDuration(latencyMs / speed)}`;
+  const flight = `a ${roundToSignificantDigits(latencyMs)} ms message flies for ${formatWallClockDuration(latencyMs / speed)}`;
   return `${speedText(speed)}: ${clock}; ${flight}.`;
 }
 
 /** Formats a wall-clock duration, roughly: `3 ms`, `0.6 s`, `20 seconds`, `17 minutes`. */
-export function formatRealDuration(ms: number): string {
+export function formatWallClockDuration(ms: number): string {
   if (ms < 95) return `${roundToSignificantDigits(ms)} ms`;
   if (ms < 9950) return `${roundToSignificantDigits(ms / 1000)} s`;
   if (ms < 120_000) return `${Math.round(ms / 1000)} seconds`;

@@ -50,7 +50,7 @@ function describeElections({ waitedMs, lost, won, slowestWrite }: ElectionHistor
 }
 
 /** Explains a trial's measured time `ms`, which is null if the trial never ended. */
-export function explainTrial(reason: TrialTimeExplanation, ms: number | null): RichText {
+export function explainExperimentTrial(reason: TrialTimeExplanation, ms: number | null): RichText {
   switch (reason.kind) {
     case 'noMajority':
       if (reason.up === 0) return say`No node is up.`;

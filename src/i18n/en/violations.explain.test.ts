@@ -7,11 +7,11 @@ import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { ViolationDetail } from '../../trace/verdict.ts';
 import { plainText } from '../text.ts';
-import { explainViolation } from './violations.ts';
+import { explainInvariantViolation } from './violations.ts';
 
 const set = (index: number, term: number, value: string) => ({ index, term, command: { set: ['x', value] } }) as const;
 
-const sentenceOf = (detail: ViolationDetail): string => plainText(explainViolation(detail));
+const sentenceOf = (detail: ViolationDetail): string => plainText(explainInvariantViolation(detail));
 
 test('commitsOther', () => {
   expect(
@@ -97,7 +97,7 @@ it('tells no bug of the zoo as code', () => {
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
     runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter));
-    return world.violations().map(({ detail }) => plainText(explainViolation(detail)));
+    return world.violations().map(({ detail }) => plainText(explainInvariantViolation(detail)));
   });
   expect(said.length).toBeGreaterThanOrEqual(zooScenarios.length - 4);
   expect(said.filter((sentence) => /[{}[\]"]/.test(sentence))).toEqual([]);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ViolationDetail } from '../../trace/verdict.ts';
 import { plainText } from '../text.ts';
-import { describeViolation } from './violations.ts';
+import { describeViolationExactly } from './violations.ts';
 
 test.each<[ViolationDetail, string]>([
   [
@@ -274,5 +274,5 @@ test.each<[ViolationDetail, string]>([
     'Command 1 of c was answered 1 first and 2 when it came again: it took effect twice.',
   ],
 ])('%j', (breach, sentence) => {
-  expect(plainText(describeViolation(breach))).toBe(sentence);
+  expect(plainText(describeViolationExactly(breach))).toBe(sentence);
 });

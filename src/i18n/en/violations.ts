@@ -16,11 +16,11 @@ import type {
   ValueSummary,
   VoteEvidenceSource,
 } from '../../trace/verdict.ts';
-import { joinTexts, say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
-import { formatCommand } from './commandWords.ts';
+import { joinTexts, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
+import { formatLogEntryCommand } from './commandWords.ts';
 import { entry, node, nodes, nodeCommaList, term } from './nouns.ts';
 
-const sentences: SentenceTable<ViolationDetail> = {
+const sentences: SentenceBuildersByKind<ViolationDetail> = {
   leadsWithoutOwnVote: (of) =>
     say`${node(of.node)} leads ${term(of.term)}, but its vote in that term is for ${of.votedFor === null ? 'nobody' : node(of.votedFor)}, not for ${node(of.node)}.`,
   electedWithoutQuorum: (of) =>
@@ -128,8 +128,8 @@ const sentences: SentenceTable<ViolationDetail> = {
 };
 
 /** Describes a violation exactly, with entries and data as JSON. Scenario files can compare this text in `expect`. */
-export function describeViolation(of: ViolationDetail): RichText {
-  return sentenceFor(sentences, of);
+export function describeViolationExactly(of: ViolationDetail): RichText {
+  return buildSentenceForKind(sentences, of);
 }
 
 const shown: Record<VoteEvidenceSource, string> = {
@@ -267,7 +267,7 @@ function quoted(text: string): string {
 // Explains a violation in plain words for the page, showing entries and data as `x=1` instead of JSON. Falls back to
 // `describeViolation` for the kinds that have no plainer wording.
 
-export function explainViolation(of: ViolationDetail): RichText {
+export function explainInvariantViolation(of: ViolationDetail): RichText {
   switch (of.kind) {
     case 'commitsOther':
     case 'appliesOther':
@@ -299,7 +299,7 @@ export function explainViolation(of: ViolationDetail): RichText {
     case 'changedTooSoon':
       return say`${node(of.node)} changed the members with ${entry(of.index)}, before it had committed an entry from its own ${term(of.term)}.`;
     default:
-      return describeViolation(of);
+      return describeViolationExactly(of);
   }
 }
 
@@ -310,7 +310,7 @@ function capitalEntry(index: number): ReturnType<typeof entry> {
 /** Formats a command plainly: `x=1`, `delete x`, `an empty entry`. */
 function plainCommand(command: Command): string {
   if (command === null) return 'an empty entry';
-  return 'set' in command ? `${command.set[0]}=${command.set[1]}` : formatCommand(command);
+  return 'set' in command ? `${command.set[0]}=${command.set[1]}` : formatLogEntryCommand(command);
 }
 
 function held(value: DictValue | null | undefined): string {

@@ -14,31 +14,31 @@ import type { RequestOp } from '../../raft/types.ts';
 import type { CodeAnswerRow } from '../../session/homework/codeBatch.ts';
 import type { GradingConditions } from '../../session/homework/codeGrade.ts';
 import type { CodeTestResult } from '../../session/homework/codeHomework.ts';
-import { say, type SentenceTable, type RichText, sentenceFor } from '../text.ts';
+import { say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
 import { isCountedRow } from '../../session/homework/duplicates.ts';
-import { coursePartTasks, stepTasks } from './courseTasks.ts';
-import { describeFailure } from './fuzzWords.ts';
-import { describeLinkError } from './shareWords.ts';
-import { duplicateNote, NOT_COUNTED_LABEL } from './homeworkWords.ts';
+import { coursePartSummaries, courseStepInstructions } from './courseTasks.ts';
+import { describeFuzzFailure } from './fuzzWords.ts';
+import { describeShareLinkError } from './shareWords.ts';
+import { describeDuplicateHomework, DUPLICATE_HOMEWORK_LABEL } from './homeworkWords.ts';
 import { pluralize, capitalize, truncateText, countWithNoun, spellNumber, node, requestNouns } from './nouns.ts';
 import { graderWords } from './graderWords.ts';
 import { ruleExerciseTexts } from './ruleTasks.ts';
-import { formatDiagnostic } from './diagnostics.ts';
+import { formatCodeDiagnostic } from './diagnostics.ts';
 
 const request = (op: RequestOp): string => requestNouns[op];
 
-const ruleFailures: SentenceTable<NonNullable<RuleExampleRun['failure']>> = {
+const ruleFailures: SentenceBuildersByKind<NonNullable<RuleExampleRun['failure']>> = {
   broken: ({ violation }) => say`In this run that breaks ${violation.property}.`,
   stopped: (failure) => say`In this run ${node(failure.node)} can’t go on with that answer, and stops.`,
   endless: () => say`In this run the nodes answer each other without end.`,
   leaderless: () => say`With the paper’s rule this run gets a leader. With yours it’s left without one.`,
   unanswered: ({ op }) => say`With the paper’s rule a ${request(op)} succeeds in this run. With yours none does.`,
   behind: (failure) => say`With the paper’s rule ${node(failure.node)} commits entries in this run. With yours it commits none.`,
-  fuzzed: ({ found }) => describeFailure(found),
+  fuzzed: ({ found }) => describeFuzzFailure(found),
 };
 
 function describeRuleFailure({ failure }: RuleExampleRun, fuzzing: WrongRuleFuzzProgress | null): RichText {
-  if (failure !== null) return sentenceFor(ruleFailures, failure);
+  if (failure !== null) return buildSentenceForKind(ruleFailures, failure);
   if (fuzzing?.isOver !== true) return say`Looking for a run in which that does harm: ${formatWithCommas(fuzzing?.runs ?? 0)} tried.`;
   if (fuzzing.isInconclusive === true) return say`Random runs couldn’t tell whether that does harm. It isn’t the paper’s rule.`;
   return say`That did no harm in ${formatWithCommas(fuzzing.runs)} random runs. It still isn’t the paper’s rule.`;
@@ -100,7 +100,7 @@ function verdictNote(verdict: CodeAnswerRow['verdict']): string | null {
     case 'otherTask':
       return `an answer to another task${verdict.title === null ? '' : `, “${truncateText(verdict.title, 60)}”`}`;
     case 'unreadable':
-      return verdict.trouble === null ? 'not a link to an answer' : describeLinkError(verdict.trouble).replace(/\.$/, '');
+      return verdict.trouble === null ? 'not a link to an answer' : describeShareLinkError(verdict.trouble).replace(/\.$/, '');
     case 'missing':
       return 'no link';
   }
@@ -119,7 +119,7 @@ function untestedNotes(verdict: CodeAnswerRow['verdict']): string[] {
 function rowNote({ verdict, linkNames, same, duplicateOf }: CodeAnswerRow): string {
   const alike = same && `same code as ${same.as === null ? 'the course’s solution' : truncateText(same.as, 40)}`;
   return [
-    duplicateNote(duplicateOf),
+    describeDuplicateHomework(duplicateOf),
     verdictNote(verdict),
     ...untestedNotes(verdict),
     linkNames && `the link is ${truncateText(linkNames, 40)}’s`,
@@ -129,20 +129,20 @@ function rowNote({ verdict, linkNames, same, duplicateOf }: CodeAnswerRow): stri
     .join('; ');
 }
 
-const rowVerdict = (row: CodeAnswerRow): string => (isCountedRow(row) ? rowVerdicts[row.verdict.kind] : NOT_COUNTED_LABEL);
+const rowVerdict = (row: CodeAnswerRow): string => (isCountedRow(row) ? rowVerdicts[row.verdict.kind] : DUPLICATE_HOMEWORK_LABEL);
 const rowName = ({ name, row }: CodeAnswerRow): string => name ?? `row ${row}`;
 const rowTests = ({ verdict }: CodeAnswerRow): string => ('of' in verdict ? `${verdict.passed} of ${verdict.of}` : '');
 const columns = { row: 'row', name: 'name', verdict: 'verdict', tests: 'tests', note: 'to look at' };
 const assignmentTitle = (stage: CoursePart): string =>
   stage === 'holdOut' ? 'A whole Raft' : `Stage ${courseParts.indexOf(stage) + 1}: ${graderWords.stages[stage]}`;
 
-export const writeRaftWords = {
+export const writeRaftCourseWords = {
   title: 'Write Raft',
   rules: ruleExerciseTexts,
-  steps: stepTasks,
-  stages: coursePartTasks,
+  steps: courseStepInstructions,
+  stages: coursePartSummaries,
   tests: graderWords,
-  slip: formatDiagnostic,
+  slip: formatCodeDiagnostic,
   unjudged: explainUngraded,
   noPlace: (place: string) => `“Write Raft” has no stage or rule called “${truncateText(place, 40)}”. The course page lists them all.`,
 
@@ -240,12 +240,12 @@ export const writeRaftWords = {
     gets: (stage: CoursePart) =>
       stage === 'holdOut'
         ? 'They get a file with empty functions. It has to pass all tests, the MIT lab’s among them. Snapshots are optional.'
-        : `They get a whole Raft with this stage’s gaps, and no hints. ${coursePartTasks[stage].about}`,
+        : `They get a whole Raft with this stage’s gaps, and no hints. ${coursePartSummaries[stage].about}`,
     toDo: (stage: CoursePart) =>
       stage === 'holdOut'
         ? 'Write the empty functions, from Figure 2 of the paper. Snapshots are optional.'
         : stepsOfCoursePart(stage)
-            .map(({ id }) => stepTasks[id].text)
+            .map(({ id }) => courseStepInstructions[id].text)
             .join('\n'),
     label: 'Homework',
     answerOf: (name: string) => `${truncateText(name, 40)}’s answer`,
@@ -280,7 +280,7 @@ export const writeRaftWords = {
     tests: rowTests,
     verdict: rowVerdict,
     /** Every text that `verdict` can return. */
-    verdicts: [...Object.values(rowVerdicts), NOT_COUNTED_LABEL],
+    verdicts: [...Object.values(rowVerdicts), DUPLICATE_HOMEWORK_LABEL],
     note: rowNote,
     /** Builds the table for export, with a header row first. */
     table: (rows: readonly CodeAnswerRow[], terms?: GradingConditions): string[][] => [

@@ -3,14 +3,14 @@
  * translators: text without brackets is missing from the catalogue, and text that overflows would also overflow in a longer
  * language such as German.
  */
-import type { Language } from '../catalogue.ts';
-import { english } from '../en/english.ts';
+import type { LanguageCatalogueLoaders } from '../catalogue.ts';
+import { englishCatalogueLoaders } from '../en/english.ts';
 
 const catalogues = Object.fromEntries(
-  Object.entries(english).map(([part, load]) => [part, async () => pseudoLocalize(await load())]),
-) as unknown as Language;
+  Object.entries(englishCatalogueLoaders).map(([part, load]) => [part, async () => pseudoLocalize(await load())]),
+) as unknown as LanguageCatalogueLoaders;
 
-export const pseudoLocale: Language = { ...catalogues, documents: () => Promise.resolve(bracketedInPlace) };
+export const pseudoLocale: LanguageCatalogueLoaders = { ...catalogues, documents: () => Promise.resolve(bracketedInPlace) };
 
 const accents: Readonly<Record<string, string>> = {
   a: 'á',

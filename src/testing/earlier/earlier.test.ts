@@ -21,7 +21,7 @@ import { type ClientSettings, defaultClient } from '../../trace/client.ts';
 import type { DiskSettings, NetworkSettings } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, defaultRaftOptions } from '../../trace/run.ts';
 import type { RaftOptions } from '../../raft/types.ts';
-import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { replayRun } from '../replayRun.ts';
 import { sampleOf } from '../sweep.ts';
 
@@ -109,7 +109,7 @@ describe.each(sampleOf(documents, 20).map((each) => [each.document.name, each] a
   (_name, { ok, broken, says, document }) => {
     it('ends as it did', () => {
       const scenario = decodeScenario(JSON.stringify(document));
-      const { reports, state, ...is } = runScenario(scenario, createInlineWorld(scenario.setup), englishReasonFormatter);
+      const { reports, state, ...is } = runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter);
       expect(ok ? reports.filter(({ kind }) => kind !== 'idle') : []).toEqual([]);
       expect(is.ok).toBe(ok);
       // Later checks may see more.

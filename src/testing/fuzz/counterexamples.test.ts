@@ -23,7 +23,7 @@ import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import { readRunLink } from '../../session/links/link.ts';
 import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { correctRafts } from '../userRafts/correctRafts.ts';
 import { applyReplacements } from '../userRafts/sourceEdits.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
@@ -38,7 +38,9 @@ function found(target: FuzzTargetSpec, budget: FuzzBudget = {}, lens = createBla
 
 function violatedBy(text: string): string[] {
   const scenario = decodeScenario(text);
-  return runScenario(scenario, createInlineWorld(scenario.setup), englishReasonFormatter).state.violations.map(({ property }) => property);
+  return runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter).state.violations.map(
+    ({ property }) => property,
+  );
 }
 
 const stepsOf = ({ scenario }: FuzzCounterexample): number => scenario.steps?.length ?? Infinity;

@@ -10,7 +10,7 @@ import { formatScenario } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
-import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { startBasicRun } from '../basicRun.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { checkTrace } from '../traceCheck/checkTrace.ts';
@@ -72,7 +72,7 @@ describe('a schedule', () => {
   ])('has a step for %s', (_what, cluster, steps, action) => {
     const scenario = decodeScenario(JSON.stringify({ version: 1, cluster, steps }));
     const world = createInlineWorld(scenario.setup);
-    const { run } = runScenario(scenario, world, englishReasonFormatter);
+    const { run } = runScenario(scenario, world, englishScenarioReasonFormatter);
     const { differences, schedule } = compareScheduleWithRun(run, world.simulation.eventCount);
     expect(differences).toEqual([]);
     expect(schedule.document.steps?.some((step) => action in step)).toBe(true);
@@ -95,7 +95,7 @@ describe('a schedule', () => {
     const text = '{"version":1,"cluster":{"nodes":["S1","S2","S3"]},"steps":[{"campaign":"S1"},{"run":100},{"campaign":"S1"}]}';
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
-    const { run } = runScenario(scenario, world, englishReasonFormatter);
+    const { run } = runScenario(scenario, world, englishScenarioReasonFormatter);
     const { differences, schedule } = compareCausalConeReplay(run, world.simulation.eventCount);
     expect([differences, schedule.document.steps?.at(-1)]).toEqual([[], { campaign: 'S1' }]);
   });
@@ -103,7 +103,7 @@ describe('a schedule', () => {
   it('has no step for timers that somebody looked at and that weren’t due, unless one is asked for', () => {
     const scenario = decodeScenario('{"version":1,"cluster":{"nodes":["S1","S2","S3"]},"steps":[{"timer":"S2"}]}');
     const world = createInlineWorld(scenario.setup);
-    const { run } = runScenario(scenario, world, englishReasonFormatter);
+    const { run } = runScenario(scenario, world, englishScenarioReasonFormatter);
     const whole = compareScheduleWithRun(run, 1);
     expect([whole.differences, whole.schedule.document.steps]).toEqual([[], []]);
     const asked = compareCausalConeReplay(run, 1);

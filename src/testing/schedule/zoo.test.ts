@@ -11,20 +11,22 @@ import { buildCausalSchedule, type WorldFactory } from '../../scenarios/schedule
 import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
-import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { sampleOf } from '../sweep.ts';
 
 const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
 
 function violated(document: ScenarioDocument, bugs: readonly string[]): string[] {
   const scenario = decodeScenario(JSON.stringify({ ...document, cluster: { ...document.cluster, bugs } }));
-  return runScenario(scenario, createInlineWorld(scenario.setup), englishReasonFormatter).state.violations.map(({ property }) => property);
+  return runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter).state.violations.map(
+    ({ property }) => property,
+  );
 }
 
 function played(text: string) {
   const scenario = decodeScenario(text);
   const world = createInlineWorld(scenario.setup);
-  const { run, state } = runScenario(scenario, world, englishReasonFormatter);
+  const { run, state } = runScenario(scenario, world, englishScenarioReasonFormatter);
   return { run, state, events: world.simulation.eventCount };
 }
 

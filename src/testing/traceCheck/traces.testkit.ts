@@ -15,7 +15,7 @@ import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { PreparedNode } from '../../trace/run.ts';
-import { englishReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 
 /** Runs a scenario document and returns its trace, written through a temporary file. */
 export function scenarioTrace(document: string, isFull = true): string {
@@ -26,7 +26,7 @@ export function scenarioTrace(document: string, isFull = true): string {
     const scenario = decodeScenario(document);
     const world = createInlineWorld(scenario.setup, { listener: (event) => out.add(event) });
     out.begin(world.simulation, () => world.violations());
-    runScenario(scenario, world, englishReasonFormatter);
+    runScenario(scenario, world, englishScenarioReasonFormatter);
     out.close();
     return readFileSync(file, 'utf8');
   } finally {

@@ -17,7 +17,7 @@ import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
 import { gradeAnswer, type GradingOptions, GRADING_TIMEOUT_MS } from '../../session/homework/codeGrading.ts';
 import { summarizeTestVerdicts, writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
-import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
+import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { heldOutRaftsByStyle, correctRafts, raftsByStyle } from './correctRafts.ts';
 
@@ -164,8 +164,8 @@ fullOnly(it)('says in a row’s note and in the CSV which tests a pass doesn’t
   const { skipped } = countTestStatuses(direct(request).verdicts);
   expect(skipped).toBeGreaterThan(1);
   const note = `${skipped} tests skipped; 12 tests of snapshots left out`;
-  expect([row.verdict.kind, writeRaftWords.homework.note(row)]).toEqual(['passed', note]);
-  expect(writeRaftWords.homework.table([row])[1]).toContain(note);
+  expect([row.verdict.kind, writeRaftCourseWords.homework.note(row)]).toEqual(['passed', note]);
+  expect(writeRaftCourseWords.homework.table([row])[1]).toContain(note);
   const ran = verdicts.filter(({ status }) => status !== 'skipped');
-  expect(writeRaftWords.homework.note({ ...row, verdict: summarizeTestVerdicts('holdOut', code, ran) })).toBe('');
+  expect(writeRaftCourseWords.homework.note({ ...row, verdict: summarizeTestVerdicts('holdOut', code, ran) })).toBe('');
 });

@@ -2,7 +2,7 @@
 
 import { Component, type ErrorInfo, type ReactNode, useState } from 'react';
 import { formatErrorWithStack } from '../../base/assert.ts';
-import type { Words } from '../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../i18n/catalogue.ts';
 import { Button } from '../components/Button.tsx';
 import { copyToClipboard } from '../state/files.ts';
 import { isChunkLoadError, useWords } from '../state/language.tsx';
@@ -13,7 +13,7 @@ export interface ErrorPanelProps {
   what: string;
   sentence: string;
   details: string | null;
-  words: Words['failure'];
+  words: CoreUiWords['failure'];
   /** Adds a Retry button, for a part that may work on a second attempt. */
   onRetry?: () => void;
 }

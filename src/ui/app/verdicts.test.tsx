@@ -24,7 +24,7 @@ import * as jobs from '../../session/sandbox/jobs.ts';
 import { jobTable, type SandboxJob } from '../../session/sandbox/jobTable.ts';
 import type { SandboxThreadFactory } from '../../session/sandbox/sandboxThread.ts';
 import { englishWords } from '../../i18n/en/en.ts';
-import { writeRaftWords } from '../../i18n/en/writeRaftWords.ts';
+import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
 import * as buttons from '../components/Button.tsx';
 import { CodeSubmissionsTable } from '../features/homework/CodeHomework.tsx';
 import { getBackgroundFuzzer, backgroundFuzzStore } from '../features/fuzzer/backgroundFuzzer.ts';
@@ -232,17 +232,17 @@ describe('Write Raft', () => {
     await openExercise(page, place.id);
     showSolution(place);
     await until(async () =>
-      expect([await ruling(), page.store.getState().pending]).toEqual([expect.stringContaining(writeRaftWords.rule.clean), 0]),
+      expect([await ruling(), page.store.getState().pending]).toEqual([expect.stringContaining(writeRaftCourseWords.rule.clean), 0]),
     );
     const solved = await doneStages(<RuleRail />);
 
     for (const change of [{ violation }, { violation: null, undecided: true } as const]) {
       setInvariants(({ property }) => (property === 'Linearizability' ? change : {}));
       expect(await ruling()).toContain('data-verdict="right"');
-      expect(await ruling()).not.toContain(writeRaftWords.rule.clean);
+      expect(await ruling()).not.toContain(writeRaftCourseWords.rule.clean);
     }
 
-    const GOOD = new RegExp(`${CHECK_MARK}|${writeRaftWords.rule.headlines.right}|${writeRaftWords.rule.clean}`);
+    const GOOD = new RegExp(`${CHECK_MARK}|${writeRaftCourseWords.rule.headlines.right}|${writeRaftCourseWords.rule.clean}`);
     showRuleAnswer(place, place.exercise.temptingMistake);
     const [presented, stages] = await Promise.all([html(<CoursePresentation />), doneStages(<RuleRail />)]);
     expect([presented, stages]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);

@@ -1,7 +1,7 @@
 // Renders the page's generated sentences: as text with coloured terms and links, or as announcements for screen readers.
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { TextReference, ReferencePart, RichText, TextPart } from '../../i18n/text.ts';
+import type { RichTextLinkTarget, RichTextLink, RichText, RichTextPart } from '../../i18n/text.ts';
 import { useCluster } from '../state/PageProvider.tsx';
 import { selectionForMention, useSelectMention, useHighlightOnHover } from '../state/highlights.ts';
 import { termColors } from './termColors.ts';
@@ -15,7 +15,7 @@ export function RichTextView({ text, noLinks = false }: { text: RichText; noLink
   return text.map((part, i) => <RichTextPartView key={i} part={part} noLinks={noLinks} />);
 }
 
-function RichTextPartView({ part, noLinks }: { part: TextPart; noLinks: boolean }): ReactNode {
+function RichTextPartView({ part, noLinks }: { part: RichTextPart; noLinks: boolean }): ReactNode {
   if (typeof part === 'string') return part;
   if ('term' in part.names) {
     return (
@@ -31,7 +31,7 @@ function RichTextPartView({ part, noLinks }: { part: TextPart; noLinks: boolean 
  * Renders a link to something in the run. The Tab key skips it, because sentences change while they are being read and the target
  * can be reached elsewhere on the page. It is a span because a line could break between a button element and the comma after it.
  */
-function Link({ part, names }: { part: ReferencePart; names: Exclude<TextReference, { term: number }> }) {
+function Link({ part, names }: { part: RichTextLink; names: Exclude<RichTextLinkTarget, { term: number }> }) {
   const goTo = useSelectMention();
   const { store } = useCluster();
   const highlightHandlers = useHighlightOnHover(() => selectionForMention(store.getState().frame, names));

@@ -4,7 +4,7 @@
 import type { ComparisonPreset } from '../../scenarios/comparisons.ts';
 import type { Cluster } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
-import type { FirstWords, Words } from '../../i18n/catalogue.ts';
+import type { FirstWords, CoreUiWords } from '../../i18n/catalogue.ts';
 import { pageTranslation } from './language.tsx';
 import { beginBookmark } from './storyNavigation.ts';
 
@@ -63,7 +63,7 @@ async function loadBuiltInRun(runId: BuiltInRunId): Promise<BuiltInRun> {
 }
 
 /** Plays the same seed and commands again with all bugs disabled, and shows a notice with a button that re-enables them. */
-export async function rerunWithoutBugs(page: Page, cluster: Cluster, words: Words['zoo']): Promise<void> {
+export async function rerunWithoutBugs(page: Page, cluster: Cluster, words: CoreUiWords['zoo']): Promise<void> {
   const { setup, title } = cluster.store.getState();
   const { bugs } = setup.cluster;
   const opened = await page.rerun({ bugs: [] }, title === null ? null : words.titleWithout(title));

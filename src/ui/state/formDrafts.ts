@@ -4,7 +4,7 @@
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { clusterOptionTable, type OptionDescriptor } from '../../session/facts/optionTable.ts';
-import type { OnDemandWords, Words } from '../../i18n/catalogue.ts';
+import type { OnDemandWords, CoreUiWords } from '../../i18n/catalogue.ts';
 
 /** The two ends of a numeric range, as the user typed them. */
 export interface RangeInput {
@@ -44,9 +44,9 @@ const MAX_LIMIT = 10_000;
 /** Parses a form's numeric fields and collects their errors. */
 export class FormValidator<F extends string> {
   readonly errors: FormFieldError<F>[] = [];
-  readonly #words: Words['forms'];
+  readonly #words: CoreUiWords['forms'];
 
-  constructor(words: Words['forms']) {
+  constructor(words: CoreUiWords['forms']) {
     this.#words = words;
   }
 

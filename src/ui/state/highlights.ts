@@ -10,7 +10,7 @@ import type { Frame } from '../../session/contract/frame.ts';
 import { entryAt, currentLeader } from '../../session/facts/clusterFacts.ts';
 import type { RevealedRule, RemovedEntry } from '../../session/lessons/lessonAnswers.ts';
 import type { GoalPreview } from '../../session/lessons/practice.ts';
-import type { TextReference } from '../../i18n/text.ts';
+import type { RichTextLinkTarget } from '../../i18n/text.ts';
 import { useCluster } from './PageProvider.tsx';
 import { layoutStore } from './layoutStore.ts';
 
@@ -77,7 +77,7 @@ function selectorOf(what: Selection): string | null {
 }
 
 /** Returns a function that selects the node, entry, message or event that a sentence mentions. For an event it also seeks to that event. */
-export function useSelectMention(): (named: Exclude<TextReference, { term: number }>) => void {
+export function useSelectMention(): (named: Exclude<RichTextLinkTarget, { term: number }>) => void {
   const cluster = useCluster();
   return useCallback(
     (named) => {
@@ -90,7 +90,7 @@ export function useSelectMention(): (named: Exclude<TextReference, { term: numbe
 }
 
 /** Returns the selection for something that a sentence mentions. Null for an entry that no node has. */
-export function selectionForMention(frame: Frame, named: Exclude<TextReference, { term: number }>): Selection | null {
+export function selectionForMention(frame: Frame, named: Exclude<RichTextLinkTarget, { term: number }>): Selection | null {
   if ('node' in named) return { kind: 'node', node: named.node };
   if ('message' in named) return { kind: 'message', message: named.message };
   if ('event' in named) return { kind: 'event', event: named.event };
@@ -102,7 +102,7 @@ export function selectionForMention(frame: Frame, named: Exclude<TextReference, 
  * Picks the node whose copy of an entry to show: the node mentioned, or else the newest leader, or else the first node that has
  * the entry.
  */
-function holderOf(frame: Frame, { entry, of }: Extract<TextReference, { entry: LogIndex }>): NodeId | null {
+function holderOf(frame: Frame, { entry, of }: Extract<RichTextLinkTarget, { entry: LogIndex }>): NodeId | null {
   const meant = frame.nodes.find(({ id }) => id === of) ?? null;
   return [meant, currentLeader(frame), ...frame.nodes].find((node) => node !== null && entryAt(node, entry) !== null)?.id ?? null;
 }

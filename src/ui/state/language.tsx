@@ -2,7 +2,7 @@
 // or else from the browser's preferences.
 
 import { createContext, type ReactNode, use, useContext } from 'react';
-import type { FirstWords, LanguagePart, LibraryWords, Words, WordsOf } from '../../i18n/catalogue.ts';
+import type { FirstWords, CatalogueChunkName, LibraryWords, CoreUiWords, CatalogueChunkWords } from '../../i18n/catalogue.ts';
 import { pickLanguage } from '../../i18n/languages.ts';
 
 let found: ReturnType<typeof pickLanguage> | null = null;
@@ -13,10 +13,10 @@ export function pageLanguage(): ReturnType<typeof pickLanguage> {
   return (found ??= pickLanguage(requested === null ? navigator.languages : [requested, ...navigator.languages]));
 }
 
-const fetched = new Map<LanguagePart, Promise<unknown>>();
+const fetched = new Map<CatalogueChunkName, Promise<unknown>>();
 
 /** Loads one message catalogue. The result is cached, and a failed load is retried on the next call. */
-export function loadWords<Part extends LanguagePart>(part: Part): Promise<WordsOf<Part>> {
+export function loadWords<Part extends CatalogueChunkName>(part: Part): Promise<CatalogueChunkWords<Part>> {
   let loading = fetched.get(part);
   if (loading === undefined) {
     loading = pageLanguage()
@@ -25,10 +25,10 @@ export function loadWords<Part extends LanguagePart>(part: Part): Promise<WordsO
     fetched.set(part, loading);
     loading.catch(() => fetched.delete(part));
   }
-  return loading as Promise<WordsOf<Part>>;
+  return loading as Promise<CatalogueChunkWords<Part>>;
 }
 
-let translation: WordsOf<'documents'> = (english) => english;
+let translation: CatalogueChunkWords<'documents'> = (english) => english;
 
 /**
  * Loads the translations of lessons and stories. It runs before anything is opened, so that `pageTranslation` can be synchronous.
@@ -87,7 +87,7 @@ export function useWords(): FirstWords {
  * Returns the initial and the deferred messages together. It suspends until the latter have loaded, so only lazily loaded
  * components may call it.
  */
-export function useAllWords(): Words {
+export function useAllWords(): CoreUiWords {
   return use(loadAllWords(useWords()));
 }
 
@@ -96,7 +96,7 @@ export function useLibraryWords(): LibraryWords {
   return use(loadLibraryWords(useWords()));
 }
 
-const loadAllWords = memoizeLoad(async (first): Promise<Words> => ({ ...first, ...(await loadWords('later')) }));
+const loadAllWords = memoizeLoad(async (first): Promise<CoreUiWords> => ({ ...first, ...(await loadWords('later')) }));
 const loadLibraryWords = memoizeLoad(async (first): Promise<LibraryWords> => ({ ...first, ...(await loadWords('library')) }));
 
 /** Memoises `load` for each catalogue. A failed load is retried on the next call. */

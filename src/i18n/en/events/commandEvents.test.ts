@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defaultClient } from '../../../trace/client.ts';
 import type { CommandType, RunCommand } from '../../../trace/command.ts';
-import { describeRunCommand, formatCommand, formatLinks } from '../commandWords.ts';
+import { describeRunCommand, formatLogEntryCommand, formatLinks } from '../commandWords.ts';
 import { plainText } from '../../text.ts';
 import { describeCommandEvent } from './commandEvents.ts';
 import { findUnlinkedMentions } from './notes.testkit.ts';
@@ -9,16 +9,16 @@ import { appendEntries, testEnvelope, traceEvent } from '../../../trace/event.te
 
 describe('an entry’s command', () => {
   it('fits on one line', () => {
-    expect(formatCommand(null)).toBe('no-op');
-    expect(formatCommand({ set: ['x', '7'] })).toBe('set x=7');
-    expect(formatCommand({ delete: 'x' })).toBe('delete x');
-    expect(formatCommand({ cas: ['x', '7', '8'] })).toBe('cas x: 7→8');
-    expect(formatCommand({ cas: ['x', null, '8'] })).toMatchInlineSnapshot(`"cas x: absent→8"`);
-    expect(formatCommand({ append: ['l', 'v'] })).toBe('append l←v');
-    expect(formatCommand({ read: 'x' })).toBe('read x');
-    expect(formatCommand({ set: ['x', '7'], client: 'c1', seq: 2 })).toBe('set x=7 (c1 #2)');
+    expect(formatLogEntryCommand(null)).toBe('no-op');
+    expect(formatLogEntryCommand({ set: ['x', '7'] })).toBe('set x=7');
+    expect(formatLogEntryCommand({ delete: 'x' })).toBe('delete x');
+    expect(formatLogEntryCommand({ cas: ['x', '7', '8'] })).toBe('cas x: 7→8');
+    expect(formatLogEntryCommand({ cas: ['x', null, '8'] })).toMatchInlineSnapshot(`"cas x: absent→8"`);
+    expect(formatLogEntryCommand({ append: ['l', 'v'] })).toBe('append l←v');
+    expect(formatLogEntryCommand({ read: 'x' })).toBe('read x');
+    expect(formatLogEntryCommand({ set: ['x', '7'], client: 'c1', seq: 2 })).toBe('set x=7 (c1 #2)');
     const config = { voters: ['S2', 'S3'], votersOutgoing: ['S1', 'S2'], learners: ['S4'] };
-    expect(formatCommand({ config })).toBe('members S1 S2 | S2 S3 +S4');
+    expect(formatLogEntryCommand({ config })).toBe('members S1 S2 | S2 S3 +S4');
   });
 });
 

@@ -5,10 +5,10 @@ import type { RunCommand, Slowness, Stall } from '../../../trace/command.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type RichText, plainText, say } from '../../text.ts';
-import { describeRunCommand, formatCommand, formatLinkSettings, formatMsRange, describeLinks } from '../commandWords.ts';
+import { describeRunCommand, formatLogEntryCommand, formatLinkSettings, formatMsRange, describeLinks } from '../commandWords.ts';
 import { messageWithRoute } from '../messageWords.ts';
-import { truncateText, configMembersText, entry, nodeGroups, formatMs, node, nodes, readModeWord } from '../nouns.ts';
-import { describeRefusal as refusal } from '../refusals.ts';
+import { truncateText, describeConfigMembers, entry, nodeGroups, formatMs, node, nodes, readModeWord } from '../nouns.ts';
+import { describeCommandRefusal as refusal } from '../refusals.ts';
 import { sentenceWithReason, type EventSentence, eventSentence } from './eventSentences.ts';
 
 /** Describes an event of kind `command`. It covers only the command itself, not the node's response to it. */
@@ -29,7 +29,7 @@ export function describeCommandEvent(event: TraceEvent): EventSentence {
 function briefRequest(command: RunCommand): RichText | null {
   switch (command.type) {
     case 'propose':
-      return say`A client sends ${truncateText(formatCommand(command.command))} to ${node(command.to)}`;
+      return say`A client sends ${truncateText(formatLogEntryCommand(command.command))} to ${node(command.to)}`;
     case 'read':
       return say`A client asks: ${describeRunCommand(command)}`;
     default:
@@ -58,7 +58,7 @@ function describeCommand(event: TraceEvent, command: RunCommand): EventSentence 
     case 'code':
       return sentenceWithReason(say`${command.nodes ? nodes(command.nodes) : 'The nodes'} will run the new code`, 'memory and disk stay');
     case 'slow': {
-      const how = describeSlowness(command.settings);
+      const how = describeNodeSlowness(command.settings);
       return how === ''
         ? eventSentence(say`${node(command.node)} runs at normal speed`)
         : sentenceWithReason(say`${node(command.node)} is slow from now on`, how);
@@ -73,7 +73,7 @@ function describeCommand(event: TraceEvent, command: RunCommand): EventSentence 
         command.keepInbox === true ? '; what came in the meantime keeps waiting' : '',
       );
     case 'propose':
-      return sentenceWithReason(say`A client asks ${node(command.to)}`, truncateText(formatCommand(command.command)));
+      return sentenceWithReason(say`A client asks ${node(command.to)}`, truncateText(formatLogEntryCommand(command.command)));
     case 'read':
       return sentenceWithReason(
         say`A client asks ${node(command.to)}`,
@@ -81,7 +81,7 @@ function describeCommand(event: TraceEvent, command: RunCommand): EventSentence 
       );
     case 'change':
       return eventSentence(
-        say`${node(command.via)} is asked to change the members to ${configMembersText({ ...command, votersOutgoing: [] })}`,
+        say`${node(command.via)} is asked to change the members to ${describeConfigMembers({ ...command, votersOutgoing: [] })}`,
       );
     case 'transfer':
       return eventSentence(say`${node(command.from)} is asked to hand over to ${node(command.to)}`);
@@ -112,7 +112,7 @@ function describeCommand(event: TraceEvent, command: RunCommand): EventSentence 
 }
 
 /** Describes how a node is slowed down, as a clause. Empty if the node runs at normal speed. */
-export function describeSlowness({ fsyncMs, waitsForDisk, pauses, busy = 0 }: Slowness): string {
+export function describeNodeSlowness({ fsyncMs, waitsForDisk, pauses, busy = 0 }: Slowness): string {
   return [
     fsyncMs && `a write takes ${formatMsRange(fsyncMs)}`,
     waitsForDisk && 'it does nothing else while it writes',

@@ -15,8 +15,8 @@ import {
   traceEvent,
 } from '../../../trace/event.testkit.ts';
 import { plainText } from '../../text.ts';
-import { sectionLabel, sectionLabels } from '../citations.ts';
-import { describeEventBriefly, listSideEffects, describeEvent } from './describeEvent.ts';
+import { formatPaperCitation, formatPaperCitations } from '../citations.ts';
+import { describeEventBriefly, listEventSideEffects, describeEvent } from './describeEvent.ts';
 
 const told = (event: TraceEvent): string => plainText(describeEvent(event));
 const inBrief = (event: TraceEvent): string => plainText(describeEventBriefly(event));
@@ -24,7 +24,7 @@ const inBrief = (event: TraceEvent): string => plainText(describeEventBriefly(ev
 const all = (event: TraceEvent) => ({
   text: told(event),
   rule: decidingRuleOf(event),
-  more: listSideEffects(event).map((each) => ({ ...each, text: plainText(each.text) })),
+  more: listEventSideEffects(event).map((each) => ({ ...each, text: plainText(each.text) })),
 });
 
 describe('the sentence about an event', () => {
@@ -252,17 +252,17 @@ describe('the sentence about an event', () => {
 
 describe('a section', () => {
   it('is shown with the text it stands in', () => {
-    expect(sectionLabel('P5.3')).toMatchObject({ label: '§5.3', title: expect.stringContaining('the paper') });
-    expect(sectionLabel('T6.4')).toMatchObject({ label: '§6.4', title: expect.stringContaining('the dissertation') });
-    expect(sectionLabel('P Fig. 2').label).toBe('Figure 2');
-    expect(sectionLabels('P8, T6.4').map((each) => each.label)).toEqual(['§8', '§6.4']);
-    const [, figure] = sectionLabels('P7, Fig. 13');
+    expect(formatPaperCitation('P5.3')).toMatchObject({ label: '§5.3', title: expect.stringContaining('the paper') });
+    expect(formatPaperCitation('T6.4')).toMatchObject({ label: '§6.4', title: expect.stringContaining('the dissertation') });
+    expect(formatPaperCitation('P Fig. 2').label).toBe('Figure 2');
+    expect(formatPaperCitations('P8, T6.4').map((each) => each.label)).toEqual(['§8', '§6.4']);
+    const [, figure] = formatPaperCitations('P7, Fig. 13');
     expect(figure).toMatchObject({ label: 'Figure 13', title: expect.stringContaining('the paper') });
   });
 
   it('is readable for every rule of the book', () => {
     for (const { section } of Object.values(ruleDescriptions)) {
-      for (const { label } of sectionLabels(section))
+      for (const { label } of formatPaperCitations(section))
         expect(label).toMatch(/^(§[\d.]+|Figure \d+|raft-dev 2015|hashicorp\/raft|etcd #8243)$/);
     }
   });

@@ -17,22 +17,34 @@ import type { ClientStep } from '../../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { firedRuleOf, mainNoteOf, decidingRuleOf } from '../../../trace/noteRanking.ts';
 import { isRequestCommand } from '../../../trace/request.ts';
-import { type TextArgument, say, type RichText } from '../../text.ts';
-import { formatRequestShort } from '../clientWords.ts';
+import { type RichTextTemplateArgument, say, type RichText } from '../../text.ts';
+import { formatClientRequestShort } from '../clientWords.ts';
 import { messageNoun, messageWithRoute, messageWithSender } from '../messageWords.ts';
-import { pluralize, truncateText, configClause, configLabel, countWithNoun, entry, index, formatMs, node, nodes, term } from '../nouns.ts';
+import {
+  pluralize,
+  truncateText,
+  describeClusterConfig,
+  formatConfigMembers,
+  countWithNoun,
+  entry,
+  index,
+  formatMs,
+  node,
+  nodes,
+  term,
+} from '../nouns.ts';
 import { describeRequestFailure } from '../refusals.ts';
 import { describeCommandEvent } from './commandEvents.ts';
 import { electionSentences } from './electionNotes.ts';
 import {
   sentenceWithReason,
-  formatComparison,
+  formatNumberComparison,
   type EventSentence,
-  type NoteContext,
-  messageFromPeer,
+  type NoteSentenceContext,
+  describeMessageFromPeer,
   eventSentence,
   type NoteSentenceTable,
-  eventSubject,
+  eventNodeName,
 } from './eventSentences.ts';
 import { replicationSentences, requestSentences, snapshotSentences } from './logNotes.ts';
 
@@ -45,19 +57,19 @@ const transferSentences = {
       matchIndex < lastLogIndex
         ? say`it takes no more commands, and ${node(target)} has confirmed only ${index(matchIndex)} of its ${lastLogIndex} entries`
         : say`it takes no more commands, and ${node(target)} has its whole log, up to ${index(lastLogIndex)}`,
-      formatComparison(matchIndex, lastLogIndex),
+      formatNumberComparison(matchIndex, lastLogIndex),
     ),
   timeoutNowSent: ({ target }, { who }) =>
     sentenceWithReason(say`${who} tells ${node(target)} to start an election at once`, say`${node(target)} has all of ${who}’s log`),
   timeoutNowTaken: ({ leader, term: of }, { who }) =>
     sentenceWithReason(say`${who} doesn’t wait for its election timer`, say`${node(leader)}, the leader of ${term(of)}, hands over to it`),
   timeoutNowIgnored: ({ leader, messageTerm, currentTerm, role }, context) => {
-    const done = say`${context.who} ignores ${messageFromPeer(leader, 'TimeoutNow', context)}`;
+    const done = say`${context.who} ignores ${describeMessageFromPeer(leader, 'TimeoutNow', context)}`;
     if (messageTerm < currentTerm) {
       return sentenceWithReason(
         done,
         say`the message is from ${term(messageTerm)}, and ${context.who} is in ${term(currentTerm)}`,
-        formatComparison(messageTerm, currentTerm),
+        formatNumberComparison(messageTerm, currentTerm),
       );
     }
     if (role === 'leader') return sentenceWithReason(done, 'it already leads');
@@ -82,15 +94,15 @@ const memberSentences = {
     const isMember = event.node === null || [...config.voters, ...config.votersOutgoing, ...config.learners].includes(event.node);
     return sentenceWithReason(
       say`${who} now uses the ${config.votersOutgoing.length > 0 ? 'joint configuration' : 'configuration'} ${source(index)}`,
-      say`${configClause(config)}${isMember ? '' : say`. ${who} itself is not in it`}`,
-      `${configLabel(before)} → ${configLabel(config)}`,
+      say`${describeClusterConfig(config)}${isMember ? '' : say`. ${who} itself is not in it`}`,
+      `${formatConfigMembers(before)} → ${formatConfigMembers(config)}`,
     );
   },
   configReverted: ({ index, config, before }, { who }) =>
     sentenceWithReason(
       say`${who} goes back to the configuration ${source(index)}`,
-      say`the entry with the newer one was deleted, and ${configClause(config)}`,
-      `${configLabel(before)} → ${configLabel(config)}`,
+      say`the entry with the newer one was deleted, and ${describeClusterConfig(config)}`,
+      `${formatConfigMembers(before)} → ${formatConfigMembers(config)}`,
     ),
   catchUpStarted: ({ peers, round, target }, { who }) =>
     sentenceWithReason(
@@ -106,14 +118,14 @@ const memberSentences = {
     sentenceWithReason(
       say`${who} gives up waiting for ${node(peer)}`,
       say`${node(peer)} is at ${entry(matchIndex)} of ${target} and doesn’t answer`,
-      formatComparison(matchIndex, target),
+      formatNumberComparison(matchIndex, target),
     ),
   changeDone: ({ index, config }, { who }) =>
-    sentenceWithReason(say`${who} has changed the members`, say`${entry(index)} is committed, and ${configClause(config)}`),
+    sentenceWithReason(say`${who} has changed the members`, say`${entry(index)} is committed, and ${describeClusterConfig(config)}`),
 } satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
 
 /** Says where a configuration came from: a log entry, or the node's initial state. */
-function source(index: LogIndex): TextArgument {
+function source(index: LogIndex): RichTextTemplateArgument {
   return index === 0 ? 'it started with' : say`from ${entry(index)}`;
 }
 
@@ -147,7 +159,7 @@ export function describeEventBriefly(event: TraceEvent): RichText {
 }
 
 /** Returns the rule behind an event's main decision, and the numbers that the rule compared. */
-export function mainDecisionOf(event: TraceEvent): Pick<EventSideEffect, 'rule' | 'numbers'> {
+export function mainRuleDecisionOf(event: TraceEvent): Pick<EventSideEffect, 'rule' | 'numbers'> {
   return { rule: decidingRuleOf(event), numbers: buildEventSentence(event).numbers };
 }
 
@@ -164,7 +176,7 @@ export function describeRuleDecision(event: TraceEvent, rule: RuleId): EventSide
  * Lists the effects of an event that `describeEvent` leaves out: its other notes in order, then the messages that were lost as
  * they were sent.
  */
-export function listSideEffects(event: TraceEvent): readonly EventSideEffect[] {
+export function listEventSideEffects(event: TraceEvent): readonly EventSideEffect[] {
   const top = mainNoteOf(event);
   const rest = event.notes.filter((note) => note !== top);
   const gone = event.sent.filter(({ lost }) => lost !== null);
@@ -186,13 +198,13 @@ function withOwner(text: RichText, { node: of }: TraceEvent): RichText {
 /** Describes one note of an event. */
 export function describeNote(event: TraceEvent, note: Note): EventSentence {
   // The table's type ties each builder to its kind of note, but the compiler can't see that this note has that kind.
-  const buildSentence = noteSentences[note.what] as (values: Note['values'], context: NoteContext) => EventSentence;
-  return buildSentence(note.values, { event, rule: note.rule, who: eventSubject(event) });
+  const buildSentence = noteSentences[note.what] as (values: Note['values'], context: NoteSentenceContext) => EventSentence;
+  return buildSentence(note.values, { event, rule: note.rule, who: eventNodeName(event) });
 }
 
 function buildEventSentence(event: TraceEvent): EventSentence {
   const { kind, error, message } = event;
-  const who = eventSubject(event);
+  const who = eventNodeName(event);
   if (error !== null) {
     return { brief: say`${who} stops with an error`, full: say`${who} stops with an error: ${error}`, numbers: null };
   }
@@ -237,7 +249,7 @@ function describeCommandAndReaction(event: TraceEvent, note: Note | null): Event
   // The previous sentence has already named the command, so say "it" instead of repeating it.
   const answer =
     note.what === 'proposed' && event.command.type === 'propose'
-      ? say`${eventSubject(event)} appends it at index ${index(note.values.index)} in ${term(note.values.term)}.`
+      ? say`${eventNodeName(event)} appends it at index ${index(note.values.index)} in ${term(note.values.term)}.`
       : full;
   return { brief: asked.brief, full: say`${asked.full} ${answer}`, numbers };
 }
@@ -264,7 +276,7 @@ export function messageLossReason({ lost, message: { from, to } }: Envelope, is:
 function describeCompletedWrite(event: TraceEvent, lastIndex: number): EventSentence {
   const durable = lastIndex > 0 ? say`: it has saved its log up to entry ${index(lastIndex)}` : '';
   const released = event.sent.length > 0 ? say`. Now it can send ${outgoing(event.sent)}` : '';
-  return eventSentence(say`${eventSubject(event)}’s write is on disk`, say`${durable}${released}`);
+  return eventSentence(say`${eventNodeName(event)}’s write is on disk`, say`${durable}${released}`);
 }
 
 function outgoing(sent: readonly Envelope[]): RichText {
@@ -279,7 +291,7 @@ function outgoing(sent: readonly Envelope[]): RichText {
 // Describes a step of an automatic client (paper §8, dissertation §6.3).
 
 function describeClientStep({ client, did, node: id, attempt, reply, asks: asked, known }: ClientStep): EventSentence {
-  const what = truncateText(formatRequestShort(asked));
+  const what = truncateText(formatClientRequestShort(asked));
   switch (did) {
     case 'sends':
       return attempt === 1

@@ -9,16 +9,16 @@ import { messageWithSender } from '../messageWords.ts';
 import { countWithNoun, formatMs, node, roleWord, term } from '../nouns.ts';
 import {
   sentenceWithReason,
-  formatComparison,
+  formatNumberComparison,
   formatLogEndComparison,
   describeTimerFiring,
-  hasNote,
-  describeLogEnds,
+  eventHasNoteKind,
+  describeVoteLogComparison,
   NO_JOINT_MAJORITY_CLAUSE,
   formatQuorumCheck,
-  messageFromPeer,
+  describeMessageFromPeer,
   eventSentence,
-  type NoteContext,
+  type NoteSentenceContext,
   type NoteSentenceTable,
   type EventSentence,
 } from './eventSentences.ts';
@@ -66,20 +66,24 @@ export const electionSentences = {
   voteVoid: ({ votedFor, votedIn, currentTerm }, { event, who }) => {
     if (currentTerm === votedIn) return eventSentence(say`${who} forgets whom it voted for in ${term(votedIn)}`);
     const vote = say`${who}’s vote for ${votedFor === event.node ? 'itself' : node(votedFor)}`;
-    return sentenceWithReason(say`${vote} no longer counts`, say`it was for ${term(votedIn)}`, formatComparison(currentTerm, votedIn));
+    return sentenceWithReason(
+      say`${vote} no longer counts`,
+      say`it was for ${term(votedIn)}`,
+      formatNumberComparison(currentTerm, votedIn),
+    );
   },
   leaderKnown: ({ leader, term: of }, { who }) => eventSentence(say`${who} learns that ${node(leader)} leads ${term(of)}`),
   voteGranted: (values, { who }) =>
     sentenceWithReason(
       say`${who} votes for ${node(values.candidate)} in ${term(values.messageTerm)}`,
-      describeLogEnds(values),
+      describeVoteLogComparison(values),
       formatLogEndComparison(values, '≥'),
     ),
   voteRefused,
   voteCounted: ({ voter, granted, votes, needed }, { event, who }) => {
     const own = voter === event.node;
     const numbers = formatQuorumCheck(votes, needed);
-    if (votes >= needed && !hasNote(event, 'becameLeader')) {
+    if (votes >= needed && !eventHasNoteKind(event, 'becameLeader')) {
       return sentenceWithReason(
         say`${who} counts ${own ? 'its own vote' : say`${node(voter)}’s answer`}`,
         `it has ${votes} votes, but ${NO_JOINT_MAJORITY_CLAUSE}`,
@@ -97,7 +101,7 @@ export const electionSentences = {
   },
   replyIgnored: (values, context) =>
     sentenceWithReason(
-      say`${context.who} ignores ${messageFromPeer(values.peer, 'reply', context)}`,
+      say`${context.who} ignores ${describeMessageFromPeer(values.peer, 'reply', context)}`,
       whyIgnored(values, context),
       values.askedTerm === values.currentTerm ? null : `${values.askedTerm} ≠ ${values.currentTerm}`,
     ),
@@ -109,7 +113,7 @@ export const electionSentences = {
   preVoteGranted: (values, { who }) =>
     sentenceWithReason(
       say`${who} would vote for ${node(values.candidate)} in ${term(values.proposedTerm)}`,
-      describeLogEnds(values),
+      describeVoteLogComparison(values),
       formatLogEndComparison(values, '≥'),
     ),
   preVoteRefused: (values, context) =>
@@ -119,16 +123,16 @@ export const electionSentences = {
     ),
   preVoteDropped: ({ candidate, proposedTerm, currentTerm }, context) =>
     sentenceWithReason(
-      say`${context.who} drops ${messageFromPeer(candidate, 'pre-vote', context)} without an answer`,
+      say`${context.who} drops ${describeMessageFromPeer(candidate, 'pre-vote', context)} without an answer`,
       proposedTerm < currentTerm
         ? say`it is about ${term(proposedTerm)}, and ${context.who} is in ${term(currentTerm)}`
         : say`${context.who} is asking for votes itself`,
-      proposedTerm < currentTerm ? formatComparison(proposedTerm, currentTerm) : undefined,
+      proposedTerm < currentTerm ? formatNumberComparison(proposedTerm, currentTerm) : undefined,
     ),
   preVoteCounted: ({ voter, granted, votes, needed, proposedTerm }, { event, who }) => {
     const own = voter === event.node;
     const numbers = formatQuorumCheck(votes, needed);
-    if (votes >= needed && !hasNote(event, 'electionStarted')) {
+    if (votes >= needed && !eventHasNoteKind(event, 'electionStarted')) {
       return sentenceWithReason(
         say`${who} counts ${own ? 'itself' : say`${node(voter)}’s answer`}`,
         `it has ${votes} pre-votes, but ${NO_JOINT_MAJORITY_CLAUSE}`,
@@ -143,7 +147,7 @@ export const electionSentences = {
   },
   voteIgnored: (values, context) => {
     const { candidate, messageTerm, leader } = values;
-    const ignores = say`${context.who} ignores ${messageFromPeer(candidate, 'vote request', context)} for ${term(messageTerm)}`;
+    const ignores = say`${context.who} ignores ${describeMessageFromPeer(candidate, 'vote request', context)} for ${term(messageTerm)}`;
     if (context.rule === 'keepsKnownLeader') return sentenceWithReason(ignores, KEEPS_LEADER_REASON);
     const heard = describeLeaderContact(values);
     const why =
@@ -162,7 +166,7 @@ export const electionSentences = {
     ),
   answeredAheadOfDisk: ({ leader, acked }, context) =>
     sentenceWithReason(
-      say`${context.who} answers ${messageFromPeer(leader, 'heartbeat', context)} while it’s still writing`,
+      say`${context.who} answers ${describeMessageFromPeer(leader, 'heartbeat', context)} while it’s still writing`,
       `it acknowledges its log only up to index ${acked}, which is on disk`,
     ),
   ownVoteWaits: ({ term: of, forMs }, { who }) =>
@@ -173,16 +177,19 @@ export const electionSentences = {
   quorumLost: ({ term: of, heard, needed, timeoutMs }, { who }) => {
     const [most, numbers] =
       heard < needed
-        ? [`${countWithNoun(heard, 'voter')}, itself included, and needs ${needed}`, formatComparison(heard, needed)]
+        ? [`${countWithNoun(heard, 'voter')}, itself included, and needs ${needed}`, formatNumberComparison(heard, needed)]
         : ['no majority of one half of the joint configuration', null];
     return sentenceWithReason(say`${who} gives up leading ${term(of)}`, `within ${formatMs(timeoutMs)} it heard ${most}`, numbers);
   },
 } satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
 
-function steppedDown({ from, currentTerm, messageTerm }: NoteValues['steppedDown'], { event, rule, who }: NoteContext): EventSentence {
+function steppedDown(
+  { from, currentTerm, messageTerm }: NoteValues['steppedDown'],
+  { event, rule, who }: NoteSentenceContext,
+): EventSentence {
   if (rule === 'removedLeader') return sentenceWithReason(say`${who} steps down`, 'it isn’t a voter in the newly committed configuration');
   const source = event.message === null ? 'a message' : messageWithSender(event.message);
-  const numbers = formatComparison(messageTerm, currentTerm);
+  const numbers = formatNumberComparison(messageTerm, currentTerm);
   const carries = say`${source} carries ${term(messageTerm)}`;
   if (from === 'leader') return sentenceWithReason(say`${who} steps down`, say`${carries}, and ${who} led ${term(currentTerm)}`, numbers);
   if (from === 'follower' || from === 'learner') {
@@ -195,14 +202,14 @@ function steppedDown({ from, currentTerm, messageTerm }: NoteValues['steppedDown
     : sentenceWithReason(say`${attempt} for ${term(currentTerm)}`, carries, numbers);
 }
 
-function voteRefused(values: NoteValues['voteRefused'], { event, rule, who }: NoteContext): EventSentence {
+function voteRefused(values: NoteValues['voteRefused'], { event, rule, who }: NoteSentenceContext): EventSentence {
   const { candidate, messageTerm, currentTerm, votedFor } = values;
   const done = say`${who} refuses to vote for ${node(candidate)}`;
   if (rule === 'isStale' || messageTerm < currentTerm) {
     return sentenceWithReason(
       done,
       say`the request is from ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
-      formatComparison(messageTerm, currentTerm),
+      formatNumberComparison(messageTerm, currentTerm),
     );
   }
   if (rule === 'mayVoteFor' && votedFor !== null) {
@@ -211,23 +218,23 @@ function voteRefused(values: NoteValues['voteRefused'], { event, rule, who }: No
   }
   return rule === 'mayGrantVotes'
     ? sentenceWithReason(done, LEARNER_REASON)
-    : sentenceWithReason(done, describeLogEnds(values), formatLogEndComparison(values, '<'));
+    : sentenceWithReason(done, describeVoteLogComparison(values), formatLogEndComparison(values, '<'));
 }
 
 const KEEPS_LEADER_REASON = 'its own timer hasn’t given up its leader yet';
 const LEARNER_REASON = 'it thinks it’s a learner, and learners have no vote';
 
 /** Returns the reason for refusing a pre-vote, and the numbers compared. */
-function whyNoPreVote(values: PreVoteValues, { rule, who }: NoteContext): [RichText, string | null] {
+function whyNoPreVote(values: PreVoteValues, { rule, who }: NoteSentenceContext): [RichText, string | null] {
   const { proposedTerm, currentTerm } = values;
-  if (rule === 'isStale') return [say`${who} is already in ${term(currentTerm)}`, formatComparison(proposedTerm, currentTerm)];
+  if (rule === 'isStale') return [say`${who} is already in ${term(currentTerm)}`, formatNumberComparison(proposedTerm, currentTerm)];
   if (rule === 'keepsKnownLeader') return [[KEEPS_LEADER_REASON], null];
   if (rule === 'ignoresVoteRequest') return [[`it heard a leader ${describeLeaderContact(values)}`], formatLeaderContact(values)];
   if (rule === 'mayVoteFor') return [['in that term it has already voted for another node'], null];
-  return rule === 'mayGrantVotes' ? [[LEARNER_REASON], null] : [describeLogEnds(values), formatLogEndComparison(values, '<')];
+  return rule === 'mayGrantVotes' ? [[LEARNER_REASON], null] : [describeVoteLogComparison(values), formatLogEndComparison(values, '<')];
 }
 
-function whyIgnored({ peer, askedTerm, currentTerm, role, why }: NoteValues['replyIgnored'], { who }: NoteContext): RichText {
+function whyIgnored({ peer, askedTerm, currentTerm, role, why }: NoteValues['replyIgnored'], { who }: NoteSentenceContext): RichText {
   switch (why) {
     case 'earlierTerm':
       return say`it answers what ${who} sent in ${term(askedTerm)}, and ${who} is in ${term(currentTerm)}`;

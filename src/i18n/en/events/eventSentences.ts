@@ -3,7 +3,7 @@ import type { Note, NoteKind, NoteValues } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { say, type TextArgument, type RichText } from '../../text.ts';
+import { say, type RichTextTemplateArgument, type RichText } from '../../text.ts';
 import { entry, node, term } from '../nouns.ts';
 
 /** The description of an event or a note, in a brief form and a full form. */
@@ -17,47 +17,57 @@ export interface EventSentence {
 }
 
 /** Builds a description whose brief form is `done`, and whose full form is `done`, then `rest`, then a full stop. */
-export function eventSentence(done: TextArgument, rest: TextArgument = '', numbers: string | null = null): EventSentence {
+export function eventSentence(
+  done: RichTextTemplateArgument,
+  rest: RichTextTemplateArgument = '',
+  numbers: string | null = null,
+): EventSentence {
   return { brief: say`${done}`, full: say`${done}${rest}.`, numbers };
 }
 
 /** Builds a description whose full form is "`done`: `reason`." */
-export function sentenceWithReason(done: TextArgument, reason: TextArgument, numbers: string | null = null): EventSentence {
+export function sentenceWithReason(
+  done: RichTextTemplateArgument,
+  reason: RichTextTemplateArgument,
+  numbers: string | null = null,
+): EventSentence {
   return eventSentence(done, say`: ${reason}`, numbers);
 }
 
 /** The context in which a note was recorded: its event, its rule and the acting node. */
-export interface NoteContext {
+export interface NoteSentenceContext {
   readonly event: TraceEvent;
   readonly rule: RuleId;
   /** The name of the node that the event is about. */
-  readonly who: TextArgument;
+  readonly who: RichTextTemplateArgument;
 }
 
 /** A table with a sentence builder for each of the note kinds `K`. */
-export type NoteSentenceTable<K extends NoteKind> = { readonly [P in K]: (values: NoteValues[P], place: NoteContext) => EventSentence };
+export type NoteSentenceTable<K extends NoteKind> = {
+  readonly [P in K]: (values: NoteValues[P], place: NoteSentenceContext) => EventSentence;
+};
 
 /** Returns the name of the event's node, or "The node" if the event has none. */
-export function eventSubject({ node: id }: TraceEvent): TextArgument {
+export function eventNodeName({ node: id }: TraceEvent): RichTextTemplateArgument {
   return id === null ? 'The node' : node(id);
 }
 
 /** Says that a node's timer `fires`, or that it `is made to fire` if a command triggered it. */
-export function describeTimerFiring({ event, who }: NoteContext, timer: 'election' | 'heartbeat'): RichText {
+export function describeTimerFiring({ event, who }: NoteSentenceContext, timer: 'election' | 'heartbeat'): RichText {
   return say`${who}’s ${timer} timer ${event.kind === 'command' ? 'is made to fire' : 'fires'}`;
 }
 
 /** Names a message from `peer`, as in `S3’s AppendEntries`. The noun is clickable if the event has a message. */
-export function messageFromPeer(peer: NodeId, noun: string, { event }: NoteContext): RichText {
+export function describeMessageFromPeer(peer: NodeId, noun: string, { event }: NoteSentenceContext): RichText {
   return say`${node(peer)}’s ${event.message === null ? noun : { text: noun, names: { message: event.message.id } }}`;
 }
 
-export function hasNote(event: TraceEvent, what: Note['what']): boolean {
+export function eventHasNoteKind(event: TraceEvent, what: Note['what']): boolean {
   return event.notes.some((note) => note.what === what);
 }
 
 /** Formats two numbers with the relation between them: `2 < 4`. */
-export function formatComparison(a: number, b: number): string {
+export function formatNumberComparison(a: number, b: number): string {
   return `${a} ${a < b ? '<' : a > b ? '>' : '='} ${b}`;
 }
 
@@ -79,7 +89,7 @@ interface ComparedLogEnds {
 }
 
 /** Describes how the candidate's log and the voter's log end, as the reason for a vote decision (paper §5.4.1). */
-export function describeLogEnds({
+export function describeVoteLogComparison({
   candidate,
   candidateLastTerm,
   candidateLastIndex,

@@ -2,7 +2,7 @@
 
 import type { NoteValues } from '../../../raft/notes.ts';
 import { say } from '../../text.ts';
-import { formatCommand } from '../commandWords.ts';
+import { formatLogEntryCommand } from '../commandWords.ts';
 import {
   pluralize,
   formatCharRange,
@@ -23,12 +23,12 @@ import {
 import { describeRequestFailure } from '../refusals.ts';
 import {
   sentenceWithReason,
-  formatComparison,
+  formatNumberComparison,
   type EventSentence,
   describeTimerFiring,
-  type NoteContext,
+  type NoteSentenceContext,
   formatQuorumCheck,
-  messageFromPeer,
+  describeMessageFromPeer,
   eventSentence,
   type NoteSentenceTable,
 } from './eventSentences.ts';
@@ -46,7 +46,7 @@ export const replicationSentences = {
     return fired ? sentenceWithReason(describeTimerFiring(context, 'heartbeat'), say`it ${sends}`) : eventSentence(say`${who} ${sends}`);
   },
   heartbeatAccepted: ({ leader, term: of }, context) =>
-    eventSentence(say`${context.who} accepts ${messageFromPeer(leader, 'heartbeat', context)} from ${term(of)}`),
+    eventSentence(say`${context.who} accepts ${describeMessageFromPeer(leader, 'heartbeat', context)} from ${term(of)}`),
   appendRefused,
   truncated: ({ from, to, haveTerm, newTerm }, { who }) =>
     sentenceWithReason(
@@ -66,8 +66,8 @@ export const replicationSentences = {
   ackedLess: ({ leader, acked, lastLogIndex }, context) =>
     sentenceWithReason(
       say`${context.who} acknowledges ${acked === 0 ? 'nothing' : say`only up to ${entry(acked)}`}`,
-      say`its log ends at ${entry(lastLogIndex)}, but ${messageFromPeer(leader, 'AppendEntries', context)} doesn’t cover the rest`,
-      formatComparison(acked, lastLogIndex),
+      say`its log ends at ${entry(lastLogIndex)}, but ${describeMessageFromPeer(leader, 'AppendEntries', context)} doesn’t cover the rest`,
+      formatNumberComparison(acked, lastLogIndex),
     ),
   durable: ({ lastIndex }, { who }) =>
     eventSentence(lastIndex === 0 ? say`${who}’s write is on disk` : say`${who}’s disk has its log up to ${entry(lastIndex)}`),
@@ -91,7 +91,7 @@ export const replicationSentences = {
         numbers,
       );
     }
-    const done = say`${context.who} ignores ${messageFromPeer(peer, 'refusal', context)}`;
+    const done = say`${context.who} ignores ${describeMessageFromPeer(peer, 'refusal', context)}`;
     return matchIndex === 0 || acked > matchIndex
       ? sentenceWithReason(done, say`it’s no longer waiting for an answer about ${entry(acked)}`)
       : sentenceWithReason(
@@ -137,15 +137,15 @@ export const replicationSentences = {
     eventSentence(say`${who} applies ${entries(from, to)} to its dictionary`, '', formatIndexRange(from, to)),
 } satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
 
-function appendRefused(values: NoteValues['appendRefused'], context: NoteContext): EventSentence {
+function appendRefused(values: NoteValues['appendRefused'], context: NoteSentenceContext): EventSentence {
   const { leader, messageTerm, currentTerm, prevLogIndex, prevLogTerm, haveTerm, lastLogIndex } = values;
   const { rule, who } = context;
-  const done = say`${who} refuses ${messageFromPeer(leader, 'AppendEntries', context)}`;
+  const done = say`${who} refuses ${describeMessageFromPeer(leader, 'AppendEntries', context)}`;
   if (rule === 'isStale' || messageTerm < currentTerm) {
     return sentenceWithReason(
       done,
       say`the message is from ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
-      formatComparison(messageTerm, currentTerm),
+      formatNumberComparison(messageTerm, currentTerm),
     );
   }
   const builds = say`it builds on ${entry(prevLogIndex)}`;
@@ -157,16 +157,16 @@ function appendRefused(values: NoteValues['appendRefused'], context: NoteContext
     );
   }
   const ends = lastLogIndex === 0 ? 'is empty' : say`ends at ${index(lastLogIndex)}`;
-  return sentenceWithReason(done, say`${builds}, and ${who}’s log ${ends}`, formatComparison(prevLogIndex, lastLogIndex));
+  return sentenceWithReason(done, say`${builds}, and ${who}’s log ${ends}`, formatNumberComparison(prevLogIndex, lastLogIndex));
 }
 
 /** Names the appended entry. Its command is taken from the disk write in the same event, if there is one. */
-function whatIsAppended(values: NoteValues['proposed'], { event, rule }: NoteContext): string {
+function whatIsAppended(values: NoteValues['proposed'], { event, rule }: NoteSentenceContext): string {
   const written = event.persist.flatMap(({ append }) => append).find((each) => each.index === values.index);
-  if (written !== undefined && written.command !== null) return truncateText(formatCommand(written.command));
+  if (written !== undefined && written.command !== null) return truncateText(formatLogEntryCommand(written.command));
   if (rule === 'configTakesEffect') return 'a configuration';
   if (values.request === null) return 'a no-op';
-  if (event.command?.type === 'propose') return truncateText(formatCommand(event.command.command));
+  if (event.command?.type === 'propose') return truncateText(formatLogEntryCommand(event.command.command));
   return event.command?.type === 'read' ? 'the read' : 'the client’s command';
 }
 
@@ -186,7 +186,7 @@ export const snapshotSentences = {
       ? sentenceWithReason(
           done,
           say`it has applied ${lastApplied === 0 ? 'nothing yet' : say`entries up to ${index(lastApplied)} only`}`,
-          formatComparison(upTo, lastApplied),
+          formatNumberComparison(upTo, lastApplied),
         )
       : sentenceWithReason(done, say`its last one already goes up to ${index(snapshotIndex)}`, `${upTo} ≤ ${snapshotIndex}`);
   },
@@ -228,19 +228,19 @@ export const snapshotSentences = {
     );
   },
   chunkTaken: ({ leader, lastIncludedIndex, offset, bytes, done }, context) => {
-    const snapshot = say`${messageFromPeer(leader, 'snapshot', context)} up to ${index(lastIncludedIndex)}`;
+    const snapshot = say`${describeMessageFromPeer(leader, 'snapshot', context)} up to ${index(lastIncludedIndex)}`;
     return done
       ? sentenceWithReason(say`${context.who} has all of ${snapshot}`, countWithNoun(offset + bytes, 'character'))
       : eventSentence(say`${context.who} keeps ${formatCharRange(offset, bytes)} of ${snapshot}`, ', and asks for the next');
   },
   chunkRefused: ({ leader, messageTerm, currentTerm, lastIncludedIndex, offset, expected }, context) => {
     const { rule, who } = context;
-    const snapshot = messageFromPeer(leader, 'snapshot', context);
+    const snapshot = describeMessageFromPeer(leader, 'snapshot', context);
     return rule === 'isStale'
       ? sentenceWithReason(
           say`${who} refuses ${snapshot}`,
           say`the message is from ${term(messageTerm)}, and ${who} is already in ${term(currentTerm)}`,
-          formatComparison(messageTerm, currentTerm),
+          formatNumberComparison(messageTerm, currentTerm),
         )
       : sentenceWithReason(
           say`${who} can’t use this chunk of ${snapshot} up to ${index(lastIncludedIndex)}`,
@@ -257,7 +257,7 @@ export const snapshotSentences = {
     ),
 } satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
 
-function snapshotInstalled(values: NoteValues['snapshotInstalled'], { who }: NoteContext): EventSentence {
+function snapshotInstalled(values: NoteValues['snapshotInstalled'], { who }: NoteSentenceContext): EventSentence {
   const { lastIncludedIndex, lastIncludedTerm, haveTerm, kept, dropped } = values;
   const done = say`${who} installs the snapshot up to ${index(lastIncludedIndex)}`;
   const after = (count: number, one: string, many: string) =>
@@ -342,7 +342,7 @@ export const requestSentences = {
 
 function readServed(
   { key, mode, lastApplied, confirmed, needed, sinceMs, leaseMs }: NoteValues['readServed'],
-  { who }: NoteContext,
+  { who }: NoteSentenceContext,
 ): EventSentence {
   const done = say`${who} reads ${truncateText(key, MAX_NAME_LENGTH)} from its dictionary`;
   const state = lastApplied === 0 ? 'nothing is applied yet' : say`it has applied up to ${index(lastApplied)}`;

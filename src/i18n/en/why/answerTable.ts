@@ -5,7 +5,7 @@ import type { RichText } from '../../text.ts';
 
 /** Formats an absolute virtual time: `12.480 s`. Unlike a countdown, it stays correct during playback. */
 /** The wording of one explanation: the question, its answer, and optional further remarks. */
-export interface AnswerSentences {
+export interface WhyQuestionAndAnswer {
   readonly question: RichText;
   readonly answer: RichText;
   readonly remark?: RichText;
@@ -17,8 +17,8 @@ export interface AnswerSentences {
 }
 
 /** A table with a sentence builder for each kind of question in `M`. A missing kind is a compile error. */
-export type AnswerTable<M extends Partial<WhyQuestions>> = {
-  readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>) => AnswerSentences;
+export type WhyAnswerBuilderTable<M extends Partial<WhyQuestions>> = {
+  readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>) => WhyQuestionAndAnswer;
 };
 
 /** The remark that follows a statement about a node's disk if an enabled bug loses that data. */

@@ -3,16 +3,16 @@
 import type { CheckComparison, CheckOperand, CheckPhraseId, CheckValue } from '../../../session/facts/why/check.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
 import { describeNote } from '../events/describeEvent.ts';
-import { configLabel, formatIndexRange, formatMs, node, roleWord, formatTally, formatTimelinePosition } from '../nouns.ts';
+import { formatConfigMembers, formatIndexRange, formatMs, node, roleWord, formatQuorumTally, formatTimelinePosition } from '../nouns.ts';
 
 /**
  * Formats the value or comparison shown beside a checked rule. `moot` words it as hypothetical, for a rule that wasn't reached
  * because an earlier rule decided.
  */
-export function formatCheckValue(value: CheckValue, moot = false): RichText {
+export function formatRuleCheckValue(value: CheckValue, moot = false): RichText {
   if (value === null || typeof value !== 'object') return quantity(value);
   if ('told' in value) return [checkPhrases[value.told]];
-  if ('halves' in value) return [formatTally(value)];
+  if ('halves' in value) return [formatQuorumTally(value)];
   if ('note' in value) return [describeNote(value.event, value.note).numbers ?? ''].filter((text) => text !== '');
   if ('deletes' in value) {
     const { deletes } = value;
@@ -40,7 +40,7 @@ function quantity(of: CheckOperand): RichText {
         );
   if ('votedFor' in of) return say`votedFor ${of.votedFor === null ? 'none' : node(of.votedFor)}`;
   if ('role' in of) return [of.role === 'down' ? 'down' : roleWord(of.role)];
-  if ('config' in of) return [configLabel(of.config)];
+  if ('config' in of) return [formatConfigMembers(of.config)];
   return [of.writes.map(({ currentTerm, votedFor }) => `t${currentTerm}, vote ${votedFor ?? 'none'}`).join('; ') || 'nothing'];
 }
 

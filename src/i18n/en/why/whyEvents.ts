@@ -7,10 +7,10 @@ import { joinTexts, say, type RichText } from '../../text.ts';
 import { describeEvent, messageLossReason } from '../events/describeEvent.ts';
 import { indexSpanOf, messageWithSender } from '../messageWords.ts';
 import { pluralize, entries as entryRange, index, node, nodes, term } from '../nouns.ts';
-import { type AnswerSentences, type AnswerTable, DISK_LOST_BY_BUG } from './answerTable.ts';
+import { type WhyQuestionAndAnswer, type WhyAnswerBuilderTable, DISK_LOST_BY_BUG } from './answerTable.ts';
 
 /** The question and answer for each kind of explanation about an event, a lost message or a dry run. */
-export const eventAnswers: AnswerTable<EventQuestions> = {
+export const eventExplanationSentences: WhyAnswerBuilderTable<EventQuestions> = {
   event: ({ asks, event, only }) => ({
     question: eventQuestion(asks, event),
     answer: describeEvent(only === undefined ? event : { ...event, notes: [only] }),
@@ -48,7 +48,7 @@ function eventQuestion(asks: EventQuestions['event']['asks'], event: TraceEvent)
   }
 }
 
-const whatIfs: { readonly [D in WhatIfStep]: (foresight: DryRunResult) => ReturnType<AnswerTable<EventQuestions>['whatIf']> } = {
+const whatIfs: { readonly [D in WhatIfStep]: (foresight: DryRunResult) => ReturnType<WhyAnswerBuilderTable<EventQuestions>['whatIf']> } = {
   crash: ({ before, loss, elections }) => ({
     question: say`What if ${node(before.node)} crashed now?`,
     answer: loss === null ? [] : describeCrashLosses(before, loss),
@@ -104,7 +104,7 @@ function logUpTo(last: number): RichText {
 function describeCrashAftermath(
   { leader, goesOn }: CrashImpact,
   polls: readonly DryRunElection[],
-): Pick<AnswerSentences, 'remark' | 'promise'> {
+): Pick<WhyQuestionAndAnswer, 'remark' | 'promise'> {
   if (leader !== null) {
     return goesOn
       ? { remark: say`${node(leader)} still leads and reaches a majority.`, promise: ['So the cluster keeps working.'] }

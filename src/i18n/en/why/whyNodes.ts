@@ -9,7 +9,7 @@ import type {
   NodeQuestions,
   CannotWinReason,
 } from '../../../session/facts/why/whyQuestions.ts';
-import { type TextArgument, say, type RichText } from '../../text.ts';
+import { type RichTextTemplateArgument, say, type RichText } from '../../text.ts';
 import {
   pluralize,
   countWithNoun,
@@ -18,20 +18,19 @@ import {
   joinWithAnd,
   node,
   nodes,
-  describeTally,
+  describeQuorumTally,
   term,
   formatTimelinePosition,
 } from '../nouns.ts';
-import { type AnswerTable, DISK_LOST_BY_BUG } from './answerTable.ts';
+import { type WhyAnswerBuilderTable, DISK_LOST_BY_BUG } from './answerTable.ts';
 
 const OWN_VOTE = {
   isWritten: 'It first writes its own vote to disk. Then it asks the others.',
   isPromised: 'Its own vote doesn’t count yet: the last leader that it heard may still read by its lease.',
 };
 
-
 /** The question and answer for each kind of explanation about a node. */
-export const nodeAnswers: AnswerTable<NodeQuestions> = {
+export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeQuestions> = {
   leads: ({ node: id, term: own, votes, followers, timed, timerRunsFreely, latest, enough, committed }) => ({
     question: say`Why does ${node(id)} lead?`,
     answer: say`${node(id)} won the election for ${term(own)} with ${votes === null ? 'a majority' : countWithNoun(votes, 'vote')}${latest ? ', and no node has won a later one' : ''}.${describeFollowers(followers, timed && !timerRunsFreely)}${
@@ -58,13 +57,13 @@ export const nodeAnswers: AnswerTable<NodeQuestions> = {
   }),
   notElected: ({ node: id, term: own, tally, missing, ownVote }) => ({
     question: say`Why isn’t ${node(id)} leader yet?`,
-    answer: say`It has ${describeTally(tally, 'votes')} in ${term(own)}. ${describeMissingVotes(missing)}`,
+    answer: say`It has ${describeQuorumTally(tally, 'votes')} in ${term(own)}. ${describeMissingVotes(missing)}`,
     ...(ownVote === 'counts' ? {} : { remark: [OWN_VOTE[ownVote]] }),
     promise: [],
   }),
   asks: ({ node: id, term: next, tally, missing }) => ({
     question: say`Why isn’t ${node(id)} a candidate yet?`,
-    answer: say`It first asks whether it could win ${term(next)}. So far it’s promised ${describeTally(tally, 'votes')}. ${describeMissingVotes(missing)}`,
+    answer: say`It first asks whether it could win ${term(next)}. So far it’s promised ${describeQuorumTally(tally, 'votes')}. ${describeMissingVotes(missing)}`,
     remark: say`It stays in ${term(next - 1)} meanwhile, so it disturbs no leader. When its election timer fires, it asks again.`,
     promise: [],
   }),
@@ -157,7 +156,12 @@ function describeFollowers(followers: readonly string[], timed: boolean): RichTe
 
 const notFollowingReasons: Record<
   NotFollowingReason,
-  (id: TextArgument, leader: TextArgument, own: TextArgument, leaderTerm: TextArgument) => RichText
+  (
+    id: RichTextTemplateArgument,
+    leader: RichTextTemplateArgument,
+    own: RichTextTemplateArgument,
+    leaderTerm: RichTextTemplateArgument,
+  ) => RichText
 > = {
   cut: (id, leader) => say`The link from ${leader} to ${id} is cut, so ${id} hears nothing from it.`,
   paused: (id, leader) => say`${leader} is paused, so ${id} hears nothing from it.`,
@@ -172,7 +176,7 @@ function cannotWin(id: string, short: CannotWinReason): RichText {
 }
 
 /** Explains why a follower hasn't applied committed entries yet. `one` selects the singular. */
-function describeLag(id: TextArgument, leader: TextArgument, lack: FollowerLag, one: boolean): RichText {
+function describeLag(id: RichTextTemplateArgument, leader: RichTextTemplateArgument, lack: FollowerLag, one: boolean): RichText {
   switch (lack.of) {
     case 'word':
       return say`${id} has ${one ? 'it' : 'them'}, but doesn’t know yet that ${one ? 'it’s' : 'they’re'} committed. ${
@@ -189,7 +193,7 @@ function describeLag(id: TextArgument, leader: TextArgument, lack: FollowerLag, 
   }
 }
 
-const sending: Record<Extract<FollowerLag, { of: 'entries' }>['state'], (leader: TextArgument) => RichText> = {
+const sending: Record<Extract<FollowerLag, { of: 'entries' }>['state'], (leader: RichTextTemplateArgument) => RichText> = {
   coming: () => say`, which is on its way`,
   searched: (leader) => say`. ${leader} is still looking for the point up to which both logs agree`,
   next: (leader) => say`, which ${leader} sends next`,

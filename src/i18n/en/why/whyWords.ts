@@ -21,14 +21,20 @@ import type {
   WhyQuestions,
 } from '../../../session/facts/why/whyQuestions.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
-import { describeEventBriefly, mainDecisionOf, listSideEffects, describeEvent, type EventSideEffect } from '../events/describeEvent.ts';
+import {
+  describeEventBriefly,
+  mainRuleDecisionOf,
+  listEventSideEffects,
+  describeEvent,
+  type EventSideEffect,
+} from '../events/describeEvent.ts';
 import { messageNoun, messageWithSender } from '../messageWords.ts';
 import {
   pluralize,
   capitalize,
   truncateText,
-  configClause,
-  configLabel,
+  describeClusterConfig,
+  formatConfigMembers,
   countWithNoun,
   entries,
   entry,
@@ -36,13 +42,13 @@ import {
   joinWithAnd,
   node,
   nodes,
-  describeTally,
+  describeQuorumTally,
   term,
 } from '../nouns.ts';
-import { nodeAnswers } from './whyNodes.ts';
-import { eventAnswers } from './whyEvents.ts';
-import type { AnswerSentences, AnswerTable } from './answerTable.ts';
-import { formatCheckValue } from './checkValues.ts';
+import { nodeExplanationSentences } from './whyNodes.ts';
+import { eventExplanationSentences } from './whyEvents.ts';
+import type { WhyQuestionAndAnswer, WhyAnswerBuilderTable } from './answerTable.ts';
+import { formatRuleCheckValue } from './checkValues.ts';
 
 // Answers about why an entry is committed, isn't committed yet, or never will be.
 
@@ -50,7 +56,7 @@ import { formatCheckValue } from './checkValues.ts';
 function commandLabel(command: Command): string {
   if (command === null) return 'the no-op';
   const short = (text: string): string => truncateText(text, 16);
-  if ('config' in command) return `the configuration ${configLabel(command.config)}`;
+  if ('config' in command) return `the configuration ${formatConfigMembers(command.config)}`;
   if ('read' in command) return `the read of ${short(command.read)}`;
   if ('set' in command) return `${short(command.set[0])}←${short(command.set[1])}`;
   if ('delete' in command) return `delete ${short(command.delete)}`;
@@ -59,7 +65,7 @@ function commandLabel(command: Command): string {
 
 const named = ({ command, index: at }: ExplainedEntry): RichText => say`${commandLabel(command)} (${entry(at)})`;
 
-const entryAnswers: AnswerTable<EntryQuestions> = {
+const entryAnswers: WhyAnswerBuilderTable<EntryQuestions> = {
   compacted: ({ node: id, index: at, through }) => ({
     question: say`Where is ${entry(at)}?`,
     answer: say`${node(id)} has compacted its log up to ${entry(through)}. ${capitalize(entry(at).text)} was committed, and its effect is in the snapshot.`,
@@ -132,7 +138,7 @@ const entryAnswers: AnswerTable<EntryQuestions> = {
 function describeKnownCopies(leader: string, copies: EntryCopyStates): RichText {
   const have = nodesInState(copies, 'counted');
   if (copies.tally.reached) return say`${node(leader)} knows of copies on ${nodes(have)}, a majority.`;
-  const of = describeTally(copies.tally, 'copies');
+  const of = describeQuorumTally(copies.tally, 'copies');
   if (have.length === 0) return say`${node(leader)} knows of no copy on a disk yet: ${of}.`;
   if (have.length === 1 && have[0] === leader) return say`${node(leader)} knows of its own copy only: ${of}.`;
   return say`${node(leader)} knows of copies on ${nodes(have)}: ${of}.`;
@@ -167,13 +173,13 @@ function nodesInState({ states }: EntryCopyStates, wanted: EntryCopyState): stri
 
 // Answers about why a node has no vote, and why a joint configuration needs two majorities (paper §6, dissertation chapter 4).
 
-const memberAnswers: AnswerTable<MemberQuestions> = {
+const memberAnswers: WhyAnswerBuilderTable<MemberQuestions> = {
   joint: ({ node: id, index, config, tally }) => ({
     question: say`Why does ${node(id)} need two majorities?`,
-    answer: say`The members are changing. Since ${entry(index)} is in the log, ${configClause(config)}. ${
+    answer: say`The members are changing. Since ${entry(index)} is in the log, ${describeClusterConfig(config)}. ${
       tally === null
         ? say`That entry is committed, so ${node(id)} moves on to the new members alone.`
-        : say`That entry has ${describeTally(tally, 'copies')}.`
+        : say`That entry has ${describeQuorumTally(tally, 'copies')}.`
     }`,
     promise: say`Neither half decides without the other, so the old and the new members can’t elect a leader each.`,
   }),
@@ -231,13 +237,13 @@ interface CheckText {
 }
 
 function formatCheck(check: ExplanationCheck): CheckText {
-  if ('fact' in check) return { text: factLabel(check), section: null, value: formatCheckValue(check.value), state: 'fact', paper: [] };
+  if ('fact' in check) return { text: factLabel(check), section: null, value: formatRuleCheckValue(check.value), state: 'fact', paper: [] };
   const { state, value, paper } = check;
   const { sentence, section } = check.rule === 'commits' ? commitRule : ruleDescriptions[check.rule];
   return {
     text: [sentence],
     section,
-    value: value === null ? [] : formatCheckValue(value, state === 'moot'),
+    value: value === null ? [] : formatRuleCheckValue(value, state === 'moot'),
     state,
     paper: paper === undefined ? [] : paperSays(paper.says),
   };
@@ -251,7 +257,7 @@ const commitRule: RuleDescription = {
 
 function paperSays(says: boolean | CheckValue | null): RichText {
   if (typeof says === 'boolean') return [`The paper says ${says ? 'yes' : 'no'}.`];
-  return says === null ? ['The paper changes nothing here.'] : say`By the paper: ${formatCheckValue(says)}.`;
+  return says === null ? ['The paper changes nothing here.'] : say`By the paper: ${formatRuleCheckValue(says)}.`;
 }
 
 function factLabel({ fact, of }: FactCheck): RichText {
@@ -302,10 +308,15 @@ export interface ExplanationText {
 /** The Why panel's formatters. `format` words a whole explanation, and `link` words one step in its chain of causes. */
 export const whyWords = { format: formatExplanation, question, link: describeCauseLink, command: commandLabel, others: 'Other questions' };
 
-const answers: AnswerTable<WhyQuestions> = { ...nodeAnswers, ...memberAnswers, ...entryAnswers, ...eventAnswers };
+const answers: WhyAnswerBuilderTable<WhyQuestions> = {
+  ...nodeExplanationSentences,
+  ...memberAnswers,
+  ...entryAnswers,
+  ...eventExplanationSentences,
+};
 
-function sentencesOf(question: WhyQuestion): AnswerSentences {
-  return (answers[question.kind] as (question: WhyQuestion) => AnswerSentences)(question);
+function sentencesOf(question: WhyQuestion): WhyQuestionAndAnswer {
+  return (answers[question.kind] as (question: WhyQuestion) => WhyQuestionAndAnswer)(question);
 }
 
 function question({ about }: Explanation): RichText {
@@ -336,7 +347,7 @@ const uncertaintyWarnings: Record<UncertaintyReason, string> = {
 /** Returns the deciding rule of an event as a single check, for explanations that bring no checks of their own. */
 function decidingRuleCheck(about: WhyQuestion): readonly CheckText[] {
   if (about.kind !== 'event') return [];
-  const { rule, numbers } = mainDecisionOf(about.only === undefined ? about.event : { ...about.event, notes: [about.only] });
+  const { rule, numbers } = mainRuleDecisionOf(about.only === undefined ? about.event : { ...about.event, notes: [about.only] });
   if (rule === null) return [];
   const { sentence, section } = ruleDescriptions[rule];
   return [{ text: [sentence], section, value: numbers === null ? [] : [numbers], state: 'decides', paper: [] }];
@@ -348,8 +359,8 @@ function sectionsOf(checks: readonly CheckText[]): string[] {
 }
 
 function sideEffectsOf(about: WhyQuestion): readonly EventSideEffect[] {
-  if (about.kind === 'event') return about.only === undefined ? listSideEffects(about.event) : [];
-  return about.kind === 'arrives' || about.kind === 'whatIf' ? listSideEffects(about.dryRun.event) : [];
+  if (about.kind === 'event') return about.only === undefined ? listEventSideEffects(about.event) : [];
+  return about.kind === 'arrives' || about.kind === 'whatIf' ? listEventSideEffects(about.dryRun.event) : [];
 }
 
 function remarkText(remark: ExplanationRemark): RichText {

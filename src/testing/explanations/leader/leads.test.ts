@@ -16,7 +16,7 @@ import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.ts';
 import { findLeaderPeriods } from '../../../ui/features/compare/compareLayout.ts';
-import { buildHeadline } from '../../../i18n/en/headline.ts';
+import { buildClusterStatusHeadline } from '../../../i18n/en/headline.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { eventsOf, momentsOf } from '../why/moments.ts';
 import { fuzzedRun, libraryRuns, type ReplayableRun, builtInRuns } from '../why/runs.ts';
@@ -149,7 +149,7 @@ it('a leader with three of five leads for as long as you like while the other tw
   let commit = 0;
   for (const { frame } of momentsOf({ setup, commands: simulation.toRun().commands, events: simulation.eventCount }, () => true)) {
     if (frame.time <= 300) continue;
-    const { title } = buildHeadline(headlineFacts(frame, setup.cluster.options));
+    const { title } = buildClusterStatusHeadline(headlineFacts(frame, setup.cluster.options));
     said.add(plainText(title[0]?.text ?? []));
     for (const { currentTerm } of frame.nodes) terms.add(currentTerm);
     commit = committedIndex(frame);

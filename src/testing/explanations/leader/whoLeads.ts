@@ -9,9 +9,9 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { fingerprintRun } from '../../../session/links/linkContents.ts';
 import { membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import { appWords } from '../../../i18n/en/appWords.ts';
-import { compareWords } from '../../../i18n/en/compareWords.ts';
-import { buildHeadline } from '../../../i18n/en/headline.ts';
-import { nodeTitle } from '../../../i18n/en/inspectorWords.ts';
+import { clusterComparisonWords } from '../../../i18n/en/compareWords.ts';
+import { buildClusterStatusHeadline } from '../../../i18n/en/headline.ts';
+import { formatNodeInspectorTitle } from '../../../i18n/en/inspectorWords.ts';
 import { logMatrixWords } from '../../../i18n/en/logWords.ts';
 import { stageWords } from '../../../i18n/en/stageWords.ts';
 import { timelineWords } from '../../../i18n/en/timelineWords.ts';
@@ -23,7 +23,7 @@ export type LeaderText = string;
 /** Returns the leader according to each view. Views that don't mention the leader at this moment are left out. */
 export function leaderByView(frame: Frame, options: RaftOptions): Readonly<Record<string, LeaderText>> {
   const leaders = currentLeaders(frame).map(({ id }) => id);
-  const title = buildHeadline(headlineFacts(frame, options))
+  const title = buildClusterStatusHeadline(headlineFacts(frame, options))
     .title.map(({ text }) => plainText(text))
     .join(' ');
   const tab = appWords.documentTitle(documentTitleFacts({ phase: 'ready', trouble: null, frame: { ...frame, invariants: [] } }));
@@ -33,7 +33,7 @@ export function leaderByView(frame: Frame, options: RaftOptions): Readonly<Recor
     'the top bar': leaders.length === 0 ? 'none' : `${leaders.join(', ')}${isLeaderBlocked(frame) ? `, ${appWords.facts.hindered}` : ''}`,
     'the headline': leaderInSentence(title),
     'the browser’s tab': leaderInSentence(tab),
-    'the table of the comparison': row === undefined ? '' : compareWords.figures.value(row),
+    'the table of the comparison': row === undefined ? '' : clusterComparisonWords.figures.value(row),
   };
   const [first = 'none'] = leaders;
   if ((leader ?? 'none') !== first || term !== displayedTerm(frame)) throw new Error(`a link says ${leader} of term ${term}`);
@@ -69,7 +69,7 @@ export function roleByView(frame: Frame, id: NodeId): Readonly<Record<string, st
           glossary,
         }
       : {};
-  const inspector = called(nodeTitle(node, frame).replace('paused ', ''));
+  const inspector = called(formatNodeInspectorTitle(node, frame).replace('paused ', ''));
   const onStage = called(stageWords.node.role(view).replace('paused ', ''));
   return { 'the stage': onStage, 'the inspector': inspector, ...calm };
 }

@@ -9,7 +9,7 @@ import { Simulation } from '../../../simulation/simulation.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
 import type { ViolationDetail } from '../../../trace/verdict.ts';
-import { describeViolation } from '../../../i18n/en/violations.ts';
+import { describeViolationExactly } from '../../../i18n/en/violations.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { fuzzedRun, type ReplayableRun, runOfScenario } from '../why/runs.ts';
 import { sweep } from '../../sweep.ts';
@@ -30,7 +30,7 @@ function untrueIn(
       history.add(event, simulation.observed);
       for (const { detail } of violations) {
         if (!isViolationDetailTrue(heard(detail), history))
-          untrue.push(`event ${event.id}: ${detail.kind}: ${plainText(describeViolation(detail))}`);
+          untrue.push(`event ${event.id}: ${detail.kind}: ${plainText(describeViolationExactly(detail))}`);
       }
     },
   });

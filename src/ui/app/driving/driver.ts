@@ -6,7 +6,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import type { ClusterNow, NewCluster, PlaygroundDriver, RunSource } from '../../../session/driving/drivingContract.ts';
 import { RefusedError } from '../../../session/page/channel/engineClient.ts';
 import { SCENARIO_VERSION, type ScenarioDocument } from '../../../trace/scenario.ts';
-import { describeRefusal } from '../../../i18n/en/refusals.ts';
+import { describeCommandRefusal } from '../../../i18n/en/refusals.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { openUrlHash } from '../../state/address/openAddress.ts';
 import { shareHashOf } from '../../state/address/shareLinks.ts';
@@ -24,7 +24,7 @@ export function createDriver(page: Page): PlaygroundDriver {
     try {
       return await work();
     } catch (error) {
-      throw error instanceof RefusedError ? new Error(plainText(describeRefusal(error.reason))) : error;
+      throw error instanceof RefusedError ? new Error(plainText(describeCommandRefusal(error.reason))) : error;
     }
   };
   const act = (work: () => unknown): Promise<ClusterNow> =>

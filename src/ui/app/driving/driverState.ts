@@ -4,7 +4,7 @@ import type { Page } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow, DriverNodeState } from '../../../session/driving/drivingContract.ts';
 import { leadershipInFrame, displayedTerm } from '../../../session/facts/clusterFacts.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { englishReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 
 export function currentFrame(page: Page): Frame {
   return page.first.store.getState().frame;
@@ -17,7 +17,7 @@ export function workingLeader(frame: Frame): NodeFrame | null {
 }
 
 export function toDriverAnswer({ op, to, status, result, reason }: RequestRecord): Answer {
-  return { op, to, status, result, reason: reason === null ? null : englishReasonFormatter.reply(reason) };
+  return { op, to, status, result, reason: reason === null ? null : englishScenarioReasonFormatter.reply(reason) };
 }
 
 export function toClusterNow(frame: Frame): ClusterNow {
@@ -39,7 +39,7 @@ export function toClusterNow(frame: Frame): ClusterNow {
               property: violation.property,
               time: violation.time,
               event: violation.event,
-              detail: englishReasonFormatter.violation(violation.detail),
+              detail: englishScenarioReasonFormatter.violation(violation.detail),
             },
           ],
     ),

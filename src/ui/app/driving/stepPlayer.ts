@@ -15,8 +15,8 @@ import { inspectEngine, branchAtCursor } from '../../../session/driving/engineAc
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import type { Json, ScenarioState, StepDocument } from '../../../trace/scenario.ts';
-import { describeStepFailure } from '../../../i18n/en/refusals.ts';
-import { englishReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
+import { describeScenarioStepFailure } from '../../../i18n/en/refusals.ts';
+import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { currentFrame } from './driverState.ts';
 import { withCodeConsent, runOrThrowNotice, withoutRendering } from './pageCalls.ts';
@@ -109,15 +109,15 @@ export class StepPlayer {
     await this.#playToEvent(from + count);
     const done = currentFrame(page).eventCount - from;
     if (done + from - (this.#commandEvent ?? from) < count)
-      throw new Error(`The step ${plainText(describeStepFailure({ kind: 'fewerEvents', done, count }))}`);
+      throw new Error(`The step ${plainText(describeScenarioStepFailure({ kind: 'fewerEvents', done, count }))}`);
     if (until !== null) await runOrThrowNotice(page, () => page.playTo(until));
   }
 
   async #planAndPlay(step: InspectionTable['plan']['given']): Promise<void> {
     const page = this.#page;
     const { commands, endEvent, report } = await inspectEngine(page, 'plan', step);
-    if (report?.kind === 'idle') this.#refuse(englishReasonFormatter.idle(report.reason));
-    if (report?.kind === 'failed') throw new Error(`The step ${plainText(describeStepFailure(report.reason))}`);
+    if (report?.kind === 'idle') this.#refuse(englishScenarioReasonFormatter.idle(report.reason));
+    if (report?.kind === 'failed') throw new Error(`The step ${plainText(describeScenarioStepFailure(report.reason))}`);
     const { eventCount, endEvents } = currentFrame(page);
     // If the step begins with events instead of a command, leave the recorded future first, so that those events are simulated afresh.
     if (eventCount < Math.min(endEvents, commands[0]?.afterEvents ?? endEvent)) await branchAtCursor(page);

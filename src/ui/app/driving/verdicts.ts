@@ -11,13 +11,13 @@ import type { PropertyCheck } from '../../../session/driving/drivingContract.ts'
 import { inspectEngine } from '../../../session/driving/engineAccess.ts';
 import {
   MAX_REPORT_LINE_LENGTH,
-  formatStepReport,
-  formatStepPosition,
+  formatScenarioStepProblem,
+  formatScenarioStepPosition,
   formatNodeError,
-  LINEARIZABILITY_UNDECIDED,
+  LINEARIZABILITY_UNDECIDED_MESSAGE,
   formatViolationLine,
 } from '../../../i18n/en/scenarioReport.ts';
-import { englishReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
+import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 import { currentFrame } from './driverState.ts';
 import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
 import type { PlayedSteps } from './stepPlayer.ts';
@@ -47,7 +47,7 @@ export async function playToEnd(page: Page): Promise<PlayedSteps | null> {
   const failures = failureLines(scenario);
   if (failures.length > 0) throw new Error(failures.join('\n'));
   const refusals = scenario.reports.flatMap((report) =>
-    report.kind === 'idle' ? [{ step: report.step, reason: englishReasonFormatter.idle(report.reason) }] : [],
+    report.kind === 'idle' ? [{ step: report.step, reason: englishScenarioReasonFormatter.idle(report.reason) }] : [],
   );
   return { count: scenario.steps, refusals };
 }
@@ -65,7 +65,7 @@ export async function checkProperties(page: Page): Promise<PropertyCheck> {
     return { verdict: 'unknown', reasons: [reason] };
   }
   const failures = [...(scenario === null ? [] : failureLines(scenario)), ...stops.map(formatNodeError)];
-  const reasons = [...new Set(failures), ...(linearizable === null ? [LINEARIZABILITY_UNDECIDED] : [])];
+  const reasons = [...new Set(failures), ...(linearizable === null ? [LINEARIZABILITY_UNDECIDED_MESSAGE] : [])];
   return { verdict: reasons.length === 0 ? 'holds' : 'unknown', reasons };
 }
 
@@ -75,7 +75,7 @@ export async function checkProperties(page: Page): Promise<PropertyCheck> {
  */
 function describeUnplayed({ scenario, commandsAhead, failsAt }: RunAudit): string | null {
   if (scenario !== null && scenario.nextStep !== null)
-    return `${formatStepPosition(scenario.nextStep, scenario.steps)} of its scenario is unplayed`;
+    return `${formatScenarioStepPosition(scenario.nextStep, scenario.steps)} of its scenario is unplayed`;
   if (commandsAhead > 0) return `${commandsAhead} of its recorded commands ${commandsAhead === 1 ? 'is' : 'are'} unplayed`;
   return failsAt === null ? null : `it goes wrong later, in event ${failsAt}`;
 }
@@ -88,7 +88,7 @@ function failureLines({ steps, reports }: NonNullable<RunAudit['scenario']>): st
   return reports
     .filter(({ kind }) => kind !== 'idle')
     .flatMap((report) =>
-      formatStepReport(report, steps).map((line) => (report.kind === 'mismatch' ? `${line} (after event ${report.event})` : line)),
+      formatScenarioStepProblem(report, steps).map((line) => (report.kind === 'mismatch' ? `${line} (after event ${report.event})` : line)),
     )
     .map((line) => escapeAndTruncate(line, MAX_REPORT_LINE_LENGTH));
 }

@@ -3,12 +3,12 @@
  * is loaded lazily.
  */
 import type { ComponentType } from 'react';
-import type { WordsOf } from '../../../i18n/catalogue.ts';
+import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
 import { lazyComponent } from '../../components/lazyComponent.tsx';
 
 interface RailEntry {
   /** The key of the label for the rail's region, and for its tab on a phone. */
-  readonly labelKey: keyof WordsOf<'editor'>['rails'];
+  readonly labelKey: keyof CatalogueChunkWords<'editor'>['rails'];
   /** The rail's content. It fills 304 px beside the stage, or the whole view on a phone, and does its own scrolling. */
   readonly Rail: ComponentType;
   /** Replaces the usual editor in the *Code* tab. */

@@ -9,7 +9,7 @@ import { buildDictTable } from '../../../session/facts/dictTable.ts';
 import { showsStory } from '../../../session/facts/story/storyMoments.ts';
 import { cursorAxisPosition, recordedEndPosition, axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { StoryMoment } from '../../../trace/scenario.ts';
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button, type ButtonProps } from '../../components/Button.tsx';
 import { IconMenu } from '../../components/Controls.tsx';
@@ -121,7 +121,7 @@ function StageHeadline() {
 }
 
 /** Describes the latest violation in one sentence. Null if there is none, and in stories, whose text describes it. */
-function describeViolation(state: ClusterState, { told, breach }: Words): string | null {
+function describeViolation(state: ClusterState, { told, breach }: CoreUiWords): string | null {
   const violation = showsStory(state) ? null : latestViolation(state.frame);
   if (violation === null) return null;
   const { conflicts, columns } = buildDictTable(state.frame.nodes);

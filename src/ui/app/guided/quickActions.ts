@@ -1,5 +1,5 @@
 /** Picks the entries of a node's or message's menu that appear as buttons below the stage in the guided layout. */
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
 
 /** The number of buttons that fit on a phone. */
@@ -10,7 +10,11 @@ const MAX_BUTTONS = 2;
  * an allowed action with a short label replaces it; if no button would be left, the menu's first allowed action is used.
  * `forbidden` lists command types.
  */
-export function pickQuickActions(entries: readonly MenuEntry[], menu: Words['stage']['menu'], forbidden: readonly string[]): MenuAction[] {
+export function pickQuickActions(
+  entries: readonly MenuEntry[],
+  menu: CoreUiWords['stage']['menu'],
+  forbidden: readonly string[],
+): MenuAction[] {
   const actions = entries.filter((entry) => entry !== 'separator');
   const isAllowed = ({ gives }: MenuAction): boolean => gives === undefined || !forbidden.includes(gives);
   const usual = actions.filter(({ label }) => [menu.crash, menu.restart, menu.campaign, menu.deliver, menu.drop].includes(label));

@@ -5,7 +5,7 @@ import type { CourseLesson, LecturePlan } from '../../../scenarios/course.ts';
 import type { TaskStep, PredictStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { correctAnswerOf, feedbackForAnswer, correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
-import type { LessonWords, PresenterWords, Words } from '../../../i18n/catalogue.ts';
+import type { LessonWords, PresenterWords, CoreUiWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import type { LessonView } from '../../features/lesson/useLesson.ts';
 import type { StoryView } from '../../features/story/StoryText.tsx';
@@ -102,7 +102,7 @@ function correctAnswerFeedback(step: PredictStep): string {
   return feedbackForAnswer(step, right, right);
 }
 
-export function buildStorySlide({ story, place, open, ended }: StoryView, { story: words, breach }: Words): Slide {
+export function buildStorySlide({ story, place, open, ended }: StoryView, { story: words, breach }: CoreUiWords): Slide {
   const slide = (title: string | null, ...text: readonly string[]): Slide => ({ title, text, beside: null });
   if (place.is === 'off' || place.is === 'changed') return slide(words[place.is].title, words[place.is].text);
   if (ended && story.ending !== null) return slide(words.saw, story.ending.saw ?? '');
@@ -202,7 +202,7 @@ function describeSchedule(lesson: CourseLesson, { plan, began }: PresentationPro
   return presenter.teacher.plan(at + 1, plan.parts.length, until);
 }
 
-export function buildStoryNotes({ story, rows, open, next, place }: StoryView, { story: words }: Words): StepSpeakerNotes {
+export function buildStoryNotes({ story, rows, open, next, place }: StoryView, { story: words }: CoreUiWords): StepSpeakerNotes {
   const moments = rows.map((row) => (row.kind === 'chapter' ? row.chapter.name : row.violation.property));
   const chapter = open?.kind === 'chapter' ? open.chapter : null;
   return {

@@ -1,7 +1,7 @@
 /** Defines the request that the user is typing in the client bar, and validates it. */
 import type { ClientId, Command, DictCommand, NodeId, ReadMode } from '../../../raft/types.ts';
 import { validateDictCommand } from '../../../trace/request.ts';
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import type { SendableRequest } from './useClient.ts';
 
 /** The operations that the client bar's form offers. */
@@ -72,7 +72,7 @@ export function validateDraft(
   draft: RequestDraft,
   leader: NodeId | null,
   nodes: readonly NodeId[],
-  words: Words['client'],
+  words: CoreUiWords['client'],
 ): DraftValidation {
   const command = draftCommand(draft);
   // A read has no command, so validate its key as the key of a delete. The rules for keys are the same.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { clientWords } from '../../../i18n/en/clientWords.ts';
+import { clientRequestFormWords } from '../../../i18n/en/clientWords.ts';
 import { stampWithSession, nextSeq } from './useClient.ts';
 import { validateDraft, draftCommand, emptyDraft, resetDraftForNewRun, keyOfCommand } from './requestDraft.ts';
 
@@ -48,19 +48,19 @@ describe('the client bar', () => {
   });
 
   it('sends to whoever leads now, or to the node that was chosen', () => {
-    expect(validateDraft(draft, 'S2', nodes, clientWords)).toMatchObject({ to: 'S2', problem: null });
-    expect(validateDraft({ ...draft, target: { node: 'S1' } }, 'S2', nodes, clientWords)).toMatchObject({ to: 'S1' });
-    expect(validateDraft({ ...draft, target: { node: 'S1' } }, null, nodes, clientWords)).toMatchObject({ to: 'S1' });
+    expect(validateDraft(draft, 'S2', nodes, clientRequestFormWords)).toMatchObject({ to: 'S2', problem: null });
+    expect(validateDraft({ ...draft, target: { node: 'S1' } }, 'S2', nodes, clientRequestFormWords)).toMatchObject({ to: 'S1' });
+    expect(validateDraft({ ...draft, target: { node: 'S1' } }, null, nodes, clientRequestFormWords)).toMatchObject({ to: 'S1' });
   });
 
   it('reads by the chosen way, and checks the key as well', () => {
     const read = { ...draft, operation: 'read', mode: 'lease' } as const;
-    expect(validateDraft(read, 'S2', nodes, clientWords)).toEqual({
+    expect(validateDraft(read, 'S2', nodes, clientRequestFormWords)).toEqual({
       to: 'S2',
       asked: { op: 'read', key: 'x', mode: 'lease' },
       problem: null,
     });
-    expect(validateDraft({ ...read, key: '' }, 'S2', nodes, clientWords)).toMatchObject({ about: 'fields' });
+    expect(validateDraft({ ...read, key: '' }, 'S2', nodes, clientRequestFormWords)).toMatchObject({ about: 'fields' });
   });
 
   it('takes the key of whatever an entry does', () => {
@@ -74,12 +74,12 @@ describe('the client bar', () => {
   });
 
   it('says why it can’t send', () => {
-    expect(validateDraft({ ...draft, key: '' }, 'S1', nodes, clientWords)).toEqual({
+    expect(validateDraft({ ...draft, key: '' }, 'S1', nodes, clientRequestFormWords)).toEqual({
       problem: 'The key is empty; give it a name, such as x.',
       about: 'fields',
     });
-    expect(validateDraft(draft, null, nodes, clientWords).problem).toContain('no leader right now');
-    expect(validateDraft(draft, null, nodes, clientWords)).toMatchObject({ about: 'target' });
-    expect(validateDraft({ ...draft, target: { node: 'S9' } }, 'S1', nodes, clientWords).problem).toContain('no node S9');
+    expect(validateDraft(draft, null, nodes, clientRequestFormWords).problem).toContain('no leader right now');
+    expect(validateDraft(draft, null, nodes, clientRequestFormWords)).toMatchObject({ about: 'target' });
+    expect(validateDraft({ ...draft, target: { node: 'S9' } }, 'S1', nodes, clientRequestFormWords).problem).toContain('no node S9');
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '../../../trace/client.ts';
-import { operationLabels } from '../../../i18n/en/operationWords.ts';
+import { clientOperationLabels } from '../../../i18n/en/operationWords.ts';
 import { axisTicks, findNearestBar, layOutBars, pickFittingLabel, timeToX } from './laneLayout.ts';
 
 const operation = (number: number, begunAt: number, endedAt: number | null): ClientOperation => ({
@@ -14,7 +14,7 @@ const operation = (number: number, begunAt: number, endedAt: number | null): Cli
   requests: [],
   attempts: 1,
 });
-const bars = (of: readonly ClientOperation[]) => layOutBars(of, scale, operationLabels);
+const bars = (of: readonly ClientOperation[]) => layOutBars(of, scale, clientOperationLabels);
 const scale = { now: 3000, span: 2000, width: 400 };
 const all = [operation(1, 100, 900), operation(2, 800, 1200), operation(3, 2000, 2500), operation(4, 2900, null)];
 

@@ -5,7 +5,7 @@ import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { axisOf, cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -102,7 +102,7 @@ interface TimelineCanvasContext {
   readonly slider: HTMLElement;
   readonly box: MeasuredSize;
   readonly gutter: number;
-  readonly words: Words;
+  readonly words: CoreUiWords;
   readonly view: { windowMs: number };
 }
 

@@ -31,11 +31,11 @@ import { Annotation, EditorState, type Extension, type StateEffect, type Text } 
 import { Decoration, EditorView, highlightSpecialChars, type KeyBinding, keymap, lineNumbers, tooltips } from '@codemirror/view';
 import { highlightCode, tags } from '@lezer/highlight';
 import { NODE_HANDLER_DOCS, type NodeApiMember, NODE_STATE_FIELD_DOCS, NODE_API_MEMBERS } from '../../../userCode/sources/nodeInterface.ts';
-import type { WordsOf } from '../../../i18n/catalogue.ts';
+import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
 import { normalizePastedCode } from '../../../userCode/pastedCode.ts';
 import { lineMarksExtension } from './editorMarks.ts';
 
-type EditorWords = WordsOf<'editor'>;
+type EditorWords = CatalogueChunkWords<'editor'>;
 
 /** Marks a transaction as made by the page rather than typed by the user. */
 export const programmaticChange = Annotation.define<true>();

@@ -6,7 +6,7 @@ import { builtInExperimentJson } from '../../../experiments/builtInExperiments.t
 import { embedRunInPng } from '../../../session/links/runInImage.ts';
 import { experimentLink } from '../../../session/experiments/experimentInput.ts';
 import type { Json } from '../../../trace/scenario.ts';
-import type { WordsOf } from '../../../i18n/catalogue.ts';
+import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
 import { runFileName, downloadBlob, downloadTextFile } from '../../state/files.ts';
 import { type ExperimentState, experimentStore } from '../../state/experiments/experimentStore.ts';
 import { type CanvasPalette, type DrawingContext, readCanvasPalette } from '../../viz/canvasPalette.ts';
@@ -26,7 +26,7 @@ const SHEET = { width: 1100, plot: 520, margin: 24, sharpness: 2 };
 export async function downloadResult(
   format: (typeof RESULT_EXPORT_FORMATS)[number],
   form: PlotForm,
-  words: WordsOf<'numbers'>,
+  words: CatalogueChunkWords<'numbers'>,
 ): Promise<void> {
   const state = experimentStore.getState();
   const { input, plan, columns, answer } = state;

@@ -1,7 +1,7 @@
 /** Draws the plot of an experiment onto a canvas or into an SVG. Both use this code, so exported images look like the page. */
 import type { ColumnTrialStatistics } from '../../../experiments/experimentResult.ts';
 import type { PublishedReferenceStatistics } from '../../../experiments/experimentDefinition.ts';
-import type { WordsOf } from '../../../i18n/catalogue.ts';
+import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
 import { advisedColumn } from '../../state/experiments/experimentStore.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
 import type { Point } from '../../viz/geometry.ts';
@@ -11,7 +11,7 @@ import { variesOnlyTimeout, type PlotGeometry, quantileToY } from './plotGeometr
 export interface PlotPaintContext {
   readonly pen: DrawingContext;
   readonly palette: CanvasPalette;
-  readonly words: WordsOf<'numbers'>;
+  readonly words: CatalogueChunkWords<'numbers'>;
 }
 
 const DOT = { radius: 1.35, alpha: 0.2, among: 1000 };

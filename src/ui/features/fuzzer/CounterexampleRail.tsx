@@ -6,7 +6,7 @@ import { Check, CircleAlert, X } from 'lucide-react';
 import { Fragment, useEffect } from 'react';
 import type { FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
 import type { Page } from '../../../session/contract/page.ts';
-import type { WordsOf } from '../../../i18n/catalogue.ts';
+import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
@@ -28,7 +28,7 @@ import {
 import { returnToPreviousRun, fuzzStore, showCounterexample, useFuzzStore } from './fuzzStore.ts';
 import styles from './CounterexampleRail.module.css';
 
-type FuzzWords = WordsOf<'hunt'>;
+type FuzzWords = CatalogueChunkWords<'hunt'>;
 
 const RAIL = 'found';
 /** The rails in which the user's code isn't meant to be a complete Raft yet, so it isn't fuzzed. */

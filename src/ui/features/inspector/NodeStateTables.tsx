@@ -7,7 +7,7 @@ import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { votesNeeded } from '../../../session/facts/clusterFacts.ts';
 import { nodeConfig, voterSetsOf, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { ElapsedMs, Countdown, type FactRow, FactTable, TermValue } from './InspectorParts.tsx';
@@ -27,7 +27,7 @@ function DutiesTable({ node, time }: { node: NodeFrame; time: VirtualMs }) {
   return rows.length === 0 ? null : <FactTable title={words.title} columns={['']} rows={rows} />;
 }
 
-type Duties = Words['inspector']['duties'];
+type Duties = CoreUiWords['inspector']['duties'];
 
 function leaderRows(
   words: Duties,

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { Cluster } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import type { CommandType, LinkEnd, RunCommand, Slowness } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
@@ -66,7 +66,7 @@ const DELAY_MS = 50;
  * with a second one.
  */
 export interface NodeMenuContext {
-  readonly words: Pick<Words, 'stage' | 'memberActions'>;
+  readonly words: Pick<CoreUiWords, 'stage' | 'memberActions'>;
   sendTo(node: NodeId): void;
   openNext(label: string, entries: readonly MenuEntry[]): void;
 }
@@ -124,7 +124,7 @@ export function buildNodeMenu(page: Page, cluster: Cluster, node: NodeFrame, too
  * Returns the entries for slowing a node down. The delays are scaled to the cluster's election timeout, so that each kind can
  * occasionally cost a leader its leadership.
  */
-function slownessEntries(cluster: Cluster, { id, slow }: NodeFrame, labels: Words['stage']['menu']['slowKinds']): MenuEntry[] {
+function slownessEntries(cluster: Cluster, { id, slow }: NodeFrame, labels: CoreUiWords['stage']['menu']['slowKinds']): MenuEntry[] {
   const [low, high] = cluster.store.getState().setup.cluster.options.electionTimeoutMs;
   const kinds: [string, Slowness][] = [
     [labels.none, {}],
@@ -172,7 +172,11 @@ function memberEntries(page: Page, cluster: Cluster, node: NodeFrame, tools: Nod
   ];
 }
 
-export function buildMessageMenu(cluster: Cluster, { menu, reasons }: Words['stage'], { id: message, deliverAt }: Envelope): MenuEntry[] {
+export function buildMessageMenu(
+  cluster: Cluster,
+  { menu, reasons }: CoreUiWords['stage'],
+  { id: message, deliverAt }: Envelope,
+): MenuEntry[] {
   const waits = deliverAt === null ? reasons.waits : null;
   return [
     { label: menu.deliver, ...commandAction(cluster, { type: 'deliver', message }) },
@@ -186,7 +190,7 @@ export function buildMessageMenu(cluster: Cluster, { menu, reasons }: Words['sta
 
 export function buildLinkMenu(
   cluster: Cluster,
-  { menu, reasons }: Words['stage'],
+  { menu, reasons }: CoreUiWords['stage'],
   { a, b }: NodePair,
   state: CutState | null,
 ): MenuEntry[] {

@@ -3,7 +3,7 @@ import type { NodeId, RequestId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { automaticRequestIds } from '../../../session/contract/clientOperations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
 
 /** The label for one manually sent request on the stage: its command and outcome, shortened to fit. */
@@ -42,7 +42,7 @@ const MAX_VALUE_CHARS = 7;
 const MAX_OUTCOME_CHARS = 22;
 
 /** Builds the label of one request. `calm` selects the simpler wording of the calm page. */
-export function requestLabel(request: RequestRecord, words: Words['stage']['request'], calm: boolean): RequestLabel {
+export function requestLabel(request: RequestRecord, words: CoreUiWords['stage']['request'], calm: boolean): RequestLabel {
   const fullCommand = words.asked(request);
   const outcome = truncateText(
     words.outcome(request, (value) => truncateText(value, MAX_VALUE_CHARS), calm),

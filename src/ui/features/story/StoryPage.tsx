@@ -3,7 +3,7 @@
 
 import { ChevronUp } from 'lucide-react';
 import { type PointerEvent, useRef, useState } from 'react';
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -160,7 +160,7 @@ export function StoryStrip() {
 /** Returns the strip's contents for the current position: a chapter letter, a name and one line of text. */
 function summarizePosition(
   { open, place, ended, story }: StoryView,
-  { story: words, breach }: Words,
+  { story: words, breach }: CoreUiWords,
 ): { letter: string | null; name: string; line: string } {
   if (place.is === 'off' || place.is === 'changed') return { letter: null, name: words[place.is].title, line: words[place.is].text };
   if (ended && (story.ending?.saw ?? null) !== null) return { letter: null, name: words.saw, line: story.ending?.saw ?? '' };

@@ -8,7 +8,7 @@ import { isStaleLeader } from '../../../session/facts/clusterFacts.ts';
 import { summarizeTimeline } from '../../../session/facts/timeline/timelineDescriptions.ts';
 import { cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { TimelineLegend, MessageFilterControl } from '../../components/TimelineLegend.tsx';
 import { NodeName, RoleIcon } from '../../components/InlineMarks.tsx';
 import { useAllWords } from '../../state/language.tsx';
@@ -215,7 +215,7 @@ export function drawTimelineImage(
   cluster: Cluster,
   layout: LaneLayout,
   now: VirtualMs,
-  words: Words['timeline'],
+  words: CoreUiWords['timeline'],
 ): void {
   const cursor = cursorAxisPosition(cluster.store.getState(), now);
   const widthOf = (label: string): number => {

@@ -12,7 +12,7 @@ import { tooltipFacts, type TooltipFacts } from '../../../session/facts/timeline
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { axisOf, cursorAxisPosition, recordedEndPosition, axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { goToStoryMoment } from '../../state/storyNavigation.ts';
 import { pixelRatio } from '../../state/layoutStore.ts';
 import { type TimelineMarkKind, setVisibleMarkKinds, timelineStore } from '../../state/timelineStore.ts';
@@ -53,7 +53,7 @@ export interface TimelineElements {
 export class TimelineController {
   readonly #page: Page;
   readonly #cluster: Cluster;
-  readonly #words: Words;
+  readonly #words: CoreUiWords;
   readonly #el: TimelineElements;
   readonly #scenes: TimelineSceneBuilder;
   readonly #gestures: TimelineGestures;
@@ -76,7 +76,7 @@ export class TimelineController {
   #lastCursor = NaN;
   #viewStyle = '';
 
-  constructor(page: Page, cluster: Cluster, words: Words, el: TimelineElements, layout: LaneLayout) {
+  constructor(page: Page, cluster: Cluster, words: CoreUiWords, el: TimelineElements, layout: LaneLayout) {
     this.#page = page;
     this.#cluster = cluster;
     this.#words = words;

@@ -19,7 +19,7 @@ import {
 } from '../../../session/facts/timeline/timelineData.ts';
 import { ruleFiredIn } from '../../../trace/noteRanking.ts';
 import type { Violation } from '../../../trace/verdict.ts';
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { type TimelineMarkKind, type TimelineMessageFilter, timelineOf, timelineStore } from '../../state/timelineStore.ts';
 import type { LanePaintContext, LaneLayout } from '../../viz/lanePainting.ts';
 import type { TimelineView } from './timelineView.ts';
@@ -57,7 +57,7 @@ export interface TimelineScene {
 
 /** The drawing context, colours and texts that the timeline's paint functions share. */
 export interface TimelinePaintContext extends LanePaintContext {
-  readonly words: Words['timeline'];
+  readonly words: CoreUiWords['timeline'];
   /** Collects the kinds of mark that were painted, for the legend. */
   readonly seen: Set<TimelineMarkKind>;
 }
@@ -100,14 +100,14 @@ class Memo<T> {
  */
 export class TimelineSceneBuilder {
   readonly #cluster: Cluster;
-  readonly #words: Words['timeline'];
+  readonly #words: CoreUiWords['timeline'];
   readonly #flags = new Memo<readonly PlacedFlag[]>();
   readonly #path = new Memo<{ path: CausePath; ahead: string | null }>();
   readonly #violations = new Memo<readonly Violation[]>();
   readonly #ruleEvents = new Memo<TimelineScene['ruleEvents']>();
   readonly #chapters = new Memo<readonly ChapterSpan[]>();
 
-  constructor(cluster: Cluster, words: Words['timeline']) {
+  constructor(cluster: Cluster, words: CoreUiWords['timeline']) {
     this.#cluster = cluster;
     this.#words = words;
   }

@@ -6,7 +6,7 @@ import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
 import type { BranchInfo } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
-import type { Words } from '../../../i18n/catalogue.ts';
+import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { TimelineLegend, MessageFilterControl } from '../../components/TimelineLegend.tsx';
 import { Menu } from '../../components/Menu.tsx';
@@ -151,7 +151,12 @@ export function MobilePlaybackBar() {
  * Returns one menu entry per branch, with the current one checked. Switching shows a notice whose Undo returns to the previous
  * branch and position.
  */
-export function branchMenuEntries(page: Page, words: Words['transport'], branches: readonly BranchInfo[], current: number): MenuAction[] {
+export function branchMenuEntries(
+  page: Page,
+  words: CoreUiWords['transport'],
+  branches: readonly BranchInfo[],
+  current: number,
+): MenuAction[] {
   const seen = new Map<string, number>();
   return branches.map((branch) => {
     const label = words.branchLine(branch, 1);
