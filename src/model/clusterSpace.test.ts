@@ -2,11 +2,11 @@
 // small enough for those searches to finish.
 import { describe, expect, it } from 'vitest';
 import { sampleOf } from '../testing/sweep.ts';
-import { ClusterSpace } from './clusterSpace.ts';
-import { createCoreMachine } from './coreMachine.ts';
-import { testedBounds } from './exploration.ts';
-import type { NodeMachine } from './machine.ts';
-import { createModelMachine } from './modelMachine.ts';
+import { ClusterStateSpace } from './clusterSpace.ts';
+import { createRealRaftMachine } from './coreMachine.ts';
+import { exhaustivelyTestedBounds } from './exploration.ts';
+import type { ExplorableNodeMachine } from './machine.ts';
+import { createAbstractRaftMachine } from './modelMachine.ts';
 import { searchStateSpace, type SearchResult } from './stateSearch.ts';
 
 interface Explored {
@@ -16,12 +16,12 @@ interface Explored {
 }
 
 const of =
-  <Node, Message>(machine: NodeMachine<Node, Message>) =>
+  <Node, Message>(machine: ExplorableNodeMachine<Node, Message>) =>
   (symmetry: boolean, reduced: boolean): Explored =>
     explored(machine, symmetry, reduced);
 
-function explored<Node, Message>(machine: NodeMachine<Node, Message>, symmetry: boolean, reduced: boolean): Explored {
-  const space = new ClusterSpace(machine, { symmetry, reduced });
+function explored<Node, Message>(machine: ExplorableNodeMachine<Node, Message>, symmetry: boolean, reduced: boolean): Explored {
+  const space = new ClusterStateSpace(machine, { symmetry, reduced });
   const nodes = new Set<string>();
   const { canonical } = space;
   const result = searchStateSpace({
@@ -45,15 +45,15 @@ function explored<Node, Message>(machine: NodeMachine<Node, Message>, symmetry: 
   return { result, nodes };
 }
 
-const small = { ...testedBounds, terms: 1, entries: 1, crashes: 1 };
+const small = { ...exhaustivelyTestedBounds, terms: 1, entries: 1, crashes: 1 };
 
 describe('states that differ only in names', () => {
   it.each(
     sampleOf(
       [
-        ['the model', of(createModelMachine(small))],
-        ['the core', of(createCoreMachine(small))],
-        ['the core with slow disks', of(createCoreMachine({ ...small, slowDisks: true, entries: 0 }))],
+        ['the model', of(createAbstractRaftMachine(small))],
+        ['the core', of(createRealRaftMachine(small))],
+        ['the core with slow disks', of(createRealRaftMachine({ ...small, slowDisks: true, entries: 0 }))],
       ],
       1,
     ),
@@ -69,9 +69,9 @@ describe('answering at once and forgetting what is spent', () => {
   it.each(
     sampleOf(
       [
-        ['the model, one entry and a crash', of(createModelMachine(small))],
-        ['the core, one entry', of(createCoreMachine({ ...small, crashes: 0, anyAppends: false }))],
-        ['the core, a crash', of(createCoreMachine({ ...small, entries: 0 }))],
+        ['the model, one entry and a crash', of(createAbstractRaftMachine(small))],
+        ['the core, one entry', of(createRealRaftMachine({ ...small, crashes: 0, anyAppends: false }))],
+        ['the core, a crash', of(createRealRaftMachine({ ...small, entries: 0 }))],
       ],
       ([what]) => what === 'the core, a crash',
     ),

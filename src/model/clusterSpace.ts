@@ -11,24 +11,30 @@
  * A node's step depends only on its own state and one message. Each distinct step is therefore executed once and memoised, as are
  * the invariant checks, and most transitions cost only a few table lookups.
  */
-import { trackVote, SymmetryReducer, type NodeWithVote } from './symmetry.ts';
-import { InboxTable } from './inboxes.ts';
-import { Interner, PairMemo } from './interning.ts';
-import { type ModelNodeView, nodeNameAt, type NodeAction, type NodeMachine, type UsedBudget } from './machine.ts';
+import { durableVoteAfterStep, SymmetryReducer, type NodeWithDurableVote } from './symmetry.ts';
+import { InternedNodeInboxes } from './inboxes.ts';
+import { Interner, IntPairMemoizer } from './interning.ts';
+import {
+  type NodeViewForInvariants,
+  nodeNameAt,
+  type NodeTransition,
+  type ExplorableNodeMachine,
+  type UsedSearchBudget,
+} from './machine.ts';
 import {
   checkLeaderCompleteness,
   checkNodeInvariants,
-  checkPairInvariants,
+  checkNodePairInvariants,
   checkPersistBeforeSend,
   checkStepInvariants,
-  recordCommitted,
+  extendCommittedEntries,
   type CommittedModelEntry,
   countCommittedOnDisk,
 } from './invariants.ts';
 import type { StateSpace, SuccessorVisitor } from './stateSearch.ts';
 
 /** Ghost state: the budget used so far, and every entry that has been committed. No node can see it. */
-interface GhostState extends UsedBudget {
+interface GhostState extends UsedSearchBudget {
   readonly committed: readonly CommittedModelEntry[];
 }
 
@@ -37,7 +43,7 @@ interface InternedAction {
   readonly label: string;
   readonly node: number;
   readonly to: Int32Array;
-  readonly consumes: keyof UsedBudget | null;
+  readonly consumes: keyof UsedSearchBudget | null;
   readonly violation: string | null;
 }
 
@@ -55,42 +61,46 @@ interface InboxEffects {
  * Called once for each distinct step of a node; `message` is null for a spontaneous step. Returns a violation, or null if the
  * step is fine.
  */
-export type StepListener<Node, Message> = (before: Node, message: Message | null, action: NodeAction<Node, Message>) => string | null;
+export type NodeStepCheckCallback<Node, Message> = (
+  before: Node,
+  message: Message | null,
+  action: NodeTransition<Node, Message>,
+) => string | null;
 
-export interface ClusterSpaceOptions<Node, Message> {
+export interface ClusterStateSpaceOptions<Node, Message> {
   /** Merge states that differ only in the names of the nodes. */
   readonly symmetry: boolean;
   /** Send replies eagerly and discard obsolete messages. Only turned off to test that this reduction loses nothing. */
   readonly reduced: boolean;
-  readonly onStep?: StepListener<Node, Message>;
+  readonly onStep?: NodeStepCheckCallback<Node, Message>;
 }
 
 /** The state space of a cluster: all nodes, all messages sent, and the ghost state that the invariants need. */
-export class ClusterSpace<Node, Message> implements StateSpace {
+export class ClusterStateSpace<Node, Message> implements StateSpace {
   readonly width: number;
   readonly canonical?: (state: Int32Array) => number;
-  readonly #machine: NodeMachine<Node, Message>;
+  readonly #machine: ExplorableNodeMachine<Node, Message>;
   readonly #size: number;
   readonly #reduced: boolean;
-  readonly #nodes: Interner<NodeWithVote<Node>>;
+  readonly #nodes: Interner<NodeWithDurableVote<Node>>;
   readonly #messages: Interner<Message>;
-  readonly #inboxes = new InboxTable();
+  readonly #inboxes = new InternedNodeInboxes();
   readonly #ghosts = new Interner<GhostState>(({ entries, crashes, committed }) => JSON.stringify([entries, crashes, committed]));
-  readonly #onStep: StepListener<Node, Message> | null;
-  readonly #views: ModelNodeView[] = [];
-  readonly #spontaneous = new PairMemo<readonly InternedAction[]>();
+  readonly #onStep: NodeStepCheckCallback<Node, Message> | null;
+  readonly #views: NodeViewForInvariants[] = [];
+  readonly #spontaneous = new IntPairMemoizer<readonly InternedAction[]>();
   readonly #termNotices: InternedAction[][] = [];
   readonly #received: InternedAction[][] = [];
-  readonly #inboxEffects = new PairMemo<InboxEffects>();
-  readonly #nodeChecks = new PairMemo<string | null>();
-  readonly #pairChecks = new PairMemo<string | null>();
-  readonly #held = new PairMemo<number | string>();
-  readonly #committed = new PairMemo<number | string>();
+  readonly #inboxEffects = new IntPairMemoizer<InboxEffects>();
+  readonly #nodeChecks = new IntPairMemoizer<string | null>();
+  readonly #pairChecks = new IntPairMemoizer<string | null>();
+  readonly #held = new IntPairMemoizer<number | string>();
+  readonly #committed = new IntPairMemoizer<number | string>();
   readonly #buffer: Int32Array;
   /** The number of distinct node steps that were executed. All other steps came from the memo tables. */
   steps = 0;
 
-  constructor(machine: NodeMachine<Node, Message>, options: ClusterSpaceOptions<Node, Message>) {
+  constructor(machine: ExplorableNodeMachine<Node, Message>, options: ClusterStateSpaceOptions<Node, Message>) {
     this.#machine = machine;
     this.#size = machine.nodes;
     this.#reduced = options.reduced;
@@ -258,7 +268,7 @@ export class ClusterSpace<Node, Message> implements StateSpace {
     return highest;
   }
 
-  #consumeBudget(ghost: number, spends: keyof UsedBudget | null): number {
+  #consumeBudget(ghost: number, spends: keyof UsedSearchBudget | null): number {
     if (spends === null) return ghost;
     const before = this.#ghosts.get(ghost);
     return this.#ghosts.intern({ ...before, [spends]: before[spends] + 1 });
@@ -266,7 +276,7 @@ export class ClusterSpace<Node, Message> implements StateSpace {
 
   readonly #commit = (ghost: number, node: number): number | string => {
     const before = this.#ghosts.get(ghost);
-    const committed = recordCommitted(this.#viewOf(node), before.committed);
+    const committed = extendCommittedEntries(this.#viewOf(node), before.committed);
     return typeof committed === 'string' ? committed : this.#ghosts.intern({ ...before, committed });
   };
 
@@ -291,13 +301,13 @@ export class ClusterSpace<Node, Message> implements StateSpace {
     return this.#internAction(node, message, this.#machine.receive(this.#nodes.get(node).value, message));
   }
 
-  #internAction(before: number, message: Message | null, action: NodeAction<Node, Message>): InternedAction {
+  #internAction(before: number, message: Message | null, action: NodeTransition<Node, Message>): InternedAction {
     this.steps += 1;
     const machine = this.#machine;
     const { value, promisedTo } = this.#nodes.get(before);
     const [viewBefore, viewAfter] = [this.#viewOf(before), machine.nodeView(action.node)];
     const sentViews = action.sent.map((sent) => machine.messageView(sent));
-    const vote = action.consumes === 'crashes' ? promisedTo : trackVote(viewBefore, promisedTo, viewAfter, sentViews);
+    const vote = action.consumes === 'crashes' ? promisedTo : durableVoteAfterStep(viewBefore, promisedTo, viewAfter, sentViews);
     let violation =
       action.violation ??
       (typeof vote === 'string' ? vote : null) ??
@@ -314,7 +324,7 @@ export class ClusterSpace<Node, Message> implements StateSpace {
     return { label: action.label, node, to, consumes: action.consumes, violation };
   }
 
-  #viewOf(node: number): ModelNodeView {
+  #viewOf(node: number): NodeViewForInvariants {
     return (this.#views[node] ??= this.#machine.nodeView(this.#nodes.get(node).value));
   }
 
@@ -333,7 +343,7 @@ export class ClusterSpace<Node, Message> implements StateSpace {
     return verdict;
   };
 
-  readonly #checkPair = (a: number, b: number): string | null => checkPairInvariants(this.#viewOf(a), this.#viewOf(b));
+  readonly #checkPair = (a: number, b: number): string | null => checkNodePairInvariants(this.#viewOf(a), this.#viewOf(b));
 
   readonly #heldBy = (node: number, ghost: number): number | string => {
     const { committed } = this.#ghosts.get(ghost);

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import { fullOnly, sampleOf } from '../testing/sweep.ts';
-import { exploreCore, testedBounds, checkRefinement } from './exploration.ts';
-import { createCoreMachine } from './coreMachine.ts';
+import { modelCheckRealRaft, exhaustivelyTestedBounds, checkRefinement } from './exploration.ts';
+import { createRealRaftMachine } from './coreMachine.ts';
 
 // The counts are exact: a search is deterministic. They change when the core does something else than before in some
 // state, or when the bounds or the reductions change; then look at why before writing the new ones.
 describe('the real core, every interleaving within the bounds, every invariant, every step a step of the model', () => {
   fullOnly(it)('three nodes, two terms, two entries, one crash', { timeout: 300_000 }, () => {
-    const { counterexample, complete, states, represented, transitions, depth } = exploreCore(testedBounds);
+    const { counterexample, complete, states, represented, transitions, depth } = modelCheckRealRaft(exhaustivelyTestedBounds);
     expect(counterexample).toBeNull();
     expect({ complete, states, represented, transitions, depth }).toEqual({
       complete: true,
@@ -31,7 +31,7 @@ describe('the real core, every interleaving within the bounds, every invariant, 
       1,
     ),
   )('smaller, with %s', { timeout: 120_000 }, (_what, change, count) => {
-    const { counterexample, complete, states } = exploreCore({ ...testedBounds, ...change });
+    const { counterexample, complete, states } = modelCheckRealRaft({ ...exhaustivelyTestedBounds, ...change });
     expect(counterexample).toBeNull();
     expect([complete, states]).toEqual([true, count]);
   });
@@ -60,7 +60,7 @@ describe('a broken rule is found, with a shortest schedule', () => {
   ];
   // What may be forgotten is argued from the paper's rules, so without them nothing is.
   it.each(sampleOf(broken, ([, , , actions]) => actions <= 5))('%s', { timeout: 60_000 }, (_what, rule, violates, actions) => {
-    const { counterexample } = exploreCore(testedBounds, { ...paperRules, ...rule }, { reduced: false, refine: false });
+    const { counterexample } = modelCheckRealRaft(exhaustivelyTestedBounds, { ...paperRules, ...rule }, { reduced: false, refine: false });
     // Read it: npx vitest run src/model/core.test.ts
     console.log([counterexample?.violation, ...(counterexample?.schedule ?? [])].join('\n  '));
     expect(counterexample?.violation).toContain(violates);
@@ -70,25 +70,25 @@ describe('a broken rule is found, with a shortest schedule', () => {
   it('the vote is written before its term, on slow disks', () => {
     const hardStateWrites: Rules['hardStateWrites'] = (state, before) => [{ ...state, currentTerm: before.currentTerm }, state];
     const rules = { ...paperRules, hardStateWrites };
-    const bounds = { ...testedBounds, slowDisks: true, entries: 0 };
-    expect(exploreCore(bounds, rules, { reduced: false }).counterexample?.violation).toContain('One Vote');
+    const bounds = { ...exhaustivelyTestedBounds, slowDisks: true, entries: 0 };
+    expect(modelCheckRealRaft(bounds, rules, { reduced: false }).counterexample?.violation).toContain('One Vote');
   });
 });
 
 describe('the model as a measure', () => {
-  const machine = createCoreMachine(testedBounds);
+  const machine = createRealRaftMachine(exhaustivelyTestedBounds);
 
   it('has a step for what the core does, and none for what it must not do', () => {
     const before = machine.initial(0);
     const campaign = machine.spontaneousActions(before, { entries: 0, crashes: 1 })[0];
     expect(campaign?.label).toBe('S1 campaigns');
     if (campaign === undefined) return;
-    expect(checkRefinement(testedBounds, before, null, campaign)).toBeNull();
+    expect(checkRefinement(exhaustivelyTestedBounds, before, null, campaign)).toBeNull();
     const twice = { ...campaign, sent: [...campaign.sent, ...campaign.sent.map((sent) => ({ ...sent, term: 2 }))] };
-    expect(checkRefinement(testedBounds, before, null, twice)).toContain('Refinement');
+    expect(checkRefinement(exhaustivelyTestedBounds, before, null, twice)).toContain('Refinement');
     const { memory } = campaign.node;
     const leads = { ...campaign, node: { ...campaign.node, memory: { ...memory, role: 'leader' as const } } };
-    expect(checkRefinement(testedBounds, before, null, leads)).toContain('Refinement');
+    expect(checkRefinement(exhaustivelyTestedBounds, before, null, leads)).toContain('Refinement');
   });
 
   it('finds a rule that is broken without any invariant noticing', () => {
@@ -96,6 +96,6 @@ describe('the model as a measure', () => {
       ...paperRules,
       logIsUpToDate: (term: number, index: number, ownTerm: number, ownIndex: number) => term > ownTerm || index > ownIndex,
     };
-    expect(exploreCore(testedBounds, rules, { maxStates: 1000 }).counterexample?.violation).toContain('Refinement');
+    expect(modelCheckRealRaft(exhaustivelyTestedBounds, rules, { maxStates: 1000 }).counterexample?.violation).toContain('Refinement');
   });
 });

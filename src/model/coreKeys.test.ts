@@ -4,17 +4,17 @@ import { step } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { Message } from '../raft/messages.ts';
 import { cloneNode } from '../raft/clone.ts';
-import { coreMessageKey, coreNodeKey, keyedNodeFields, ignoredNodeFields, keyedMessageFields } from './coreKeys.ts';
-import { createCoreMachine } from './coreMachine.ts';
-import { testedBounds } from './exploration.ts';
+import { realMessageStateKey, realNodeStateKey, stateKeyNodeFields, stateKeyIgnoredFields, stateKeyMessageFields } from './coreKeys.ts';
+import { createRealRaftMachine } from './coreMachine.ts';
+import { exhaustivelyTestedBounds } from './exploration.ts';
 
-const machine = createCoreMachine(testedBounds);
+const machine = createRealRaftMachine(exhaustivelyTestedBounds);
 const fresh = machine.initial(0);
 
 it('knows of every field of a node whether it decides what the node does', () => {
   const fields = Object.keys(fresh.memory).sort();
   // A new field of RaftNode goes into coreNodeKey and `decisive`, or with its reason into `ignored`.
-  expect([...keyedNodeFields, ...Object.keys(ignoredNodeFields)].sort()).toEqual(fields);
+  expect([...stateKeyNodeFields, ...Object.keys(stateKeyIgnoredFields)].sort()).toEqual(fields);
 });
 
 it('knows the same of every field of a message', () => {
@@ -36,15 +36,15 @@ it('knows the same of every field of a message', () => {
     seen.push(...step(cloneNode(fresh.memory), { kind: 'message', now: 0, message }, paperRules).sendAfterPersist);
   }
   seen.push(leads);
-  expect(new Set(seen.map(({ type }) => type))).toEqual(new Set(Object.keys(keyedMessageFields)));
+  expect(new Set(seen.map(({ type }) => type))).toEqual(new Set(Object.keys(stateKeyMessageFields)));
   for (const message of seen) {
-    const known = keyedMessageFields[message.type];
+    const known = stateKeyMessageFields[message.type];
     expect(['type', 'from', 'to', 'term', ...(known?.read ?? []), ...(known?.ignored ?? [])].sort()).toEqual(Object.keys(message).sort());
     for (const field of known?.read ?? []) {
       expect(
-        coreMessageKey({ ...message, [field]: field === 'entries' ? [{ index: 1, term: 1, command: null }] : 'another' }),
+        realMessageStateKey({ ...message, [field]: field === 'entries' ? [{ index: 1, term: 1, command: null }] : 'another' }),
         `${message.type}.${field}`,
-      ).not.toBe(coreMessageKey(message));
+      ).not.toBe(realMessageStateKey(message));
     }
   }
 });
@@ -52,7 +52,9 @@ it('knows the same of every field of a message', () => {
 it('tells nodes apart by what decides, and by nothing else', () => {
   const entry = { index: 1, term: 1, command: null };
   const other = { ...fresh.memory, currentTerm: 1 };
-  expect(coreNodeKey({ ...fresh, memory: other })).not.toBe(coreNodeKey(fresh));
-  expect(coreNodeKey({ ...fresh, disk: { ...fresh.disk, log: { ...emptyLog(), entries: [entry] } } })).not.toBe(coreNodeKey(fresh));
-  expect(coreNodeKey({ ...fresh, memory: { ...fresh.memory, nextWriteId: 9, electionDeadline: 7 } })).toBe(coreNodeKey(fresh));
+  expect(realNodeStateKey({ ...fresh, memory: other })).not.toBe(realNodeStateKey(fresh));
+  expect(realNodeStateKey({ ...fresh, disk: { ...fresh.disk, log: { ...emptyLog(), entries: [entry] } } })).not.toBe(
+    realNodeStateKey(fresh),
+  );
+  expect(realNodeStateKey({ ...fresh, memory: { ...fresh.memory, nextWriteId: 9, electionDeadline: 7 } })).toBe(realNodeStateKey(fresh));
 });

@@ -12,7 +12,7 @@ import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { Entry, Log } from '../raft/types.ts';
 
 /** The fields of `RaftNode` that affect a node's behaviour and are therefore part of its key. */
-export const keyedNodeFields: readonly (keyof RaftNode)[] = [
+export const stateKeyNodeFields: readonly (keyof RaftNode)[] = [
   'id',
   'currentTerm',
   'votedFor',
@@ -30,7 +30,7 @@ export const keyedNodeFields: readonly (keyof RaftNode)[] = [
  * The fields of `RaftNode` that are left out of a node's key, each with the reason why it can't matter under the search's bounds
  * and options.
  */
-export const ignoredNodeFields: Readonly<Partial<Record<keyof RaftNode, string>>> = {
+export const stateKeyIgnoredFields: Readonly<Partial<Record<keyof RaftNode, string>>> = {
   options: 'the same everywhere',
   config: 'membership does not change within the bounds',
   configIndex: 'membership does not change within the bounds',
@@ -61,7 +61,7 @@ export const ignoredNodeFields: Readonly<Partial<Record<keyof RaftNode, string>>
 };
 
 /** Returns a key that is equal for nodes that will behave identically. */
-export function coreNodeKey({ memory, disk, writes }: CoreNode): string {
+export function realNodeStateKey({ memory, disk, writes }: RealNodeWithDisk): string {
   const { id, role, commitIndex, lastApplied, durableIndex } = memory;
   const parts = [id, role, commitIndex, lastApplied, durableIndex, persistentStateKey(memory), persistentStateKey(disk)];
   if (role === 'candidate') parts.push(votesKey(memory));
@@ -69,7 +69,7 @@ export function coreNodeKey({ memory, disk, writes }: CoreNode): string {
   for (const { write, gated } of writes) {
     const waiting = memory.writes.find((each) => each.id === write.id);
     parts.push(writeKey(write), `${waiting?.lastIndex}/${waiting?.selfVoteTerm}`);
-    parts.push([...new Set(gated.map(coreMessageKey))].sort().join(';'));
+    parts.push([...new Set(gated.map(realMessageStateKey))].sort().join(';'));
   }
   return parts.join('|');
 }
@@ -78,7 +78,7 @@ export function coreNodeKey({ memory, disk, writes }: CoreNode): string {
  * Returns a key that is equal for messages that have the same effect.
  * @throws AssertionError for a message type that can't occur within the search's bounds
  */
-export function coreMessageKey(message: Message): string {
+export function realMessageStateKey(message: Message): string {
   const head = `${message.type} ${message.from} ${message.to} ${message.term}`;
   switch (message.type) {
     case 'RequestVote':
@@ -95,7 +95,7 @@ export function coreMessageKey(message: Message): string {
 }
 
 /** For each message type, the fields that `coreMessageKey` reads and those that it deliberately ignores. */
-export const keyedMessageFields: Readonly<Partial<Record<MessageType, { read: readonly string[]; ignored: readonly string[] }>>> = {
+export const stateKeyMessageFields: Readonly<Partial<Record<MessageType, { read: readonly string[]; ignored: readonly string[] }>>> = {
   RequestVote: { read: ['lastLogIndex', 'lastLogTerm'], ignored: ['transfer'] },
   RequestVoteReply: { read: ['forTerm', 'voteGranted'], ignored: [] },
   AppendEntries: { read: ['prevLogIndex', 'prevLogTerm', 'leaderCommit', 'entries'], ignored: ['round'] },
@@ -133,14 +133,14 @@ function entriesKey(entries: readonly Entry[]): string {
 }
 
 /** A disk write that isn't durable yet, with the messages (`gated`) that may be sent only once it is. */
-export interface GatedWrite {
+export interface WriteWithHeldMessages {
   readonly write: DiskWrite;
   readonly gated: readonly Message[];
 }
 
 /** A real Raft node together with its disk, as the model checker stores it. Immutable: each step works on a copy. */
-export interface CoreNode {
+export interface RealNodeWithDisk {
   readonly memory: Readonly<RaftNode>;
   readonly disk: DurableState;
-  readonly writes: readonly GatedWrite[];
+  readonly writes: readonly WriteWithHeldMessages[];
 }

@@ -12,22 +12,22 @@ import { createNode, step } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { Log, NodeId, RaftOptions } from '../raft/types.ts';
-import { coreMessageKey, type CoreNode, coreNodeKey, type GatedWrite } from './coreKeys.ts';
+import { realMessageStateKey, type RealNodeWithDisk, realNodeStateKey, type WriteWithHeldMessages } from './coreKeys.ts';
 import {
   type ModelEntry,
-  type ModelMessageView,
-  type ModelNodeView,
+  type MessageViewForInvariants,
+  type NodeViewForInvariants,
   nodeNameAt,
-  type NodeAction,
+  type NodeTransition,
   type NodeIndex,
-  type NodeMachine,
+  type ExplorableNodeMachine,
   type NodePermutation,
-  type UsedBudget,
+  type UsedSearchBudget,
 } from './machine.ts';
 import type { ModelBounds } from './modelMachine.ts';
 
 /** The bounds of a search over the real implementation, and the variant of it to explore. */
-export interface CoreBounds extends ModelBounds {
+export interface RealRaftSearchBounds extends ModelBounds {
   /** If true, writes take arbitrarily long and a crash loses pending ones. If false, writes are durable immediately. */
   readonly slowDisks: boolean;
   /** Whether new leaders append a no-op. No-ops don't count towards `entries`. */
@@ -40,10 +40,13 @@ export interface CoreBounds extends ModelBounds {
   readonly anyAppends: boolean;
 }
 
-type CoreAction = NodeAction<CoreNode, Message>;
+type CoreAction = NodeTransition<RealNodeWithDisk, Message>;
 
 /** Returns a `NodeMachine` that runs the real Raft implementation with `rules`, limited by `bounds`. */
-export function createCoreMachine(bounds: CoreBounds, rules: Rules = paperRules): NodeMachine<CoreNode, Message> {
+export function createRealRaftMachine(
+  bounds: RealRaftSearchBounds,
+  rules: Rules = paperRules,
+): ExplorableNodeMachine<RealNodeWithDisk, Message> {
   const core = new Core(bounds, rules);
   return {
     nodes: bounds.nodes,
@@ -62,28 +65,28 @@ export function createCoreMachine(bounds: CoreBounds, rules: Rules = paperRules)
     }),
     isObsolete: (node, message, mayCrash) => core.isObsolete(node, message, mayCrash),
     sendableMessages: (node) => core.sendableMessages(node),
-    nodeKey: coreNodeKey,
-    messageKey: coreMessageKey,
+    nodeKey: realNodeStateKey,
+    messageKey: realMessageStateKey,
     renameNode: renameIds,
     renameMessage: renameIds,
-    nodeView: coreNodeView,
-    messageView: coreMessageView,
+    nodeView: realNodeInvariantView,
+    messageView: realMessageInvariantView,
   };
 }
 
 class Core {
-  readonly #bounds: CoreBounds;
+  readonly #bounds: RealRaftSearchBounds;
   readonly #rules: Rules;
   readonly #options: RaftOptions;
 
-  constructor(bounds: CoreBounds, rules: Rules) {
+  constructor(bounds: RealRaftSearchBounds, rules: Rules) {
     this.#bounds = bounds;
     this.#rules = rules;
     this.#options = { ...baseOptions, noOpOnElection: bounds.noOp };
   }
 
   /** Starts a node from the contents of its disk. */
-  boot(position: NodeIndex, disk: DurableState, restarted: boolean): CoreNode {
+  boot(position: NodeIndex, disk: DurableState, restarted: boolean): RealNodeWithDisk {
     const voters = Array.from({ length: this.#bounds.nodes }, (_, at) => nodeNameAt(at));
     const start = {
       id: nodeNameAt(position),
@@ -99,7 +102,7 @@ class Core {
   }
 
   /** Returns the actions that need no message: campaign, send heartbeats, accept a command, complete a write, or crash and restart. */
-  spontaneousActions(node: CoreNode, used: UsedBudget): CoreAction[] {
+  spontaneousActions(node: RealNodeWithDisk, used: UsedSearchBudget): CoreAction[] {
     const { memory, writes } = node;
     const { terms, entries, crashes } = this.#bounds;
     const actions: CoreAction[] = [];
@@ -123,19 +126,19 @@ class Core {
   }
 
   /** Returns the action in which `node` handles `input`. */
-  handleInput(node: CoreNode, description: string, input: NodeInput): CoreAction {
+  handleInput(node: RealNodeWithDisk, description: string, input: NodeInput): CoreAction {
     return this.#runAction(node, description, (work) => this.#step(work, input));
   }
 
   /** Returns the messages that a leader may send at any time without changing its state. */
-  sendableMessages(node: CoreNode): readonly Message[] {
+  sendableMessages(node: RealNodeWithDisk): readonly Message[] {
     if (node.memory.role !== 'leader') return [];
     const beat = this.#heartbeat(node);
-    const heartbeats = coreNodeKey(beat.node) === coreNodeKey(node) ? beat.sent : [];
+    const heartbeats = realNodeStateKey(beat.node) === realNodeStateKey(node) ? beat.sent : [];
     return this.#bounds.anyAppends ? [...heartbeats, ...allAppendEntries(node.memory)] : heartbeats;
   }
 
-  #heartbeat(node: CoreNode): CoreAction {
+  #heartbeat(node: RealNodeWithDisk): CoreAction {
     return this.handleInput(node, 'sends heartbeats', { kind: 'heartbeat', now: 0 });
   }
 
@@ -150,7 +153,7 @@ class Core {
    *   same term.
    * - A follower keeps the entries that it has from its leader for the rest of the term.
    */
-  isObsolete(node: CoreNode, message: Message, mayCrash: boolean): boolean {
+  isObsolete(node: RealNodeWithDisk, message: Message, mayCrash: boolean): boolean {
     const { memory, disk, writes } = node;
     if (!carriesMoreThanTerm(message)) return true;
     if (message.term !== disk.currentTerm) return message.term < disk.currentTerm;
@@ -173,12 +176,12 @@ class Core {
   }
 
   /** Returns true if `node` would acknowledge `message` without changing its state. */
-  #acksUnchanged(node: CoreNode, message: Message): boolean {
+  #acksUnchanged(node: RealNodeWithDisk, message: Message): boolean {
     const answer = this.handleInput(node, '', { kind: 'message', now: 0, message });
-    return coreNodeKey(answer.node) === coreNodeKey(node) && answer.sent.some((sent) => 'success' in sent && sent.success);
+    return realNodeStateKey(answer.node) === realNodeStateKey(node) && answer.sent.some((sent) => 'success' in sent && sent.success);
   }
 
-  #runAction(node: CoreNode, description: string, perform: (work: SteppingNode) => void): CoreAction {
+  #runAction(node: RealNodeWithDisk, description: string, perform: (work: SteppingNode) => void): CoreAction {
     const label = `${node.memory.id} ${description}`;
     const { currentTerm, votedFor, log, snapshot } = node.disk;
     const work: SteppingNode = {
@@ -224,7 +227,7 @@ class Core {
 interface SteppingNode {
   readonly memory: RaftNode;
   readonly disk: DurableState;
-  readonly writes: GatedWrite[];
+  readonly writes: WriteWithHeldMessages[];
   readonly sent: Message[];
 }
 
@@ -278,8 +281,8 @@ function isRedundantReply({ progress }: Readonly<RaftNode>, { from, success, mat
   return success ? matchIndex <= known && prevLogIndex < known : prevLogIndex <= known;
 }
 
-function positionOf({ memory }: CoreNode): NodeIndex {
-  return coreNodeView({ memory, disk: memory, writes: [] }).position;
+function positionOf({ memory }: RealNodeWithDisk): NodeIndex {
+  return realNodeInvariantView({ memory, disk: memory, writes: [] }).position;
 }
 
 function describeDelivery(message: Message): string {
@@ -307,7 +310,7 @@ function positionOfId(id: NodeId): NodeIndex {
 }
 
 /** Converts a real node to the view that the invariants check. */
-export function coreNodeView({ memory, disk }: CoreNode): ModelNodeView {
+export function realNodeInvariantView({ memory, disk }: RealNodeWithDisk): NodeViewForInvariants {
   const { id, role, currentTerm, votedFor, log, commitIndex, progress, durableIndex, config } = memory;
   return {
     position: positionOfId(id),
@@ -326,7 +329,7 @@ export function coreNodeView({ memory, disk }: CoreNode): ModelNodeView {
 }
 
 /** Converts a real message to the view that the invariants check. */
-export function coreMessageView(message: Message): ModelMessageView {
+export function realMessageInvariantView(message: Message): MessageViewForInvariants {
   const view = { from: positionOfId(message.from), to: positionOfId(message.to), term: message.term, match: 0 };
   switch (message.type) {
     case 'RequestVote':

@@ -3,28 +3,34 @@
 
 import type { Message } from '../raft/messages.ts';
 import type { Rules } from '../raft/rules.ts';
-import { ClusterSpace } from './clusterSpace.ts';
-import type { CoreNode } from './coreKeys.ts';
-import { type CoreBounds, createCoreMachine, coreMessageView, coreNodeView, toModelLog } from './coreMachine.ts';
-import { nodeNameAt, type NodeAction } from './machine.ts';
+import { ClusterStateSpace } from './clusterSpace.ts';
+import type { RealNodeWithDisk } from './coreKeys.ts';
+import {
+  type RealRaftSearchBounds,
+  createRealRaftMachine,
+  realMessageInvariantView,
+  realNodeInvariantView,
+  toModelLog,
+} from './coreMachine.ts';
+import { nodeNameAt, type NodeTransition } from './machine.ts';
 import {
   possibleAppendEntries,
-  clientCommandActions,
+  leaderAppendTransitions,
   type ModelBounds,
-  createModelMachine,
+  createAbstractRaftMachine,
   type ModelMessage,
-  modelMessageKey,
+  abstractMessageStateKey,
   type ModelNode,
-  modelNodeKey,
+  abstractNodeStateKey,
   type ModelRules,
-  modelRules,
-  spontaneousModelActions,
+  correctModelRules,
+  spontaneousNodeTransitions,
   receiveModelMessage,
 } from './modelMachine.ts';
 import { searchStateSpace, type SearchLimits, type SearchResult } from './stateSearch.ts';
 
 /** The bounds that the test suite explores exhaustively: three nodes, two terms, two entries, one crash, and instant disks. */
-export const testedBounds: CoreBounds = {
+export const exhaustivelyTestedBounds: RealRaftSearchBounds = {
   nodes: 3,
   terms: 2,
   entries: 2,
@@ -51,9 +57,9 @@ export interface ExplorationResult extends SearchResult {
 }
 
 /** Explores every reachable state of the real Raft implementation within `bounds`, stopping at the first violation. */
-export function exploreCore(bounds: CoreBounds, rules?: Rules, options: ExploreOptions = {}): ExplorationResult {
+export function modelCheckRealRaft(bounds: RealRaftSearchBounds, rules?: Rules, options: ExploreOptions = {}): ExplorationResult {
   const { symmetry = true, reduced = true, refine = true } = options;
-  const space = new ClusterSpace(createCoreMachine(bounds, rules), {
+  const space = new ClusterStateSpace(createRealRaftMachine(bounds, rules), {
     symmetry,
     reduced,
     ...(refine && !bounds.slowDisks ? { onStep: (before, message, action) => checkRefinement(bounds, before, message, action) } : {}),
@@ -62,9 +68,9 @@ export function exploreCore(bounds: CoreBounds, rules?: Rules, options: ExploreO
 }
 
 /** Explores every reachable state of the abstract model within `bounds`, stopping at the first violation. */
-export function exploreModel(bounds: ModelBounds, rules?: ModelRules, options: ExploreOptions = {}): ExplorationResult {
+export function modelCheckAbstractRaft(bounds: ModelBounds, rules?: ModelRules, options: ExploreOptions = {}): ExplorationResult {
   const { symmetry = true, reduced = true } = options;
-  const space = new ClusterSpace(createModelMachine(bounds, rules), { symmetry, reduced });
+  const space = new ClusterStateSpace(createAbstractRaftMachine(bounds, rules), { symmetry, reduced });
   return { ...searchStateSpace(space, options), nodeStates: space.nodeStates, steps: space.steps };
 }
 
@@ -85,37 +91,41 @@ const MAX_MODEL_STEPS = 4;
  * it does.
  */
 export function checkRefinement(
-  bounds: CoreBounds,
-  before: CoreNode,
+  bounds: RealRaftSearchBounds,
+  before: RealNodeWithDisk,
   message: Message | null,
-  action: NodeAction<CoreNode, Message>,
+  action: NodeTransition<RealNodeWithDisk, Message>,
 ): string | null {
   const goal = toModel(action.node);
-  const sent = action.sent.map((each) => modelMessageKey(messageToModel(each)));
+  const sent = action.sent.map((each) => abstractMessageStateKey(messageToModel(each)));
   const walk = (node: ModelNode, allowed: ReadonlySet<string>, left: number): boolean => {
-    const sendable = new Set([...allowed, ...possibleAppendEntries(node, bounds).map(modelMessageKey)]);
-    if (modelNodeKey(node) === modelNodeKey(goal) && sent.every((key) => sendable.has(key))) return true;
+    const sendable = new Set([...allowed, ...possibleAppendEntries(node, bounds).map(abstractMessageStateKey)]);
+    if (abstractNodeStateKey(node) === abstractNodeStateKey(goal) && sent.every((key) => sendable.has(key))) return true;
     if (left === 0) return false;
     return modelActionsTowards(node, goal, bounds).some((next) =>
-      walk(next.node, new Set([...sendable, ...next.sent.map(modelMessageKey)]), left - 1),
+      walk(next.node, new Set([...sendable, ...next.sent.map(abstractMessageStateKey)]), left - 1),
     );
   };
   const start = toModel(before);
-  const first = message === null ? { node: start, sent: [] } : receiveModelMessage(start, messageToModel(message), modelRules);
-  if (walk(first.node, new Set(first.sent.map(modelMessageKey)), MAX_MODEL_STEPS)) return null;
-  return `Refinement: no steps of the model do what "${action.label}" does: ${modelNodeKey(start)} → ${modelNodeKey(goal)}, sent ${sent.join('; ')}`;
+  const first = message === null ? { node: start, sent: [] } : receiveModelMessage(start, messageToModel(message), correctModelRules);
+  if (walk(first.node, new Set(first.sent.map(abstractMessageStateKey)), MAX_MODEL_STEPS)) return null;
+  return `Refinement: no steps of the model do what "${action.label}" does: ${abstractNodeStateKey(start)} → ${abstractNodeStateKey(goal)}, sent ${sent.join('; ')}`;
 }
 
 /** Returns the model's spontaneous actions. The only client command considered is the one that the real node appended. */
-function modelActionsTowards(node: ModelNode, goal: ModelNode, bounds: CoreBounds): readonly NodeAction<ModelNode, ModelMessage>[] {
+function modelActionsTowards(
+  node: ModelNode,
+  goal: ModelNode,
+  bounds: RealRaftSearchBounds,
+): readonly NodeTransition<ModelNode, ModelMessage>[] {
   const given = goal.log[node.log.length];
-  const actions = spontaneousModelActions(node, { entries: Infinity, crashes: 0 }, bounds, modelRules);
-  return given === undefined ? actions : [...actions, ...clientCommandActions(node, given.command)];
+  const actions = spontaneousNodeTransitions(node, { entries: Infinity, crashes: 0 }, bounds, correctModelRules);
+  return given === undefined ? actions : [...actions, ...leaderAppendTransitions(node, given.command)];
 }
 
 /** Converts a real node to a node of the model. */
-function toModel(node: CoreNode): ModelNode {
-  const { position, role, term, votedFor, log, commitIndex, match } = coreNodeView(node);
+function toModel(node: RealNodeWithDisk): ModelNode {
+  const { position, role, term, votedFor, log, commitIndex, match } = realNodeInvariantView(node);
   // Renaming permutes `voters`, so iterate over positions instead of names.
   const votes = node.memory.config.voters
     .map((_, at) => at)
@@ -125,7 +135,7 @@ function toModel(node: CoreNode): ModelNode {
 
 /** Converts a real message to a message of the model, in which a refusal carries only its term. */
 function messageToModel(message: Message): ModelMessage {
-  const { from, to, term, match } = coreMessageView(message);
+  const { from, to, term, match } = realMessageInvariantView(message);
   const envelope = { from, to, term };
   switch (message.type) {
     case 'RequestVote':

@@ -4,7 +4,7 @@
 
 import { Interner } from './interning.ts';
 
-export class InboxTable {
+export class InternedNodeInboxes {
   readonly #all = new Interner<Inbox>(({ messages }) => messages.join());
   readonly #bundles = new Interner<readonly number[]>((messages) => messages.join());
 

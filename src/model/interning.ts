@@ -26,7 +26,7 @@ export class Interner<T> {
 }
 
 /** A hash map from a pair of non-negative integers to a third. Uses typed arrays, because the search does about ten lookups per step. */
-export class PairMap {
+export class IntPairHashMap {
   /** Three integers per slot: first key, second key, and value + 1. A stored value of 0 marks an empty slot. */
   #slots = new Int32Array(3 << 10);
   #mask = (1 << 10) - 1;
@@ -68,8 +68,8 @@ export class PairMap {
 }
 
 /** Memoises a function of two non-negative integers. */
-export class PairMemo<Answer> {
-  readonly #map = new PairMap();
+export class IntPairMemoizer<Answer> {
+  readonly #map = new IntPairHashMap();
   readonly #results: Answer[] = [];
 
   /** Returns the cached result for the pair, calling `compute` the first time. */

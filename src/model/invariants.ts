@@ -6,7 +6,7 @@
 // to be remembered separately.
 
 import type { LogIndex, Term } from '../raft/types.ts';
-import { type ModelEntry, type ModelNodeView, type ModelMessageView, nodeNameAt } from './machine.ts';
+import { type ModelEntry, type NodeViewForInvariants, type MessageViewForInvariants, nodeNameAt } from './machine.ts';
 
 /** An entry that some node has considered committed, with the term in which that first happened. Part of the ghost state. */
 export interface CommittedModelEntry extends ModelEntry {
@@ -16,7 +16,7 @@ export interface CommittedModelEntry extends ModelEntry {
 type CheckResult = string | null;
 
 /** Checks the invariants of a single node: State Order and Votes For Oneself. Returns the violation, or null. */
-export function checkNodeInvariants(node: ModelNodeView): CheckResult {
+export function checkNodeInvariants(node: NodeViewForInvariants): CheckResult {
   const name = nodeNameAt(node.position);
   if (node.commitIndex > node.log.length) return `State Order: ${name} has committed beyond its log`;
   let before = 0;
@@ -32,7 +32,7 @@ export function checkNodeInvariants(node: ModelNodeView): CheckResult {
  * Checks one step of a node from state `a` to `b` for Leader Append-Only, Monotone State and Commit Rule. Returns the violation,
  * or null.
  */
-export function checkStepInvariants(a: ModelNodeView, b: ModelNodeView, crash: boolean): CheckResult {
+export function checkStepInvariants(a: NodeViewForInvariants, b: NodeViewForInvariants, crash: boolean): CheckResult {
   const name = nodeNameAt(b.position);
   if (b.disk.term < a.disk.term) return `Monotone State: the term on ${name}'s disk fell`;
   if (crash) return null;
@@ -51,7 +51,7 @@ export function checkStepInvariants(a: ModelNodeView, b: ModelNodeView, crash: b
 }
 
 /** Checks that a vote or acknowledgement is on the sender's disk when the message is sent. Returns the violation, or null. */
-export function checkPersistBeforeSend(node: ModelNodeView, message: ModelMessageView): CheckResult {
+export function checkPersistBeforeSend(node: NodeViewForInvariants, message: MessageViewForInvariants): CheckResult {
   const { disk } = node;
   const name = nodeNameAt(node.position);
   const vote = message.claim === 'grants' ? message.to : message.claim === 'asks' ? message.from : null;
@@ -65,7 +65,7 @@ export function checkPersistBeforeSend(node: ModelNodeView, message: ModelMessag
 }
 
 /** Checks the invariants that relate two nodes: Log Matching and Match Index. Returns the violation, or null. */
-export function checkPairInvariants(a: ModelNodeView, b: ModelNodeView): CheckResult {
+export function checkNodePairInvariants(a: NodeViewForInvariants, b: NodeViewForInvariants): CheckResult {
   const names = `${nodeNameAt(a.position)} and ${nodeNameAt(b.position)}`;
   if (!logsMatch(a.log, b.log) || !logsMatch(a.disk.log, b.disk.log))
     return `Log Matching: the logs of ${names} differ before an entry they share`;
@@ -73,14 +73,14 @@ export function checkPairInvariants(a: ModelNodeView, b: ModelNodeView): CheckRe
 }
 
 /** Checks that the leader's matchIndex for `other` doesn't exceed what `other` has on disk. */
-function checkMatchIndex(leader: ModelNodeView, other: ModelNodeView): CheckResult {
+function checkMatchIndex(leader: NodeViewForInvariants, other: NodeViewForInvariants): CheckResult {
   const match = leader.match?.[other.position] ?? 0;
   if (leader.role !== 'leader' || other.disk.term > leader.term || sharePrefix(other.disk.log, leader.log, match)) return null;
   return `Match Index: ${nodeNameAt(leader.position)} believes that ${nodeNameAt(other.position)} holds ${match} of its entries`;
 }
 
 /** Checks that a leader holds every entry committed in an earlier term. Returns the violation, or null. */
-export function checkLeaderCompleteness(node: ModelNodeView, committed: readonly CommittedModelEntry[]): CheckResult {
+export function checkLeaderCompleteness(node: NodeViewForInvariants, committed: readonly CommittedModelEntry[]): CheckResult {
   if (node.role !== 'leader') return null;
   const missing = committed.findIndex((entry, i) => entry.commitTerm < node.term && !sameEntry(node.log[i], entry));
   if (missing < 0) return null;
@@ -91,7 +91,10 @@ export function checkLeaderCompleteness(node: ModelNodeView, committed: readonly
  * Returns `committed` extended by the entries that `node` has committed. If one of them conflicts with an entry committed
  * earlier, returns the State Machine Safety violation as a string instead.
  */
-export function recordCommitted(node: ModelNodeView, committed: readonly CommittedModelEntry[]): readonly CommittedModelEntry[] | string {
+export function extendCommittedEntries(
+  node: NodeViewForInvariants,
+  committed: readonly CommittedModelEntry[],
+): readonly CommittedModelEntry[] | string {
   const more: CommittedModelEntry[] = [];
   for (let index = 1; index <= node.commitIndex; index += 1) {
     const [entry, before] = [node.log[index - 1], committed[index - 1]];
@@ -105,7 +108,7 @@ export function recordCommitted(node: ModelNodeView, committed: readonly Committ
 }
 
 /** Returns the length of the prefix of `committed` that is on the disk of `node`. A majority must hold each committed entry for ever. */
-export function countCommittedOnDisk(node: ModelNodeView, committed: readonly CommittedModelEntry[]): LogIndex {
+export function countCommittedOnDisk(node: NodeViewForInvariants, committed: readonly CommittedModelEntry[]): LogIndex {
   const missing = committed.findIndex((entry, i) => !sameEntry(node.disk.log[i], entry));
   return missing < 0 ? committed.length : missing;
 }

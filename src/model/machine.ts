@@ -12,18 +12,18 @@ export type NodeIndex = number;
 export type NodePermutation = readonly NodeIndex[];
 
 /** The number of client entries and crashes that have occurred in the whole cluster. The search's bounds limit both. */
-export interface UsedBudget {
+export interface UsedSearchBudget {
   readonly entries: number;
   readonly crashes: number;
 }
 
 /** One possible step of a node: its resulting state, the messages that it sends, and the budget that it consumes. */
-export interface NodeAction<Node, Message> {
+export interface NodeTransition<Node, Message> {
   /** A description for counterexamples, such as "S1 campaigns". */
   readonly label: string;
   readonly node: Node;
   readonly sent: readonly Message[];
-  readonly consumes: keyof UsedBudget | null;
+  readonly consumes: keyof UsedSearchBudget | null;
   /** A violation that the node detected itself, such as a failed assertion. */
   readonly violation?: string;
 }
@@ -35,7 +35,7 @@ export interface ModelEntry {
 }
 
 /** The state of a node, abstract or real, reduced to the fields that the invariants check. */
-export interface ModelNodeView {
+export interface NodeViewForInvariants {
   readonly position: NodeIndex;
   readonly role: 'follower' | 'candidate' | 'leader';
   readonly term: Term;
@@ -49,7 +49,7 @@ export interface ModelNodeView {
 }
 
 /** A message, abstract or real, reduced to the claim that it makes about its sender. */
-export interface ModelMessageView {
+export interface MessageViewForInvariants {
   readonly from: NodeIndex;
   readonly to: NodeIndex;
   readonly term: Term;
@@ -62,14 +62,14 @@ export interface ModelMessageView {
 }
 
 /** A Raft node as a pure state machine that the model checker can explore. */
-export interface NodeMachine<Node, Message> {
+export interface ExplorableNodeMachine<Node, Message> {
   readonly nodes: number;
   readonly maxTerm: Term;
   readonly maxCrashes: number;
   initial(position: NodeIndex): Node;
   /** Returns the actions that `node` can take without receiving a message, within the remaining budget. */
-  spontaneousActions(node: Node, used: UsedBudget): readonly NodeAction<Node, Message>[];
-  receive(node: Node, message: Message): NodeAction<Node, Message>;
+  spontaneousActions(node: Node, used: UsedSearchBudget): readonly NodeTransition<Node, Message>[];
+  receive(node: Node, message: Message): NodeTransition<Node, Message>;
   /** Returns a message whose only effect is to tell node `to` that `term` exists. */
   termNotice(to: NodeIndex, term: Term): Message;
   /**
@@ -83,8 +83,8 @@ export interface NodeMachine<Node, Message> {
   messageKey(message: Message): string;
   renameNode(node: Node, permutation: NodePermutation): Node;
   renameMessage(message: Message, permutation: NodePermutation): Message;
-  nodeView(node: Node): ModelNodeView;
-  messageView(message: Message): ModelMessageView;
+  nodeView(node: Node): NodeViewForInvariants;
+  messageView(message: Message): MessageViewForInvariants;
 }
 
 /** Returns the display name of the node at `position`: 0 gives S1. */

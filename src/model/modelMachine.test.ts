@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { fullOnly, sampleOf } from '../testing/sweep.ts';
-import { exploreModel } from './exploration.ts';
-import { modelRules, type ModelRules } from './modelMachine.ts';
+import { modelCheckAbstractRaft } from './exploration.ts';
+import { correctModelRules, type ModelRules } from './modelMachine.ts';
 
 const bounds = { nodes: 3, terms: 2, entries: 2, crashes: 1 };
 
 describe('the abstract model, three nodes, two terms, two entries, one crash', () => {
   fullOnly(it)('holds every invariant in every state', () => {
-    const { counterexample, complete, states, represented, transitions, depth } = exploreModel(bounds);
+    const { counterexample, complete, states, represented, transitions, depth } = modelCheckAbstractRaft(bounds);
     expect(counterexample).toBeNull();
     expect({ complete, states, represented, transitions, depth }).toEqual({
       complete: true,
@@ -27,7 +27,7 @@ describe('the abstract model, three nodes, two terms, two entries, one crash', (
   it.each(sampleOf(broken, ([, , , actions]) => actions <= 4))(
     'finds the shortest way to where it goes wrong when %s',
     (_what, rule, violates, actions) => {
-      const { counterexample } = exploreModel(bounds, { ...modelRules, ...rule });
+      const { counterexample } = modelCheckAbstractRaft(bounds, { ...correctModelRules, ...rule });
       expect(counterexample?.violation).toContain(violates);
       expect(counterexample?.schedule.length).toBe(actions);
     },

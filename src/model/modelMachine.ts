@@ -3,31 +3,34 @@
 import type { LogIndex, Term } from '../raft/types.ts';
 import {
   type ModelEntry,
-  type ModelMessageView,
+  type MessageViewForInvariants,
   nodeNameAt,
-  type NodeAction,
+  type NodeTransition,
   type NodeIndex,
-  type NodeMachine,
+  type ExplorableNodeMachine,
   type NodePermutation,
-  type UsedBudget,
+  type UsedSearchBudget,
 } from './machine.ts';
 
 // The adapter comes first: keys, renaming and views. The protocol itself follows further down.
 
 /** Returns a `NodeMachine` that runs the abstract model with `rules`, limited by `bounds`. */
-export function createModelMachine(bounds: ModelBounds, rules: ModelRules = modelRules): NodeMachine<ModelNode, ModelMessage> {
+export function createAbstractRaftMachine(
+  bounds: ModelBounds,
+  rules: ModelRules = correctModelRules,
+): ExplorableNodeMachine<ModelNode, ModelMessage> {
   return {
     nodes: bounds.nodes,
     maxTerm: bounds.terms,
     maxCrashes: bounds.crashes,
     initial: newNode,
-    spontaneousActions: (node, used) => spontaneousModelActions(node, used, bounds, rules),
+    spontaneousActions: (node, used) => spontaneousNodeTransitions(node, used, bounds, rules),
     receive: (node, message) => receiveModelMessage(node, message, rules),
     termNotice: (position, term) => ({ type: 'Vote', from: (position + 1) % bounds.nodes, to: position, term, granted: false }),
     isObsolete: (node, message, mayCrash) => isObsolete(node, message, rules, mayCrash),
     sendableMessages: (node) => possibleAppendEntries(node, bounds),
-    nodeKey: modelNodeKey,
-    messageKey: modelMessageKey,
+    nodeKey: abstractNodeStateKey,
+    messageKey: abstractMessageStateKey,
     renameNode,
     renameMessage: (message, permutation) => ({
       ...message,
@@ -44,13 +47,13 @@ export function createModelMachine(bounds: ModelBounds, rules: ModelRules = mode
 }
 
 /** Returns a key that is equal exactly for equal model nodes. */
-export function modelNodeKey(node: ModelNode): string {
+export function abstractNodeStateKey(node: ModelNode): string {
   const { position, term, votedFor, role, commitIndex, votes, match, log } = node;
   return `${position}|${term}|${votedFor}|${role}|${commitIndex}|${votes.join()}|${match.join()}|${logKey(log)}`;
 }
 
 /** Returns a key that is equal exactly for equal model messages. */
-export function modelMessageKey(message: ModelMessage): string {
+export function abstractMessageStateKey(message: ModelMessage): string {
   const head = `${message.type}|${message.from}|${message.to}|${message.term}`;
   switch (message.type) {
     case 'RequestVote':
@@ -108,11 +111,13 @@ function renameNode(node: ModelNode, permutation: NodePermutation): ModelNode {
 
 /** Returns true if `node` would acknowledge `message` without changing its state. */
 function acksUnchanged(node: ModelNode, message: ModelMessage): boolean {
-  const answer = receiveModelMessage(node, message, modelRules);
-  return modelNodeKey(answer.node) === modelNodeKey(node) && answer.sent.some((sent) => sent.type === 'Ack' && sent.success);
+  const answer = receiveModelMessage(node, message, correctModelRules);
+  return (
+    abstractNodeStateKey(answer.node) === abstractNodeStateKey(node) && answer.sent.some((sent) => sent.type === 'Ack' && sent.success)
+  );
 }
 
-function messageView(message: ModelMessage): ModelMessageView {
+function messageView(message: ModelMessage): MessageViewForInvariants {
   const { from, to: receiver, term } = message;
   const view = { from, to: receiver, term, match: 0 };
   switch (message.type) {
@@ -194,14 +199,14 @@ export interface ModelRules {
 }
 
 /** The correct decisions, as the paper states them. */
-export const modelRules: ModelRules = {
+export const correctModelRules: ModelRules = {
   quorum: (nodes) => Math.floor(nodes / 2) + 1,
   upToDate: (lastTerm, lastIndex, ownTerm, ownIndex) => lastTerm > ownTerm || (lastTerm === ownTerm && lastIndex >= ownIndex),
   mayCommit: (entryTerm, currentTerm) => entryTerm === currentTerm,
   voteAfterCrash: (votedFor) => votedFor,
 };
 
-type ModelAction = NodeAction<ModelNode, ModelMessage>;
+type ModelAction = NodeTransition<ModelNode, ModelMessage>;
 
 /** Returns a node in its initial state. */
 function newNode(position: NodeIndex): ModelNode {
@@ -209,9 +214,9 @@ function newNode(position: NodeIndex): ModelNode {
 }
 
 /** Returns every action that a model node can take without receiving a message, within the remaining budget. */
-export function spontaneousModelActions(node: ModelNode, used: UsedBudget, bounds: ModelBounds, rules: ModelRules): ModelAction[] {
+export function spontaneousNodeTransitions(node: ModelNode, used: UsedSearchBudget, bounds: ModelBounds, rules: ModelRules): ModelAction[] {
   const actions = [...campaign(node, bounds), ...becomeLeader(node, bounds, rules), ...advanceCommit(node, bounds, rules)];
-  if (used.entries < bounds.entries) actions.push(...clientCommandActions(node, `command ${used.entries + 1}`));
+  if (used.entries < bounds.entries) actions.push(...leaderAppendTransitions(node, `command ${used.entries + 1}`));
   if (used.crashes < bounds.crashes) actions.push(crashAndRestart(node, rules));
   return actions;
 }
@@ -240,7 +245,7 @@ function becomeLeader(node: ModelNode, { nodes }: ModelBounds, rules: ModelRules
 }
 
 /** Returns the action in which a leader appends a client's command to its log, or no action on other nodes (paper §5.3). */
-export function clientCommandActions(node: ModelNode, command: string): ModelAction[] {
+export function leaderAppendTransitions(node: ModelNode, command: string): ModelAction[] {
   if (node.role !== 'leader') return [];
   const log = [...node.log, { term: node.term, command }];
   const match = node.match.map((known, position) => (position === node.position ? log.length : known));

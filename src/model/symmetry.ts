@@ -1,15 +1,15 @@
 // Symmetry reduction for the model checker, and the tracked votes that it renames along with the nodes.
 
 import {
-  type ModelMessageView,
-  type ModelNodeView,
+  type MessageViewForInvariants,
+  type NodeViewForInvariants,
   nodeNameAt,
   type NodeIndex,
-  type NodeMachine,
+  type ExplorableNodeMachine,
   type NodePermutation,
 } from './machine.ts';
 import type { Interner } from './interning.ts';
-import type { InboxTable } from './inboxes.ts';
+import type { InternedNodeInboxes } from './inboxes.ts';
 
 // Nodes differ only in their names, so states that are permutations of each other behave alike. "S1 leads and S2 is behind"
 // needn't be explored again as "S3 leads and S1 is behind". Only the lexicographically smallest row of each class is stored,
@@ -27,14 +27,19 @@ interface Renamer {
 
 /** Maps each cluster state to a canonical representative among the states that differ from it only in node names. */
 export class SymmetryReducer<Node, Message> {
-  readonly #machine: NodeMachine<Node, Message>;
-  readonly #nodes: Interner<NodeWithVote<Node>>;
+  readonly #machine: ExplorableNodeMachine<Node, Message>;
+  readonly #nodes: Interner<NodeWithDurableVote<Node>>;
   readonly #messages: Interner<Message>;
-  readonly #inboxes: InboxTable;
+  readonly #inboxes: InternedNodeInboxes;
   readonly #renamers: Renamer[];
   readonly #best: Int32Array;
 
-  constructor(machine: NodeMachine<Node, Message>, nodes: Interner<NodeWithVote<Node>>, messages: Interner<Message>, inboxes: InboxTable) {
+  constructor(
+    machine: ExplorableNodeMachine<Node, Message>,
+    nodes: Interner<NodeWithDurableVote<Node>>,
+    messages: Interner<Message>,
+    inboxes: InternedNodeInboxes,
+  ) {
     this.#machine = machine;
     this.#nodes = nodes;
     this.#messages = messages;
@@ -125,7 +130,7 @@ function permutations(count: number): number[][] {
  * A node's state, with the candidate (`promisedTo`) that it has voted for in the term on its disk, even if the node has forgotten
  * that vote.
  */
-export interface NodeWithVote<Node> {
+export interface NodeWithDurableVote<Node> {
   readonly value: Node;
   readonly promisedTo: NodeIndex | null;
 }
@@ -134,11 +139,11 @@ export interface NodeWithVote<Node> {
  * Returns the candidate that a node has voted for after a step from view `a` to `b`, given its vote `before` the step. Returns a
  * One Vote violation as a string if it has voted for two candidates in one term.
  */
-export function trackVote(
-  a: ModelNodeView,
+export function durableVoteAfterStep(
+  a: NodeViewForInvariants,
   before: NodeIndex | null,
-  b: ModelNodeView,
-  sent: readonly ModelMessageView[],
+  b: NodeViewForInvariants,
+  sent: readonly MessageViewForInvariants[],
 ): NodeIndex | null | string {
   let promisedTo = a.disk.term === b.disk.term ? before : null;
   const given = sent.filter(({ term, claim }) => term === b.disk.term && (claim === 'grants' || claim === 'asks'));

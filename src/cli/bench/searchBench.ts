@@ -9,7 +9,7 @@ import { randomRunSetup } from '../../fuzzer/randomSetup.ts';
 import { SMALL_CLUSTER_SIZES, randomSwarmCommandMix, runSwarmFuzzing } from '../../fuzzer/swarm.ts';
 import { randomIntBetween } from '../../base/random.ts';
 import { CheckedRun } from '../../fuzzer/checkedRun.ts';
-import { exploreCore, testedBounds } from '../../model/exploration.ts';
+import { modelCheckRealRaft, exhaustivelyTestedBounds } from '../../model/exploration.ts';
 
 // The model checker's throughput on the real core, with every invariant checked and the abstract model run alongside.
 
@@ -21,7 +21,7 @@ export interface ExploreBenchResult {
 /** Explores the first 40,000 states within the bounds that the tests use, but without crashes. */
 export function benchExplore(): ExploreBenchResult {
   const began = performance.now();
-  const { states, counterexample } = exploreCore({ ...testedBounds, crashes: 0 }, undefined, { maxStates: 40_000 });
+  const { states, counterexample } = modelCheckRealRaft({ ...exhaustivelyTestedBounds, crashes: 0 }, undefined, { maxStates: 40_000 });
   if (counterexample !== null) throw new Error(`while measuring: ${counterexample.violation}`);
   return { states, statesPerSecond: states / ((performance.now() - began) / 1000) };
 }

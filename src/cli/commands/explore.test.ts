@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testedBounds } from '../../model/exploration.ts';
+import { exhaustivelyTestedBounds } from '../../model/exploration.ts';
 import { exploreCommand, EXPLORE_OPTIONS, exploreBounds } from './explore.ts';
 import { runWith } from '../parser/command.testkit.ts';
 import { parseArguments } from '../parser/options.ts';
@@ -12,7 +12,7 @@ function parseArgs(args: readonly string[]) {
 
 describe('the options of explore', () => {
   it('explores what the tests explore by default', () => {
-    expect(parseArgs([]).bounds).toEqual(testedBounds);
+    expect(parseArgs([]).bounds).toEqual(exhaustivelyTestedBounds);
   });
 
   it('takes bounds and switches', () => {
@@ -26,7 +26,7 @@ describe('the options of explore', () => {
       '--max-states',
       '9',
     ]);
-    expect(bounds).toEqual({ ...testedBounds, terms: 3, slowDisks: true, anyAppends: false, noOp: true });
+    expect(bounds).toEqual({ ...exhaustivelyTestedBounds, terms: 3, slowDisks: true, anyAppends: false, noOp: true });
     expect([model, maxStates]).toEqual([true, 9]);
   });
 

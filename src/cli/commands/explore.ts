@@ -1,6 +1,6 @@
 /** `raft-playground explore`: model checking, within bounds that may be larger than those of the tests. */
-import type { CoreBounds } from '../../model/coreMachine.ts';
-import { exploreCore, exploreModel, testedBounds } from '../../model/exploration.ts';
+import type { RealRaftSearchBounds } from '../../model/coreMachine.ts';
+import { modelCheckRealRaft, modelCheckAbstractRaft, exhaustivelyTestedBounds } from '../../model/exploration.ts';
 import { joinLines } from '../io/terminal.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
@@ -9,10 +9,10 @@ import { integerParser } from '../parser/values.ts';
 const DEFAULT_MAX_STATES = 20_000_000;
 
 export const EXPLORE_OPTIONS = {
-  nodes: { value: 'N', parse: integerParser(1, 5), help: `The size of the cluster. Default: ${testedBounds.nodes}` },
-  terms: { value: 'N', parse: integerParser(1, 9), help: `At most N terms. Default: ${testedBounds.terms}` },
-  entries: { value: 'N', parse: integerParser(0, 9), help: `At most N entries. Default: ${testedBounds.entries}` },
-  crashes: { value: 'N', parse: integerParser(0, 9), help: `At most N crashes. Default: ${testedBounds.crashes}` },
+  nodes: { value: 'N', parse: integerParser(1, 5), help: `The size of the cluster. Default: ${exhaustivelyTestedBounds.nodes}` },
+  terms: { value: 'N', parse: integerParser(1, 9), help: `At most N terms. Default: ${exhaustivelyTestedBounds.terms}` },
+  entries: { value: 'N', parse: integerParser(0, 9), help: `At most N entries. Default: ${exhaustivelyTestedBounds.entries}` },
+  crashes: { value: 'N', parse: integerParser(0, 9), help: `At most N crashes. Default: ${exhaustivelyTestedBounds.crashes}` },
   'max-states': { value: 'N', parse: integerParser(1, 100_000_000), help: `Stop after N states. Default: ${DEFAULT_MAX_STATES}` },
   'own-messages': { help: 'Try only the AppendEntries that the implementation sends, not all that the paper allows' },
   'slow-disks': { help: 'Let a write take any time, and a crash lose it' },
@@ -20,15 +20,15 @@ export const EXPLORE_OPTIONS = {
   model: { help: 'Check the abstract model instead of the implementation' },
 } as const;
 
-export function exploreBounds(options: OptionValues<typeof EXPLORE_OPTIONS>): CoreBounds {
+export function exploreBounds(options: OptionValues<typeof EXPLORE_OPTIONS>): RealRaftSearchBounds {
   const {
-    nodes = testedBounds.nodes,
-    terms = testedBounds.terms,
-    entries = testedBounds.entries,
-    crashes = testedBounds.crashes,
+    nodes = exhaustivelyTestedBounds.nodes,
+    terms = exhaustivelyTestedBounds.terms,
+    entries = exhaustivelyTestedBounds.entries,
+    crashes = exhaustivelyTestedBounds.crashes,
   } = options;
   return {
-    ...testedBounds,
+    ...exhaustivelyTestedBounds,
     nodes,
     terms,
     entries,
@@ -59,7 +59,7 @@ export const exploreCommand = defineCommand(
     const seconds = (): string => ((now() - startedAt) / 1000).toFixed(1);
     const onLevel = (depth: number, states: number): void => progress(`${depth} actions deep: ${states} states, ${seconds()} s`, 0);
     const limits = { maxStates: options['max-states'] ?? DEFAULT_MAX_STATES, onLevel };
-    const result = options.model ? exploreModel(bounds, undefined, limits) : exploreCore(bounds, undefined, limits);
+    const result = options.model ? modelCheckAbstractRaft(bounds, undefined, limits) : modelCheckRealRaft(bounds, undefined, limits);
     const { states, represented, transitions, depth, nodeStates, steps, complete, counterexample } = result;
     print(`${states} states (${represented} with all names), ${transitions} transitions, depth ${depth}\n`);
     print(`${nodeStates} states of a node, ${steps} different steps of a node, ${seconds()} s\n`);
