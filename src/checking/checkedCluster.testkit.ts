@@ -9,7 +9,7 @@ import { createNode } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
 import { encodeSnapshotState } from '../raft/snapshotState.ts';
 import type { Message } from '../raft/messages.ts';
-import type { Progress, RaftNode } from '../raft/state.ts';
+import type { FollowerProgress, RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry, Log, NodeId, RaftOptions, Snapshot, Term } from '../raft/types.ts';
 import type { Disk, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
 import { type ClusterSetup, freshCluster, type PreparedNode } from '../trace/run.ts';
@@ -54,7 +54,7 @@ function initialMemoryOf({ id, commitIndex }: PreparedNode, cluster: ClusterSetu
 const copyOf = (log: Log): Log => ({ ...log, entries: log.entries.slice() });
 
 /** Returns a leader's replication progress for a follower that holds every entry up to `matchIndex`. */
-export function makeProgress(matchIndex: number, nextIndex = matchIndex + 1): Progress {
+export function makeProgress(matchIndex: number, nextIndex = matchIndex + 1): FollowerProgress {
   return {
     matchIndex,
     nextIndex,

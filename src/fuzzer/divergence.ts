@@ -8,10 +8,10 @@
  */
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import { cloneNode } from '../raft/clone.ts';
-import type { NodeInput, Outcome } from '../raft/contract.ts';
+import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { AppendEntries, AppendEntriesReply, Message, RequestVote } from '../raft/messages.ts';
-import { step } from '../raft/node.ts';
+import { stepRaftNode } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
@@ -78,7 +78,7 @@ function logEnd(index: LogIndex, term: Term): string {
   return `entry ${index} from term ${term}`;
 }
 
-function resultOf(node: RaftNode, input: NodeInput, outcome: Outcome, deadlineBefore: number | null): StepResult {
+function resultOf(node: RaftNode, input: NodeInput, outcome: NodeStepEffects, deadlineBefore: number | null): StepResult {
   const from = input.kind === 'message' ? input.message.from : null;
   const isAnswer = ({ to, type }: Message): boolean => to === from && type.endsWith('Reply');
   const answer = outcome.sendAfterPersist.find(isAnswer) ?? outcome.sendNow.find(isAnswer);
@@ -106,7 +106,7 @@ function resultOf(node: RaftNode, input: NodeInput, outcome: Outcome, deadlineBe
  * the first difference. Meant for the built-in Raft with a replaced rule.
  */
 export function compareStepsWithCore(program: NodeProgram, onDivergence: (divergence: DivergenceFromPaper) => void): NodeProgram {
-  const fullResultOf = (node: RaftNode, input: NodeInput, outcome: Outcome, deadline: number | null): StepResult => ({
+  const fullResultOf = (node: RaftNode, input: NodeInput, outcome: NodeStepEffects, deadline: number | null): StepResult => ({
     ...resultOf(node, input, outcome, deadline),
     writes: outcome.persist.map(({ hardState }) => `${hardState?.currentTerm} ${hardState?.votedFor}`).join(),
     replies: outcome.replies.map(({ status, result }) => `${status} ${String(result)}`).join(),
@@ -131,9 +131,9 @@ export function compareStepsWithCore(program: NodeProgram, onDivergence: (diverg
  * Runs one step with the paper's rules. Null if they throw, because the faulty rule has left the node in a state that they can't
  * handle.
  */
-function paperStep(node: RaftNode, input: NodeInput): Outcome | null {
+function paperStep(node: RaftNode, input: NodeInput): NodeStepEffects | null {
   try {
-    return step(node, input, paperRules);
+    return stepRaftNode(node, input, paperRules);
   } catch {
     return null;
   }

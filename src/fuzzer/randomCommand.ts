@@ -1,6 +1,6 @@
 /** Generates the random commands of a fuzz run, one at a time: faults, repairs, client requests and manual actions. */
 import { nextIntBelow, type Prng } from '../base/prng.ts';
-import type { NodeId, DictCommand, SessionFields } from '../raft/types.ts';
+import type { NodeId, DictCommand, ClientSessionFields } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { ClientSettings } from '../trace/client.ts';
 import type { LinkEnd, RunCommand, RequestCommand } from '../trace/command.ts';
@@ -168,7 +168,7 @@ function randomRecipient(prng: Prng, simulation: Simulation): NodeId {
 }
 
 /** Returns a random command for the key-value store. Written values never repeat, so each can be identified in the log. */
-function randomDictCommand(prng: Prng, simulation: Simulation, to: NodeId, stamp: SessionFields = {}): DictCommand {
+function randomDictCommand(prng: Prng, simulation: Simulation, to: NodeId, stamp: ClientSessionFields = {}): DictCommand {
   const value = `v${simulation.requests.length + 1}`;
   const key = pickRandomElement(prng, KEYS);
   const held = simulation.observed.find(({ id }) => id === to)?.node?.dict.get(key);

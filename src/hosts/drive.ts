@@ -6,7 +6,7 @@
  * heartbeats are about to reach S2 and S3, both workers can handle them at once. The outcomes are still consumed in the
  * simulation's order, so the speed of the threads never affects the trace.
  */
-import type { Outcome } from '../raft/contract.ts';
+import type { NodeStepEffects } from '../raft/contract.ts';
 import type { LookaheadSteps } from '../simulation/lookahead.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';
@@ -102,7 +102,7 @@ export async function runUntilTimeAsync(
  * The outcomes of steps started ahead of their turn, by the id of the message that each handles. An outcome is undefined if the
  * host ended the batch before that step.
  */
-type EarlySteps = Map<MessageId, Promise<Outcome | undefined>>;
+type EarlySteps = Map<MessageId, Promise<NodeStepEffects | undefined>>;
 
 function startEarlySteps(host: NodeHost, { id, messages, inputs }: LookaheadSteps, earlySteps: EarlySteps): void {
   // Wait until the steps already started for this node have been consumed.

@@ -3,7 +3,7 @@
  * host throws. src/testing/hostContract.ts tests implementations against it.
  */
 import type { NodeStartParams } from '../raft/node.ts';
-import type { NodeInput, Outcome } from '../raft/contract.ts';
+import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
@@ -48,12 +48,12 @@ export interface NodeHost {
   start(start: NodeStartParams): RaftNode | Promise<RaftNode>;
   /** Starts a process from saved memory, such as that in a checkpoint. */
   adopt(memory: RaftNode): RaftNode | Promise<RaftNode>;
-  step(id: NodeId, input: NodeInput): Outcome | Promise<Outcome>;
+  step(id: NodeId, input: NodeInput): NodeStepEffects | Promise<NodeStepEffects>;
   /**
    * Runs a batch of steps on one node, and returns an outcome for each step done. The first always runs; the host may run further
    * ones while `canBatchNextStep` allows it. If a later step throws, the earlier outcomes are returned and the next call fails.
    */
-  steps(id: NodeId, inputs: readonly NodeInput[]): readonly Outcome[] | Promise<readonly Outcome[]>;
+  steps(id: NodeId, inputs: readonly NodeInput[]): readonly NodeStepEffects[] | Promise<readonly NodeStepEffects[]>;
   /**
    * Returns the node's memory after the next step whose outcome was returned. Call it exactly once per outcome, in order.
    *
@@ -76,7 +76,7 @@ export interface NodeHost {
  * Returns true if a node may handle the input `next` straight after a step with this outcome. It may not if the step wrote to
  * disk or set a timer that is due by then, because the write's completion or the timer may have to come first.
  */
-export function canBatchNextStep(outcome: Outcome, next: NodeInput): boolean {
+export function canBatchNextStep(outcome: NodeStepEffects, next: NodeInput): boolean {
   const { persist, deadline } = outcome;
   return persist.length === 0 && (deadline === null || deadline > next.now);
 }

@@ -3,8 +3,8 @@
  * on Raft only through this interface.
  */
 import { rulesWithBugs } from '../bugs/registry.ts';
-import type { NodeInput, Outcome } from '../raft/contract.ts';
-import { createNode, step, type NodeStartParams } from '../raft/node.ts';
+import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
+import { createNode, stepRaftNode, type NodeStartParams } from '../raft/node.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { ClusterCode, ClusterSetup } from '../trace/run.ts';
@@ -14,7 +14,7 @@ export interface NodeProgram {
   /** Returns the initial memory of a process that starts from its disk. */
   create(start: NodeStartParams): RaftNode;
   /** Handles one input, changing `node` in place, and returns the messages, disk writes and other effects. */
-  step(node: RaftNode, input: NodeInput): Outcome;
+  step(node: RaftNode, input: NodeInput): NodeStepEffects;
 }
 
 /** The built-in Raft as a `NodeProgram`. It decides by the given rules, which may include known bugs. */
@@ -29,8 +29,8 @@ export class BuiltInRaftProgram implements NodeProgram {
     return createNode(start, this.#rules);
   }
 
-  step(node: RaftNode, input: NodeInput): Outcome {
-    return step(node, input, this.#rules);
+  step(node: RaftNode, input: NodeInput): NodeStepEffects {
+    return stepRaftNode(node, input, this.#rules);
   }
 }
 

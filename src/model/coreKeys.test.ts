@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { emptyLog } from '../raft/log.ts';
-import { step } from '../raft/node.ts';
+import { stepRaftNode } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { Message } from '../raft/messages.ts';
 import { cloneNode } from '../raft/clone.ts';
@@ -19,7 +19,7 @@ it('knows of every field of a node whether it decides what the node does', () =>
 
 it('knows the same of every field of a message', () => {
   const memory = cloneNode(fresh.memory);
-  const seen: Message[] = [...step(memory, { kind: 'campaign', now: 0 }, paperRules).sendAfterPersist];
+  const seen: Message[] = [...stepRaftNode(memory, { kind: 'campaign', now: 0 }, paperRules).sendAfterPersist];
   const leads = {
     type: 'AppendEntries',
     from: 'S2',
@@ -33,7 +33,7 @@ it('knows the same of every field of a message', () => {
   } as const;
   const asks = { type: 'RequestVote', from: 'S2', to: 'S1', term: 1, lastLogIndex: 0, lastLogTerm: 0, transfer: false } as const;
   for (const message of [asks, leads]) {
-    seen.push(...step(cloneNode(fresh.memory), { kind: 'message', now: 0, message }, paperRules).sendAfterPersist);
+    seen.push(...stepRaftNode(cloneNode(fresh.memory), { kind: 'message', now: 0, message }, paperRules).sendAfterPersist);
   }
   seen.push(leads);
   expect(new Set(seen.map(({ type }) => type))).toEqual(new Set(Object.keys(stateKeyMessageFields)));

@@ -6,9 +6,9 @@ import { assert, AssertionError } from '../base/assert.ts';
 import { createPrng } from '../base/prng.ts';
 import { cloneNode } from '../raft/clone.ts';
 import type { NodeInput } from '../raft/contract.ts';
-import { cloneLog, emptyLog, lastIndex, putEntry, termAt, truncateFrom } from '../raft/log.ts';
+import { cloneLog, emptyLog, lastIndex, appendOrOverwriteEntry, termAt, truncateFrom } from '../raft/log.ts';
 import type { AppendEntriesReply, Message } from '../raft/messages.ts';
-import { createNode, step } from '../raft/node.ts';
+import { createNode, stepRaftNode } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { Log, NodeId, RaftOptions } from '../raft/types.ts';
@@ -202,7 +202,7 @@ class Core {
   }
 
   #step(work: SteppingNode, input: NodeInput): void {
-    const { sendNow, persist, sendAfterPersist } = step(work.memory, input, this.#rules);
+    const { sendNow, persist, sendAfterPersist } = stepRaftNode(work.memory, input, this.#rules);
     work.sent.push(...sendNow);
     for (const write of persist) work.writes.push({ write, gated: [] });
     const last = work.writes.pop();
@@ -217,7 +217,7 @@ class Core {
     assert(write.snapshot === null, 'nothing is compacted within the bounds');
     if (write.hardState !== null) Object.assign(work.disk, write.hardState);
     if (write.truncateFrom !== null) truncateFrom(work.disk.log, write.truncateFrom);
-    for (const entry of write.append) putEntry(work.disk.log, entry);
+    for (const entry of write.append) appendOrOverwriteEntry(work.disk.log, entry);
     work.sent.push(...gated);
     this.#step(work, { kind: 'persisted', now: 0, write: write.id });
   }

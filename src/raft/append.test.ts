@@ -13,13 +13,13 @@ import {
   logTermsOf,
   noteKindsOf,
 } from './node.testkit.ts';
-import { paperRules, type Rules, type TruncationFacts } from './rules.ts';
-import type { Outcome } from './contract.ts';
+import { paperRules, type Rules, type LogTruncationFacts } from './rules.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { AppendEntriesReply } from './messages.ts';
 import type { RaftNode } from './state.ts';
 import type { Term } from './types.ts';
 
-function replyOf(outcome: Outcome): AppendEntriesReply {
+function replyOf(outcome: NodeStepEffects): AppendEntriesReply {
   const reply = outcome.sendAfterPersist[0];
   if (reply?.type !== 'AppendEntriesReply') throw new Error('no reply to the append');
   expect(outcome.sendNow).toEqual([]);
@@ -192,7 +192,7 @@ describe('after compaction', () => {
 
 describe('the rule where to cut', () => {
   it('P5.3: is told the first conflict, or that there is none', () => {
-    const told: TruncationFacts[] = [];
+    const told: LogTruncationFacts[] = [];
     const rules: Rules = {
       ...paperRules,
       truncationPoint: (facts) => {

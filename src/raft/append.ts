@@ -3,12 +3,12 @@
  * and replies (paper §5.3).
  */
 import { advanceFollowerCommit } from './commit.ts';
-import { adoptAppendedConfig, revertConfig } from './config.ts';
-import { replyBeforePersist } from './hashicorpTimers.ts';
+import { adoptAppendedConfig, revertTruncatedConfig } from './config.ts';
+import { ackHeartbeatBeforePersist } from './hashicorpTimers.ts';
 import { followLeader } from './roles.ts';
-import { firstIndexOfTerm, lastIndex, putEntry, termAt } from './log.ts';
+import { firstIndexOfTerm, lastIndex, appendOrOverwriteEntry, termAt } from './log.ts';
 import { note, type Note, type NoteOf } from './notes.ts';
-import { addNote, truncateLog, sendAfterPersist, type StepState } from './step.ts';
+import { addNote, truncateLog, sendAfterPersist, type StepInProgress } from './step.ts';
 import type { AppendEntries, AppendEntriesReply } from './messages.ts';
 import type { RaftNode } from './state.ts';
 import type { LogIndex, NodeId, Term } from './types.ts';
@@ -17,7 +17,7 @@ import type { LogIndex, NodeId, Term } from './types.ts';
  * Handles an AppendEntries by receiver rules 1–5 of the paper's Figure 2. The caller has already adopted the message's term if it
  * was higher.
  */
-export function onAppendEntries(step: StepState, message: AppendEntries): void {
+export function onAppendEntries(step: StepInProgress, message: AppendEntries): void {
   const { node, rules } = step;
   if (rules.isStale(message.term, node.currentTerm)) {
     refuseAppend(step, message, 'isStale', null);
@@ -54,7 +54,7 @@ export function onAppendEntries(step: StepState, message: AppendEntries): void {
     conflictIndex: 0,
     round: message.round,
   };
-  if (!replyBeforePersist(step, message, reply)) sendAfterPersist(step, reply);
+  if (!ackHeartbeatBeforePersist(step, message, reply)) sendAfterPersist(step, reply);
 }
 
 let lastHeartbeatNote: NoteOf<'heartbeatAccepted'> | null = null;
@@ -78,7 +78,7 @@ function heartbeatNote(leader: NodeId, term: Term): Note {
  * Removes conflicting entries and appends the missing ones. Without a conflict nothing is removed, even if the log is longer than
  * the message (paper §5.3).
  */
-function appendMissingEntries(step: StepState, message: AppendEntries): void {
+function appendMissingEntries(step: StepInProgress, message: AppendEntries): void {
   const { node, rules } = step;
   const { entries, prevLogIndex } = message;
   const conflict = firstConflict(node, message);
@@ -96,7 +96,7 @@ function appendMissingEntries(step: StepState, message: AppendEntries): void {
       already += 1;
       continue;
     }
-    putEntry(node.log, entry);
+    appendOrOverwriteEntry(node.log, entry);
     from ??= entry.index;
   }
   const to = prevLogIndex + entries.length;
@@ -117,18 +117,18 @@ function firstConflict(node: RaftNode, message: AppendEntries): LogIndex | null 
   return null;
 }
 
-function removeConflictingEntries(step: StepState, cut: LogIndex, message: AppendEntries): void {
+function removeConflictingEntries(step: StepInProgress, cut: LogIndex, message: AppendEntries): void {
   const { node } = step;
   const to = lastIndex(node.log);
   const haveTerm = termAt(node.log, cut) ?? 0;
   const newTerm = message.entries.find((entry) => entry.index === cut)?.term ?? message.term;
   truncateLog(step, cut);
   addNote(step, note('truncated', 'truncationPoint', { from: cut, to, haveTerm, newTerm }));
-  revertConfig(step);
+  revertTruncatedConfig(step);
 }
 
 /** Refuses an AppendEntries, with the conflict hint that lets the leader skip back a whole term (paper §5.3). */
-function refuseAppend(step: StepState, message: AppendEntries, rule: 'isStale' | 'matchesPrevious', haveTerm: Term | null): void {
+function refuseAppend(step: StepInProgress, message: AppendEntries, rule: 'isStale' | 'matchesPrevious', haveTerm: Term | null): void {
   const { node } = step;
   const { prevLogIndex } = message;
   addNote(

@@ -8,7 +8,7 @@ import { note } from './notes.ts';
 import { allVoters } from './quorum.ts';
 import { becomeFollower, quorumTimeoutMs } from './roles.ts';
 import type { StickinessFacts } from './rules.ts';
-import { addNote, type StepState } from './step.ts';
+import { addNote, type StepInProgress } from './step.ts';
 import type { RequestVote } from './messages.ts';
 import type { LocalMs } from './types.ts';
 
@@ -17,7 +17,7 @@ import type { LocalMs } from './types.ts';
  * candidate reports no leader, unless CheckQuorum is on and it heard one within the minimum timeout: that leader may still be
  * serving lease reads (thesis §6.4.1).
  */
-export function leaderStickinessFacts(step: StepState): StickinessFacts {
+export function leaderStickinessFacts(step: StepInProgress): StickinessFacts {
   const { node, now } = step;
   const { role, leaderHeardAt, options, released } = node;
   const [leastTimeoutMs] = options.electionTimeoutMs;
@@ -32,7 +32,7 @@ export function leaderStickinessFacts(step: StepState): StickinessFacts {
  * Returns the local time until which this candidate must not help elect a new leader, because its last leader may still hold a
  * read lease (thesis §6.4.1). Null if there is no such promise or it has expired.
  */
-export function leasePromiseEndsAt(step: StepState): LocalMs | null {
+export function leaseVoteEmbargoEnd(step: StepInProgress): LocalMs | null {
   const { node, rules, now } = step;
   if (!node.options.checkQuorum || node.released || node.leaderHeardAt === null) return null;
   const facts = leaderStickinessFacts(step);
@@ -44,7 +44,7 @@ export function leasePromiseEndsAt(step: StepState): LocalMs | null {
  * Returns true, and records a note, if a RequestVote must be dropped without a reply or a term change because a leader was heard
  * recently. Requests caused by a leadership transfer are never dropped (thesis §3.10).
  */
-export function ignoresVoteRequest(step: StepState, message: RequestVote): boolean {
+export function ignoresVoteRequest(step: StepInProgress, message: RequestVote): boolean {
   const { node, rules } = step;
   const keepsLeader = keepsKnownLeader(node, message.from);
   if (!(node.options.checkQuorum || keepsLeader) || message.transfer || message.term < node.currentTerm) return false;
@@ -70,7 +70,7 @@ export function ignoresVoteRequest(step: StepState, message: RequestVote): boole
  * Makes a leader step down if its quorum deadline has passed and no majority has replied within `quorumTimeoutMs`. If one has,
  * moves the deadline forward (thesis §6.2).
  */
-export function checkLeaderQuorum(step: StepState): void {
+export function checkLeaderQuorum(step: StepInProgress): void {
   const { node, rules, now } = step;
   if (node.quorumDeadline === null || node.quorumDeadline > now) return;
   const timeoutMs = quorumTimeoutMs(node.options);

@@ -1,7 +1,7 @@
 /** Copies a Raft node for checkpoints and dry runs. Entries, messages and configurations are immutable, so copies share them. */
 import { clonePrng } from '../base/prng.ts';
 import { cloneLog } from './log.ts';
-import type { Progress, RaftNode } from './state.ts';
+import type { FollowerProgress, RaftNode } from './state.ts';
 import type { NodeId } from './types.ts';
 
 /**
@@ -43,7 +43,7 @@ type SharedField =
 /** Returns a copy of `node` that can be stepped without affecting the original. */
 export function cloneNode(node: Readonly<RaftNode>): RaftNode {
   const shared: Pick<RaftNode, SharedField> = node;
-  const progress: Record<NodeId, Progress> = {};
+  const progress: Record<NodeId, FollowerProgress> = {};
   for (const [peer, known] of Object.entries(node.progress)) {
     progress[peer] = { ...known, inflight: known.inflight.slice() };
   }

@@ -3,14 +3,14 @@
 import { throwMissingValue } from '../base/assert.ts';
 import { entryAt, termAt } from './log.ts';
 import { note } from './notes.ts';
-import { highestReachedBy } from './quorum.ts';
+import { highestValueOnVoters } from './quorum.ts';
 import { applyEntry } from './replicatedState.ts';
 import type { RaftNode } from './state.ts';
-import { addNote, replyToClient, type StepState } from './step.ts';
+import { addNote, replyToClient, type StepInProgress } from './step.ts';
 import type { LogIndex, NodeId } from './types.ts';
 
 /** Applies all committed entries that aren't applied yet, in log order, and replies to the clients that are waiting for them. */
-export function applyCommitted(step: StepState): void {
+export function applyCommitted(step: StepInProgress): void {
   const { node } = step;
   const from = node.lastApplied + 1;
   while (node.lastApplied < node.commitIndex) {
@@ -32,7 +32,7 @@ export function applyCommitted(step: StepState): void {
  * Advances the leader's commit index to the highest entry stored on a majority, provided that it is from the current term.
  * Earlier entries are committed along with it (paper §5.4.2).
  */
-export function advanceLeaderCommit(step: StepState): void {
+export function advanceLeaderCommit(step: StepInProgress): void {
   const { node, rules } = step;
   const { voters, votersOutgoing } = node.config;
   const index =
@@ -64,8 +64,8 @@ export function advanceLeaderCommit(step: StepState): void {
   applyCommitted(step);
 }
 
-function majorityMatchIndex({ node, rules }: StepState, voters: readonly NodeId[]): LogIndex {
-  return highestReachedBy(rules.quorumSize(voters.length), rules.copiesThatCount(voters, node.id), durableIndexOf, node);
+function majorityMatchIndex({ node, rules }: StepInProgress, voters: readonly NodeId[]): LogIndex {
+  return highestValueOnVoters(rules.quorumSize(voters.length), rules.copiesThatCount(voters, node.id), durableIndexOf, node);
 }
 
 /** Returns the highest index known to be on the disk of node `id`. */
@@ -77,7 +77,7 @@ function durableIndexOf(id: NodeId, node: RaftNode): LogIndex {
  * Advances a follower's commit index to `leaderCommit`, but not beyond `proven`, the last index at which the message shows that
  * both logs match (Figure 2).
  */
-export function advanceFollowerCommit(step: StepState, leaderCommit: LogIndex, proven: LogIndex, last: LogIndex): void {
+export function advanceFollowerCommit(step: StepInProgress, leaderCommit: LogIndex, proven: LogIndex, last: LogIndex): void {
   const { node, rules } = step;
   const index = rules.followerCommit(leaderCommit, proven, last);
   if (index <= node.commitIndex) return;

@@ -5,22 +5,22 @@
 import { configAt } from './configAt.ts';
 import { entryAt, lastIndex } from './log.ts';
 import { note } from './notes.ts';
-import { refreshRole } from './roles.ts';
-import { addNote, type StepState } from './step.ts';
+import { updateRoleForConfig } from './roles.ts';
+import { addNote, type StepInProgress } from './step.ts';
 import type { ActiveConfig, LogIndex } from './types.ts';
 
 /** Makes `config`, from log entry `index`, the node's active configuration, and updates the node's role to match. */
-export function adoptConfig(step: StepState, { config, index }: ActiveConfig): void {
+export function adoptConfig(step: StepInProgress, { config, index }: ActiveConfig): void {
   const { node } = step;
   const before = node.config;
   node.config = config;
   node.configIndex = index;
   addNote(step, note('configInForce', 'configTakesEffect', { index, config, before }));
-  refreshRole(step);
+  updateRoleForConfig(step);
 }
 
 /** Adopts the last configuration among the newly appended entries, which start at index `first`. Does nothing if they contain none. */
-export function adoptAppendedConfig(step: StepState, first: LogIndex): void {
+export function adoptAppendedConfig(step: StepInProgress, first: LogIndex): void {
   const { log } = step.node;
   for (let index = lastIndex(log); index >= first; index -= 1) {
     const command = entryAt(log, index)?.command ?? null;
@@ -31,7 +31,7 @@ export function adoptAppendedConfig(step: StepState, first: LogIndex): void {
 }
 
 /** Restores the previous configuration if a log truncation has removed the entry of the active one. */
-export function revertConfig(step: StepState): void {
+export function revertTruncatedConfig(step: StepInProgress): void {
   const { node } = step;
   if (node.configIndex <= lastIndex(node.log)) return;
   const before = node.config;
@@ -39,5 +39,5 @@ export function revertConfig(step: StepState): void {
   node.config = config;
   node.configIndex = index;
   addNote(step, note('configReverted', 'configTakesEffect', { index, config, before }));
-  refreshRole(step);
+  updateRoleForConfig(step);
 }

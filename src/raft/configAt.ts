@@ -7,13 +7,13 @@ import { otherMembers } from './quorum.ts';
 import type { Rules } from './rules.ts';
 import { decodeSnapshotState } from './snapshotState.ts';
 import type { RaftNode } from './state.ts';
-import type { ActiveConfig, Configuration, LogIndex, LogView, NodeId, Snapshot } from './types.ts';
+import type { ActiveConfig, Configuration, LogIndex, ReadonlyLog, NodeId, Snapshot } from './types.ts';
 
 /**
  * Returns the configuration in force at index `upTo`: the latest in the log up to there, otherwise the snapshot's, otherwise
  * `boot`. O(entries).
  */
-export function configAt(log: LogView, snapshot: Snapshot | null, boot: Configuration, upTo: LogIndex): ActiveConfig {
+export function configAt(log: ReadonlyLog, snapshot: Snapshot | null, boot: Configuration, upTo: LogIndex): ActiveConfig {
   for (let index = upTo; index > log.snapshotIndex; index -= 1) {
     const command = entryAt(log, index)?.command ?? null;
     if (command !== null && 'config' in command) return { config: command.config, index };

@@ -5,7 +5,7 @@
 import type { Message } from './messages.ts';
 import type { Note } from './notes.ts';
 import type { RequestFailureReason } from './failureReasons.ts';
-import type { NodeCode, PackedValue } from './state.ts';
+import type { NodeUserCode, PackedValue } from './state.ts';
 import type { DictCommand, Entry, LocalMs, LogIndex, NodeId, ReadMode, RequestId, RequestResult, Snapshot, Term } from './types.ts';
 
 /** One atomic write that a node asks its disk to perform. Writes are applied in the order of `id`. */
@@ -29,7 +29,7 @@ export interface DiskWrite {
  * An event for a node to handle. `now` is the time on the node's own clock. If `code` is set, the node runs that user code from
  * this step on.
  */
-export type NodeInput = NodeEvent & { readonly code?: NodeCode };
+export type NodeInput = NodeEvent & { readonly code?: NodeUserCode };
 
 type NodeEvent =
   | { readonly kind: 'message'; readonly now: LocalMs; readonly message: Message }
@@ -89,7 +89,7 @@ export interface ClientReply {
  * The effects of one step, for the caller to carry out. The two message lists encode the durability rule: `sendNow` may be sent
  * immediately, but `sendAfterPersist` only once every write issued so far, including this step's, is durable.
  */
-export interface Outcome {
+export interface NodeStepEffects {
   readonly sendNow: readonly Message[];
   /** The writes to perform, in order. Each is atomic. There is normally at most one. */
   readonly persist: readonly DiskWrite[];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { cloneNode } from './clone.ts';
 import { dryRunStep } from './dryRun.ts';
-import { step } from './node.ts';
+import { stepRaftNode } from './node.ts';
 import { paperRules } from './rules.ts';
 import { appendEntries, createTestNode, requestVote } from './node.testkit.ts';
 
@@ -16,7 +16,7 @@ describe('foresee', () => {
     const { outcome, after, error } = dryRunStep(node, input, paperRules);
     expect(node).toEqual(before);
     expect(error).toBeNull();
-    expect(outcome).toEqual(step(node, input, paperRules));
+    expect(outcome).toEqual(stepRaftNode(node, input, paperRules));
     expect(after).toEqual(node);
   });
 
@@ -37,8 +37,8 @@ describe('foresee', () => {
 
   it('says why the step would throw, and what it had asked until then', () => {
     const leader = createTestNode({ voters: ['S1'], term: 1 });
-    step(leader, { kind: 'campaign', now: 0 }, paperRules);
-    step(leader, { kind: 'persisted', now: 1, write: 1 }, paperRules);
+    stepRaftNode(leader, { kind: 'campaign', now: 0 }, paperRules);
+    stepRaftNode(leader, { kind: 'persisted', now: 1, write: 1 }, paperRules);
     const { outcome, error, ruleCalls } = dryRunStep(leader, hear(appendEntries({ term: 2 })), { ...paperRules, stepsDown: () => false });
     expect(outcome).toBeNull();
     expect(error).toBe('S1 leads term 2 and hears S2 lead it too');

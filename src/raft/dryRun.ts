@@ -3,24 +3,24 @@
  * logic is duplicated, and if a bug is enabled the prediction shows the buggy behaviour.
  */
 import { cloneNode } from './clone.ts';
-import { step } from './node.ts';
+import { stepRaftNode } from './node.ts';
 import type { Rules } from './rules.ts';
-import type { NodeInput, Outcome } from './contract.ts';
+import type { NodeInput, NodeStepEffects } from './contract.ts';
 import type { RaftNode } from './state.ts';
 
 /** One recorded call of a rule: its name, its arguments and its return value (`says`). */
-export type RuleCall = {
+export type RecordedRuleCall = {
   [R in keyof Rules]: { readonly rule: R; readonly args: Parameters<Rules[R]>; readonly says: ReturnType<Rules[R]> };
 }[keyof Rules];
 
 /** The result of running one step on a copy of a node. */
 export interface StepDryRun {
   /** Null if the step throws, which would crash the node. */
-  readonly outcome: Outcome | null;
+  readonly outcome: NodeStepEffects | null;
   /** The error message if the step throws, otherwise null. */
   readonly error: string | null;
   /** The rules that the step called, in order. */
-  readonly ruleCalls: readonly RuleCall[];
+  readonly ruleCalls: readonly RecordedRuleCall[];
   /** The copy of the node after the step. Its state is undefined if the step throws. */
   readonly after: RaftNode;
 }
@@ -28,22 +28,22 @@ export interface StepDryRun {
 /** Runs one step on a copy of `node` and returns what happened. `node` is not modified. */
 export function dryRunStep(node: Readonly<RaftNode>, input: NodeInput, rules: Rules): StepDryRun {
   const after = cloneNode(node);
-  const calls: RuleCall[] = [];
+  const calls: RecordedRuleCall[] = [];
   try {
-    return { outcome: step(after, input, withCallRecording(rules, calls)), error: null, ruleCalls: calls, after };
+    return { outcome: stepRaftNode(after, input, withCallRecording(rules, calls)), error: null, ruleCalls: calls, after };
   } catch (error) {
     return { outcome: null, error: error instanceof Error ? error.message : String(error), ruleCalls: calls, after };
   }
 }
 
 /** Wraps `rules` so that every call is appended to `calls`. */
-function withCallRecording(rules: Rules, calls: RuleCall[]): Rules {
+function withCallRecording(rules: Rules, calls: RecordedRuleCall[]): Rules {
   const names = Object.keys(rules) as (keyof Rules)[];
   const wrapped = names.map((rule) => [
     rule,
     (...args: unknown[]) => {
       const says = (rules[rule] as (...given: unknown[]) => unknown)(...args);
-      calls.push({ rule, args, says } as RuleCall);
+      calls.push({ rule, args, says } as RecordedRuleCall);
       return says;
     },
   ]);

@@ -13,10 +13,10 @@ import {
   noteKindsOf,
 } from './node.testkit.ts';
 import { paperRules, type Rules, type VoteReplyFacts } from './rules.ts';
-import type { Outcome } from './contract.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { Term } from './types.ts';
 
-function granted(outcome: Outcome): boolean {
+function granted(outcome: NodeStepEffects): boolean {
   const reply = outcome.sendAfterPersist[0];
   if (reply?.type !== 'RequestVoteReply') throw new Error('no vote reply');
   return reply.voteGranted;

@@ -1,5 +1,5 @@
 /** Leader election: starting an election, granting or refusing votes, and counting them (paper §5.2, §5.4.1). */
-import { leasePromiseEndsAt } from './checkQuorum.ts';
+import { leaseVoteEmbargoEnd } from './checkQuorum.ts';
 import { needsElectionTimer } from './configAt.ts';
 import { lastIndex, lastTerm } from './log.ts';
 import { note, type VoteValues } from './notes.ts';
@@ -10,7 +10,7 @@ import { noteIgnoredVote } from './rejections.ts';
 import { becomeCandidate, becomeLeader, startElectionTimer, maybeResetElectionTimer } from './roles.ts';
 import type { RuleId } from './ruleDescriptions.ts';
 import type { VoteReplyFacts } from './rules.ts';
-import { addNote, sendAfterPersist, type StepState } from './step.ts';
+import { addNote, sendAfterPersist, type StepInProgress } from './step.ts';
 import { concludeTransfer } from './transfer.ts';
 import type { PreVoteReply, RequestVote, RequestVoteReply, TimeoutNow } from './messages.ts';
 
@@ -18,7 +18,7 @@ import type { PreVoteReply, RequestVote, RequestVoteReply, TimeoutNow } from './
  * Handles an explicit request to start an election. Ignored unless the node is a voter in its own configuration and not the
  * leader (paper §5.2).
  */
-export function onCampaign(step: StepState): void {
+export function onCampaign(step: StepInProgress): void {
   const { node, rules } = step;
   const voter = rules.mayCampaign(node.config, node.id);
   if (node.role === 'leader' || node.role === 'learner' || !voter) {
@@ -30,7 +30,7 @@ export function onCampaign(step: StepState): void {
  * Starts an election, or a pre-vote, when the election timer fires. Does nothing if the node has become ineligible since the
  * timer started (paper §5.2).
  */
-export function onElectionTimeout(step: StepState): void {
+export function onElectionTimeout(step: StepInProgress): void {
   const { node, rules } = step;
   const { role } = node;
   if (role === 'leader' || !needsElectionTimer(node, rules)) {
@@ -39,7 +39,7 @@ export function onElectionTimeout(step: StepState): void {
 }
 
 /** Starts a pre-vote if that option is on, and otherwise the election itself (thesis §9.6). */
-function campaign(step: StepState): void {
+function campaign(step: StepInProgress): void {
   if (!step.node.options.preVote || startPreVote(step)) startElection(step, false);
 }
 
@@ -47,7 +47,7 @@ function campaign(step: StepState): void {
  * Handles TimeoutNow from a leader that is transferring leadership: starts an election at once, skipping pre-vote and leader
  * stickiness (thesis §3.10).
  */
-export function onTimeoutNow(step: StepState, message: TimeoutNow): void {
+export function onTimeoutNow(step: StepInProgress, message: TimeoutNow): void {
   const { node, rules } = step;
   const { from: leader, term } = message;
   const follows = node.role !== 'leader' && node.role !== 'learner';
@@ -61,7 +61,7 @@ export function onTimeoutNow(step: StepState, message: TimeoutNow): void {
 }
 
 /** Counts a pre-vote reply, and starts the real election once a majority has granted the pre-vote (thesis §9.6). */
-export function onPreVoteReply(step: StepState, message: PreVoteReply): void {
+export function onPreVoteReply(step: StepInProgress, message: PreVoteReply): void {
   if (tallyPreVoteReply(step, message)) startElection(step, false);
 }
 
@@ -69,7 +69,7 @@ export function onPreVoteReply(step: StepState, message: PreVoteReply): void {
  * Becomes a candidate in the next term and requests votes. The requests wait for the disk, because the node's own vote must be
  * durable before others learn of the candidacy. That vote is counted once it is durable.
  */
-export function startElection(step: StepState, transfer: boolean): void {
+export function startElection(step: StepInProgress, transfer: boolean): void {
   const { node } = step;
   becomeCandidate(step);
   node.released = transfer;
@@ -97,7 +97,7 @@ export function startElection(step: StepState, transfer: boolean): void {
 }
 
 /** Grants or refuses a RequestVote (paper §5.2, §5.4.1). The caller has already adopted the message's term if it was higher. */
-export function onRequestVote(step: StepState, message: RequestVote): void {
+export function onRequestVote(step: StepInProgress, message: RequestVote): void {
   const { node, rules } = step;
   const values: VoteValues = {
     candidate: message.from,
@@ -132,7 +132,7 @@ export function onRequestVote(step: StepState, message: RequestVote): void {
 }
 
 /** Returns the first rule that forbids the vote, or null if the vote may be granted. */
-function refusingRule(step: StepState, values: VoteValues): RuleId | null {
+function refusingRule(step: StepInProgress, values: VoteValues): RuleId | null {
   const { node, rules } = step;
   if (rules.isStale(values.messageTerm, node.currentTerm)) return 'isStale';
   // Leaders and candidates have voted for themselves, so this rule also makes them refuse others.
@@ -142,7 +142,7 @@ function refusingRule(step: StepState, values: VoteValues): RuleId | null {
 }
 
 /** Counts a granted or refused vote, unless it is stale or a duplicate (paper §5.2). */
-export function onRequestVoteReply(step: StepState, message: RequestVoteReply): void {
+export function onRequestVoteReply(step: StepInProgress, message: RequestVoteReply): void {
   const { node, rules } = step;
   const facts: VoteReplyFacts = {
     askedTerm: message.forTerm,
@@ -156,7 +156,7 @@ export function onRequestVoteReply(step: StepState, message: RequestVoteReply): 
 }
 
 /** Records one voter's reply, and makes the node leader if that completes a majority. */
-export function countVote(step: StepState, voter: string, granted: boolean): void {
+export function countVote(step: StepInProgress, voter: string, granted: boolean): void {
   const { node, rules } = step;
   node.votes[voter] = granted;
   deferOwnVoteIfPromised(step);
@@ -178,11 +178,11 @@ export function countVote(step: StepState, voter: string, granted: boolean): voi
  * ms, is told to campaign at 20 ms, and gets one other vote in a cluster of three. Its own vote would complete the majority, so
  * it is set aside until 150 ms. If the other votes form a majority by themselves, it wins at once.
  */
-function deferOwnVoteIfPromised(step: StepState): void {
+function deferOwnVoteIfPromised(step: StepInProgress): void {
   const { node, rules, now } = step;
   const { [node.id]: own, ...others } = node.votes;
   if (own !== true || !hasQuorum(rules, node.config, node.votes)) return;
-  const until = leasePromiseEndsAt(step);
+  const until = leaseVoteEmbargoEnd(step);
   if (until === null || hasQuorum(rules, node.config, others)) return;
   node.votes = others;
   node.ownVoteAt = until;
@@ -190,7 +190,7 @@ function deferOwnVoteIfPromised(step: StepState): void {
 }
 
 /** Counts a candidate's own vote if it was withheld to protect the previous leader's read lease, and that period has ended. */
-export function countDeferredOwnVote(step: StepState): void {
+export function countDeferredOwnVote(step: StepInProgress): void {
   const { node, now } = step;
   if (node.ownVoteAt === null || node.ownVoteAt > now) return;
   node.ownVoteAt = null;

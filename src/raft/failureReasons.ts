@@ -11,7 +11,7 @@ export type RequestFailureReason =
   | TransferFailureReason
   | MembershipFailureReason
   | SessionFailureReason
-  | LostRequestReason;
+  | RequestAbortReason;
 
 /** The reason why a leadership transfer to `target` failed (thesis §3.10). */
 export type TransferFailureReason =
@@ -63,7 +63,7 @@ export type SessionFailureReason =
  * The reason why a node can't finish a request: it lost leadership, or its process is gone. The simulation reports the last three
  * kinds on the node's behalf.
  */
-export type LostRequestReason =
+export type RequestAbortReason =
   | { readonly kind: 'leadLostBeforeApplied'; readonly node: NodeId; readonly index: LogIndex }
   | { readonly kind: 'leadLostBeforeChange'; readonly node: NodeId }
   | { readonly kind: 'leadLostBeforeRead'; readonly node: NodeId }

@@ -15,7 +15,7 @@ import type { AppendEntries, AppendEntriesReply } from './messages.ts';
 import { note } from './notes.ts';
 import { startElectionTimer } from './roles.ts';
 import type { RaftNode } from './state.ts';
-import { addNote, sendNow, type StepState } from './step.ts';
+import { addNote, sendNow, type StepInProgress } from './step.ts';
 import type { NodeId } from './types.ts';
 
 /** Includes learners, because a demoted voter keeps its timer until the demotion is committed. */
@@ -27,7 +27,7 @@ function isFollowerOrLearner({ role }: RaftNode): boolean {
  * Called when the election timer fires. With `hashicorpTimers`, restarts the timer and returns true if the leader was heard
  * within the minimum timeout, so that no election starts.
  */
-export function hasRecentContact(step: StepState): boolean {
+export function hasRecentLeaderContact(step: StepInProgress): boolean {
   const { node, now } = step;
   if (!node.options.hashicorpTimers || !isFollowerOrLearner(node) || node.leaderHeardAt === null) return false;
   const [leastTimeoutMs] = node.options.electionTimeoutMs;
@@ -52,7 +52,7 @@ export function keepsKnownLeader(node: RaftNode, candidate: NodeId): boolean {
  * durable, including the term; an entry of the current term on disk proves that the term is there too. Returns false if the
  * caller has to send the usual reply.
  */
-export function replyBeforePersist(step: StepState, message: AppendEntries, usual: AppendEntriesReply): boolean {
+export function ackHeartbeatBeforePersist(step: StepInProgress, message: AppendEntries, usual: AppendEntriesReply): boolean {
   const { node } = step;
   if (!node.options.hashicorpTimers || message.entries.length > 0 || node.writes.length === 0) return false;
   if (termAt(node.log, node.durableIndex) !== node.currentTerm) return false;

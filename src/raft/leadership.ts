@@ -8,8 +8,8 @@
  */
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts';
 import { quorumIndex } from './quorum.ts';
-import type { StepState } from './step.ts';
-import type { Progress, RaftNode } from './state.ts';
+import type { StepInProgress } from './step.ts';
+import type { FollowerProgress, RaftNode } from './state.ts';
 import { noteIgnoredReply, noteReplyFromBeforeRejoin } from './rejections.ts';
 import type { LocalMs, NodeId } from './types.ts';
 
@@ -18,7 +18,7 @@ import type { LocalMs, NodeId } from './types.ts';
  * and returns the sender's progress. Returns null for a reply from an earlier term or an earlier membership, which must not move
  * an index, confirm a read, extend a lease or satisfy CheckQuorum.
  */
-export function acceptReply(step: StepState, reply: AppendEntriesReply | InstallSnapshotReply): Progress | null {
+export function acceptFollowerReply(step: StepInProgress, reply: AppendEntriesReply | InstallSnapshotReply): FollowerProgress | null {
   const { node, rules } = step;
   const progress = node.progress[reply.from];
   if (node.role !== 'leader' || !rules.countsAck(reply.forTerm, node.currentTerm) || progress === undefined) {
@@ -39,11 +39,11 @@ export function acceptReply(step: StepState, reply: AppendEntriesReply | Install
  * Returns the latest time since which a majority has replied to this leader. The leader counts itself as heard at the current
  * time (thesis §6.2).
  */
-export function majorityHeardAt(step: StepState): LocalMs {
+export function majorityHeardAt(step: StepInProgress): LocalMs {
   return quorumIndex(step.rules, step.node.config, heardAt, step);
 }
 
-function heardAt(id: NodeId, { node, now }: StepState): LocalMs {
+function heardAt(id: NodeId, { node, now }: StepInProgress): LocalMs {
   return id === node.id ? now : (node.progress[id]?.heardAt ?? 0);
 }
 
@@ -51,7 +51,7 @@ function heardAt(id: NodeId, { node, now }: StepState): LocalMs {
  * Returns the latest heartbeat round that a majority has acknowledged. This node was still the leader when that round began
  * (thesis §6.4).
  */
-export function confirmedRound({ node, rules }: StepState): number {
+export function confirmedHeartbeatRound({ node, rules }: StepInProgress): number {
   return quorumIndex(rules, node.config, ackedRound, node);
 }
 
@@ -60,7 +60,7 @@ function ackedRound(id: NodeId, node: RaftNode): number {
 }
 
 /** Starts the next heartbeat round. With CheckQuorum, also records its start time, from which leases are measured. */
-export function beginHeartbeatRound(step: StepState): void {
+export function beginHeartbeatRound(step: StepInProgress): void {
   const { node, now } = step;
   node.round += 1;
   if (!node.options.checkQuorum) return;
@@ -72,8 +72,8 @@ export function beginHeartbeatRound(step: StepState): void {
  * Returns when the leader's read lease began: the start of the latest round acknowledged by a majority (thesis §6.4.1). Null if
  * no such round is on record.
  */
-export function leaseStartedAt(step: StepState): LocalMs | null {
-  const confirmed = confirmedRound(step);
+export function leaseStartedAt(step: StepInProgress): LocalMs | null {
+  const confirmed = confirmedHeartbeatRound(step);
   let since: LocalMs | null = null;
   for (const { round, at } of step.node.roundsBegan) if (round <= confirmed) since = at;
   return since;
@@ -83,10 +83,10 @@ export function leaseStartedAt(step: StepState): LocalMs | null {
  * Drops the start times that no lease can use: those before the latest confirmed round, and those older than four minimum
  * election timeouts.
  */
-function pruneRoundStarts(step: StepState): void {
+function pruneRoundStarts(step: StepInProgress): void {
   const { node, now } = step;
   const [minTimeoutMs] = node.options.electionTimeoutMs;
-  const confirmed = confirmedRound(step);
+  const confirmed = confirmedHeartbeatRound(step);
   let dropCount = 0;
   for (let next = node.roundsBegan[dropCount + 1]; next !== undefined; next = node.roundsBegan[dropCount + 1]) {
     const isObsolete = next.round <= confirmed || (node.roundsBegan[dropCount]?.at ?? 0) + 4 * minTimeoutMs < now;

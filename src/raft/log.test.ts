@@ -9,7 +9,7 @@ import {
   lastIndex,
   lastIndexOfTerm,
   lastTerm,
-  putEntry,
+  appendOrOverwriteEntry,
   termAt,
   truncateFrom,
 } from './log.ts';
@@ -59,12 +59,12 @@ describe.each([0, 1, 3, 8])('a log of which %d entries are compacted', (compacte
 
   it('P5.3: takes entries at the end or in place, and leaves no gap', () => {
     const log = logOf(terms, compacted);
-    putEntry(log, { index: 9, term: 7, command: null });
+    appendOrOverwriteEntry(log, { index: 9, term: 7, command: null });
     expect([lastIndex(log), lastTerm(log)]).toEqual([9, 7]);
-    putEntry(log, { index: 9, term: 8, command: null });
+    appendOrOverwriteEntry(log, { index: 9, term: 8, command: null });
     expect([lastIndex(log), lastTerm(log)]).toEqual([9, 8]);
-    expect(() => putEntry(log, { index: 11, term: 7, command: null })).toThrow(/gap/);
-    if (compacted > 0) expect(() => putEntry(log, { index: compacted, term: 7, command: null })).toThrow(/snapshot/);
+    expect(() => appendOrOverwriteEntry(log, { index: 11, term: 7, command: null })).toThrow(/gap/);
+    if (compacted > 0) expect(() => appendOrOverwriteEntry(log, { index: compacted, term: 7, command: null })).toThrow(/snapshot/);
   });
 
   it('P7: forgets what goes into a snapshot, and keeps the rest', () => {

@@ -12,7 +12,7 @@ import {
   noteKindsOf,
   type TestNodeSpec,
 } from './node.testkit.ts';
-import type { Outcome } from './contract.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { RaftNode } from './state.ts';
 import type { LocalMs, NodeId } from './types.ts';
 
@@ -26,11 +26,11 @@ function leading(is: TestNodeSpec = {}): RaftNode {
   return node;
 }
 
-const ack = (node: RaftNode, from: NodeId, matchIndex: number, now: LocalMs = 1000): Outcome =>
+const ack = (node: RaftNode, from: NodeId, matchIndex: number, now: LocalMs = 1000): NodeStepEffects =>
   deliver(node, appendReply({ from, matchIndex, prevLogIndex: matchIndex }), now);
-const refusal = (node: RaftNode, from: NodeId, now: LocalMs): Outcome =>
+const refusal = (node: RaftNode, from: NodeId, now: LocalMs): NodeStepEffects =>
   deliver(node, appendReply({ from, success: false, matchIndex: 0, prevLogIndex: 2, conflictIndex: 1 }), now);
-const change = (node: RaftNode, voters: NodeId[], learners: NodeId[] = []): Outcome =>
+const change = (node: RaftNode, voters: NodeId[], learners: NodeId[] = []): NodeStepEffects =>
   feedInput(node, { kind: 'change', request: 7, voters, learners }, 1000);
 
 function write(node: RaftNode, now: LocalMs, count = 1): void {

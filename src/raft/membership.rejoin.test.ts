@@ -3,7 +3,7 @@
  * (paper §6).
  */
 import { describe, expect, it } from 'vitest';
-import type { Outcome } from './contract.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { Message } from './messages.ts';
 import type { RaftNode } from './state.ts';
 import {
@@ -26,7 +26,7 @@ const ackOf = (node: RaftNode, from: NodeId, round = node.round): Message =>
   appendReply({ from, matchIndex: lastOf(node), prevLogIndex: lastOf(node), round });
 
 /** Asks for these members at `now`. `acking` acknowledge all that follows. */
-function change(node: RaftNode, voters: NodeId[], learners: NodeId[], acking: NodeId[], now = 1000): Outcome {
+function change(node: RaftNode, voters: NodeId[], learners: NodeId[], acking: NodeId[], now = 1000): NodeStepEffects {
   const outcome = feedInput(node, { kind: 'change', request: 1, voters, learners }, now);
   for (let step = 0; step < 3; step += 1) {
     persistAll(node, now);

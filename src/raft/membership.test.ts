@@ -14,7 +14,7 @@ import {
   type TestNodeSpec,
   noteKindsOf,
 } from './node.testkit.ts';
-import type { Outcome } from './contract.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { RequestFailureReason } from './failureReasons.ts';
 import type { RaftNode } from './state.ts';
 import type { Configuration, LocalMs, NodeId } from './types.ts';
@@ -28,16 +28,16 @@ function leading(is: TestNodeSpec = {}): RaftNode {
   return node;
 }
 
-const ack = (node: RaftNode, from: NodeId, matchIndex: number, now: LocalMs = 1000): Outcome =>
+const ack = (node: RaftNode, from: NodeId, matchIndex: number, now: LocalMs = 1000): NodeStepEffects =>
   deliver(node, appendReply({ from, matchIndex, prevLogIndex: matchIndex, term: node.currentTerm }), now);
-const change = (node: RaftNode, voters: NodeId[], learners: NodeId[] = [], now: LocalMs = 1000, request = 7): Outcome =>
+const change = (node: RaftNode, voters: NodeId[], learners: NodeId[] = [], now: LocalMs = 1000, request = 7): NodeStepEffects =>
   feedInput(node, { kind: 'change', request, voters, learners }, now);
 const only = (voters: NodeId[], learners: NodeId[] = []): Configuration => ({ voters, votersOutgoing: [], learners });
-const reasonOf = (outcome: Outcome): RequestFailureReason | null | undefined => outcome.replies[0]?.reason;
+const reasonOf = (outcome: NodeStepEffects): RequestFailureReason | null | undefined => outcome.replies[0]?.reason;
 const ok = { request: 7, status: 'ok', result: null, reason: null, leader: 'S1' };
 
 describe('a change while leadership is handed over', () => {
-  const transfer = (node: RaftNode, target: NodeId): Outcome => feedInput(node, { kind: 'transfer', request: 8, target }, 1000);
+  const transfer = (node: RaftNode, target: NodeId): NodeStepEffects => feedInput(node, { kind: 'transfer', request: 8, target }, 1000);
 
   it('T3.10: stays joint, and goes on in the step in which the transfer is given up', () => {
     const node = leading({ voters: ['S1', 'S2', 'S3', 'S4'] });

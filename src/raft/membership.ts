@@ -16,16 +16,21 @@ import { lastIndex, termAt } from './log.ts';
 import { note } from './notes.ts';
 import type { CatchUpFailureReason, RequestFailureReason } from './failureReasons.ts';
 import { otherMembers } from './quorum.ts';
-import { appendEntry, broadcastHeartbeat, sendProbe, replicateToAll } from './replication.ts';
-import { becomeFollower, newProgress } from './roles.ts';
+import { appendEntry, broadcastHeartbeat, sendAppendEntriesNow, replicateToAll } from './replication.ts';
+import { becomeFollower, createFollowerProgress } from './roles.ts';
 import type { RuleId } from './ruleDescriptions.ts';
-import type { CatchUpRound, PendingChange, Progress, RaftNode } from './state.ts';
-import { addNote, replyToClient, type StepState } from './step.ts';
+import type { CatchUpRound, PendingMembershipChange, FollowerProgress, RaftNode } from './state.ts';
+import { addNote, replyToClient, type StepInProgress } from './step.ts';
 import { refuseRequest, refuseUnlessLeader } from './rejections.ts';
 import type { Configuration, LocalMs, LogIndex, NodeId, RequestId } from './types.ts';
 
 /** Handles a client's request to change the configuration to these voters and learners. Refuses it, or starts the change. */
-export function requestMembershipChange(step: StepState, request: RequestId, voters: readonly NodeId[], learners: readonly NodeId[]): void {
+export function requestMembershipChange(
+  step: StepInProgress,
+  request: RequestId,
+  voters: readonly NodeId[],
+  learners: readonly NodeId[],
+): void {
   const { node } = step;
   if (refuseUnlessLeader(step, request, 'change')) return;
   const refusal = validateChange(step, voters, learners);
@@ -40,7 +45,7 @@ export function requestMembershipChange(step: StepState, request: RequestId, vot
 }
 
 function validateChange(
-  step: StepState,
+  step: StepInProgress,
   voters: readonly NodeId[],
   learners: readonly NodeId[],
 ): { readonly rule: RuleId; readonly reason: RequestFailureReason } | null {
@@ -76,7 +81,7 @@ function symmetricDifference(before: readonly NodeId[], after: readonly NodeId[]
  * Advances a change whose new voters are catching up: appends the configuration once they have caught up, or abandons the change
  * if they can't.
  */
-export function advanceMembershipChange(step: StepState, change: PendingChange): void {
+export function advanceMembershipChange(step: StepInProgress, change: PendingMembershipChange): void {
   const { node, rules } = step;
   if (change.catchUp === null || rules.changeRests(node.transfer !== null)) return;
   const outcome = advanceCatchUp(step, change, change.catchUp);
@@ -84,14 +89,14 @@ export function advanceMembershipChange(step: StepState, change: PendingChange):
   else if (outcome !== 'goesOn') abandonChange(step, change, outcome.gaveUp);
 }
 
-function abandonChange(step: StepState, { request }: PendingChange, reason: CatchUpFailureReason): void {
+function abandonChange(step: StepInProgress, { request }: PendingMembershipChange, reason: CatchUpFailureReason): void {
   const { node } = step;
   node.change = null;
   dropNonMemberPeers(step);
   refuseRequest(step, request, 'change', 'isCaughtUp', reason);
 }
 
-function appendChange(step: StepState, change: PendingChange): void {
+function appendChange(step: StepInProgress, change: PendingMembershipChange): void {
   const { node } = step;
   const { voters, learners } = change;
   const joint = node.options.membership === 'joint' && symmetricDifference(node.config.voters, voters).length > 0;
@@ -103,7 +108,7 @@ function appendChange(step: StepState, change: PendingChange): void {
  * Appends and adopts `config`. Removed nodes still get entries until it is committed, so that they learn of it and don't campaign
  * (thesis §4.2.2).
  */
-function appendConfig(step: StepState, config: Configuration): void {
+function appendConfig(step: StepInProgress, config: Configuration): void {
   const { node } = step;
   const { index } = appendEntry(step, { config }, null);
   adoptConfig(step, { config, index });
@@ -118,10 +123,10 @@ function appendConfig(step: StepState, config: Configuration): void {
  * be in flight, and the node may have lost what they acknowledge. Only the heartbeat round distinguishes them from new replies,
  * so a new round starts if the removal was in the current one.
  */
-function startSendingTo(step: StepState, peer: NodeId, nextIndex: LogIndex, state: Progress['state']): void {
+function startSendingTo(step: StepInProgress, peer: NodeId, nextIndex: LogIndex, state: FollowerProgress['state']): void {
   const { node } = step;
   if (node.removedInRound[peer] === node.round) beginHeartbeatRound(step);
-  node.progress[peer] = newProgress(step, nextIndex, state);
+  node.progress[peer] = createFollowerProgress(step, nextIndex, state);
 }
 
 /** Returns true if the leader still replicates to a node outside its configuration. */
@@ -131,7 +136,7 @@ function hasNonMemberPeers({ config, progress, id }: RaftNode): boolean {
 }
 
 /** Stops replicating to nodes outside the configuration, and records the round in which each was removed. */
-function dropNonMemberPeers({ node }: StepState): void {
+function dropNonMemberPeers({ node }: StepInProgress): void {
   const members = otherMembers(node.config, node.id);
   for (const peer in node.progress) {
     if (!members.includes(peer)) node.removedInRound = { ...node.removedInRound, [peer]: node.round };
@@ -146,7 +151,7 @@ function dropNonMemberPeers({ node }: StepState): void {
  * term is committed (thesis §4.1) and no leadership transfer is in progress (thesis §3.10). Otherwise replies to the client, and
  * steps down if the leader is no longer a voter (thesis §4.2.2).
  */
-export function handleCommittedConfig(step: StepState): void {
+export function handleCommittedConfig(step: StepInProgress): void {
   const { node, rules } = step;
   const { config, configIndex, change } = node;
   if (node.role !== 'leader' || configIndex > node.commitIndex) return;
@@ -170,7 +175,7 @@ export function handleCommittedConfig(step: StepState): void {
   if (leaves) stepDownAfterRemoval(step);
 }
 
-function stepDownAfterRemoval(step: StepState): void {
+function stepDownAfterRemoval(step: StepInProgress): void {
   const { node } = step;
   const { currentTerm } = node;
   addNote(step, note('steppedDown', 'removedLeader', { from: 'leader', currentTerm, messageTerm: currentTerm }));
@@ -191,16 +196,16 @@ function laggingNewVoters(node: RaftNode, voters: readonly NodeId[]): NodeId[] {
 }
 
 /** Starts the first catch-up round and begins replicating to `peers`, which don't count towards any majority yet. */
-function beginCatchUp(step: StepState, change: PendingChange, peers: readonly NodeId[]): void {
+function beginCatchUp(step: StepInProgress, change: PendingMembershipChange, peers: readonly NodeId[]): void {
   beginCatchUpRound(step, change, peers, 1);
   for (const peer of peers) {
     if (step.node.progress[peer] !== undefined) continue;
     startSendingTo(step, peer, lastIndex(step.node.log) + 1, 'probe');
-    sendProbe(step, peer);
+    sendAppendEntriesNow(step, peer);
   }
 }
 
-function beginCatchUpRound(step: StepState, change: PendingChange, peers: readonly NodeId[], round: number): void {
+function beginCatchUpRound(step: StepInProgress, change: PendingMembershipChange, peers: readonly NodeId[], round: number): void {
   const { node, now } = step;
   const target = lastIndex(node.log);
   const [, patience] = node.options.electionTimeoutMs;
@@ -209,10 +214,10 @@ function beginCatchUpRound(step: StepState, change: PendingChange, peers: readon
 }
 
 /** The state of a catch-up: `done` if the new voters may join, `goesOn` if it continues, or the reason for giving up. */
-export type CatchUpOutcome = 'done' | 'goesOn' | { readonly gaveUp: CatchUpFailureReason };
+export type VoterCatchUpStatus = 'done' | 'goesOn' | { readonly gaveUp: CatchUpFailureReason };
 
 /** Checks whether the current round is complete. If so, finishes the catch-up, starts another round, or gives up after too many. */
-function advanceCatchUp(step: StepState, change: PendingChange, catchUp: CatchUpRound): CatchUpOutcome {
+function advanceCatchUp(step: StepInProgress, change: PendingMembershipChange, catchUp: CatchUpRound): VoterCatchUpStatus {
   const { node, rules, now } = step;
   const joining = change.voters.filter((id) => id !== node.id && !node.config.voters.includes(id));
   const behind = joining.filter((id) => !rules.isCaughtUp(node.progress[id]?.matchIndex ?? 0, catchUp.target));
@@ -231,7 +236,12 @@ function advanceCatchUp(step: StepState, change: PendingChange, catchUp: CatchUp
 }
 
 /** Gives up on a new voter that hasn't replied for the maximum election timeout. Otherwise extends the deadline. */
-function checkCatchUpDeadline(step: StepState, change: PendingChange, catchUp: CatchUpRound, behind: readonly NodeId[]): CatchUpOutcome {
+function checkCatchUpDeadline(
+  step: StepInProgress,
+  change: PendingMembershipChange,
+  catchUp: CatchUpRound,
+  behind: readonly NodeId[],
+): VoterCatchUpStatus {
   const { node, now } = step;
   if (now < catchUp.deadline) return 'goesOn';
   const [, timeoutMs] = node.options.electionTimeoutMs;

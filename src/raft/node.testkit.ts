@@ -2,7 +2,7 @@
 // what it is about.
 
 import { createPrng } from '../base/prng.ts';
-import type { NodeInput, Outcome } from './contract.ts';
+import type { NodeInput, NodeStepEffects } from './contract.ts';
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -15,11 +15,11 @@ import type {
   RequestVoteReply,
   TimeoutNow,
 } from './messages.ts';
-import { createNode, step } from './node.ts';
+import { createNode, stepRaftNode } from './node.ts';
 import type { Note, NoteKind, NoteOf } from './notes.ts';
 import { paperRules, type Rules } from './rules.ts';
-import { encodeSnapshotState, type ReplicatedState } from './snapshotState.ts';
-import type { Progress, RaftNode } from './state.ts';
+import { encodeSnapshotState, type StateMachineContents } from './snapshotState.ts';
+import type { FollowerProgress, RaftNode } from './state.ts';
 import type { DictCommand, Entry, LocalMs, LogIndex, NodeId, RaftOptions, Snapshot, Term } from './types.ts';
 
 export const testOptions: RaftOptions = {
@@ -90,20 +90,20 @@ export function createTestNode(overrides: TestNodeSpec = {}): RaftNode {
 type UntimedInput<I> = I extends NodeInput ? Omit<I, 'now'> : never;
 
 /** Steps `node` with `input` at time `now`, and returns the outcome. */
-export function feedInput(node: RaftNode, input: UntimedInput<NodeInput>, now: LocalMs = 0, rules: Rules = paperRules): Outcome {
-  return step(node, { ...input, now }, rules);
+export function feedInput(node: RaftNode, input: UntimedInput<NodeInput>, now: LocalMs = 0, rules: Rules = paperRules): NodeStepEffects {
+  return stepRaftNode(node, { ...input, now }, rules);
 }
 
 /** Steps `node` with an incoming `message`, and returns the outcome. */
-export function deliver(node: RaftNode, message: Message, now: LocalMs = 0, rules: Rules = paperRules): Outcome {
-  return step(node, { kind: 'message', now, message }, rules);
+export function deliver(node: RaftNode, message: Message, now: LocalMs = 0, rules: Rules = paperRules): NodeStepEffects {
+  return stepRaftNode(node, { kind: 'message', now, message }, rules);
 }
 
 /** Completes all of the node's pending disk writes, and returns the outcomes of the resulting steps. */
-export function persistAll(node: RaftNode, now: LocalMs = 0, rules: Rules = paperRules): Outcome[] {
-  const outcomes: Outcome[] = [];
+export function persistAll(node: RaftNode, now: LocalMs = 0, rules: Rules = paperRules): NodeStepEffects[] {
+  const outcomes: NodeStepEffects[] = [];
   for (let write = node.writes[0]; write !== undefined; write = node.writes[0]) {
-    outcomes.push(step(node, { kind: 'persisted', now, write: write.id }, rules));
+    outcomes.push(stepRaftNode(node, { kind: 'persisted', now, write: write.id }, rules));
   }
   return outcomes;
 }
@@ -135,7 +135,7 @@ export function logTermsOf(node: RaftNode): Term[] {
  * Returns the values of the outcome's first note of kind `what`.
  * @throws Error if there is no such note
  */
-export function noteValuesOf<K extends NoteKind>(outcome: Outcome, what: K): NoteOf<K>['values'] {
+export function noteValuesOf<K extends NoteKind>(outcome: NodeStepEffects, what: K): NoteOf<K>['values'] {
   const found = outcome.notes.find((note: Note): note is NoteOf<K> & Note => note.what === what);
   if (found === undefined) {
     throw new Error(`no note ${what} among ${outcome.notes.map((note) => note.what).join(', ')}`);
@@ -144,12 +144,12 @@ export function noteValuesOf<K extends NoteKind>(outcome: Outcome, what: K): Not
 }
 
 /** Returns the kinds of the outcome's notes, in order. */
-export function noteKindsOf(outcome: Outcome): NoteKind[] {
+export function noteKindsOf(outcome: NodeStepEffects): NoteKind[] {
   return outcome.notes.map((note) => note.what);
 }
 
 /** Builds a leader's progress record for a follower that hasn't replied yet. */
-export function testProgress(overrides: Partial<Progress> = {}): Progress {
+export function testProgress(overrides: Partial<FollowerProgress> = {}): FollowerProgress {
   return {
     nextIndex: 1,
     matchIndex: 0,
@@ -229,8 +229,8 @@ export function timeoutNow(overrides: Partial<TimeoutNow> = {}): TimeoutNow {
 }
 
 /** Builds a snapshot through `index`. By default it holds the single key `k` and the initial configuration of three voters. */
-export function testSnapshot(index: LogIndex, term: Term, overrides: Partial<ReplicatedState> = {}): Snapshot {
-  const state: ReplicatedState = {
+export function testSnapshot(index: LogIndex, term: Term, overrides: Partial<StateMachineContents> = {}): Snapshot {
+  const state: StateMachineContents = {
     dict: new Map([['k', `snapshot ${index}`]]),
     sessions: new Map(),
     config: { voters: ['S1', 'S2', 'S3'], votersOutgoing: [], learners: [] },
@@ -286,9 +286,9 @@ export class TestCluster {
   }
 
   /** Steps node `id` with `input` and completes its writes. Returns all outcomes, starting with that of the input. */
-  feed(id: NodeId, input: NodeInput): Outcome[] {
+  feed(id: NodeId, input: NodeInput): NodeStepEffects[] {
     const node = this.node(id);
-    const outcomes = [step(node, input, this.#rules)];
+    const outcomes = [stepRaftNode(node, input, this.#rules)];
     outcomes.push(...persistAll(node, input.now, this.#rules));
     for (const { sendNow, sendAfterPersist } of outcomes) this.inFlight.push(...sendNow, ...sendAfterPersist);
     return outcomes;

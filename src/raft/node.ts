@@ -19,22 +19,22 @@ import {
   onRequestVoteReply,
   onTimeoutNow,
 } from './election.ts';
-import { hasRecentContact } from './hashicorpTimers.ts';
+import { hasRecentLeaderContact } from './hashicorpTimers.ts';
 import { takeSnapshot, takeSnapshotIfDue, onInstallSnapshot, onInstallSnapshotReply } from './snapshot.ts';
 import { cloneLog, lastIndex } from './log.ts';
 import { advanceMembershipChange, handleCommittedConfig, requestMembershipChange } from './membership.ts';
 import { note } from './notes.ts';
 import { onPreVote } from './preVote.ts';
-import { advanceReads, requestRead } from './reads.ts';
+import { serveConfirmedReads, requestRead } from './reads.ts';
 import { broadcastHeartbeat, onAppendEntriesReply, propose } from './replication.ts';
-import { becomeFollower, refreshRole, passiveRole, startElectionTimer } from './roles.ts';
+import { becomeFollower, updateRoleForConfig, followerOrLearnerRole, startElectionTimer } from './roles.ts';
 import type { Rules } from './rules.ts';
 import { decodeSnapshotState } from './snapshotState.ts';
-import { addNote, beginStep, finishStep, type StepState } from './step.ts';
+import { addNote, beginStep, finishStep, type StepInProgress } from './step.ts';
 import { advanceTransfer, expireTransfer, requestTransfer } from './transfer.ts';
-import type { NodeInput, Outcome } from './contract.ts';
+import type { NodeInput, NodeStepEffects } from './contract.ts';
 import type { Message } from './messages.ts';
-import type { DurableState, NodeCode, RaftNode } from './state.ts';
+import type { DurableState, NodeUserCode, RaftNode } from './state.ts';
 import type { Configuration, LocalMs, LogIndex, NodeId, RaftOptions } from './types.ts';
 
 /** The arguments for starting a node's process: its disk contents, initial configuration, clock and random generator. */
@@ -53,7 +53,7 @@ export interface NodeStartParams {
   readonly prng: Prng;
   readonly now: LocalMs;
   /** User code to run instead of the built-in implementation. */
-  readonly code?: NodeCode;
+  readonly code?: NodeUserCode;
 }
 
 /** Creates a follower, or a learner, from the state on its disk. The node takes ownership of `start.prng` (paper §5.2). */
@@ -102,7 +102,7 @@ export function createNode(start: NodeStartParams, rules: Rules): RaftNode {
     nextWriteId: 1,
     prng: start.prng,
   };
-  node.role = passiveRole(node);
+  node.role = followerOrLearnerRole(node);
   const step = beginStep(node, rules, start.now);
   startElectionTimer(step);
   if (node.commitIndex > node.lastApplied) applyCommitted(step);
@@ -113,7 +113,7 @@ export function createNode(start: NodeStartParams, rules: Rules): RaftNode {
  * Handles one input: mutates `node` and returns the effects for the caller to carry out.
  * @throws AssertionError if an internal assertion fails. The node's state is then undefined, and it must be treated as crashed.
  */
-export function step(node: RaftNode, input: NodeInput, rules: Rules): Outcome {
+export function stepRaftNode(node: RaftNode, input: NodeInput, rules: Rules): NodeStepEffects {
   const current = beginStep(node, rules, input.now);
   switch (input.kind) {
     case 'message':
@@ -163,7 +163,7 @@ export function step(node: RaftNode, input: NodeInput, rules: Rules): Outcome {
  * Does the work that the input may have unblocked: transfers, membership changes, reads and snapshots. Usually costs only a few
  * comparisons.
  */
-function advancePendingWork(current: StepState): void {
+function advancePendingWork(current: StepInProgress): void {
   const { node } = current;
   const { snapshotThreshold } = node.options;
   if (node.role === 'leader') {
@@ -171,14 +171,14 @@ function advancePendingWork(current: StepState): void {
     if (node.transfer !== null) advanceTransfer(current, node.transfer);
     if (node.change !== null) advanceMembershipChange(current, node.change);
     if (node.configIndex > 0 && node.configIndex <= node.commitIndex) handleCommittedConfig(current);
-    if (node.reads.length > 0) advanceReads(current);
+    if (node.reads.length > 0) serveConfirmedReads(current);
   } else if (node.configIndex > current.commitBefore && node.configIndex <= node.commitIndex) {
-    refreshRole(current);
+    updateRoleForConfig(current);
   }
   if (snapshotThreshold !== null) takeSnapshotIfDue(current, snapshotThreshold);
 }
 
-function onMessage(current: StepState, message: Message): void {
+function onMessage(current: StepInProgress, message: Message): void {
   const { node, rules } = current;
   if (message.type === 'RequestVote' && ignoresVoteRequest(current, message)) return;
   // A PreVote doesn't change the term, because its sender isn't in that term yet. Nor does a granted PreVoteReply: the voter
@@ -228,28 +228,28 @@ function onMessage(current: StepState, message: Message): void {
   }
 }
 
-function onTimer(current: StepState): void {
+function onTimer(current: StepInProgress): void {
   const { node, now } = current;
   if (node.heartbeatDeadline !== null && node.heartbeatDeadline <= now) broadcastHeartbeat(current);
   onClock(current);
-  if (node.electionDeadline !== null && node.electionDeadline <= now && !hasRecentContact(current)) expireElection(current);
+  if (node.electionDeadline !== null && node.electionDeadline <= now && !hasRecentLeaderContact(current)) expireElection(current);
 }
 
-function expireElection(current: StepState): void {
+function expireElection(current: StepInProgress): void {
   // Clear the deadline first, or a node that turns out to be ineligible would be woken by it for ever.
   current.node.electionDeadline = null;
   onElectionTimeout(current);
 }
 
 /** Checks the deadlines for a deferred own vote, CheckQuorum and a transfer. Catch-up deadlines are checked in `advancePendingWork`. */
-function onClock(current: StepState): void {
+function onClock(current: StepInProgress): void {
   countDeferredOwnVote(current);
   checkLeaderQuorum(current);
   expireTransfer(current);
 }
 
 /** Handles a completed disk write. From this point on, the node's own copy of the entries and its own vote count towards majorities. */
-function onPersisted(current: StepState, write: number): void {
+function onPersisted(current: StepInProgress, write: number): void {
   const { node } = current;
   let votedForSelf = false;
   while (node.writes.length > 0 && (node.writes[0]?.id ?? Infinity) <= write) {

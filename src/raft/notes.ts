@@ -3,11 +3,11 @@
 // reason themselves.
 
 import type { RuleId } from './ruleDescriptions.ts';
-import type { ClientId, Configuration, LogIndex, NodeId, ReadMode, RequestId, RequestOp, Role, Term } from './types.ts';
+import type { ClientId, Configuration, LogIndex, NodeId, ReadMode, RequestId, ClientRequestKind, Role, Term } from './types.ts';
 import type { RequestFailureReason, SessionFailureReason } from './failureReasons.ts';
 
 /** Maps each kind of note to the values that it records. Field names follow the paper's Figure 2 where it has one. */
-export interface NoteValues {
+export interface NoteValuesByKind {
   electionStarted: { readonly term: Term; readonly timeoutMs: number };
   campaignIgnored: { readonly role: Role; readonly voter: boolean };
   becameLeader: { readonly term: Term; readonly votes: number; readonly needed: number };
@@ -94,13 +94,13 @@ export interface NoteValues {
   /** A request was refused, and the client was given `reason`. A proposal to a non-leader gets `proposalRefused` instead. */
   requestRefused: {
     readonly request: RequestId;
-    readonly op: RequestOp;
+    readonly op: ClientRequestKind;
     readonly leader: NodeId | null;
     readonly role: Role;
     readonly reason: RequestFailureReason;
   };
   /** The node stopped leading before a read, membership change or transfer finished. */
-  requestLost: { readonly request: RequestId; readonly op: RequestOp };
+  requestLost: { readonly request: RequestId; readonly op: ClientRequestKind };
 
   preVoteStarted: { readonly term: Term; readonly proposedTerm: Term; readonly timeoutMs: number };
   preVoteGranted: PreVoteValues;
@@ -275,19 +275,19 @@ export interface VoteValues {
   readonly lastLogIndex: LogIndex;
 }
 
-export type NoteKind = keyof NoteValues;
+export type NoteKind = keyof NoteValuesByKind;
 
 /** A note of kind `K`: what happened, the rule that decided it, and the values that were compared. */
 export interface NoteOf<K extends NoteKind> {
   readonly what: K;
   readonly rule: RuleId;
-  readonly values: NoteValues[K];
+  readonly values: NoteValuesByKind[K];
 }
 
 /** A structured explanation of one decision that a node made during a step. */
 export type Note = { [K in NoteKind]: NoteOf<K> }[NoteKind];
 
 /** Creates a note. The compiler checks that `values` matches the kind. */
-export function note<K extends NoteKind>(what: K, rule: RuleId, values: NoteValues[K]): Note {
+export function note<K extends NoteKind>(what: K, rule: RuleId, values: NoteValuesByKind[K]): Note {
   return { what, rule, values } as Note;
 }

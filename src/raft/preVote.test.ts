@@ -13,13 +13,13 @@ import {
   noteKindsOf,
 } from './node.testkit.ts';
 import { paperRules, type Rules, type VoteReplyFacts } from './rules.ts';
-import type { Outcome } from './contract.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { PreVoteReply } from './messages.ts';
 import type { RaftNode } from './state.ts';
 
 const asking = (is: TestNodeSpec = {}): RaftNode => createTestNode({ ...is, options: { preVote: true, ...is.options } });
 
-function replyOf(outcome: Outcome): PreVoteReply {
+function replyOf(outcome: NodeStepEffects): PreVoteReply {
   const [reply] = outcome.sendAfterPersist;
   if (reply?.type !== 'PreVoteReply') throw new Error('no answer to the pre-vote');
   return reply;

@@ -8,12 +8,12 @@ import { noteIgnoredVote } from './rejections.ts';
 import { becomePreCandidate, startElectionTimer } from './roles.ts';
 import type { RuleId } from './ruleDescriptions.ts';
 import type { Rules, VoteReplyFacts } from './rules.ts';
-import { addNote, sendAfterPersist, sendNow, type StepState } from './step.ts';
+import { addNote, sendAfterPersist, sendNow, type StepInProgress } from './step.ts';
 import type { PreVote, PreVoteReply, RequestVoteReply } from './messages.ts';
 import type { NodeId } from './types.ts';
 
 /** Becomes a pre-candidate and sends PreVote to every other voter. Returns true if the node's own pre-vote is already a majority. */
-export function startPreVote(step: StepState): boolean {
+export function startPreVote(step: StepInProgress): boolean {
   const { node } = step;
   becomePreCandidate(step);
   node.preVoteRound += 1;
@@ -38,7 +38,7 @@ export function startPreVote(step: StepState): boolean {
 }
 
 /** Replies whether this node would vote for the sender in the proposed term. Changes neither its term nor its vote. */
-export function onPreVote(step: StepState, message: PreVote): void {
+export function onPreVote(step: StepInProgress, message: PreVote): void {
   const { node, rules } = step;
   const values: PreVoteValues = {
     candidate: message.from,
@@ -74,7 +74,7 @@ export function onPreVote(step: StepState, message: PreVote): void {
 }
 
 /** Returns the first rule that would forbid the vote, or null if the vote would be granted. */
-function refusingRule(step: StepState, values: PreVoteValues): RuleId | null {
+function refusingRule(step: StepInProgress, values: PreVoteValues): RuleId | null {
   const { node, rules } = step;
   const { proposedTerm, candidate } = values;
   if (rules.isStale(proposedTerm, node.currentTerm)) return 'isStale';
@@ -98,7 +98,7 @@ type ComparedLogs = Pick<PreVoteValues, 'candidateLastTerm' | 'candidateLastInde
  * direction within one term, so only replies to the latest round count. An old refusal would hide a new grant, and an old grant
  * would raise the term although the voter has since heard from a leader.
  */
-export function tallyPreVoteReply(step: StepState, message: PreVoteReply): boolean {
+export function tallyPreVoteReply(step: StepInProgress, message: PreVoteReply): boolean {
   const { node, rules } = step;
   const facts: VoteReplyFacts = {
     askedTerm: message.forTerm - 1,
@@ -123,7 +123,7 @@ export function isRedundantVote(
   return votes[from] === true || votes[from] === voteGranted;
 }
 
-function countPreVote(step: StepState, voter: NodeId, granted: boolean): boolean {
+function countPreVote(step: StepInProgress, voter: NodeId, granted: boolean): boolean {
   const { node, rules } = step;
   node.votes[voter] = granted;
   const votes = allVoters(node.config).filter((id) => node.votes[id] === true).length;

@@ -1,7 +1,7 @@
 /** Tests the leader's record of each follower's progress, including how late replies affect it (Figure 2, paper §5.3, thesis §10.2). */
 import { describe, expect, it } from 'vitest';
 import type { Note } from './notes.ts';
-import { sendProbe } from './replication.ts';
+import { sendAppendEntriesNow } from './replication.ts';
 import { paperRules } from './rules.ts';
 import { beginStep } from './step.ts';
 import {
@@ -16,13 +16,13 @@ import {
   setXCommand,
   noteKindsOf,
 } from './node.testkit.ts';
-import type { Outcome } from './contract.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { AppendEntriesReply } from './messages.ts';
-import type { Progress, RaftNode } from './state.ts';
+import type { FollowerProgress, RaftNode } from './state.ts';
 import type { LogIndex, RaftOptions } from './types.ts';
 
 /** Leads term 2 with entries 1–9 of term 1; S2's progress is as told. */
-function leading(is: Partial<Progress> = {}, options: Partial<RaftOptions> = {}): RaftNode {
+function leading(is: Partial<FollowerProgress> = {}, options: Partial<RaftOptions> = {}): RaftNode {
   const node = createTestNode({ log: new Array<number>(9).fill(1), options: { noOpOnElection: false, ...options } });
   electLeader(node, 1000);
   Object.assign(node.progress['S2'] ?? expect.fail(), is);
@@ -32,7 +32,7 @@ function leading(is: Partial<Progress> = {}, options: Partial<RaftOptions> = {})
 const ack = (matchIndex: LogIndex, prevLogIndex: LogIndex): AppendEntriesReply => appendReply({ term: 2, matchIndex, prevLogIndex });
 const refusal = (prevLogIndex: LogIndex, conflictIndex: LogIndex): AppendEntriesReply =>
   appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex, conflictIndex });
-const progressOf = (node: RaftNode): Progress => node.progress['S2'] ?? expect.fail();
+const progressOf = (node: RaftNode): FollowerProgress => node.progress['S2'] ?? expect.fail();
 
 /** What S1's own vote and S2's make of its campaign. */
 function elected(node: RaftNode): readonly Note[] {
@@ -83,7 +83,7 @@ describe('what must not be', () => {
 
   it('P Fig. 2: nor does it send to somebody it knows nothing of', () => {
     const node = leading();
-    expect(() => sendProbe(beginStep(node, paperRules, 1000), 'S9')).toThrow(/S1 keeps no progress for S9/);
+    expect(() => sendAppendEntriesNow(beginStep(node, paperRules, 1000), 'S9')).toThrow(/S1 keeps no progress for S9/);
   });
 });
 
@@ -200,8 +200,8 @@ describe('a refusal', () => {
 });
 
 describe('a follower that isn’t heard', () => {
-  const beat = (node: RaftNode, now: number): Outcome => feedInput(node, { kind: 'heartbeat' }, now);
-  const toS2 = ({ sendNow }: Outcome): unknown[] =>
+  const beat = (node: RaftNode, now: number): NodeStepEffects => feedInput(node, { kind: 'heartbeat' }, now);
+  const toS2 = ({ sendNow }: NodeStepEffects): unknown[] =>
     sendNow.flatMap((message) =>
       message.type === 'AppendEntries' && message.to === 'S2' ? [[message.prevLogIndex, message.entries.map(({ index }) => index)]] : [],
     );

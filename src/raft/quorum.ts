@@ -28,13 +28,13 @@ export function quorumIndex<Known>(
   valueOf: (id: NodeId, context: Known) => number,
   context: Known,
 ): number {
-  const index = highestReachedBy(rules.quorumSize(config.voters.length), config.voters, valueOf, context);
+  const index = highestValueOnVoters(rules.quorumSize(config.voters.length), config.voters, valueOf, context);
   if (config.votersOutgoing.length === 0) return index;
-  return Math.min(index, highestReachedBy(rules.quorumSize(config.votersOutgoing.length), config.votersOutgoing, valueOf, context));
+  return Math.min(index, highestValueOnVoters(rules.quorumSize(config.votersOutgoing.length), config.votersOutgoing, valueOf, context));
 }
 
 /** Returns the highest value that at least `needed` of `voters` have reached, or 0 if there are too few voters. */
-export function highestReachedBy<Known>(
+export function highestValueOnVoters<Known>(
   needed: number,
   voters: readonly NodeId[],
   valueOf: (id: NodeId, context: Known) => number,

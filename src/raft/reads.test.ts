@@ -12,7 +12,7 @@ import {
   noteKindsOf,
   type TestNodeSpec,
 } from './node.testkit.ts';
-import type { Outcome } from './contract.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { RaftNode } from './state.ts';
 import type { LocalMs, ReadMode } from './types.ts';
 
@@ -28,9 +28,9 @@ function leading(is: TestNodeSpec = {}): RaftNode {
   return node;
 }
 
-const read = (node: RaftNode, mode: ReadMode, now: LocalMs = 1000, request = 7): Outcome =>
+const read = (node: RaftNode, mode: ReadMode, now: LocalMs = 1000, request = 7): NodeStepEffects =>
   feedInput(node, { kind: 'read', request, key: 'k', mode }, now);
-const ack = (node: RaftNode, from: string, round: number, matchIndex: number, now: LocalMs = 1000): Outcome =>
+const ack = (node: RaftNode, from: string, round: number, matchIndex: number, now: LocalMs = 1000): NodeStepEffects =>
   deliver(node, appendReply({ from, round, matchIndex, prevLogIndex: matchIndex }), now);
 const served = (result: unknown, request = 7): object => ({ request, status: 'ok', result, reason: null, leader: 'S1' });
 

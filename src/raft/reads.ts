@@ -6,19 +6,19 @@
  * - `lease` replies at once while the leader's lease is valid, and otherwise falls back to ReadIndex.
  * - `local` replies at once on any node, and may be stale.
  */
-import { confirmedRound, leaseStartedAt } from './leadership.ts';
+import { confirmedHeartbeatRound, leaseStartedAt } from './leadership.ts';
 import { termAt } from './log.ts';
-import { note, type NoteValues } from './notes.ts';
+import { note, type NoteValuesByKind } from './notes.ts';
 import { allVoters } from './quorum.ts';
 import { broadcastHeartbeat, propose } from './replication.ts';
 import { refuseUnlessLeader } from './rejections.ts';
 import type { RuleId } from './ruleDescriptions.ts';
-import { addNote, replyToClient, type StepState } from './step.ts';
+import { addNote, replyToClient, type StepInProgress } from './step.ts';
 import type { PendingRead } from './state.ts';
 import type { LogIndex, ReadMode, RequestId, Term } from './types.ts';
 
 /** Handles a client's read of `key` in the given mode. Only the leader serves reads, except in `local` mode. */
-export function requestRead(step: StepState, request: RequestId, key: string, mode: ReadMode): void {
+export function requestRead(step: StepInProgress, request: RequestId, key: string, mode: ReadMode): void {
   if (mode === 'log') {
     propose(step, request, { read: key });
     return;
@@ -37,7 +37,7 @@ export function requestRead(step: StepState, request: RequestId, key: string, mo
 }
 
 /** Returns the index that must be applied before a new read is served. Null if the leader hasn't committed an entry of its own term yet. */
-function currentReadIndex(step: StepState, request: RequestId): LogIndex | null {
+function currentReadIndex(step: StepInProgress, request: RequestId): LogIndex | null {
   const { node, rules } = step;
   const commitTerm = lastCommittedTerm(step);
   if (rules.mayServeReads(commitTerm, node.currentTerm)) return node.commitIndex;
@@ -46,12 +46,12 @@ function currentReadIndex(step: StepState, request: RequestId): LogIndex | null 
   return null;
 }
 
-function lastCommittedTerm({ node }: StepState): Term {
+function lastCommittedTerm({ node }: StepInProgress): Term {
   return termAt(node.log, node.commitIndex) ?? 0;
 }
 
 /** Serves the read and returns true if the leader holds a valid lease. */
-function tryLeaseRead(step: StepState, request: RequestId, key: string): boolean {
+function tryLeaseRead(step: StepInProgress, request: RequestId, key: string): boolean {
   const { node, rules, now } = step;
   if (!rules.mayServeReads(lastCommittedTerm(step), node.currentTerm)) return false;
   const [leastTimeoutMs] = node.options.electionTimeoutMs;
@@ -66,11 +66,11 @@ function tryLeaseRead(step: StepState, request: RequestId, key: string): boolean
   return true;
 }
 
-type Confirmation = Pick<NoteValues['readServed'], 'confirmed' | 'needed' | 'sinceMs' | 'leaseMs'>;
+type Confirmation = Pick<NoteValuesByKind['readServed'], 'confirmed' | 'needed' | 'sinceMs' | 'leaseMs'>;
 const NO_CONFIRMATION: Confirmation = { confirmed: null, needed: null, sinceMs: null, leaseMs: null };
 
 function serveRead(
-  step: StepState,
+  step: StepInProgress,
   { request, key }: Pick<PendingRead, 'request' | 'key'>,
   mode: ReadMode,
   rule: RuleId,
@@ -87,14 +87,14 @@ function serveRead(
  * Serves the pending reads whose round is confirmed and whose read index is applied. Also starts a heartbeat round for reads that
  * were waiting for the term's first commit.
  */
-export function advanceReads(step: StepState): void {
+export function serveConfirmedReads(step: StepInProgress): void {
   const { node, rules } = step;
   if (node.reads.some(({ readIndex }) => readIndex === null) && rules.mayServeReads(lastCommittedTerm(step), node.currentTerm)) {
     broadcastHeartbeat(step);
     const { round, commitIndex } = node;
     node.reads = node.reads.map((read) => (read.readIndex === null ? { ...read, readIndex: commitIndex, round } : read));
   }
-  const confirmed = confirmedRound(step);
+  const confirmed = confirmedHeartbeatRound(step);
   const isReady = ({ readIndex, round }: PendingRead): boolean =>
     readIndex !== null && rules.confirmsLeadership(round, confirmed) && readIndex <= node.lastApplied;
   if (!node.reads.some(isReady)) return;
@@ -109,6 +109,6 @@ export function advanceReads(step: StepState): void {
   }
 }
 
-function countConfirmed({ node }: StepState, round: number): number {
+function countConfirmed({ node }: StepInProgress, round: number): number {
   return allVoters(node.config).filter((id) => id === node.id || (node.progress[id]?.ackedRound ?? 0) >= round).length;
 }

@@ -5,14 +5,17 @@ import { note } from './notes.ts';
 import type { RequestFailureReason } from './failureReasons.ts';
 import type { RuleId } from './ruleDescriptions.ts';
 import type { VoteReplyFacts } from './rules.ts';
-import { addNote, replyToClient, type StepState } from './step.ts';
-import type { NodeId, RequestId, RequestOp } from './types.ts';
+import { addNote, replyToClient, type StepInProgress } from './step.ts';
+import type { NodeId, RequestId, ClientRequestKind } from './types.ts';
 
 /**
  * Records why a reply to AppendEntries or InstallSnapshot is ignored: it is for another term, from a non-member, or this node no
  * longer leads.
  */
-export function noteIgnoredReply(step: StepState, { from: peer, forTerm: askedTerm }: AppendEntriesReply | InstallSnapshotReply): void {
+export function noteIgnoredReply(
+  step: StepInProgress,
+  { from: peer, forTerm: askedTerm }: AppendEntriesReply | InstallSnapshotReply,
+): void {
   const { currentTerm, role } = step.node;
   const why = askedTerm !== currentTerm ? 'earlierTerm' : role === 'leader' ? 'stranger' : 'notWaiting';
   addNote(step, note('replyIgnored', 'countsAck', { peer, askedTerm, currentTerm, role, why }));
@@ -20,7 +23,7 @@ export function noteIgnoredReply(step: StepState, { from: peer, forTerm: askedTe
 
 /** Records that a reply is ignored because its sender has been removed and added again since the request was sent (paper §6). */
 export function noteReplyFromBeforeRejoin(
-  step: StepState,
+  step: StepInProgress,
   { from: peer, forTerm: askedTerm }: AppendEntriesReply | InstallSnapshotReply,
 ): void {
   const { currentTerm, role } = step.node;
@@ -28,7 +31,7 @@ export function noteReplyFromBeforeRejoin(
 }
 
 /** Records why a reply to RequestVote or PreVote is ignored. */
-export function noteIgnoredVote(step: StepState, peer: NodeId, facts: VoteReplyFacts): void {
+export function noteIgnoredVote(step: StepInProgress, peer: NodeId, facts: VoteReplyFacts): void {
   const { role } = step.node;
   const { askedTerm, currentTerm, isCandidate, isLatestRound } = facts;
   const sameTermReason = isCandidate ? (isLatestRound ? 'saidBefore' : 'earlierRound') : 'notWaiting';
@@ -37,14 +40,20 @@ export function noteIgnoredVote(step: StepState, peer: NodeId, facts: VoteReplyF
 }
 
 /** Refuses a client request: records a note that cites `rule`, and replies with `reason`. */
-export function refuseRequest(step: StepState, request: RequestId, op: RequestOp, rule: RuleId, reason: RequestFailureReason): void {
+export function refuseRequest(
+  step: StepInProgress,
+  request: RequestId,
+  op: ClientRequestKind,
+  rule: RuleId,
+  reason: RequestFailureReason,
+): void {
   const { leaderId: leader, role } = step.node;
   addNote(step, note('requestRefused', rule, { request, op, leader, role, reason }));
   replyToClient(step, { request, status: 'refused', result: null, reason, leader });
 }
 
 /** Refuses a client request if this node isn't the leader. Returns true if it refused (paper §8). */
-export function refuseUnlessLeader(step: StepState, request: RequestId, op: RequestOp): boolean {
+export function refuseUnlessLeader(step: StepInProgress, request: RequestId, op: ClientRequestKind): boolean {
   const { node } = step;
   if (node.role === 'leader') return false;
   const { id, leaderId: leader, role } = node;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientReply, Outcome } from './contract.ts';
+import type { ClientReply, NodeStepEffects } from './contract.ts';
 import { applyCommand } from './replicatedState.ts';
 import type { RaftNode } from './state.ts';
 import { electLeader, feedInput, createTestNode, noteValuesOf, persistAll, noteKindsOf } from './node.testkit.ts';
@@ -70,7 +70,7 @@ function loneLeader(options: Partial<RaftOptions> = {}): RaftNode {
 
 let requests = 0;
 
-function applied(node: RaftNode, command: DictCommand): Outcome {
+function applied(node: RaftNode, command: DictCommand): NodeStepEffects {
   requests += 1;
   feedInput(node, { kind: 'propose', request: requests, command });
   const [outcome] = persistAll(node);
@@ -78,7 +78,7 @@ function applied(node: RaftNode, command: DictCommand): Outcome {
   return outcome;
 }
 
-function replyTo(outcome: Outcome): ClientReply {
+function replyTo(outcome: NodeStepEffects): ClientReply {
   const [reply] = outcome.replies;
   if (reply === undefined) throw new Error('nobody was answered');
   return reply;

@@ -7,12 +7,12 @@ import { note } from './notes.ts';
 import type { SessionFailureReason } from './failureReasons.ts';
 import { decodeSnapshotState } from './snapshotState.ts';
 import type { RaftNode } from './state.ts';
-import { addNote, type StepState } from './step.ts';
+import { addNote, type StepInProgress } from './step.ts';
 import type { ClientId, DictCommand, DictValue, Entry, LogIndex } from './types.ts';
 
 /** The result of applying one entry. `refused` is set if the client's session prevented the command from taking effect. */
-export interface ApplyOutcome {
-  readonly result: ApplyResult;
+export interface EntryApplyOutcome {
+  readonly result: CommandReturnValue;
   readonly refused: SessionFailureReason | null;
 }
 
@@ -20,7 +20,7 @@ export interface ApplyOutcome {
 export type StateMachine = Pick<RaftNode, 'dict' | 'sessions' | 'options'>;
 
 /** The context for applying entries: the state machine, the rules, and the list that collects notes. Either a live step or a replay. */
-export interface ApplyContext extends Pick<StepState, 'rules' | 'notes'> {
+export interface StateMachineApplyContext extends Pick<StepInProgress, 'rules' | 'notes'> {
   readonly node: StateMachine;
 }
 
@@ -28,13 +28,13 @@ export interface ApplyContext extends Pick<StepState, 'rules' | 'notes'> {
  * The value that a command returns to its client: null for set, whether the key existed for delete, whether it swapped for cas,
  * and the new length for append.
  */
-export type ApplyResult = ClientReply['result'];
+export type CommandReturnValue = ClientReply['result'];
 
 /**
  * Applies one command to `dict` and returns its result. Deterministic, so the same commands in the same order give the same dict
  * on every node. Appending to a key that holds a string changes nothing and returns null.
  */
-export function applyCommand(dict: Map<string, DictValue>, command: DictCommand): ApplyResult {
+export function applyCommand(dict: Map<string, DictValue>, command: DictCommand): CommandReturnValue {
   if ('set' in command) {
     dict.set(command.set[0], command.set[1]);
     return null;
@@ -67,7 +67,7 @@ function append(dict: Map<string, DictValue>, key: string, value: string): numbe
 // client.
 
 /** Applies the command of entry `index`, unless its session has already applied it or has expired. */
-function applyInSession(context: ApplyContext, index: LogIndex, command: DictCommand): ApplyOutcome {
+function applyInSession(context: StateMachineApplyContext, index: LogIndex, command: DictCommand): EntryApplyOutcome {
   const { node, rules } = context;
   const { client = '', seq = 0 } = command;
   const session = node.sessions.get(client);
@@ -89,7 +89,13 @@ function applyInSession(context: ApplyContext, index: LogIndex, command: DictCom
   return { result, refused: null };
 }
 
-function refuseCommand(context: ApplyContext, index: LogIndex, client: ClientId, seq: number, refused: SessionFailureReason): ApplyOutcome {
+function refuseCommand(
+  context: StateMachineApplyContext,
+  index: LogIndex,
+  client: ClientId,
+  seq: number,
+  refused: SessionFailureReason,
+): EntryApplyOutcome {
   addNote(context, note('sessionRefused', 'sessionExpired', { client, seq, index, reason: refused }));
   return { result: null, refused };
 }
@@ -98,7 +104,7 @@ function refuseCommand(context: ApplyContext, index: LogIndex, client: ClientId,
  * Expires the least recently used session if there are too many. Depends only on the log, so all nodes expire the same session at
  * the same entry.
  */
-function expireOldestSession(context: ApplyContext, index: LogIndex): void {
+function expireOldestSession(context: StateMachineApplyContext, index: LogIndex): void {
   const { node } = context;
   const { maxSessions } = node.options;
   if (maxSessions === null) return;
@@ -109,13 +115,13 @@ function expireOldestSession(context: ApplyContext, index: LogIndex): void {
   addNote(context, note('sessionExpired', 'sessionExpired', { client, index, usedAt: session.usedAt }));
 }
 
-const NO_RESULT: ApplyOutcome = { result: null, refused: null };
+const NO_RESULT: EntryApplyOutcome = { result: null, refused: null };
 
 /**
  * Applies one committed entry to the state machine. Configuration entries do nothing here, since they took effect when appended
  * (paper §6).
  */
-export function applyEntry(context: ApplyContext, { index, command }: Entry): ApplyOutcome {
+export function applyEntry(context: StateMachineApplyContext, { index, command }: Entry): EntryApplyOutcome {
   const { node } = context;
   if (command === null || 'config' in command) return NO_RESULT;
   if ('read' in command) return { result: node.dict.get(command.read) ?? null, refused: null };
@@ -128,7 +134,7 @@ export function applyEntry(context: ApplyContext, { index, command }: Entry): Ap
  * Rebuilds the dict and sessions as of index `upTo`, by replaying entries on top of the snapshot (paper §7). O(entries since the
  * snapshot).
  */
-export function replayState({ node, rules }: StepState, upTo: LogIndex): Pick<StateMachine, 'dict' | 'sessions'> {
+export function replayStateMachine({ node, rules }: StepInProgress, upTo: LogIndex): Pick<StateMachine, 'dict' | 'sessions'> {
   const { snapshot, options } = node;
   const { dict, sessions } = snapshot === null ? { dict: new Map(), sessions: new Map() } : decodeSnapshotState(snapshot);
   const replay = { node: { dict, sessions, options }, rules, notes: null };

@@ -15,7 +15,7 @@ import {
   TestCluster,
   noteKindsOf,
 } from './node.testkit.ts';
-import type { Outcome } from './contract.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { InstallSnapshot } from './messages.ts';
 import type { RaftNode } from './state.ts';
 import type { RaftOptions } from './types.ts';
@@ -32,7 +32,7 @@ function leading(options: Partial<RaftOptions> = {}, compacted = 3): RaftNode {
 /** S2 has nothing. */
 const lacksAll = appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex: 5, conflictIndex: 1 });
 
-function chunkOf(outcome: Outcome): InstallSnapshot {
+function chunkOf(outcome: NodeStepEffects): InstallSnapshot {
   const [message] = outcome.sendNow;
   if (message?.type !== 'InstallSnapshot') throw new Error('no chunk was sent');
   expect(outcome.sendNow).toHaveLength(1);

@@ -16,7 +16,7 @@ import {
   TestCluster,
   noteKindsOf,
 } from './node.testkit.ts';
-import type { Outcome } from './contract.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { AppendEntries, Message } from './messages.ts';
 import type { RaftNode } from './state.ts';
 import type { RaftOptions, Term } from './types.ts';
@@ -176,7 +176,7 @@ describe('streaming', () => {
 });
 
 describe('probe, then stream', () => {
-  function refusedLeader(options: Partial<RaftOptions> = {}): { node: RaftNode; refused: Outcome } {
+  function refusedLeader(options: Partial<RaftOptions> = {}): { node: RaftNode; refused: NodeStepEffects } {
     const node = createTestNode({ log: [1, 1, 1], options: { noOpOnElection: false, ...options } });
     electLeader(node);
     const refused = deliver(node, appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex: 3, conflictIndex: 1 }));

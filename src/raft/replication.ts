@@ -14,19 +14,19 @@
 
 import { assertFail, assertDefined } from '../base/assert.ts';
 import { advanceLeaderCommit } from './commit.ts';
-import { acceptReply, beginHeartbeatRound } from './leadership.ts';
-import { entriesFrom, lastIndex, lastIndexOfTerm, putEntry, termAt } from './log.ts';
+import { acceptFollowerReply, beginHeartbeatRound } from './leadership.ts';
+import { entriesFrom, lastIndex, lastIndexOfTerm, appendOrOverwriteEntry, termAt } from './log.ts';
 import type { AppendEntriesReply } from './messages.ts';
 import { note } from './notes.ts';
-import type { Progress } from './state.ts';
-import { addNote, sendNow, type StepState } from './step.ts';
+import type { FollowerProgress } from './state.ts';
+import { addNote, sendNow, type StepInProgress } from './step.ts';
 import { refuseRequest, refuseUnlessLeader } from './rejections.ts';
 import type { Command, DictCommand, Entry, NodeId, RequestId } from './types.ts';
 
 const NO_ENTRIES: readonly Entry[] = [];
 
 /** Appends a no-op to a new leader's log if `noOpOnElection` is set, so that entries from earlier terms can be committed (paper §8). */
-export function appendLeaderNoOp(step: StepState): void {
+export function appendLeaderNoOp(step: StepInProgress): void {
   const { node } = step;
   if (node.options.noOpOnElection) appendEntry(step, null, null);
 }
@@ -35,7 +35,7 @@ export function appendLeaderNoOp(step: StepState): void {
  * Appends a client's command to the log and replicates it. Refuses the request unless this node is the leader and isn't
  * transferring leadership (paper §5.3, §8).
  */
-export function propose(step: StepState, request: RequestId, command: DictCommand | { readonly read: string } | null): void {
+export function propose(step: StepInProgress, request: RequestId, command: DictCommand | { readonly read: string } | null): void {
   const { node } = step;
   const op = command !== null && 'read' in command ? 'read' : 'propose';
   if (refuseUnlessLeader(step, request, op)) return;
@@ -49,29 +49,29 @@ export function propose(step: StepState, request: RequestId, command: DictComman
 }
 
 /** Sends every follower the entries that it hasn't been sent yet, within the in-flight limit (paper §5.3). */
-export function replicateToAll(step: StepState): void {
+export function replicateToAll(step: StepInProgress): void {
   for (const peer in step.node.progress) sendEntriesTo(step, peer);
 }
 
 /** Sends one follower the entries that it hasn't been sent yet, within the in-flight limit (paper §5.3). */
-export function sendEntriesTo(step: StepState, peer: NodeId): void {
+export function sendEntriesTo(step: StepInProgress, peer: NodeId): void {
   sendEntries(step, peer, progressOf(step, peer));
 }
 
 /** Sends one AppendEntries to `peer` immediately, even if there are no entries to send (paper §5.3). */
-export function sendProbe(step: StepState, peer: NodeId): void {
+export function sendAppendEntriesNow(step: StepInProgress, peer: NodeId): void {
   sendAppend(step, peer, progressOf(step, peer));
 }
 
 /** Appends a new entry to the leader's own log and returns it. The leader's copy counts towards a majority only once it is on disk. */
-export function appendEntry(step: StepState, command: Command, request: RequestId | null): Entry {
+export function appendEntry(step: StepInProgress, command: Command, request: RequestId | null): Entry {
   const { node } = step;
   const entry: Entry = {
     index: lastIndex(node.log) + 1,
     term: node.currentTerm,
     command,
   };
-  putEntry(node.log, entry);
+  appendOrOverwriteEntry(node.log, entry);
   step.appendedFrom ??= entry.index;
   const rule = command === null ? 'noOpOnElection' : 'config' in command ? 'configTakesEffect' : 'leaderAppends';
   addNote(step, note('proposed', rule, { index: entry.index, term: entry.term, request }));
@@ -82,7 +82,7 @@ export function appendEntry(step: StepState, command: Command, request: RequestI
  * Starts a heartbeat round: sends every follower an AppendEntries, including any entries that it needs, and restarts the
  * heartbeat timer (paper §5.2).
  */
-export function broadcastHeartbeat(step: StepState): void {
+export function broadcastHeartbeat(step: StepInProgress): void {
   const { node } = step;
   beginHeartbeatRound(step);
   let peers = 0;
@@ -105,7 +105,7 @@ export function broadcastHeartbeat(step: StepState): void {
  * since the logs are known to match up to matchIndex. Snapshots don't need this, because the expected chunk goes out with every
  * heartbeat.
  */
-function rewindIfSilent(step: StepState, peer: NodeId, progress: Progress): void {
+function rewindIfSilent(step: StepInProgress, peer: NodeId, progress: FollowerProgress): void {
   const { node, rules, now } = step;
   const { state, nextIndex, matchIndex } = progress;
   if (state === 'snapshot' || (state === 'stream' && nextIndex === matchIndex + 1)) return;
@@ -120,7 +120,7 @@ function rewindIfSilent(step: StepState, peer: NodeId, progress: Progress): void
 }
 
 /** Streams entries to `peer` up to the in-flight limit. Does nothing while probing: the next probe is sent on a reply or a heartbeat. */
-function sendEntries(step: StepState, peer: NodeId, progress: Progress): void {
+function sendEntries(step: StepInProgress, peer: NodeId, progress: FollowerProgress): void {
   const { node } = step;
   const { maxInflightAppends } = node.options;
   while (
@@ -136,7 +136,7 @@ function sendEntries(step: StepState, peer: NodeId, progress: Progress): void {
  * Sends one AppendEntries starting at nextIndex, or a snapshot chunk if that index is compacted. The message is empty if there is
  * nothing to send or the in-flight limit is reached.
  */
-function sendAppend(step: StepState, peer: NodeId, progress: Progress): void {
+function sendAppend(step: StepInProgress, peer: NodeId, progress: FollowerProgress): void {
   const { node } = step;
   const { maxInflightAppends, maxEntriesPerAppend, probeWithEntries } = node.options;
   const prevLogIndex = progress.nextIndex - 1;
@@ -167,14 +167,14 @@ function sendAppend(step: StepState, peer: NodeId, progress: Progress): void {
 }
 
 /** Handles a follower's reply to AppendEntries: advances its progress on success, and backtracks on refusal (paper §5.3). */
-export function onAppendEntriesReply(step: StepState, message: AppendEntriesReply): void {
-  const progress = acceptReply(step, message);
+export function onAppendEntriesReply(step: StepInProgress, message: AppendEntriesReply): void {
+  const progress = acceptFollowerReply(step, message);
   if (progress === null) return;
   if (message.success) onAccepted(step, message, progress);
   else onRefused(step, message, progress);
 }
 
-function onAccepted(step: StepState, message: AppendEntriesReply, progress: Progress): void {
+function onAccepted(step: StepInProgress, message: AppendEntriesReply, progress: FollowerProgress): void {
   const { rules } = step;
   const before = progress.matchIndex;
   const match = rules.matchAfterAck(before, message.matchIndex);
@@ -207,7 +207,7 @@ function onAccepted(step: StepState, message: AppendEntriesReply, progress: Prog
   sendEntries(step, message.from, progress);
 }
 
-function onRefused(step: StepState, message: AppendEntriesReply, progress: Progress): void {
+function onRefused(step: StepInProgress, message: AppendEntriesReply, progress: FollowerProgress): void {
   const { node, rules } = step;
   const { from: peer, prevLogIndex, conflictTerm, conflictIndex } = message;
   const stale =
@@ -252,7 +252,7 @@ function onRefused(step: StepState, message: AppendEntriesReply, progress: Progr
   sendAppend(step, peer, progress);
 }
 
-function progressOf(step: StepState, peer: NodeId): Progress {
+function progressOf(step: StepInProgress, peer: NodeId): FollowerProgress {
   return step.node.progress[peer] ?? assertFail(`${step.node.id} keeps no progress for ${peer}`);
 }
 
@@ -260,7 +260,7 @@ function progressOf(step: StepState, peer: NodeId): Progress {
  * Sends `peer` the snapshot chunk that it expects, or the first chunk if it isn't receiving this snapshot yet. The chunk also
  * serves as a heartbeat (paper §7, Figure 13).
  */
-export function sendSnapshotChunk(step: StepState, peer: NodeId, progress: Progress): void {
+export function sendSnapshotChunk(step: StepInProgress, peer: NodeId, progress: FollowerProgress): void {
   const { node } = step;
   const { lastIncludedIndex, lastIncludedTerm, data: whole } = assertDefined(node.snapshot, `${node.id}'s snapshot`);
   if (progress.state !== 'snapshot' || progress.snapshotIndex !== lastIncludedIndex) {

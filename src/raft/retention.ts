@@ -14,8 +14,8 @@
 import { lastIndex } from './log.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 import { note } from './notes.ts';
-import type { Progress, SnapshotRecovery } from './state.ts';
-import { addNote, type StepState } from './step.ts';
+import type { FollowerProgress, FollowerSnapshotCatchUp } from './state.ts';
+import { addNote, type StepInProgress } from './step.ts';
 import type { LogIndex, NodeId } from './types.ts';
 
 /** A lagging follower may be silent for this many minimum election timeouts, because on a lossy link a single one passes easily. */
@@ -24,14 +24,14 @@ const LAGGING_TIMEOUTS = 4;
 const MIN_BACKLOG_LIMIT = 64;
 
 /** Updates a follower's `recovery` from its reply to InstallSnapshot. Must be called before the reply is applied to `progress`. */
-export function trackRecovery({ node }: StepState, progress: Progress, reply: InstallSnapshotReply): void {
+export function trackSnapshotRecovery({ node }: StepInProgress, progress: FollowerProgress, reply: InstallSnapshotReply): void {
   const { lastIncludedIndex: snapshotIndex, installed, nextOffset } = reply;
   const before = progress.recovery;
   if (node.options.snapshotThreshold === null || snapshotIndex <= progress.matchIndex) return;
   // Ignore chunks of a snapshot that has since been replaced, and late replies about older snapshots.
   if ((!installed && snapshotIndex !== node.log.snapshotIndex) || snapshotIndex < (before?.snapshotIndex ?? 0)) return;
   const phase = before === null ? 'catchingUp' : 'lagging';
-  const recovery: SnapshotRecovery =
+  const recovery: FollowerSnapshotCatchUp =
     before?.snapshotIndex === snapshotIndex ? before : { snapshotIndex, backlogEnd: null, phase, reportedFor: null };
   // A transfer that only moves forward will finish. One that starts over, after the follower restarts, may never finish, so it
   // gets a backlog limit.
@@ -43,7 +43,7 @@ export function trackRecovery({ node }: StepState, progress: Progress, reply: In
  * Returns the last index that the leader's next automatic snapshot may cover. Called after every step, even when no snapshot is
  * due, because it also detects followers that have caught up or gone silent.
  */
-export function compactionLimit(step: StepState, threshold: number): LogIndex {
+export function maxCompactableIndex(step: StepInProgress, threshold: number): LogIndex {
   const { node } = step;
   const isDue = node.lastApplied - node.log.snapshotIndex >= threshold;
   let limit = node.lastApplied;
@@ -60,7 +60,7 @@ export function compactionLimit(step: StepState, threshold: number): LogIndex {
 }
 
 /** Returns true if a snapshot through lastApplied would restart this follower's transfer, or discard entries retained for it. */
-function wouldLoseEntries({ node }: StepState, { state, recovery, matchIndex, nextIndex }: Progress): boolean {
+function wouldLoseEntries({ node }: StepInProgress, { state, recovery, matchIndex, nextIndex }: FollowerProgress): boolean {
   if (state === 'snapshot') return true;
   if (recovery?.phase === 'lagging') return matchIndex < node.lastApplied;
   return recovery?.phase === 'catchingUp' && nextIndex <= node.lastApplied;
@@ -70,7 +70,7 @@ function wouldLoseEntries({ node }: StepState, { state, recovery, matchIndex, ne
  * Returns whether `rules.keepsLog` retains entries for this follower. Records a note if the follower is lagging or has been given
  * up on.
  */
-function keepsLogFor(step: StepState, peer: NodeId, progress: Progress, threshold: number): boolean {
+function keepsLogFor(step: StepInProgress, peer: NodeId, progress: FollowerProgress, threshold: number): boolean {
   const { node, rules, now } = step;
   const { recovery, matchIndex } = progress;
   const [leastTimeoutMs] = node.options.electionTimeoutMs;
@@ -98,7 +98,7 @@ function keepsLogFor(step: StepState, peer: NodeId, progress: Progress, threshol
  * Returns the backlog at which the leader gives up: twice what the follower lacked after installing its snapshot, subject to
  * lower bounds. Null while a transfer is making progress.
  */
-function backlogLimitOf({ recovery, state, snapshotIndex }: Progress, threshold: number): number | null {
+function backlogLimitOf({ recovery, state, snapshotIndex }: FollowerProgress, threshold: number): number | null {
   if (recovery === null) return null;
   if (state === 'snapshot' && (recovery.backlogEnd === null || snapshotIndex !== recovery.snapshotIndex)) return null;
   return Math.max(MIN_BACKLOG_LIMIT, 2 * threshold, 2 * ((recovery.backlogEnd ?? 0) - recovery.snapshotIndex));
@@ -108,7 +108,10 @@ function backlogLimitOf({ recovery, state, snapshotIndex }: Progress, threshold:
  * Returns the follower's next recovery state. A silent follower's state is dropped, so a snapshot that it needs on its return
  * counts as its first.
  */
-function advanceRecovery({ node, now }: StepState, { recovery, state, heardAt, matchIndex, nextIndex }: Progress): SnapshotRecovery | null {
+function advanceRecovery(
+  { node, now }: StepInProgress,
+  { recovery, state, heardAt, matchIndex, nextIndex }: FollowerProgress,
+): FollowerSnapshotCatchUp | null {
   if (recovery === null) return null;
   const timeouts = recovery.phase === 'caughtUp' ? 1 : LAGGING_TIMEOUTS;
   if (now - heardAt >= timeouts * node.options.electionTimeoutMs[0]) return null;

@@ -5,14 +5,14 @@
 import { describe, expect, it } from 'vitest';
 import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from './roles.ts';
 import { paperRules } from './rules.ts';
-import { beginStep, type StepState } from './step.ts';
+import { beginStep, type StepInProgress } from './step.ts';
 import { electLeader, createTestNode, type TestNodeSpec } from './node.testkit.ts';
 import type { RaftNode } from './state.ts';
 
-const stepOf = (node: RaftNode): StepState => beginStep(node, paperRules, 0);
-const fresh = (is: TestNodeSpec = {}): StepState => stepOf(createTestNode(is));
+const stepOf = (node: RaftNode): StepInProgress => beginStep(node, paperRules, 0);
+const fresh = (is: TestNodeSpec = {}): StepInProgress => stepOf(createTestNode(is));
 
-function leading(): StepState {
+function leading(): StepInProgress {
   const node = createTestNode();
   electLeader(node);
   return stepOf(node);

@@ -7,8 +7,8 @@ import { entryAt, lastIndex } from './log.ts';
 import { note } from './notes.ts';
 import { allVoters } from './quorum.ts';
 import type { ElectionTimerTrigger } from './rules.ts';
-import type { Progress, RaftNode } from './state.ts';
-import { addNote, replyToClient, type StepState } from './step.ts';
+import type { FollowerProgress, RaftNode } from './state.ts';
+import { addNote, replyToClient, type StepInProgress } from './step.ts';
 import { concludeTransfer } from './transfer.ts';
 import type { LogIndex, NodeId, RaftOptions, RequestId, Role, Term } from './types.ts';
 
@@ -16,7 +16,7 @@ import type { LogIndex, NodeId, RaftOptions, RequestId, Role, Term } from './typ
  * Returns the role that the node has when it isn't leading or campaigning: learner if the configuration says so, otherwise
  * follower (thesis §4.2.1).
  */
-export function passiveRole(node: RaftNode): Role {
+export function followerOrLearnerRole(node: RaftNode): Role {
   const { config, id } = node;
   const votes = config.voters.includes(id) || config.votersOutgoing.includes(id);
   return !votes && config.learners.includes(id) ? 'learner' : 'follower';
@@ -26,10 +26,10 @@ export function passiveRole(node: RaftNode): Role {
  * Updates a follower or learner after a configuration change: switches between those two roles, and starts or stops the election
  * timer (paper §6, thesis §4.2.1).
  */
-export function refreshRole(step: StepState): void {
+export function updateRoleForConfig(step: StepInProgress): void {
   const { node, rules } = step;
   if (node.role !== 'follower' && node.role !== 'learner') return;
-  node.role = passiveRole(node);
+  node.role = followerOrLearnerRole(node);
   if (needsElectionTimer(node, rules) !== (node.electionDeadline !== null)) startElectionTimer(step);
 }
 
@@ -37,7 +37,7 @@ export function refreshRole(step: StepState): void {
  * Restarts the election timer with a new random timeout. On leaders and nodes that can't campaign, stops the timer instead (paper
  * §5.2).
  */
-export function startElectionTimer(step: StepState): void {
+export function startElectionTimer(step: StepInProgress): void {
   const { node, rules, now } = step;
   if (node.role === 'leader' || !needsElectionTimer(node, rules)) {
     node.electionDeadline = null;
@@ -49,7 +49,7 @@ export function startElectionTimer(step: StepState): void {
 }
 
 /** Restarts the election timer if `rules.resetsElectionTimer` says that `trigger` should (paper §5.2). */
-export function maybeResetElectionTimer(step: StepState, trigger: ElectionTimerTrigger, logsDiffer = false): void {
+export function maybeResetElectionTimer(step: StepInProgress, trigger: ElectionTimerTrigger, logsDiffer = false): void {
   if (step.rules.resetsElectionTimer(trigger, logsDiffer)) startElectionTimer(step);
 }
 
@@ -57,7 +57,7 @@ export function maybeResetElectionTimer(step: StepState, trigger: ElectionTimerT
  * Makes the node a follower, with no known leader, in `term`, which must not be lower than its current term. Allowed from every
  * role. A leader that steps down also fails its pending client requests (paper §8).
  */
-export function becomeFollower(step: StepState, term: Term): void {
+export function becomeFollower(step: StepInProgress, term: Term): void {
   const { node, rules } = step;
   assert(term >= node.currentTerm, `term may not fall from ${node.currentTerm} to ${term}`);
   const vote = rules.voteAfterTermChange(node.currentTerm, term, node.votedFor);
@@ -68,7 +68,7 @@ export function becomeFollower(step: StepState, term: Term): void {
   const wasLeader = node.role === 'leader';
   node.currentTerm = term;
   node.votedFor = vote;
-  node.role = passiveRole(node);
+  node.role = followerOrLearnerRole(node);
   node.leaderId = null;
   node.votes = {};
   node.ownVoteAt = null;
@@ -86,7 +86,7 @@ export function becomeFollower(step: StepState, term: Term): void {
 }
 
 /** Makes the node a pre-candidate, without changing its term. Allowed for any node that may campaign and isn't the leader (thesis §9.6). */
-export function becomePreCandidate(step: StepState): void {
+export function becomePreCandidate(step: StepInProgress): void {
   const { node, rules } = step;
   assert(node.role !== 'leader', 'a leader may not campaign');
   assert(needsElectionTimer(node, rules), `${node.id} is no voter and may not campaign`);
@@ -101,7 +101,7 @@ export function becomePreCandidate(step: StepState): void {
  * Makes the node a candidate in the next term, with a vote for itself. Allowed for any node that may campaign and isn't the
  * leader (paper §5.2).
  */
-export function becomeCandidate(step: StepState): void {
+export function becomeCandidate(step: StepInProgress): void {
   const { node, rules } = step;
   assert(node.role !== 'leader', 'a leader may not campaign');
   assert(needsElectionTimer(node, rules), `${node.id} is no voter and may not campaign`);
@@ -117,7 +117,7 @@ export function becomeCandidate(step: StepState): void {
 }
 
 /** Makes a candidate the leader of its term, and initialises nextIndex and matchIndex for each follower (paper §5.2, Figure 2). */
-export function becomeLeader(step: StepState): void {
+export function becomeLeader(step: StepInProgress): void {
   const { node } = step;
   assert(node.role === 'candidate', `a ${node.role} may not become leader`);
   node.role = 'leader';
@@ -126,8 +126,8 @@ export function becomeLeader(step: StepState): void {
   node.released = false;
   node.electionDeadline = null;
   const nextIndex = lastIndex(node.log) + 1;
-  const progress: Record<NodeId, Progress> = {};
-  for (const peer of replicationTargets(node)) progress[peer] = newProgress(step, nextIndex, 'stream');
+  const progress: Record<NodeId, FollowerProgress> = {};
+  for (const peer of replicationTargets(node)) progress[peer] = createFollowerProgress(step, nextIndex, 'stream');
   node.progress = progress;
   if (node.options.checkQuorum) node.quorumDeadline = step.now + quorumTimeoutMs(node.options);
   const votes = allVoters(node.config).filter((id) => node.votes[id] === true).length;
@@ -141,7 +141,7 @@ export function quorumTimeoutMs({ electionTimeoutMs: [minTimeoutMs], hashicorpTi
 }
 
 /** Returns the leader's initial progress record for a node that hasn't replied in this term. */
-export function newProgress(step: StepState, nextIndex: LogIndex, state: Progress['state']): Progress {
+export function createFollowerProgress(step: StepInProgress, nextIndex: LogIndex, state: FollowerProgress['state']): FollowerProgress {
   return {
     nextIndex,
     matchIndex: 0,
@@ -161,7 +161,7 @@ export function newProgress(step: StepState, nextIndex: LogIndex, state: Progres
  * Fails the pending requests of a leader that steps down. Commands and changes may still be committed, so their result is
  * `unknown`; reads are `refused`.
  */
-function failPendingRequests(step: StepState): void {
+function failPendingRequests(step: StepInProgress): void {
   const { node } = step;
   for (const { request, index } of node.proposals) {
     const command = entryAt(node.log, index)?.command ?? null;
@@ -189,7 +189,7 @@ function failPendingRequests(step: StepState): void {
 }
 
 /** Refuses a pending read. That is safe even if the read is in the log, since it has returned nothing and changes nothing (thesis §6.4). */
-function failPendingRead(step: StepState, request: RequestId): void {
+function failPendingRead(step: StepInProgress, request: RequestId): void {
   const { id, leaderId: leader } = step.node;
   addNote(step, note('requestLost', 'leaderLost', { request, op: 'read' }));
   const reason = { kind: 'leadLostBeforeRead', node: id } as const;
@@ -200,7 +200,7 @@ function failPendingRead(step: StepState, request: RequestId): void {
  * Accepts `leader` as the leader of the current term: ends any candidacy, records the contact and restarts the election timer
  * (paper §5.2).
  */
-export function followLeader(step: StepState, leader: NodeId, term: Term, logsDiffer = false): void {
+export function followLeader(step: StepInProgress, leader: NodeId, term: Term, logsDiffer = false): void {
   const { node } = step;
   const { role } = node;
   if (role === 'leader') assertFail(`${node.id} leads term ${node.currentTerm} and hears ${leader} lead it too`);

@@ -23,7 +23,7 @@ export interface VoteReplyFacts {
 }
 
 /** The inputs of `Rules.truncationPoint`: how an AppendEntries relates to the follower's log (paper §5.3). */
-export interface TruncationFacts {
+export interface LogTruncationFacts {
   /** The first index at which the log and the message have different terms. Null if there is none. */
   readonly firstConflict: LogIndex | null;
   readonly prevLogIndex: LogIndex;
@@ -36,7 +36,7 @@ export interface TruncationFacts {
  * The inputs of `Rules.backtrack`: the conflict hint from a refused AppendEntries, and what the leader's log has for that term
  * (paper §5.3).
  */
-export interface BacktrackFacts {
+export interface NextIndexBacktrackFacts {
   readonly fast: boolean;
   readonly nextIndex: LogIndex;
   readonly conflictTerm: Term | null;
@@ -59,7 +59,7 @@ export interface StickinessFacts {
  * The inputs of `Rules.keepsLog`: the state of a follower that needs entries which the leader's next automatic snapshot would
  * discard (paper §7).
  */
-export interface RetentionFacts {
+export interface LogRetentionFacts {
   /** True while the follower is still receiving a snapshot, rather than the entries after it. */
   readonly inTransfer: boolean;
   /** The time since the follower last replied. `timeoutMs` is the limit: one or several minimum election timeouts. */
@@ -126,7 +126,7 @@ export interface Rules {
   /** Whether the follower holds the entry that precedes the new ones (paper §5.3). `haveTerm` is null if its log is too short. */
   matchesPrevious(haveTerm: Term | null, prevLogTerm: Term): boolean;
   /** Returns the index from which the follower truncates its log: the first conflict. Null means no truncation (paper §5.3). */
-  truncationPoint(facts: TruncationFacts): LogIndex | null;
+  truncationPoint(facts: LogTruncationFacts): LogIndex | null;
   /** Returns the index that a successful reply acknowledges: `proven`, the last index that the message covers (Figure 2). */
   ackedIndex(proven: LogIndex, lastLogIndex: LogIndex): LogIndex;
   /**
@@ -142,7 +142,7 @@ export interface Rules {
   /** Returns matchIndex after an acknowledgement. It never decreases (Figure 2). */
   matchAfterAck(matchIndex: LogIndex, acked: LogIndex): LogIndex;
   /** Returns nextIndex after a refused AppendEntries (paper §5.3). */
-  backtrack(facts: BacktrackFacts): LogIndex;
+  backtrack(facts: NextIndexBacktrackFacts): LogIndex;
   /** Whether a follower has been silent long enough for its unacknowledged entries to be sent again (paper §5.3, thesis §10.2.2). */
   sendsAgain(silentMs: number, leastTimeoutMs: number): boolean;
   /** Returns a follower's new commitIndex: `leaderCommit`, but at most `proven`, the last index that the message covers (Figure 2). */
@@ -165,7 +165,7 @@ export interface Rules {
   /** Whether a snapshot through `upTo` is allowed: it must cover only applied entries, and more than the previous snapshot (paper §7). */
   mayCompact(upTo: LogIndex, lastApplied: LogIndex, snapshotIndex: LogIndex): boolean;
   /** Whether the leader postpones its automatic snapshot, to retain the entries that this follower needs (paper §7). */
-  keepsLog(facts: RetentionFacts): boolean;
+  keepsLog(facts: LogRetentionFacts): boolean;
   /** Whether a follower installs a snapshot: only if it reaches beyond the commit index (paper §7). */
   installsSnapshot(lastIncludedIndex: LogIndex, commitIndex: LogIndex): boolean;
   /**

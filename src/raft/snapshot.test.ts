@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng } from '../base/prng.ts';
-import type { Outcome } from './contract.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 import { createNode, type NodeStartParams } from './node.ts';
 import { paperRules } from './rules.ts';
@@ -36,12 +36,12 @@ function loneLeader(options: Partial<RaftOptions> = {}): RaftNode {
   return node;
 }
 
-function apply(node: RaftNode, command: DictCommand): Outcome {
+function apply(node: RaftNode, command: DictCommand): NodeStepEffects {
   feedInput(node, { kind: 'propose', request: 1, command });
   return persistAll(node)[0] ?? expect.fail();
 }
 
-const compact = (node: RaftNode, upTo: LogIndex | null = null): Outcome => feedInput(node, { kind: 'compact', upTo });
+const compact = (node: RaftNode, upTo: LogIndex | null = null): NodeStepEffects => feedInput(node, { kind: 'compact', upTo });
 
 describe('a snapshot', () => {
   it('P7: stands for the entries that it forgets, and goes to the disk with its boundary', () => {
@@ -221,7 +221,7 @@ describe('a process that starts from a snapshot', () => {
 
 // The follower's side of snapshots. P7, Figure 13
 
-function replyOf(outcome: Outcome): InstallSnapshotReply {
+function replyOf(outcome: NodeStepEffects): InstallSnapshotReply {
   const [reply] = outcome.sendAfterPersist;
   if (reply?.type !== 'InstallSnapshotReply') throw new Error('no answer to the chunk');
   expect([outcome.sendNow, outcome.sendAfterPersist.length]).toEqual([[], 1]);

@@ -5,24 +5,24 @@ import { assertDefined } from '../base/assert.ts';
 import { advanceLeaderCommit } from './commit.ts';
 import { adoptConfig } from './config.ts';
 import { configAt, isSameConfig } from './configAt.ts';
-import { acceptReply } from './leadership.ts';
+import { acceptFollowerReply } from './leadership.ts';
 import { compactLog, lastIndex, termAt } from './log.ts';
 import type { InstallSnapshot, InstallSnapshotReply } from './messages.ts';
 import { note } from './notes.ts';
-import { replayState } from './replicatedState.ts';
+import { replayStateMachine } from './replicatedState.ts';
 import { sendEntriesTo, sendSnapshotChunk } from './replication.ts';
-import { compactionLimit, trackRecovery } from './retention.ts';
+import { maxCompactableIndex, trackSnapshotRecovery } from './retention.ts';
 import { followLeader } from './roles.ts';
-import { decodeSnapshotState, encodeSnapshotState, type ReplicatedState } from './snapshotState.ts';
-import type { Progress } from './state.ts';
-import { addNote, truncateLog, sendAfterPersist, type StepState } from './step.ts';
+import { decodeSnapshotState, encodeSnapshotState, type StateMachineContents } from './snapshotState.ts';
+import type { FollowerProgress } from './state.ts';
+import { addNote, truncateLog, sendAfterPersist, type StepInProgress } from './step.ts';
 import type { LogIndex, Snapshot } from './types.ts';
 
 /**
  * Takes a snapshot through `upTo` and discards the log up to there. Only records a refusal if `upTo` isn't applied or is already
  * compacted.
  */
-export function takeSnapshot(step: StepState, upTo: LogIndex): void {
+export function takeSnapshot(step: StepInProgress, upTo: LogIndex): void {
   const { node, rules } = step;
   const { lastApplied, log } = node;
   if (!rules.mayCompact(upTo, lastApplied, log.snapshotIndex)) {
@@ -43,17 +43,17 @@ export function takeSnapshot(step: StepState, upTo: LogIndex): void {
  * Takes a snapshot once `threshold` entries can be compacted. A leader excludes entries that it retains for a follower (see
  * retention.ts).
  */
-export function takeSnapshotIfDue(step: StepState, threshold: number): void {
+export function takeSnapshotIfDue(step: StepInProgress, threshold: number): void {
   const { node } = step;
-  const upTo = node.role === 'leader' ? compactionLimit(step, threshold) : node.lastApplied;
+  const upTo = node.role === 'leader' ? maxCompactableIndex(step, threshold) : node.lastApplied;
   if (upTo - node.log.snapshotIndex >= threshold) takeSnapshot(step, upTo);
 }
 
 /** Returns the replicated state as of index `upTo`: the current state, or one rebuilt from the last snapshot. */
-function stateAt(step: StepState, upTo: LogIndex): ReplicatedState {
+function stateAt(step: StepInProgress, upTo: LogIndex): StateMachineContents {
   const { node } = step;
   const { config, index: configIndex } = configAt(node.log, node.snapshot, node.bootConfig, upTo);
-  const { dict, sessions } = upTo === node.lastApplied ? node : replayState(step, upTo);
+  const { dict, sessions } = upTo === node.lastApplied ? node : replayStateMachine(step, upTo);
   return { dict, sessions, config, configIndex };
 }
 
@@ -61,7 +61,7 @@ function stateAt(step: StepState, upTo: LogIndex): ReplicatedState {
  * Handles one snapshot chunk on a follower, and installs the snapshot after the last one (Figure 13). The caller has already
  * adopted the message's term if it was higher.
  */
-export function onInstallSnapshot(step: StepState, message: InstallSnapshot): void {
+export function onInstallSnapshot(step: StepInProgress, message: InstallSnapshot): void {
   const { node, rules } = step;
   if (rules.isStale(message.term, node.currentTerm)) {
     refuseChunk(step, message, 0, 'isStale');
@@ -99,7 +99,7 @@ export function onInstallSnapshot(step: StepState, message: InstallSnapshot): vo
  * Returns the data received so far for this chunk's snapshot, or an empty string if it is a different snapshot (Figure 13, rules
  * 2 and 3).
  */
-function receivedData({ node }: StepState, message: InstallSnapshot): string {
+function receivedData({ node }: StepInProgress, message: InstallSnapshot): string {
   const { incoming } = node;
   const same =
     incoming !== null &&
@@ -114,7 +114,7 @@ function receivedData({ node }: StepState, message: InstallSnapshot): string {
  * Replaces the state machine with the snapshot. Later entries stay if the log matches the snapshot, and are discarded otherwise
  * (Figure 13, rules 5–8).
  */
-function installReceivedSnapshot(step: StepState, snapshot: Snapshot): void {
+function installReceivedSnapshot(step: StepInProgress, snapshot: Snapshot): void {
   const { node, rules } = step;
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;
   const last = lastIndex(node.log);
@@ -147,14 +147,14 @@ function installReceivedSnapshot(step: StepState, snapshot: Snapshot): void {
   if (inForce.index !== node.configIndex || !isSameConfig(inForce.config, node.config)) adoptConfig(step, inForce);
 }
 
-function refuseChunk(step: StepState, message: InstallSnapshot, expected: number, rule: 'isStale' | 'sendsSnapshot'): void {
+function refuseChunk(step: StepInProgress, message: InstallSnapshot, expected: number, rule: 'isStale' | 'sendsSnapshot'): void {
   const { from: leader, term: messageTerm, lastIncludedIndex, offset } = message;
   const { currentTerm } = step.node;
   addNote(step, note('chunkRefused', rule, { leader, messageTerm, currentTerm, lastIncludedIndex, offset, expected }));
   replyToChunk(step, message, false, expected);
 }
 
-function replyToChunk(step: StepState, message: InstallSnapshot, installed: boolean, nextOffset: number): void {
+function replyToChunk(step: StepInProgress, message: InstallSnapshot, installed: boolean, nextOffset: number): void {
   const { node } = step;
   sendAfterPersist(step, {
     type: 'InstallSnapshotReply',
@@ -173,10 +173,10 @@ function replyToChunk(step: StepState, message: InstallSnapshot, installed: bool
  * Handles a follower's reply to a snapshot chunk: sends the chunk that it expects next, or resumes sending entries once the
  * snapshot is installed.
  */
-export function onInstallSnapshotReply(step: StepState, message: InstallSnapshotReply): void {
-  const progress = acceptReply(step, message);
+export function onInstallSnapshotReply(step: StepInProgress, message: InstallSnapshotReply): void {
+  const progress = acceptFollowerReply(step, message);
   if (progress === null) return;
-  trackRecovery(step, progress, message);
+  trackSnapshotRecovery(step, progress, message);
   if (message.installed) onInstalled(step, message, progress);
   else if (
     progress.state === 'snapshot' &&
@@ -189,7 +189,7 @@ export function onInstallSnapshotReply(step: StepState, message: InstallSnapshot
 }
 
 /** Advances the follower's matchIndex to the end of the snapshot, and resumes streaming entries. */
-function onInstalled(step: StepState, { from: peer, lastIncludedIndex }: InstallSnapshotReply, progress: Progress): void {
+function onInstalled(step: StepInProgress, { from: peer, lastIncludedIndex }: InstallSnapshotReply, progress: FollowerProgress): void {
   const { node, rules } = step;
   const before = progress.matchIndex;
   const match = rules.matchAfterAck(before, lastIncludedIndex);

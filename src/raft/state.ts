@@ -49,7 +49,7 @@ export interface IncomingSnapshot {
  * A leadership transfer in progress. The old leader keeps this record, even after stepping down, until it knows the result
  * (thesis §3.10).
  */
-export interface PendingTransfer {
+export interface PendingLeadershipTransfer {
   readonly request: RequestId;
   readonly target: NodeId;
   /** The term in which the transfer started. */
@@ -61,7 +61,7 @@ export interface PendingTransfer {
 }
 
 /** A membership change that the leader has accepted but not finished (paper §6, thesis §4). */
-export interface PendingChange {
+export interface PendingMembershipChange {
   readonly request: RequestId;
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
@@ -90,7 +90,7 @@ export interface PendingRead {
 }
 
 /** The leader's record of how far one follower's log is replicated (Figure 2, "Volatile state on leaders"). */
-export interface Progress {
+export interface FollowerProgress {
   nextIndex: LogIndex;
   matchIndex: LogIndex;
   /**
@@ -112,11 +112,11 @@ export interface Progress {
   /** The latest heartbeat round that the follower has acknowledged (thesis §6.4). */
   ackedRound: number;
   /** Set if the follower has needed a snapshot and has kept replying since. The object is replaced, never mutated. */
-  recovery: SnapshotRecovery | null;
+  recovery: FollowerSnapshotCatchUp | null;
 }
 
 /** Tracks a follower that is catching up from a snapshot, so that the leader can retain the entries it needs (see retention.ts). */
-export interface SnapshotRecovery {
+export interface FollowerSnapshotCatchUp {
   /** The last index of the latest snapshot that the follower has replied to. */
   readonly snapshotIndex: LogIndex;
   /** The leader's last index when the follower installed that snapshot or had to start it over. Null if neither has happened. */
@@ -170,11 +170,11 @@ export interface RaftNode {
   /** The number of pre-vote rounds started since this process came up (thesis §9.6). */
   preVoteRound: number;
   // On leaders: a record for every other member, and for new voters that are catching up.
-  progress: Record<NodeId, Progress>;
+  progress: Record<NodeId, FollowerProgress>;
   proposals: PendingProposal[];
   reads: PendingRead[];
-  change: PendingChange | null;
-  transfer: PendingTransfer | null;
+  change: PendingMembershipChange | null;
+  transfer: PendingLeadershipTransfer | null;
   /** On leaders: the number of the current heartbeat round, counted from the start of the term (thesis §6.4). */
   round: number;
   /** On leaders: for each node removed in this term, the heartbeat round of its latest removal. The object is replaced, never mutated. */
@@ -218,7 +218,7 @@ export interface RaftNode {
   prng: Prng;
 
   /** The user code that the node runs. Absent for the built-in implementation. */
-  code?: NodeCode;
+  code?: NodeUserCode;
   /**
    * The state of user code that implements a complete Raft. The fields above then only mirror it. The object is replaced, never
    * mutated.
@@ -227,7 +227,7 @@ export interface RaftNode {
 }
 
 /** User-written code for a node: either a complete Raft implementation or a single rule. */
-export interface NodeCode {
+export interface NodeUserCode {
   /** The source code, in JavaScript or TypeScript. */
   readonly text: string;
   /** If set, the source replaces only the rule of this name in raft/rules.ts, and the built-in implementation does the rest. */

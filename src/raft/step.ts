@@ -2,7 +2,7 @@
 import { lastIndex, truncateFrom } from './log.ts';
 import type { Note } from './notes.ts';
 import type { Rules } from './rules.ts';
-import type { ClientReply, DiskWrite, Outcome } from './contract.ts';
+import type { ClientReply, DiskWrite, NodeStepEffects } from './contract.ts';
 import type { Message } from './messages.ts';
 import type { RaftNode } from './state.ts';
 import type { LocalMs, LogIndex, NodeId, Snapshot, Term } from './types.ts';
@@ -16,7 +16,7 @@ const NO_NOTES: readonly Note[] = [];
  * The context of a step in progress: the node, its rules, the time, and the effects collected so far. The lists are null until
  * first used, since most steps fill only one or two.
  */
-export interface StepState {
+export interface StepInProgress {
   readonly node: RaftNode;
   readonly rules: Rules;
   readonly now: LocalMs;
@@ -39,7 +39,7 @@ export interface StepState {
 }
 
 /** Creates an empty context for a step at the node's local time `now`. */
-export function beginStep(node: RaftNode, rules: Rules, now: LocalMs): StepState {
+export function beginStep(node: RaftNode, rules: Rules, now: LocalMs): StepInProgress {
   return {
     node,
     rules,
@@ -60,31 +60,31 @@ export function beginStep(node: RaftNode, rules: Rules, now: LocalMs): StepState
 }
 
 /** Queues `message` to be sent without waiting for the disk. Only for messages that promise nothing about persistent state. */
-export function sendNow(step: StepState, message: Message): void {
+export function sendNow(step: StepInProgress, message: Message): void {
   if (step.sendNow === null) step.sendNow = [message];
   else step.sendNow.push(message);
 }
 
 /** Queues `message` to be sent once all writes issued so far are durable (Figure 2, "updated on stable storage before responding"). */
-export function sendAfterPersist(step: StepState, message: Message): void {
+export function sendAfterPersist(step: StepInProgress, message: Message): void {
   if (step.sendAfterPersist === null) step.sendAfterPersist = [message];
   else step.sendAfterPersist.push(message);
 }
 
 /** Queues the reply to a client request. */
-export function replyToClient(step: StepState, reply: ClientReply): void {
+export function replyToClient(step: StepInProgress, reply: ClientReply): void {
   if (step.replies === null) step.replies = [reply];
   else step.replies.push(reply);
 }
 
 /** Records a note that explains a decision of this step. */
-export function addNote(step: Pick<StepState, 'notes'>, reason: Note): void {
+export function addNote(step: Pick<StepInProgress, 'notes'>, reason: Note): void {
   if (step.notes === null) step.notes = [reason];
   else step.notes.push(reason);
 }
 
 /** Returns the step's `Outcome`, including disk writes for any persistent state that changed. */
-export function finishStep(step: StepState): Outcome {
+export function finishStep(step: StepInProgress): NodeStepEffects {
   const persist =
     step.hardStateChanged || step.appendedFrom !== null || step.truncatedFrom !== null || step.snapshot !== null
       ? buildDiskWrites(step)
@@ -131,7 +131,7 @@ export function nextAuxiliaryDeadline({
 }
 
 /** Removes the entries at and above `cut`, schedules the truncation for the disk, and lowers the durable indexes to match. */
-export function truncateLog(step: StepState, cut: LogIndex): void {
+export function truncateLog(step: StepInProgress, cut: LogIndex): void {
   const { node } = step;
   truncateFrom(node.log, cut);
   step.truncatedFrom = cut;
@@ -139,7 +139,7 @@ export function truncateLog(step: StepState, cut: LogIndex): void {
   for (const write of node.writes) write.lastIndex = Math.min(write.lastIndex, cut - 1);
 }
 
-function buildDiskWrites(step: StepState): DiskWrite[] {
+function buildDiskWrites(step: StepInProgress): DiskWrite[] {
   const { node, rules } = step;
   const append =
     step.appendedFrom === null

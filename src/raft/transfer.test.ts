@@ -17,7 +17,7 @@ import {
   noteKindsOf,
 } from './node.testkit.ts';
 import { paperRules } from './rules.ts';
-import type { Outcome } from './contract.ts';
+import type { NodeStepEffects } from './contract.ts';
 import type { RaftNode } from './state.ts';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -30,7 +30,7 @@ function leading(is: TestNodeSpec = {}, acked = false): RaftNode {
   return node;
 }
 
-const transfer = (node: RaftNode, target: string, now = 1000, request = 7): Outcome =>
+const transfer = (node: RaftNode, target: string, now = 1000, request = 7): NodeStepEffects =>
   feedInput(node, { kind: 'transfer', request, target }, now);
 
 describe('a transfer', () => {

@@ -8,8 +8,8 @@ import { note } from './notes.ts';
 import type { TransferFailureReason } from './failureReasons.ts';
 import { sendEntriesTo } from './replication.ts';
 import { refuseRequest, refuseUnlessLeader } from './rejections.ts';
-import { addNote, replyToClient, sendNow, type StepState } from './step.ts';
-import type { PendingTransfer } from './state.ts';
+import { addNote, replyToClient, sendNow, type StepInProgress } from './step.ts';
+import type { PendingLeadershipTransfer } from './state.ts';
 import type { ClientReply } from './contract.ts';
 import type { NodeId, RequestId } from './types.ts';
 
@@ -17,7 +17,7 @@ import type { NodeId, RequestId } from './types.ts';
  * Handles a client's request to transfer leadership to `target`. Refused unless this node is the leader, the target is another
  * voter, and no transfer is in progress.
  */
-export function requestTransfer(step: StepState, request: RequestId, target: NodeId): void {
+export function requestTransfer(step: StepInProgress, request: RequestId, target: NodeId): void {
   const { node, now } = step;
   if (refuseUnlessLeader(step, request, 'transfer')) return;
   const reason = validateTransfer(step, target);
@@ -33,7 +33,7 @@ export function requestTransfer(step: StepState, request: RequestId, target: Nod
   if (matchIndex < lastIndex(node.log)) sendEntriesTo(step, target);
 }
 
-function validateTransfer(step: StepState, target: NodeId): TransferFailureReason | null {
+function validateTransfer(step: StepInProgress, target: NodeId): TransferFailureReason | null {
   const { node } = step;
   const { id, config, transfer } = node;
   if (target === id) return { kind: 'leadsAlready', node: id };
@@ -47,7 +47,7 @@ function validateTransfer(step: StepState, target: NodeId): TransferFailureReaso
  * Sends TimeoutNow once the target has the whole log, which also invalidates the leader's lease (thesis §6.4.1). Abandons the
  * transfer if the target is no longer a voter.
  */
-export function advanceTransfer(step: StepState, transfer: PendingTransfer): void {
+export function advanceTransfer(step: StepInProgress, transfer: PendingLeadershipTransfer): void {
   const { node } = step;
   const { target, told } = transfer;
   if (!node.config.voters.includes(target)) {
@@ -66,7 +66,7 @@ export function advanceTransfer(step: StepState, transfer: PendingTransfer): voi
  * Ends a transfer whose deadline has passed. A node that still leads reports `refused` and carries on; one that has stepped down
  * reports `unknown`.
  */
-export function expireTransfer(step: StepState): void {
+export function expireTransfer(step: StepInProgress): void {
   const { node, now } = step;
   const { transfer } = node;
   if (transfer === null || transfer.deadline > now) return;
@@ -85,7 +85,7 @@ export function expireTransfer(step: StepState): void {
  * next term, the target can't have led, so it is `refused`. If terms were skipped, the target may have led in between, so it is
  * `unknown`.
  */
-export function concludeTransfer(step: StepState, transfer: PendingTransfer, leader: NodeId): void {
+export function concludeTransfer(step: StepInProgress, transfer: PendingLeadershipTransfer, leader: NodeId): void {
   const { node } = step;
   const { target, term } = transfer;
   if (leader === target) {
@@ -99,14 +99,14 @@ export function concludeTransfer(step: StepState, transfer: PendingTransfer, lea
   else endTransfer(step, transfer, 'refused', reason);
 }
 
-function endTransferAsUnknown(step: StepState, transfer: PendingTransfer, reason: TransferFailureReason): void {
+function endTransferAsUnknown(step: StepInProgress, transfer: PendingLeadershipTransfer, reason: TransferFailureReason): void {
   addNote(step, note('requestLost', 'leaderLost', { request: transfer.request, op: 'transfer' }));
   endTransfer(step, transfer, 'unknown', reason);
 }
 
 function endTransfer(
-  step: StepState,
-  { request }: PendingTransfer,
+  step: StepInProgress,
+  { request }: PendingLeadershipTransfer,
   status: ClientReply['status'],
   reason: TransferFailureReason | null,
 ): void {

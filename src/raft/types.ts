@@ -31,14 +31,14 @@ export type ClientId = Flavor<string, 'ClientId'>;
  * The client name and sequence number that identify a command, so that retries are deduplicated. Without them, a retry counts as
  * a new command (thesis §6.3).
  */
-export interface SessionFields {
+export interface ClientSessionFields {
   readonly client?: ClientId;
   /** The command's sequence number within the client's session, starting at 1. A client has one command outstanding at a time. */
   readonly seq?: number;
 }
 
 /** A client's write to the replicated key-value store: set, delete, compare-and-set, or append to a list. */
-export type DictCommand = SessionFields &
+export type DictCommand = ClientSessionFields &
   (
     | { readonly set: readonly [key: string, value: string] }
     | { readonly delete: string }
@@ -70,7 +70,7 @@ export type ClientRequest =
   | { readonly op: 'change'; readonly voters: readonly NodeId[]; readonly learners: readonly NodeId[] }
   /** A leadership transfer (thesis §3.10). */
   | { readonly op: 'transfer'; readonly target: NodeId };
-export type RequestOp = ClientRequest['op'];
+export type ClientRequestKind = ClientRequest['op'];
 
 /**
  * The result of a successful request: null for set, whether the key existed for delete, whether it swapped for cas, the new
@@ -103,7 +103,7 @@ export interface Snapshot {
 }
 
 /** A read-only view of a `Log`. */
-export interface LogView {
+export interface ReadonlyLog {
   readonly entries: readonly Entry[];
   readonly snapshotIndex: LogIndex;
   readonly snapshotTerm: Term;

@@ -3,9 +3,9 @@
 
 import { heapRemoveWhere } from '../base/heap.ts';
 import { nextDurationMs } from '../base/prng.ts';
-import type { ClientReply, Outcome } from '../raft/contract.ts';
+import type { ClientReply, NodeStepEffects } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
-import type { LostRequestReason } from '../raft/failureReasons.ts';
+import type { RequestAbortReason } from '../raft/failureReasons.ts';
 import type { LocalMs } from '../raft/types.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
@@ -24,7 +24,7 @@ import { nextStallChangeAt } from './slowness.ts';
  * Carries out a step's `outcome`: sends its messages, schedules its writes and sets its deadline. Messages in `sendAfterPersist`
  * wait for the node's last pending write, or are sent at once if there is none.
  */
-export function applyOutcome(state: SimulationState, draft: EventDraft, slot: NodeSlot, outcome: Outcome): void {
+export function applyOutcome(state: SimulationState, draft: EventDraft, slot: NodeSlot, outcome: NodeStepEffects): void {
   const { id } = draft.event;
   for (const message of draft.gated) send(state, draft, message);
   for (const message of outcome.sendNow) send(state, draft, message);
@@ -89,7 +89,7 @@ export function timerDueAt(state: SimulationState, { deadline, status, clock }: 
  * Kills a node's process, discarding its memory, its inbox and its pending writes. Returns the failure replies for its pending
  * client requests.
  */
-export function stopProcess(state: SimulationState, slot: NodeSlot, reason: LostRequestReason): ClientReply[] {
+export function stopProcess(state: SimulationState, slot: NodeSlot, reason: RequestAbortReason): ClientReply[] {
   slot.status = 'down';
   slot.node = null;
   slot.writes = [];

@@ -3,7 +3,7 @@
  * its fsync completes, and a crash loses the writes that haven't.
  */
 import type { DiskWrite } from '../raft/contract.ts';
-import { cloneLog, compactLog, emptyLog, putEntry, truncateFrom } from '../raft/log.ts';
+import { cloneLog, compactLog, emptyLog, appendOrOverwriteEntry, truncateFrom } from '../raft/log.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Disk } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
@@ -45,6 +45,6 @@ export function applyDiskWrite(disk: Disk, write: DiskWrite): void {
     disk.snapshot = write.snapshot;
     compactLog(disk.log, write.snapshot.lastIncludedIndex, write.snapshot.lastIncludedTerm);
   }
-  for (const entry of write.append) putEntry(disk.log, entry);
+  for (const entry of write.append) appendOrOverwriteEntry(disk.log, entry);
   if (write.fields !== undefined) disk.fields = write.fields;
 }

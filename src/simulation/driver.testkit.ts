@@ -1,5 +1,5 @@
 /** Runs a simulation with its nodes in the same thread, for the tests of this folder. They can't use src/hosts, which is a higher layer. */
-import { createNode, step } from '../raft/node.ts';
+import { createNode, stepRaftNode } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { MessageType } from '../raft/messages.ts';
 import type { RaftNode } from '../raft/state.ts';
@@ -62,7 +62,7 @@ export class SimulationDriver {
         this.simulation.complete(null, node);
       } else {
         const node = this.node(work.id);
-        this.simulation.complete(step(node, work.input, this.#rules), node);
+        this.simulation.complete(stepRaftNode(node, work.input, this.#rules), node);
       }
     } catch (error) {
       this.simulation.fail(error instanceof Error ? error.message : String(error));

@@ -1,7 +1,7 @@
 /** Tracks client requests, from their submission to a node until the reply (paper §8). */
 import { unreachable } from '../base/assert.ts';
 import type { ClientReply, NodeInput } from '../raft/contract.ts';
-import type { LostRequestReason } from '../raft/failureReasons.ts';
+import type { RequestAbortReason } from '../raft/failureReasons.ts';
 import type { LocalMs, NodeId, RequestId } from '../raft/types.ts';
 import type { RequestCommand } from '../trace/command.ts';
 import { requestReceiver, toClientRequest } from '../trace/request.ts';
@@ -61,7 +61,7 @@ export function resolveRequests(state: SimulationState, replies: readonly Client
  * Fails all pending requests of node `id`, whose process has died, and returns the replies. Reads are `refused`; all others are
  * `unknown`, since they may still take effect.
  */
-export function abandonRequests(state: SimulationState, id: NodeId, reason: LostRequestReason): ClientReply[] {
+export function abandonRequests(state: SimulationState, id: NodeId, reason: RequestAbortReason): ClientReply[] {
   const replies: ClientReply[] = state.requests
     .filter((record) => record.status === 'pending' && record.to === id)
     .map((record) => ({

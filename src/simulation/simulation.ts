@@ -14,7 +14,7 @@ import { assert, assertDefined } from '../base/assert.ts';
 import { heapPop } from '../base/heap.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import { nextDeadline } from '../raft/step.ts';
-import type { Outcome } from '../raft/contract.ts';
+import type { NodeStepEffects } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LocalMs, NodeId } from '../raft/types.ts';
 import type { ClientActor, ClientOperation } from '../trace/client.ts';
@@ -329,7 +329,7 @@ export class Simulation {
    * Finishes the current event with the result of its work. Pass the outcome and the node after a `step`, only the node after a
    * `start`, and nulls after `none` and `stop`.
    */
-  complete(outcome: Outcome | null, memory: RaftNode | null): void {
+  complete(outcome: NodeStepEffects | null, memory: RaftNode | null): void {
     const state = this.#state;
     const draft = assertDefined(this.#draft, 'an event under way');
     const { slot, event } = draft;

@@ -5,7 +5,7 @@
 import type { Prng } from '../base/prng.ts';
 import { cloneNode } from '../raft/clone.ts';
 import type { NodeStartParams } from '../raft/node.ts';
-import type { NodeCode, RaftNode } from '../raft/state.ts';
+import type { NodeUserCode, RaftNode } from '../raft/state.ts';
 import type { LocalMs, LogIndex, NodeId, RequestId } from '../raft/types.ts';
 import type { RequestCommand, Slowness, Stall } from '../trace/command.ts';
 import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
@@ -62,7 +62,7 @@ export interface NodeSlot extends ObservedNode {
   /** The number of times that the process has died. Each incarnation gets its own random stream. */
   incarnation: number;
   /** User code assigned by a `code` command. `isCodeNew` is true until the process has received it. */
-  code?: NodeCode;
+  code?: NodeUserCode;
   isCodeNew?: boolean;
 }
 
@@ -130,7 +130,7 @@ export function startParamsOf(setup: RunSetup, slot: NodeSlot, now: VirtualMs, c
 }
 
 /** Returns the user code that the node runs, or will run when it starts. Undefined if it runs the built-in implementation. */
-export function userCodeOf({ code }: ClusterSetup, slot: NodeSlot): NodeCode | undefined {
+export function userCodeOf({ code }: ClusterSetup, slot: NodeSlot): NodeUserCode | undefined {
   if (code === undefined || slot.code !== undefined) return slot.code;
   const { nodes, ...nodeCode } = code;
   return nodes?.includes(slot.id) === false ? undefined : nodeCode;

@@ -21,14 +21,14 @@ import {
   type TestNodeSpec,
   noteKindsOf,
 } from '../raft/node.testkit.ts';
-import type { Outcome } from '../raft/contract.ts';
+import type { NodeStepEffects } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
 import type { RaftNode } from '../raft/state.ts';
 import { SimulationDriver, testRunSetup } from '../simulation/driver.testkit.ts';
 import { brokenVariants } from './brokenVariants.ts';
 import { type FeatureScenario, featureScenarios } from './featureScenarios.ts';
 
-const replies = ({ sendAfterPersist }: Outcome): readonly Message[] => sendAfterPersist;
+const replies = ({ sendAfterPersist }: NodeStepEffects): readonly Message[] => sendAfterPersist;
 
 function granted(node: RaftNode, message: Partial<Message> & object, rules: Rules): boolean {
   const [reply] = replies(deliver(node, requestVote(message as object), 0, rules));

@@ -24,7 +24,7 @@ import {
   testOptions,
   noteKindsOf,
 } from '../raft/node.testkit.ts';
-import type { Outcome } from '../raft/contract.ts';
+import type { NodeStepEffects } from '../raft/contract.ts';
 import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { RaftOptions } from '../raft/types.ts';
 
@@ -58,7 +58,7 @@ type FeatureRule =
   | 'isRepeated';
 
 /** Returns the observable part of a step's outcome: the kinds of its notes, its outgoing messages and its client replies. */
-function observableOutcome({ sendNow, sendAfterPersist, replies, notes }: Outcome): unknown {
+function observableOutcome({ sendNow, sendAfterPersist, replies, notes }: NodeStepEffects): unknown {
   return [notes.map(({ what }) => what), sendNow.length, sendAfterPersist, replies.map(({ status, result }) => [status, result])];
 }
 
@@ -69,7 +69,7 @@ function createLeader(rules: Rules, options: Partial<RaftOptions> = {}): RaftNod
   return node;
 }
 
-const ack = (node: RaftNode, from: string, matchIndex: number, now: number, rules: Rules): Outcome =>
+const ack = (node: RaftNode, from: string, matchIndex: number, now: number, rules: Rules): NodeStepEffects =>
   deliver(node, appendReply({ from, term: 2, matchIndex, prevLogIndex: matchIndex, round: node.round }), now, rules);
 
 /**

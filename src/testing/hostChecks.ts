@@ -8,9 +8,9 @@ import { bootNodes, runUntilTimeAsync } from '../hosts/drive.ts';
 import { NodeFailure, type NodeHost, type ProcessLost } from '../hosts/host.ts';
 import { startInlineRun, runToEventCount, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { cloneNode } from '../raft/clone.ts';
-import { createNode, step, type NodeStartParams } from '../raft/node.ts';
+import { createNode, stepRaftNode, type NodeStartParams } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
-import type { NodeInput, Outcome } from '../raft/contract.ts';
+import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
 import { Simulation } from '../simulation/simulation.ts';
@@ -107,23 +107,23 @@ class ComparingHost implements NodeHost {
     return this.#host.adopt(memory);
   }
 
-  async step(id: NodeId, input: NodeInput): Promise<Outcome> {
+  async step(id: NodeId, input: NodeInput): Promise<NodeStepEffects> {
     const outcome = await this.#host.step(id, input);
     this.#compare(id, input, outcome);
     return outcome;
   }
 
-  async steps(id: NodeId, inputs: readonly NodeInput[]): Promise<readonly Outcome[]> {
+  async steps(id: NodeId, inputs: readonly NodeInput[]): Promise<readonly NodeStepEffects[]> {
     const outcomes = await this.#host.steps(id, inputs);
     if (outcomes.length < 1 || outcomes.length > inputs.length) throw new Error(`${outcomes.length} outcomes for ${inputs.length} steps`);
     outcomes.forEach((outcome, i) => this.#compare(id, inputs[i] as NodeInput, outcome));
     return outcomes;
   }
 
-  #compare(id: NodeId, input: NodeInput, outcome: Outcome): void {
+  #compare(id: NodeId, input: NodeInput, outcome: NodeStepEffects): void {
     const known = this.#nodes.get(id);
     if (known === undefined) throw new Error(`${id} was never started`);
-    assertEqual(outcome, step(known.core, input, paperRules), `outcome of ${input.kind} at ${id}`);
+    assertEqual(outcome, stepRaftNode(known.core, input, paperRules), `outcome of ${input.kind} at ${id}`);
     known.expected.push(cloneNode(known.core));
   }
 

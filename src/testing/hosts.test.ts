@@ -3,7 +3,7 @@ import { InlineHost } from '../hosts/inline/inlineHost.ts';
 import { createNodeWorkerHandler } from '../hosts/worker/nodeProcess.ts';
 import type { MessagePortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
-import type { NodeInput, Outcome } from '../raft/contract.ts';
+import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
 import { hostChecks, runHostChecks } from './hostChecks.ts';
 import { describeHostContract } from './hostContract.ts';
@@ -37,7 +37,7 @@ describeHostContract('WorkerHost without its threads', () => new WorkerHost());
 
 it('the contract sees a host that loses a part of the memory', async () => {
   class Forgetful extends InlineHost {
-    override step(id: NodeId, input: NodeInput): Outcome {
+    override step(id: NodeId, input: NodeInput): NodeStepEffects {
       const outcome = super.step(id, input);
       this.memory(id).votes = {};
       return outcome;

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { CheckedRun } from '../fuzzer/checkedRun.ts';
 import type { ObservedNodeMemory } from '../checking/logView.ts';
-import type { NoteKind, NoteValues } from '../raft/notes.ts';
+import type { NoteKind, NoteValuesByKind } from '../raft/notes.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeId, RaftOptions } from '../raft/types.ts';
 import { testRunSetup } from '../simulation/driver.testkit.ts';
@@ -88,9 +88,9 @@ class BusyCluster {
     return this.#run.simulation.observed.find((each) => each.id === id)?.node ?? expect.fail(`${id} is down`);
   }
 
-  notes<K extends NoteKind>(what: K, of?: NodeId): NoteValues[K][] {
+  notes<K extends NoteKind>(what: K, of?: NodeId): NoteValuesByKind[K][] {
     const notes = this.events.flatMap((event) => (of === undefined || event.node === of ? event.notes : []));
-    return notes.filter((note) => note.what === what).map(({ values }) => values as NoteValues[K]);
+    return notes.filter((note) => note.what === what).map(({ values }) => values as NoteValuesByKind[K]);
   }
 
   get installs(): number {

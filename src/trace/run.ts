@@ -2,7 +2,7 @@
  * Defines a run (version, seed, cluster, settings and recorded commands) and the defaults for new runs. A run contains everything
  * that the simulation needs to reproduce the same trace.
  */
-import type { NodeCode } from '../raft/state.ts';
+import type { NodeUserCode } from '../raft/state.ts';
 import type { Entry, LogIndex, NodeId, RaftOptions, Term } from '../raft/types.ts';
 import type { DiskSettings, NetworkSettings, RecordedCommand } from './command.ts';
 
@@ -20,7 +20,7 @@ export interface PreparedNode {
 }
 
 /** The user code of a cluster, and the nodes that run it. */
-export interface ClusterCode extends NodeCode {
+export interface ClusterCode extends NodeUserCode {
   /** The nodes that run the code, while the others run the built-in implementation. Defaults to all nodes. */
   readonly nodes?: readonly NodeId[];
 }

@@ -13,9 +13,9 @@ import type {
   LogIndex,
   NodeId,
   ReadMode,
-  RequestOp,
+  ClientRequestKind,
   Role,
-  SessionFields,
+  ClientSessionFields,
   Term,
 } from '../raft/types.ts';
 import type { ClientSettings } from './client.ts';
@@ -52,7 +52,7 @@ export interface ConfigurationDocument {
  * A write to the key-value store. Give at most one of `set`, `delete`, `cas` and `append`, optionally with `client` and `seq`;
  * with none, it is a no-op.
  */
-export interface CommandDocument extends SessionFields {
+export interface CommandDocument extends ClientSessionFields {
   /** Sets a key to a value: [key, value]. */
   readonly set?: readonly [key: string, value: string];
   /** Deletes this key. */
@@ -325,7 +325,7 @@ export interface ScenarioState {
   }[];
   /** All client requests, in the order in which they reached a node. */
   readonly requests: readonly {
-    readonly op: RequestOp;
+    readonly op: ClientRequestKind;
     readonly to: NodeId;
     readonly status: 'ok' | 'refused' | 'pending' | 'unknown';
     readonly result: ClientReply['result'];

@@ -6,7 +6,7 @@
 import type { NodeInput } from '../raft/contract.ts';
 import { entryAt, lastIndex, lastTerm, termAt } from '../raft/log.ts';
 import type { AppendEntries, AppendEntriesReply, InstallSnapshot, Message, RequestVote, RequestVoteReply } from '../raft/messages.ts';
-import { note, type Note, type NoteValues } from '../raft/notes.ts';
+import { note, type Note, type NoteValuesByKind } from '../raft/notes.ts';
 import { paperRules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
@@ -148,7 +148,7 @@ function noteVoteRequest(context: NoteContext, inbound: RequestVote): void {
   else notes.push(note(reply.voteGranted ? 'voteGranted' : 'voteRefused', rule, values));
 }
 
-function noteDeviation({ step, notes }: NoteContext, did: NoteValues['unlikePaper']['did'], rule: Note['rule']): void {
+function noteDeviation({ step, notes }: NoteContext, did: NoteValuesByKind['unlikePaper']['did'], rule: Note['rule']): void {
   notes.push(note('unlikePaper', rule, { did, peer: step.inbound?.from ?? null }));
 }
 

@@ -12,7 +12,7 @@ import { note } from '../raft/notes.ts';
 import { applyEntry } from '../raft/replicatedState.ts';
 import { paperRules } from '../raft/rules.ts';
 import { decodeSnapshotState } from '../raft/snapshotState.ts';
-import type { Progress, RaftNode } from '../raft/state.ts';
+import type { FollowerProgress, RaftNode } from '../raft/state.ts';
 import { addNote } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raft/types.ts';
 import { findClosestSpelling } from '../base/spelling.ts';
@@ -264,7 +264,7 @@ function syncProgress({ process, inbound, now, sendNow, sendAfterPersist }: User
   }
 }
 
-function initialProgress({ log }: RaftNode, now: LocalMs): Progress {
+function initialProgress({ log }: RaftNode, now: LocalMs): FollowerProgress {
   const unused = { inflight: [], snapshotIndex: 0, snapshotOffset: 0, ackedRound: 0, recovery: null };
   return { nextIndex: lastIndex(log) + 1, matchIndex: 0, state: 'stream', rollbacks: 0, heardAt: now, sentAgainAt: now, ...unused };
 }

@@ -3,10 +3,10 @@
  * code by passing `createUserCodeProgram` to `allowUserCode`.
  */
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
-import type { NodeInput, Outcome } from '../raft/contract.ts';
-import { createNode, step, type NodeStartParams } from '../raft/node.ts';
+import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
+import { createNode, stepRaftNode, type NodeStartParams } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import type { NodeCode, RaftNode } from '../raft/state.ts';
+import type { NodeUserCode, RaftNode } from '../raft/state.ts';
 import type { SourceCheckResult, Diagnostic } from '../trace/userCodeReport.ts';
 import type { ClusterCode } from '../trace/run.ts';
 import { findLintWarnings } from './lintWarnings.ts';
@@ -27,11 +27,11 @@ export interface UserCodeLoader {
  * complete Raft. The choice is part of the node's state, so hosts needn't know when it changes.
  */
 export class UserCodeProgram implements NodeProgram {
-  readonly #code: NodeCode;
+  readonly #code: NodeUserCode;
   readonly #nodes: ClusterCode['nodes'];
   readonly #rules: Rules;
   readonly #loader: UserCodeLoader;
-  #lastLoaded: { readonly code: NodeCode; readonly module: UserRaftModule | null; readonly rules: Rules } | null = null;
+  #lastLoaded: { readonly code: NodeUserCode; readonly module: UserRaftModule | null; readonly rules: Rules } | null = null;
 
   constructor({ nodes, ...code }: ClusterCode, rules: Rules, loader: UserCodeLoader) {
     this.#code = code;
@@ -60,14 +60,14 @@ export class UserCodeProgram implements NodeProgram {
     }
   }
 
-  step(node: RaftNode, input: NodeInput): Outcome {
+  step(node: RaftNode, input: NodeInput): NodeStepEffects {
     if (input.code !== undefined) node.code = input.code;
-    if (node.code === undefined) return step(node, input, this.#rules);
+    if (node.code === undefined) return stepRaftNode(node, input, this.#rules);
     const { module, rules } = this.#load(node.code);
-    return module === null ? step(node, input, rules) : stepUserNode(node, input, module, input.code !== undefined);
+    return module === null ? stepRaftNode(node, input, rules) : stepUserNode(node, input, module, input.code !== undefined);
   }
 
-  #load(code: NodeCode): { readonly module: UserRaftModule | null; readonly rules: Rules } {
+  #load(code: NodeUserCode): { readonly module: UserRaftModule | null; readonly rules: Rules } {
     const { text, rule } = code;
     if (this.#lastLoaded?.code.text === text && this.#lastLoaded.code.rule === rule) return this.#lastLoaded;
     const rules = rule === undefined ? this.#rules : { ...this.#rules, [rule]: this.#loader.rule(text, rule) };

@@ -3,18 +3,18 @@
  * methods that they call on `node`, and returns the same kind of outcome as the built-in core.
  */
 import { nextFloat } from '../base/prng.ts';
-import type { NodeInput, Outcome } from '../raft/contract.ts';
+import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
 import { entryAt, lastIndex, lastTerm, termAt } from '../raft/log.ts';
 import type { InstallSnapshot, Message, PreVote } from '../raft/messages.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import { note } from '../raft/notes.ts';
-import { replayState } from '../raft/replicatedState.ts';
+import { replayStateMachine } from '../raft/replicatedState.ts';
 import { becomeFollower } from '../raft/roles.ts';
 import { paperRules } from '../raft/rules.ts';
 import { encodeSnapshotState } from '../raft/snapshotState.ts';
 import type { RaftNode } from '../raft/state.ts';
 import { addNote, beginStep, nextDeadline } from '../raft/step.ts';
-import type { Command, LocalMs, LogIndex, NodeId, RequestId, RequestOp, SessionFields } from '../raft/types.ts';
+import type { Command, LocalMs, LogIndex, NodeId, RequestId, ClientRequestKind, ClientSessionFields } from '../raft/types.ts';
 import { resetRuntimeChecks, runtimeCheckState, callUserCode, throwDiagnostic } from './runtimeChecks.ts';
 import { formatAsJsLiteral } from './describeValue.ts';
 import { LOOP_AND_CALL_BUDGET, type UnvalidatedUserObject } from './loadCode.ts';
@@ -179,7 +179,7 @@ export function switchToUserCode(
  * true if the node ran a different source before this input.
  * @throws UserCodeError
  */
-export function stepUserNode(memory: RaftNode, input: NodeInput, module: UserRaftModule, codeChanged: boolean): Outcome {
+export function stepUserNode(memory: RaftNode, input: NodeInput, module: UserRaftModule, codeChanged: boolean): NodeStepEffects {
   const replies = memory.own === undefined ? switchToUserCode(memory, module, null, input.now).replies : null;
   const inbound = input.kind === 'message' ? input.message : null;
   const size = lastIndex(memory.log) - memory.log.snapshotIndex + (inbound?.type === 'AppendEntries' ? inbound.entries.length : 0);
@@ -350,7 +350,7 @@ function joinChunks(step: UserStepEffectCollector, chunk: InstallSnapshot): Inst
  * Passes a client command to `onCommand`. The command counts as accepted if the node appends it, or is leader and may append it
  * later. Otherwise the client is redirected to the leader (paper §8).
  */
-function handleCommand(step: UserStepEffectCollector, request: RequestId, op: RequestOp, given: Command): void {
+function handleCommand(step: UserStepEffectCollector, request: RequestId, op: ClientRequestKind, given: Command): void {
   const { process } = step;
   const { memory, node } = process;
   const command = extractClientCommand(given);
@@ -366,7 +366,7 @@ function handleCommand(step: UserStepEffectCollector, request: RequestId, op: Re
   redirectClient(step, request, op);
 }
 
-function redirectClient(step: UserStepEffectCollector, request: RequestId, op: RequestOp): void {
+function redirectClient(step: UserStepEffectCollector, request: RequestId, op: ClientRequestKind): void {
   const { process } = step;
   const { memory, node } = process;
   const { id, role } = memory;
@@ -384,7 +384,7 @@ function redirectClient(step: UserStepEffectCollector, request: RequestId, op: R
  */
 function handleRetriedCommand({ process, replies }: UserStepEffectCollector, request: RequestId, command: Command): boolean {
   const { memory } = process;
-  const { client, seq } = (command ?? {}) as SessionFields;
+  const { client, seq } = (command ?? {}) as ClientSessionFields;
   if (client === undefined) return false;
   const session = memory.sessions.get(client);
   if (session?.expired === false && session.seq === seq) {
@@ -413,7 +413,7 @@ function offerSnapshot(step: UserStepEffectCollector, upTo: LogIndex): void {
   const lastIncludedTerm = termAt(memory.log, upTo);
   const isApplied = paperRules.mayCompact(upTo, Math.min(applied, memory.lastApplied), memory.log.snapshotIndex);
   if (module.handlers['onSnapshot'] === undefined || lastIncludedTerm === null || !isApplied) return;
-  const { dict, sessions } = upTo === applied ? memory : replayState(beginStep(memory, paperRules, step.now), upTo);
+  const { dict, sessions } = upTo === applied ? memory : replayStateMachine(beginStep(memory, paperRules, step.now), upTo);
   const data = encodeSnapshotState({ dict, sessions, config: memory.config, configIndex: 0 });
   callHandler(step, 'onSnapshot', { lastIncludedIndex: upTo, lastIncludedTerm, data });
   applyHandlerEffects(step);

@@ -5,7 +5,7 @@ import { createPrng } from '../../base/prng.ts';
 import type { NodeInput } from '../../raft/contract.ts';
 import { emptyLog } from '../../raft/log.ts';
 import type { Message } from '../../raft/messages.ts';
-import { createNode, step } from '../../raft/node.ts';
+import { createNode, stepRaftNode } from '../../raft/node.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -46,7 +46,7 @@ class InMemoryCluster {
   }
 
   handle(node: RaftNode, input: NodeInput): void {
-    const outcome = step(node, input, paperRules);
+    const outcome = stepRaftNode(node, input, paperRules);
     for (const message of outcome.sendNow) this.#queue.push(message);
     const last = outcome.persist.at(-1);
     if (last !== undefined) this.handle(node, { kind: 'persisted', now: 0, write: last.id });

@@ -5,7 +5,7 @@
 import type { Resumable } from '../../base/resumable.ts';
 import { allowUserCode, BuiltInRaftProgram, type NodeProgram } from '../../hosts/nodeProgram.ts';
 import { applyNodeMemoryPatch } from '../../hosts/worker/memoryPatch.ts';
-import type { NodeInput, Outcome } from '../../raft/contract.ts';
+import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import { createNode, type NodeStartParams } from '../../raft/node.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
@@ -21,7 +21,7 @@ import {
 } from './gradingProtocol.ts';
 import { BadReplyError, ReplyReader } from './readReplies.ts';
 
-const NO_OUTCOME: Outcome = { sendNow: [], persist: [], sendAfterPersist: [], replies: [], notes: [], deadline: null };
+const NO_OUTCOME: NodeStepEffects = { sendNow: [], persist: [], sendAfterPersist: [], replies: [], notes: [], deadline: null };
 
 /** One pass through the tests. It advances as far as the batches received so far allow. */
 class GradingPass {
@@ -73,7 +73,7 @@ class GradingPass {
     };
   }
 
-  #applyReply(node: RaftNode, input: NodeInput | NodeStartParams): Outcome {
+  #applyReply(node: RaftNode, input: NodeInput | NodeStartParams): NodeStepEffects {
     if (this.#ended !== null) return NO_OUTCOME;
     let stop: Error;
     try {

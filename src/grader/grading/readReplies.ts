@@ -9,7 +9,7 @@ import type { MemoryPatch } from '../../hosts/worker/memoryPatch.ts';
 import { extractClientCommand } from '../../userCode/userEntries.ts';
 import { isRecord, isString, isWholeNumber } from '../../base/typeGuards.ts';
 import { standardMessageFieldNames } from '../../userCode/userMessages.ts';
-import type { Outcome } from '../../raft/contract.ts';
+import type { NodeStepEffects } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Entry } from '../../raft/types.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
@@ -24,7 +24,7 @@ export class BadReplyError extends Error {
 export type UserNodeReply =
   | { readonly error: string; readonly slip: Diagnostic | undefined }
   /** `runs` is true if the user code has loaded. `outcome` is null for the reply to a start. */
-  | { readonly runs: boolean; readonly patch: MemoryPatch; readonly outcome: Outcome | null };
+  | { readonly runs: boolean; readonly patch: MemoryPatch; readonly outcome: NodeStepEffects | null };
 
 type Fields = Record<string, unknown>;
 type Check = (value: unknown) => boolean;
@@ -202,12 +202,12 @@ export class ReplyReader {
     };
   }
 
-  #parseOutcome(node: RaftNode, given: unknown): Outcome {
+  #parseOutcome(node: RaftNode, given: unknown): NodeStepEffects {
     requireValid(isOutcome(given), 'a malformed outcome');
     const outcome = given as Record<'persist' | 'sendNow' | 'sendAfterPersist', Fields[]>;
     for (const write of outcome.persist) write['append'] = this.#parseEntries(write['append'], null);
     for (const message of [...outcome.sendNow, ...outcome.sendAfterPersist]) this.#validateMessage(node, message);
-    return given as Outcome;
+    return given as NodeStepEffects;
   }
 
   #validateMessage({ id, config }: RaftNode, message: Fields): void {

@@ -1,7 +1,7 @@
 /** Serialises what the nodes of a student's submission do as lines of JSON, for the grader thread. readReplies.ts parses them. */
 import type { NodeFailure } from '../../hosts/host.ts';
 import type { MemoryPatch } from '../../hosts/worker/memoryPatch.ts';
-import type { Outcome } from '../../raft/contract.ts';
+import type { NodeStepEffects } from '../../raft/contract.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Entry } from '../../raft/types.ts';
 
@@ -41,7 +41,7 @@ export class ReplyWriter {
    * Writes a node's reply to an input. The order of the fields matters: entries must be numbered in the order in which the reader
    * parses them.
    */
-  writeStep(to: string, outcome: Outcome, patch: MemoryPatch): void {
+  writeStep(to: string, outcome: NodeStepEffects, patch: MemoryPatch): void {
     this.writeLine({
       to,
       runs: true,

@@ -3,7 +3,7 @@
  * core can call it with, small values first, and the mistakes that people are known to make. The instructions are in
  * i18n/en/ruleTasks.ts.
  */
-import type { HardState, Rules, TruncationFacts } from '../../raft/rules.ts';
+import type { HardState, Rules, LogTruncationFacts } from '../../raft/rules.ts';
 
 /** Cites a real Raft implementation that once had a given mistake. */
 export interface RealBugReference {
@@ -68,7 +68,7 @@ const truncations = pairs(SAMPLE_NUMBERS, SAMPLE_NUMBERS).flatMap(([prevLogIndex
   pairs([0, 2, 10], [null, ...POSITIVE_NUMBERS])
     .filter(([snapshotIndex]) => Math.max(prevLogIndex, snapshotIndex) <= lastLogIndex)
     .filter(([snapshotIndex, at]) => at === null || (at > Math.max(prevLogIndex, snapshotIndex) && at <= lastLogIndex))
-    .map(([snapshotIndex, firstConflict]): [TruncationFacts] => [{ firstConflict, prevLogIndex, lastLogIndex, snapshotIndex }]),
+    .map(([snapshotIndex, firstConflict]): [LogTruncationFacts] => [{ firstConflict, prevLogIndex, lastLogIndex, snapshotIndex }]),
 );
 
 /**

@@ -8,7 +8,7 @@ import { BuiltInRaftProgram } from '../../hosts/nodeProgram.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { paperRules } from '../../raft/rules.ts';
-import type { NodeId, RequestOp } from '../../raft/types.ts';
+import type { NodeId, ClientRequestKind } from '../../raft/types.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
@@ -37,7 +37,7 @@ export type FailureCausedByRule =
   /** The cluster has no leader, although it has one with the reference rule. */
   | { readonly kind: 'leaderless' }
   /** This client request doesn't succeed, although it does with the reference rule. */
-  | { readonly kind: 'unanswered'; readonly op: RequestOp }
+  | { readonly kind: 'unanswered'; readonly op: ClientRequestKind }
   /** This node commits nothing, although it does with the reference rule. */
   | { readonly kind: 'behind'; readonly node: NodeId };
 
@@ -74,7 +74,7 @@ interface ScenarioResult extends Omit<RuleScenarioOutcome, 'failure'> {
   readonly stopped: NodeId | null;
   readonly isEndless: boolean;
   readonly isLeaderless: boolean;
-  readonly answered: readonly RequestOp[];
+  readonly answered: readonly ClientRequestKind[];
   /** The nodes whose commit index has advanced. */
   readonly committing: readonly NodeId[];
 }

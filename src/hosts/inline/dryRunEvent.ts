@@ -1,7 +1,7 @@
 /** Answers "what would happen if…?" by running a hypothetical event on a copy of the simulation. */
 import { assertDefined } from '../../base/assert.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
-import { dryRunStep, type RuleCall } from '../../raft/dryRun.ts';
+import { dryRunStep, type RecordedRuleCall } from '../../raft/dryRun.ts';
 import { createNode, type NodeStartParams } from '../../raft/node.ts';
 import type { Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
@@ -18,7 +18,7 @@ export interface EventDryRun {
   /** The event as it would appear in the trace. */
   readonly event: TraceEvent;
   /** The rules that the node would evaluate, in order. Empty if the node runs user code. */
-  readonly ruleCalls: readonly RuleCall[];
+  readonly ruleCalls: readonly RecordedRuleCall[];
   /** The copy of the simulation, after the event. */
   readonly copy: Simulation;
 }
@@ -60,7 +60,7 @@ function tryRunUserCode(copy: Simulation, work: NodeWork): boolean {
   return true;
 }
 
-function runBuiltIn(copy: Simulation, work: NodeWork, rules: Rules): readonly RuleCall[] {
+function runBuiltIn(copy: Simulation, work: NodeWork, rules: Rules): readonly RecordedRuleCall[] {
   if (work.op === 'step') {
     // Nothing else refers to the copy's nodes, and the dry run changes only a clone.
     const node = assertDefined(copy.observed.find(({ id }) => id === work.id)?.node, `process ${work.id}`) as Readonly<RaftNode>;

@@ -3,7 +3,7 @@
 
 import { throwMissingValue } from '../../base/assert.ts';
 import { cloneNode } from '../../raft/clone.ts';
-import type { NodeInput, Outcome } from '../../raft/contract.ts';
+import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import type { NodeStartParams } from '../../raft/node.ts';
 import type { Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
@@ -46,7 +46,7 @@ export class InlineHost implements NodeHost {
     return node;
   }
 
-  step(id: NodeId, input: NodeInput): Outcome {
+  step(id: NodeId, input: NodeInput): NodeStepEffects {
     try {
       return this.#program.step(this.memory(id), input);
     } catch (error) {
@@ -55,7 +55,7 @@ export class InlineHost implements NodeHost {
   }
 
   /** Runs only the first input. Batching gains nothing on one thread, and this way `memory` shows the state after each step. */
-  steps(id: NodeId, inputs: readonly NodeInput[]): readonly Outcome[] {
+  steps(id: NodeId, inputs: readonly NodeInput[]): readonly NodeStepEffects[] {
     return inputs.slice(0, 1).map((input) => this.step(id, input));
   }
 

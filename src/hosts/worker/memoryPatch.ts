@@ -10,10 +10,10 @@
  * mirror replays the writes. User code gives no such guarantee, so its patches include log changes.
  */
 import { clonePrng, type Prng } from '../../base/prng.ts';
-import { compactLog, entryAt, putEntry, truncateFrom } from '../../raft/log.ts';
+import { compactLog, entryAt, appendOrOverwriteEntry, truncateFrom } from '../../raft/log.ts';
 import { decodeSnapshotState } from '../../raft/snapshotState.ts';
-import type { IncomingSnapshot, Progress, RaftNode, ClientSession } from '../../raft/state.ts';
-import type { Outcome } from '../../raft/contract.ts';
+import type { IncomingSnapshot, FollowerProgress, RaftNode, ClientSession } from '../../raft/state.ts';
+import type { NodeStepEffects } from '../../raft/contract.ts';
 import type { ClientId, DictCommand, DictValue, Entry, Log, NodeId, Snapshot } from '../../raft/types.ts';
 
 /** The fields of a node that never change, or that need special handling in a patch. */
@@ -74,7 +74,7 @@ export interface MemoryPatch {
   scalars?: Partial<Scalars>;
   votes?: Record<NodeId, boolean>;
   /** The replication progress of each peer for which it changed. */
-  progress?: Record<NodeId, Progress>;
+  progress?: Record<NodeId, FollowerProgress>;
   /** The peers for which only `heardAt` and `ackedRound` changed, with the new values. */
   heard?: Record<NodeId, readonly [heardAt: number, ackedRound: number]>;
   /** Clear all progress before applying `progress`. */
@@ -113,7 +113,7 @@ export interface MemoryPatch {
 export interface PatchBaseline {
   readonly scalars: Scalars;
   votes: Record<NodeId, boolean>;
-  progress: Record<NodeId, Progress>;
+  progress: Record<NodeId, FollowerProgress>;
   proposals: string;
   reads: string;
   roundsBegan: string;
@@ -196,7 +196,7 @@ export function computeNodeMemoryPatch(node: RaftNode, baseline: PatchBaseline):
 }
 
 /** Updates the mirror of a node's memory with the outcome and the patch of one step. */
-export function applyNodeMemoryPatch(mirror: RaftNode, outcome: Outcome, patch: MemoryPatch): void {
+export function applyNodeMemoryPatch(mirror: RaftNode, outcome: NodeStepEffects, patch: MemoryPatch): void {
   if (patch.scalars !== undefined) Object.assign(mirror, patch.scalars);
   if (patch.log !== undefined) {
     const { kept, entries, snapshot = mirror.snapshot, ...ends } = patch.log;
@@ -210,7 +210,7 @@ export function applyNodeMemoryPatch(mirror: RaftNode, outcome: Outcome, patch: 
       mirror.snapshot = write.snapshot;
       compactLog(mirror.log, write.snapshot.lastIncludedIndex, write.snapshot.lastIncludedTerm);
     }
-    for (const entry of write.append) putEntry(mirror.log, entry);
+    for (const entry of write.append) appendOrOverwriteEntry(mirror.log, entry);
   }
   if (patch.restored === true && mirror.snapshot !== null) {
     const { dict, sessions } = decodeSnapshotState(mirror.snapshot);
@@ -340,7 +340,7 @@ function diffProgress(node: RaftNode, baseline: PatchBaseline, patch: MemoryPatc
 }
 
 /** Compares two progress records, ignoring `heardAt` and `ackedRound`. */
-function sameProgress(a: Progress, b: Progress): boolean {
+function sameProgress(a: FollowerProgress, b: FollowerProgress): boolean {
   return (
     a.nextIndex === b.nextIndex &&
     a.matchIndex === b.matchIndex &&
@@ -360,7 +360,7 @@ function sameVotes(a: Record<NodeId, boolean>, b: Record<NodeId, boolean>): bool
   return keys.length === Object.keys(b).length && keys.every((id) => a[id] === b[id]);
 }
 
-function cloneProgress(progress: Record<NodeId, Progress>): Record<NodeId, Progress> {
+function cloneProgress(progress: Record<NodeId, FollowerProgress>): Record<NodeId, FollowerProgress> {
   return Object.fromEntries(Object.entries(progress).map(([peer, known]) => [peer, { ...known, inflight: known.inflight.slice() }]));
 }
 

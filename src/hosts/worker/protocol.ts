@@ -1,6 +1,6 @@
 /** Defines and encodes the messages between `WorkerHost` and a node's worker. Each node has its own `MessagePort`. */
 import type { NodeStartParams } from '../../raft/node.ts';
-import type { NodeInput, Outcome } from '../../raft/contract.ts';
+import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { EntryCodec, EncodedMessage, EncodedWrite } from '../../trace/entryCodec.ts';
 import type { MemoryPatch } from './memoryPatch.ts';
@@ -30,7 +30,7 @@ export type NodeWorkerResponse =
 
 /** The result of one step in a worker: its outcome, and the changes to the node's memory. */
 export interface NodeStepResult {
-  readonly outcome: Outcome;
+  readonly outcome: NodeStepEffects;
   readonly patch: MemoryPatch;
 }
 
@@ -39,7 +39,7 @@ type EncodedInput = Exclude<NodeInput, MessageInput> | (Omit<MessageInput, 'mess
 
 /** A `NodeStepResult` as it is sent: log entries that the receiver already has are replaced with index ranges. */
 interface EncodedStepResult {
-  readonly outcome: Omit<Outcome, 'sendNow' | 'persist' | 'sendAfterPersist'> & {
+  readonly outcome: Omit<NodeStepEffects, 'sendNow' | 'persist' | 'sendAfterPersist'> & {
     readonly sendNow: readonly EncodedMessage[];
     readonly persist: readonly EncodedWrite[];
     readonly sendAfterPersist: readonly EncodedMessage[];

@@ -6,7 +6,7 @@
  */
 import { assert, assertDefined } from '../../base/assert.ts';
 import type { NodeStartParams } from '../../raft/node.ts';
-import type { NodeInput, Outcome } from '../../raft/contract.ts';
+import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { EntryCodec } from '../../trace/entryCodec.ts';
@@ -97,12 +97,12 @@ export class WorkerHost implements NodeHost {
     return this.#bringUp(memory.id, { op: 'adopt', memory, bugs: this.#bugs });
   }
 
-  async step(id: NodeId, input: NodeInput): Promise<Outcome> {
+  async step(id: NodeId, input: NodeInput): Promise<NodeStepEffects> {
     const [outcome] = await this.steps(id, [input]);
     return assertDefined(outcome, `an outcome of ${id}`);
   }
 
-  async steps(id: NodeId, inputs: readonly NodeInput[]): Promise<readonly Outcome[]> {
+  async steps(id: NodeId, inputs: readonly NodeInput[]): Promise<readonly NodeStepEffects[]> {
     const process = assertDefined(this.#processes.get(id), `process ${id}`);
     const response = await this.#send(id, process, encodeInputs(inputs, process.known));
     assert(typeof response === 'string', `${id} was asked for a step and says something else`);

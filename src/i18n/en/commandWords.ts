@@ -3,7 +3,7 @@
  * nodes, cuts links and so on.
  */
 import { unreachable } from '../../base/assert.ts';
-import type { Command, DictCommand, NodeId, SessionFields } from '../../raft/types.ts';
+import type { Command, DictCommand, NodeId, ClientSessionFields } from '../../raft/types.ts';
 import type { DiskSettings, LinkEnd, LinkSettings, RunCommand } from '../../trace/command.ts';
 import { joinTexts, plainText, say, type RichText } from '../text.ts';
 import { truncateText, formatConfigMembers, nodeGroups, formatMs, node, readModeWord } from './nouns.ts';
@@ -21,7 +21,7 @@ export function formatLogEntryCommand(command: Command): string {
 }
 
 /** Formats a command's client and sequence number: `c1 #2`. Null if the command has no session. */
-export function formatClientAndSequence({ client, seq }: SessionFields): string | null {
+export function formatClientAndSequence({ client, seq }: ClientSessionFields): string | null {
   if (client === undefined) return null;
   return seq === undefined ? client : `${client} #${seq}`;
 }

@@ -1,7 +1,7 @@
 // Defines the headings, tables and buttons of the inspector, the panel that shows the selected node, message, link, entry or
 // event. Its answers to "Why?" are in `why/`.
 
-import type { Progress } from '../../raft/state.ts';
+import type { FollowerProgress } from '../../raft/state.ts';
 import type { ClientId, LogIndex, NodeId, RequestId, Term } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { isStaleLeader, lastLogIndex } from '../../session/facts/clusterFacts.ts';
@@ -317,7 +317,7 @@ export const inspectorWords = {
 };
 
 /** Abbreviates a peer's replication state to fit a table column. */
-function peerState(state: Progress['state'], short: boolean): string {
+function peerState(state: FollowerProgress['state'], short: boolean): string {
   if (short) return { probe: 'p', stream: 's', snapshot: 'sn' }[state];
   return state === 'snapshot' ? 'snapsh.' : state;
 }

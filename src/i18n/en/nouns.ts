@@ -2,7 +2,7 @@
 // durations.
 
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
-import type { Configuration, LogIndex, NodeId, ReadMode, RequestOp, Role, Term } from '../../raft/types.ts';
+import type { Configuration, LogIndex, NodeId, ReadMode, ClientRequestKind, Role, Term } from '../../raft/types.ts';
 import type { VoteCount } from '../../session/facts/entryCopies.ts';
 import type { TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
 import { joinTexts, type RichTextLink, type RichTextTemplateArgument, plainText, say, type RichText } from '../text.ts';
@@ -154,7 +154,7 @@ export function readModeWord(mode: ReadMode): string {
 }
 
 /** The noun for each kind of client request, for use inside a sentence. */
-export const requestNouns: Record<RequestOp, string> = {
+export const requestNouns: Record<ClientRequestKind, string> = {
   propose: 'command',
   read: 'read',
   change: 'change of members',

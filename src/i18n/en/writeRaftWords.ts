@@ -10,7 +10,7 @@ import type { RealBugReference } from '../../grader/rules/ruleExercises.ts';
 import type { ObservedRuleCall } from '../../grader/rules/ruleFailure.ts';
 import { type CoursePart, courseParts } from '../../grader/testList.ts';
 import type { TestStatusCounts } from '../../grader/testVerdict.ts';
-import type { RequestOp } from '../../raft/types.ts';
+import type { ClientRequestKind } from '../../raft/types.ts';
 import type { CodeAnswerRow } from '../../session/homework/codeBatch.ts';
 import type { GradingConditions } from '../../session/homework/codeGrade.ts';
 import type { CodeTestResult } from '../../session/homework/codeHomework.ts';
@@ -25,7 +25,7 @@ import { graderWords } from './graderWords.ts';
 import { ruleExerciseTexts } from './ruleTasks.ts';
 import { formatCodeDiagnostic } from './diagnostics.ts';
 
-const request = (op: RequestOp): string => requestNouns[op];
+const request = (op: ClientRequestKind): string => requestNouns[op];
 
 const ruleFailures: SentenceBuildersByKind<NonNullable<RuleExampleRun['failure']>> = {
   broken: ({ violation }) => say`In this run that breaks ${violation.property}.`,

@@ -5,7 +5,17 @@ import { listUnionMembers, type KeysOfUnion } from '../../base/typeLevel.ts';
 import { bugNames } from '../../bugs/registry.ts';
 import { findKnownBug } from '../../bugs/zoo.ts';
 import { paperRules } from '../../raft/rules.ts';
-import type { Command, Configuration, DictCommand, Entry, NodeId, RaftOptions, ReadMode, SessionFields, Term } from '../../raft/types.ts';
+import type {
+  Command,
+  Configuration,
+  DictCommand,
+  Entry,
+  NodeId,
+  RaftOptions,
+  ReadMode,
+  ClientSessionFields,
+  Term,
+} from '../../raft/types.ts';
 import type { DiskSettings, LinkSettings, NetworkSettings } from '../../trace/command.ts';
 import { CLIENT_ID_MAX, CODE_MAX, KEY_MAX, NODES_MAX, VALUE_MAX } from '../../trace/inputLimits.ts';
 import type { ClusterCode, ClusterSetup, PreparedNode, RunSetup } from '../../trace/run.ts';
@@ -35,7 +45,7 @@ import {
 
 // Log commands: the client commands `set`, `delete`, `cas` and `append`, each with an optional session, and the other kinds of entry.
 
-type SessionKey = keyof SessionFields;
+type SessionKey = keyof ClientSessionFields;
 type CommandKey = Exclude<KeysOfUnion<DictCommand>, SessionKey>;
 
 export const COMMAND_KEYS = listUnionMembers<CommandKey>({ set: true, delete: true, cas: true, append: true });
@@ -64,7 +74,7 @@ function readLogCommand(fields: DocumentFields, ids: readonly NodeId[]): Command
 }
 
 /** Reads a session's `client` and `seq`. Returns null if both are absent; one without the other is an error. */
-function readSessionStamp(fields: DocumentFields): SessionFields | null {
+function readSessionStamp(fields: DocumentFields): ClientSessionFields | null {
   if (!SESSION_KEYS.some((key) => fields.has(key))) return null;
   const client = readText(fields.at('client'), "a client's name", CLIENT_ID_MAX);
   if (client === '') rejectValue(fields.at('client'), "a client's name that is not empty");

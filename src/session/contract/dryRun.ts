@@ -2,7 +2,7 @@
  * Result types for dry runs, in which the engine applies an input to a copy of the simulation to find out what would happen. Also
  * defines the node summaries that dry runs and the timeline share.
  */
-import type { RuleCall } from '../../raft/dryRun.ts';
+import type { RecordedRuleCall } from '../../raft/dryRun.ts';
 import type { Note } from '../../raft/notes.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
@@ -79,12 +79,12 @@ export interface DryRunResult {
   /** The event as it would appear in the trace. */
   readonly event: TraceEvent;
   /** The Raft rules that the node would evaluate, in order. */
-  readonly ruleCalls: readonly RuleCall[];
+  readonly ruleCalls: readonly RecordedRuleCall[];
   /**
    * The rule calls and notes that would follow if the rules that reject the input accepted it instead. Null if the input is not
    * rejected.
    */
-  readonly otherwise: { readonly ruleCalls: readonly RuleCall[]; readonly notes: readonly Note[] } | null;
+  readonly otherwise: { readonly ruleCalls: readonly RecordedRuleCall[]; readonly notes: readonly Note[] } | null;
   /** The same event under the paper's rules. Null if no bug is switched on, or none affects this event. */
   readonly paper: TraceEvent | null;
   readonly before: DryRunNodeState;

@@ -1,7 +1,7 @@
 // Defines `Frame`, the snapshot of a simulated cluster that the UI renders. Frames are small plain data, because the engine
 // updates them up to once per animation frame.
 
-import type { PendingChange, PendingRead, PendingTransfer, Progress, ClientSession } from '../../raft/state.ts';
+import type { PendingMembershipChange, PendingRead, PendingLeadershipTransfer, FollowerProgress, ClientSession } from '../../raft/state.ts';
 import type { ClientId, Configuration, DictValue, Entry, LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { ClientActor } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand } from '../../trace/command.ts';
@@ -56,7 +56,7 @@ export interface NodeFrame {
    * For leaders, the replication progress of every other node; otherwise empty. `heardAt` and `sentAgainAt` are converted to
    * virtual time.
    */
-  readonly progress: Readonly<Record<NodeId, Readonly<Progress>>>;
+  readonly progress: Readonly<Record<NodeId, Readonly<FollowerProgress>>>;
   readonly dict: ReadonlyMap<string, DictValue>;
   /** The client sessions that result from the applied entries (dissertation §6.3). */
   readonly sessions: ReadonlyMap<ClientId, ClientSession>;
@@ -212,12 +212,12 @@ export interface IncomingSnapshotFrame {
  * A leadership transfer in progress. `told` is true once TimeoutNow has been sent. `until` is when the leader gives up, or null
  * in manual mode.
  */
-export interface LeaderTransferFrame extends Pick<PendingTransfer, 'request' | 'target' | 'told'> {
+export interface LeaderTransferFrame extends Pick<PendingLeadershipTransfer, 'request' | 'target' | 'told'> {
   readonly until: VirtualMs | null;
 }
 
 /** A configuration change in progress. `catchUp` is null once the configuration entry is in the log. */
-export interface ConfigChangeFrame extends Pick<PendingChange, 'request' | 'voters' | 'learners'> {
+export interface ConfigChangeFrame extends Pick<PendingMembershipChange, 'request' | 'voters' | 'learners'> {
   readonly catchUp: {
     readonly round: number;
     readonly target: LogIndex;

@@ -13,7 +13,7 @@ import { createNodeProgram } from '../../hosts/nodeProgram.ts';
 import type { NodeInput } from '../../raft/contract.ts';
 import { lastIndex, termAt } from '../../raft/log.ts';
 import type { Message } from '../../raft/messages.ts';
-import { step } from '../../raft/node.ts';
+import { stepRaftNode } from '../../raft/node.ts';
 import type { NoteKind } from '../../raft/notes.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
@@ -308,7 +308,7 @@ function stepNodeInstantly(slot: NodeSlot | undefined, input: ElectionInput, at:
   const feed = (next: NodeInput): void => {
     const { sendNow, persist, sendAfterPersist } = code
       ? createNodeProgram({ bugs: [], code }).step(node, { ...next, code })
-      : step(node, next, rules);
+      : stepRaftNode(node, next, rules);
     sent.push(...sendNow);
     for (const { id } of persist) feed({ kind: 'persisted', now, write: id });
     sent.push(...sendAfterPersist);

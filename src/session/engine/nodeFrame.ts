@@ -6,7 +6,7 @@ import { configAt } from '../../raft/configAt.ts';
 import { leaseStartedAt } from '../../raft/leadership.ts';
 import { lastIndex, termAt } from '../../raft/log.ts';
 import { decodeSnapshotState } from '../../raft/snapshotState.ts';
-import type { Progress, RaftNode } from '../../raft/state.ts';
+import type { FollowerProgress, RaftNode } from '../../raft/state.ts';
 import { beginStep } from '../../raft/step.ts';
 import type { ActiveConfig, Entry, LogIndex, Snapshot } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -119,7 +119,7 @@ function configOf({ setup }: Simulation, { node, disk }: ObservedNode, before: N
 }
 
 function peerProgressOf(simulation: Simulation, { id, node }: ObservedNode): NodeFrame['progress'] {
-  const progress: Record<string, Progress> = {};
+  const progress: Record<string, FollowerProgress> = {};
   for (const [peer, known] of Object.entries(node?.progress ?? {})) {
     progress[peer] = {
       ...known,

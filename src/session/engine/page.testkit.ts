@@ -6,9 +6,9 @@ import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
 import { startInlineRun, InlineHost } from '../../hosts/inline/inlineHost.ts';
 import { type NodeProgram, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { cloneNode } from '../../raft/clone.ts';
-import type { NodeInput, Outcome } from '../../raft/contract.ts';
+import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import type { NodeStartParams } from '../../raft/node.ts';
-import type { NodeCode, RaftNode } from '../../raft/state.ts';
+import type { NodeUserCode, RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -45,7 +45,7 @@ export class MirrorHost implements NodeHost {
   constructor(cluster: Pick<ClusterSetup, 'bugs'> = { bugs: [] }) {
     // As in a node worker, each node carries its own code.
     const core = createNodeProgram(cluster);
-    const of = (code: NodeCode | undefined): NodeProgram => (code === undefined ? core : createNodeProgram({ ...cluster, code }));
+    const of = (code: NodeUserCode | undefined): NodeProgram => (code === undefined ? core : createNodeProgram({ ...cluster, code }));
     this.#nodes = new InlineHost({
       create: (start) => of(start.code).create(start),
       step: (node, input) => of(input.code ?? node.code).step(node, input),
@@ -70,7 +70,7 @@ export class MirrorHost implements NodeHost {
     return this.#createMirror(this.#nodes.adopt(memory));
   }
 
-  step(id: NodeId, input: NodeInput): Outcome {
+  step(id: NodeId, input: NodeInput): NodeStepEffects {
     const reason = this.#lost.get(id);
     if (reason !== undefined) throw new ProcessLost(id, reason);
     const outcome = this.#nodes.step(id, input);
@@ -78,7 +78,7 @@ export class MirrorHost implements NodeHost {
     return outcome;
   }
 
-  steps(id: NodeId, inputs: readonly NodeInput[]): readonly Outcome[] {
+  steps(id: NodeId, inputs: readonly NodeInput[]): readonly NodeStepEffects[] {
     return inputs.slice(0, 1).map((input) => this.step(id, input));
   }
 

@@ -1,7 +1,7 @@
 // Searches the event window, which is the range of events around the cursor that the page holds in memory. Also summarises client requests.
 
 import { partitionPoint } from '../../base/partitionPoint.ts';
-import type { Note, NoteKind, NoteValues } from '../../raft/notes.ts';
+import type { Note, NoteKind, NoteValuesByKind } from '../../raft/notes.ts';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
@@ -56,9 +56,9 @@ export function findEventForward(events: EventWindow, after: EventId, predicate:
 export function findNote<K extends NoteKind>(
   event: TraceEvent,
   what: K,
-): { readonly rule: Note['rule']; readonly values: NoteValues[K] } | null {
+): { readonly rule: Note['rule']; readonly values: NoteValuesByKind[K] } | null {
   const found = event.notes.find((note) => note.what === what);
-  return (found as { rule: Note['rule']; values: NoteValues[K] } | undefined) ?? null;
+  return (found as { rule: Note['rule']; values: NoteValuesByKind[K] } | undefined) ?? null;
 }
 
 /** Returns the newest event of `node`, up to event `until`, whose first note of kind `what` matches `predicate`. */
@@ -67,7 +67,7 @@ export function lastEventWithNote<K extends NoteKind>(
   until: EventId,
   node: NodeId,
   what: K,
-  predicate: (values: NoteValues[K]) => boolean = () => true,
+  predicate: (values: NoteValuesByKind[K]) => boolean = () => true,
 ): TraceEvent | null {
   return findEventBackward(events, until, (event) => {
     if (event.node !== node) return false;

@@ -5,7 +5,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { RuleId } from '../../raft/ruleDescriptions.ts';
-import type { Progress } from '../../raft/state.ts';
+import type { FollowerProgress } from '../../raft/state.ts';
 import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts';
@@ -146,7 +146,7 @@ const IGNORED_FIELDS = new Set<string>([
   'heardAt',
   'sentAgainAt',
   'ackedRound',
-] satisfies (keyof NodeFrame | keyof Progress)[]);
+] satisfies (keyof NodeFrame | keyof FollowerProgress)[]);
 
 /** Caches fingerprints. An unchanged node is the same object from one frame to the next. */
 const fingerprints = new WeakMap<NodeFrame, string>();

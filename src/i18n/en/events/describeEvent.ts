@@ -10,7 +10,7 @@
  * are in logNotes.ts, and the rest are here.
  */
 import { unreachable } from '../../../base/assert.ts';
-import type { Note, NoteValues } from '../../../raft/notes.ts';
+import type { Note, NoteValuesByKind } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { ClientStep } from '../../../trace/client.ts';
@@ -85,7 +85,7 @@ const transferSentences = {
     eventSentence(say`${who} gives up handing over to ${node(target)}`, ', which is no longer a voter'),
   changeRests: ({ target }, { who }) =>
     sentenceWithReason(say`${who} puts the change of members on hold until it has handed over`, say`${node(target)} needs the whole log`),
-} satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
+} satisfies Partial<NoteSentenceTable<keyof NoteValuesByKind>>;
 
 // Sentences for the notes about membership changes (paper §6, dissertation chapter 4).
 
@@ -122,7 +122,7 @@ const memberSentences = {
     ),
   changeDone: ({ index, config }, { who }) =>
     sentenceWithReason(say`${who} has changed the members`, say`${entry(index)} is committed, and ${describeClusterConfig(config)}`),
-} satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
+} satisfies Partial<NoteSentenceTable<keyof NoteValuesByKind>>;
 
 /** Says where a configuration came from: a log entry, or the node's initial state. */
 function source(index: LogIndex): RichTextTemplateArgument {
@@ -139,7 +139,7 @@ export interface EventSideEffect {
   readonly numbers: string | null;
 }
 
-const noteSentences: NoteSentenceTable<keyof NoteValues> = {
+const noteSentences: NoteSentenceTable<keyof NoteValuesByKind> = {
   ...electionSentences,
   ...replicationSentences,
   ...snapshotSentences,

@@ -3,7 +3,7 @@
  * §5.4.1; dissertation §4.2.3, §6.2 and §9.6).
  */
 import { unreachable } from '../../../base/assert.ts';
-import type { NoteValues, PreVoteValues } from '../../../raft/notes.ts';
+import type { NoteValuesByKind, PreVoteValues } from '../../../raft/notes.ts';
 import { say, type RichText } from '../../text.ts';
 import { messageWithSender } from '../messageWords.ts';
 import { countWithNoun, formatMs, node, roleWord, term } from '../nouns.ts';
@@ -181,10 +181,10 @@ export const electionSentences = {
         : ['no majority of one half of the joint configuration', null];
     return sentenceWithReason(say`${who} gives up leading ${term(of)}`, `within ${formatMs(timeoutMs)} it heard ${most}`, numbers);
   },
-} satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
+} satisfies Partial<NoteSentenceTable<keyof NoteValuesByKind>>;
 
 function steppedDown(
-  { from, currentTerm, messageTerm }: NoteValues['steppedDown'],
+  { from, currentTerm, messageTerm }: NoteValuesByKind['steppedDown'],
   { event, rule, who }: NoteSentenceContext,
 ): EventSentence {
   if (rule === 'removedLeader') return sentenceWithReason(say`${who} steps down`, 'it isn’t a voter in the newly committed configuration');
@@ -202,7 +202,7 @@ function steppedDown(
     : sentenceWithReason(say`${attempt} for ${term(currentTerm)}`, carries, numbers);
 }
 
-function voteRefused(values: NoteValues['voteRefused'], { event, rule, who }: NoteSentenceContext): EventSentence {
+function voteRefused(values: NoteValuesByKind['voteRefused'], { event, rule, who }: NoteSentenceContext): EventSentence {
   const { candidate, messageTerm, currentTerm, votedFor } = values;
   const done = say`${who} refuses to vote for ${node(candidate)}`;
   if (rule === 'isStale' || messageTerm < currentTerm) {
@@ -234,7 +234,7 @@ function whyNoPreVote(values: PreVoteValues, { rule, who }: NoteSentenceContext)
   return rule === 'mayGrantVotes' ? [[LEARNER_REASON], null] : [describeVoteLogComparison(values), formatLogEndComparison(values, '<')];
 }
 
-function whyIgnored({ peer, askedTerm, currentTerm, role, why }: NoteValues['replyIgnored'], { who }: NoteSentenceContext): RichText {
+function whyIgnored({ peer, askedTerm, currentTerm, role, why }: NoteValuesByKind['replyIgnored'], { who }: NoteSentenceContext): RichText {
   switch (why) {
     case 'earlierTerm':
       return say`it answers what ${who} sent in ${term(askedTerm)}, and ${who} is in ${term(currentTerm)}`;

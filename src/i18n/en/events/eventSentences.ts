@@ -1,5 +1,5 @@
 /** Defines the shape of an event's description, and the helpers that the tables of event sentences share. */
-import type { Note, NoteKind, NoteValues } from '../../../raft/notes.ts';
+import type { Note, NoteKind, NoteValuesByKind } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -44,7 +44,7 @@ export interface NoteSentenceContext {
 
 /** A table with a sentence builder for each of the note kinds `K`. */
 export type NoteSentenceTable<K extends NoteKind> = {
-  readonly [P in K]: (values: NoteValues[P], place: NoteSentenceContext) => EventSentence;
+  readonly [P in K]: (values: NoteValuesByKind[P], place: NoteSentenceContext) => EventSentence;
 };
 
 /** Returns the name of the event's node, or "The node" if the event has none. */

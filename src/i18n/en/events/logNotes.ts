@@ -1,6 +1,6 @@
 // Describes a node's decisions about log replication, snapshots and client requests.
 
-import type { NoteValues } from '../../../raft/notes.ts';
+import type { NoteValuesByKind } from '../../../raft/notes.ts';
 import { say } from '../../text.ts';
 import { formatLogEntryCommand } from '../commandWords.ts';
 import {
@@ -135,9 +135,9 @@ export const replicationSentences = {
     ),
   applied: ({ from, to }, { who }) =>
     eventSentence(say`${who} applies ${entries(from, to)} to its dictionary`, '', formatIndexRange(from, to)),
-} satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
+} satisfies Partial<NoteSentenceTable<keyof NoteValuesByKind>>;
 
-function appendRefused(values: NoteValues['appendRefused'], context: NoteSentenceContext): EventSentence {
+function appendRefused(values: NoteValuesByKind['appendRefused'], context: NoteSentenceContext): EventSentence {
   const { leader, messageTerm, currentTerm, prevLogIndex, prevLogTerm, haveTerm, lastLogIndex } = values;
   const { rule, who } = context;
   const done = say`${who} refuses ${describeMessageFromPeer(leader, 'AppendEntries', context)}`;
@@ -161,7 +161,7 @@ function appendRefused(values: NoteValues['appendRefused'], context: NoteSentenc
 }
 
 /** Names the appended entry. Its command is taken from the disk write in the same event, if there is one. */
-function whatIsAppended(values: NoteValues['proposed'], { event, rule }: NoteSentenceContext): string {
+function whatIsAppended(values: NoteValuesByKind['proposed'], { event, rule }: NoteSentenceContext): string {
   const written = event.persist.flatMap(({ append }) => append).find((each) => each.index === values.index);
   if (written !== undefined && written.command !== null) return truncateText(formatLogEntryCommand(written.command));
   if (rule === 'configTakesEffect') return 'a configuration';
@@ -255,9 +255,9 @@ export const snapshotSentences = {
       say`it has committed up to ${index(commitIndex)} already`,
       `${lastIncludedIndex} ≤ ${commitIndex}`,
     ),
-} satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
+} satisfies Partial<NoteSentenceTable<keyof NoteValuesByKind>>;
 
-function snapshotInstalled(values: NoteValues['snapshotInstalled'], { who }: NoteSentenceContext): EventSentence {
+function snapshotInstalled(values: NoteValuesByKind['snapshotInstalled'], { who }: NoteSentenceContext): EventSentence {
   const { lastIncludedIndex, lastIncludedTerm, haveTerm, kept, dropped } = values;
   const done = say`${who} installs the snapshot up to ${index(lastIncludedIndex)}`;
   const after = (count: number, one: string, many: string) =>
@@ -338,10 +338,10 @@ export const requestSentences = {
     ),
   sessionRefused: ({ index: at, reason }, { who }) =>
     sentenceWithReason(say`${who} doesn’t apply ${entry(at)}`, describeRequestFailure(reason)),
-} satisfies Partial<NoteSentenceTable<keyof NoteValues>>;
+} satisfies Partial<NoteSentenceTable<keyof NoteValuesByKind>>;
 
 function readServed(
-  { key, mode, lastApplied, confirmed, needed, sinceMs, leaseMs }: NoteValues['readServed'],
+  { key, mode, lastApplied, confirmed, needed, sinceMs, leaseMs }: NoteValuesByKind['readServed'],
   { who }: NoteSentenceContext,
 ): EventSentence {
   const done = say`${who} reads ${truncateText(key, MAX_NAME_LENGTH)} from its dictionary`;

@@ -2,7 +2,7 @@
 // with a stale leader.
 
 import type { Message } from '../../../raft/messages.ts';
-import type { Progress } from '../../../raft/state.ts';
+import type { FollowerProgress } from '../../../raft/state.ts';
 import type { Command, NodeId, RaftOptions, Term } from '../../../raft/types.ts';
 import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { RunCommand } from '../../../trace/command.ts';
@@ -111,7 +111,7 @@ const commands = [set('x', '3'), null, set('y', '5'), null, set('y', '8'), null,
 const old = [set('x', '3'), null, set('y', '5'), set('x', '9'), set('z', '1'), set('y', '0')];
 
 /** Builds a leader's replication progress for one peer. */
-export function makeProgress(nextIndex: number, matchIndex: number): Progress {
+export function makeProgress(nextIndex: number, matchIndex: number): FollowerProgress {
   return {
     nextIndex,
     matchIndex,

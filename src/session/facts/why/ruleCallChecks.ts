@@ -2,9 +2,9 @@
  * Turns the Raft rule calls recorded in a dry run into checks for an explanation. A table says, for each rule, which compared
  * values to display, such as `3 ≥ 3`.
  */
-import type { RuleCall } from '../../../raft/dryRun.ts';
+import type { RecordedRuleCall } from '../../../raft/dryRun.ts';
 import type { Message } from '../../../raft/messages.ts';
-import type { NoteKind, NoteValues } from '../../../raft/notes.ts';
+import type { NoteKind, NoteValuesByKind } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import { paperRules, type Rules } from '../../../raft/rules.ts';
 import type { DryRunResult } from '../../contract/dryRun.ts';
@@ -99,7 +99,11 @@ const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
  * Converts a recorded rule call into a check. If a bug made the rule's result differ from the paper's, the check includes the
  * paper's result. Null if there is nothing to show.
  */
-export function ruleCallToCheck({ rule, args, says }: RuleCall, state: RuleCheck['state'], dryRun: DryRunResult): ExplanationCheck | null {
+export function ruleCallToCheck(
+  { rule, args, says }: RecordedRuleCall,
+  state: RuleCheck['state'],
+  dryRun: DryRunResult,
+): ExplanationCheck | null {
   const read = ruleValueReaders[rule] as (args: unknown, says: unknown, dryRun: DryRunResult) => CheckValue | null;
   const paper = (paperRules[rule] as (...given: readonly unknown[]) => unknown)(...args);
   const value = read(args, says, dryRun);
@@ -143,6 +147,6 @@ function messageOf<T extends Message['type']>({ event }: DryRunResult, type: T):
 }
 
 /** Returns the values of the dry run's first note of this kind, or null. */
-function noteValuesOf<K extends NoteKind>({ event }: DryRunResult, what: K): NoteValues[K] | null {
+function noteValuesOf<K extends NoteKind>({ event }: DryRunResult, what: K): NoteValuesByKind[K] | null {
   return findNote(event, what)?.values ?? null;
 }

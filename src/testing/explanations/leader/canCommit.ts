@@ -5,7 +5,7 @@
 import { rulesWithBugs } from '../../../bugs/registry.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { NodeInput } from '../../../raft/contract.ts';
-import { step } from '../../../raft/node.ts';
+import { stepRaftNode } from '../../../raft/node.ts';
 import { allVoters } from '../../../raft/quorum.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import { toLocalTime } from '../../../simulation/clock.ts';
@@ -43,7 +43,7 @@ export function canCommit(simulation: Simulation, leader: NodeId): boolean {
     if (slot?.status !== 'up' || slot.node === null) return;
     const { node } = slot;
     const now = toLocalTime(slot.clock, simulation.now);
-    const { sendNow, persist, sendAfterPersist } = step(node, { ...input, now }, rules);
+    const { sendNow, persist, sendAfterPersist } = stepRaftNode(node, { ...input, now }, rules);
     for (const message of sendNow) post(message);
     for (const { id: write } of persist) handle(id, { kind: 'persisted', write });
     for (const message of sendAfterPersist) post(message);

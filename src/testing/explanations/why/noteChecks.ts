@@ -1,7 +1,7 @@
 /** Verifies the notes of an event against the node's state right after it, with one check per kind of note. */
 import { isSameJson } from '../../../base/sameJson.ts';
 import type { Message, MessageType } from '../../../raft/messages.ts';
-import type { Note, NoteKind, NoteValues } from '../../../raft/notes.ts';
+import type { Note, NoteKind, NoteValuesByKind } from '../../../raft/notes.ts';
 import type { RaftNode } from '../../../raft/state.ts';
 import type { LogIndex, NodeId, RequestId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -16,7 +16,7 @@ interface StateAfterEvent {
   readonly node: RaftNode;
 }
 
-type NoteChecks = { readonly [K in NoteKind]: (values: NoteValues[K], after: StateAfterEvent) => boolean };
+type NoteChecks = { readonly [K in NoteKind]: (values: NoteValuesByKind[K], after: StateAfterEvent) => boolean };
 
 /** Checks whether the event also has a note of one of these kinds. A later action in an event can undo an earlier one. */
 const alsoHasNote = ({ event }: StateAfterEvent, ...kinds: NoteKind[]): boolean => event.notes.some(({ what }) => kinds.includes(what));
@@ -34,7 +34,7 @@ const grantedVotes = ({ node }: StateAfterEvent): number =>
 const answered = ({ event }: StateAfterEvent, request: RequestId): boolean => event.replies.some((reply) => reply.request === request);
 
 /** Checks the last index and term that a vote note reports for both the candidate's and the voter's log. */
-function reportsBothLogs(after: StateAfterEvent, values: NoteValues['voteGranted'] | NoteValues['preVoteGranted']): boolean {
+function reportsBothLogs(after: StateAfterEvent, values: NoteValuesByKind['voteGranted'] | NoteValuesByKind['preVoteGranted']): boolean {
   const asked = receivedMessage(after, 'RequestVote') ?? receivedMessage(after, 'PreVote');
   return (
     asked !== null &&
