@@ -4,7 +4,7 @@
  */
 import { FrameClock } from './support/frameClock.ts';
 import { expect, type Page, showEverything, test } from './support/test.ts';
-import { challenges, courseLessons } from '../src/scenarios/course.ts';
+import { challengeLessons, courseLessons } from '../src/scenarios/course.ts';
 import { accessibilityViolations } from './support/axe.ts';
 import { keyboardInput, scrollToEndOfText } from './support/lessons.ts';
 import { Playground } from './support/playground.ts';
@@ -184,7 +184,7 @@ test('every kind of task is done by mouse, with what its step shows', { tag: '@f
   const acts = page.getByRole('group', { name: 'What you can do' });
   const form = page.getByRole('form', { name: 'Client request' });
   const task = async (id: string, solve: () => Promise<void>): Promise<void> => {
-    const steps = [...courseLessons, ...challenges].find((lesson) => lesson.id === id)?.steps ?? [];
+    const steps = [...courseLessons, ...challengeLessons].find((lesson) => lesson.id === id)?.steps ?? [];
     const step = steps.find((each) => each.kind === 'do');
     if (step === undefined) throw new Error(`${id} has no task`);
     await playground.goTo(`lesson=${id}&at=${steps.indexOf(step) + 1}`);

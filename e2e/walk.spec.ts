@@ -4,7 +4,7 @@
  */
 import { expect, type Page, test } from './support/test.ts';
 import { libraryScenarios } from '../src/scenarios/library.ts';
-import { zooScenarios } from '../src/scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../src/scenarios/scenarioZoo.ts';
 import { Playground } from './support/playground.ts';
 import { momentKindOf, type ExpectedMoment, distinctMomentsOf, type ExpectedNodeState } from './support/expectedState.ts';
 
@@ -13,7 +13,10 @@ test.use({ everything: true });
 /** Runs that share a page. */
 const TOGETHER = 24;
 
-const offered = [...libraryScenarios.map((run) => ({ ...run, kind: 'scenario' })), ...zooScenarios.map((run) => ({ ...run, kind: 'bug' }))];
+const offered = [
+  ...libraryScenarios.map((run) => ({ ...run, kind: 'scenario' })),
+  ...knownBugScenarios.map((run) => ({ ...run, kind: 'bug' })),
+];
 const parts = Array.from({ length: Math.ceil(offered.length / TOGETHER) }, (_, i) => offered.slice(i * TOGETHER, (i + 1) * TOGETHER));
 
 for (const [i, part] of parts.entries()) {

@@ -8,7 +8,7 @@
 import './session/page/channel/trustedTypes.ts';
 import type { EngineReply, EngineCall, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
-import type { ReasonFormatter } from './scenarios/decodedScenario.ts';
+import type { FailureReasonFormatter } from './scenarios/decodedScenario.ts';
 import { Engine } from './session/engine/engine.ts';
 import { createRequestHandler, prefetchLazyModules } from './session/engine/requestHandler.ts';
 
@@ -23,7 +23,8 @@ const engine = new Engine(
   () => performance.now(),
   () => new Promise((resolve) => setTimeout(resolve)),
 );
-const loadWording = async (): Promise<ReasonFormatter> => (await import('./i18n/en/scenarioReasons.ts')).englishScenarioReasonFormatter;
+const loadWording = async (): Promise<FailureReasonFormatter> =>
+  (await import('./i18n/en/scenarioReasons.ts')).englishScenarioReasonFormatter;
 const handleCall = createRequestHandler(engine, postToPage, loadWording);
 
 // Turn unhandled rejections into worker errors, so that the page learns about them too.

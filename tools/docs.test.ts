@@ -7,8 +7,8 @@ import { basename, dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { bugZoo } from '../src/bugs/zoo.ts';
 import { invariants } from '../src/checking/invariants.ts';
-import { challenges, courseLessons } from '../src/scenarios/course.ts';
-import { comparisonPresets } from '../src/scenarios/comparisons.ts';
+import { challengeLessons, courseLessons } from '../src/scenarios/course.ts';
+import { optionComparisonPresets } from '../src/scenarios/comparisons.ts';
 import { libraryScenarios } from '../src/scenarios/library.ts';
 import { root } from './bootstrap.mjs';
 
@@ -89,7 +89,7 @@ it('every command that installs from git has the option that npm 12 needs', () =
 
 it('README.md and docs/learn/using-the-page.md count what there is', () => {
   const textOf = (path: string): string => read(path).replace(/\s+/g, ' ');
-  const runs = libraryScenarios.length + bugZoo.length + comparisonPresets.length;
+  const runs = libraryScenarios.length + bugZoo.length + optionComparisonPresets.length;
   const readme = textOf('README.md');
   for (const count of [
     `${courseLessons.length} short lessons`,
@@ -103,8 +103,8 @@ it('README.md and docs/learn/using-the-page.md count what there is', () => {
     `${courseLessons.length} lessons`,
     `${runs} runs`,
     `${bugZoo.length} bugs`,
-    `${challenges.length} challenges`,
-    `${comparisonPresets.length} comparisons`,
+    `${challengeLessons.length} challenges`,
+    `${optionComparisonPresets.length} comparisons`,
     `${invariants.length} invariants`,
   ]) {
     expect(page).toContain(count);

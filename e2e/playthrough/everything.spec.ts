@@ -2,7 +2,7 @@
  * Everything that ships, played to its ending on the page that a new visitor gets. The tests read the content lists, so a new
  * story, lesson or exercise is covered without a change here.
  */
-import { challenges, courseLessons, findTheBugLessons } from '../../src/scenarios/course.ts';
+import { challengeLessons, courseLessons, findTheBugLessons } from '../../src/scenarios/course.ts';
 import { keyboardInput, mouseInput, openLesson, playLesson } from '../support/lessons.ts';
 import { playStory, shippedStories } from '../support/stories.ts';
 import { expect, test } from '../support/test.ts';
@@ -34,7 +34,7 @@ for (const { name, reducedMotion, hand } of variants) {
       await expect(stages.filter({ hasNot: page.getByLabel('done', { exact: true }) })).toHaveCount(0);
     });
 
-    for (const batch of inBatches([...courseLessons, ...challenges, ...findTheBugLessons], 8)) {
+    for (const batch of inBatches([...courseLessons, ...challengeLessons, ...findTheBugLessons], 8)) {
       test(`lessons ${batch[0]?.id} to ${batch.at(-1)?.id}`, async ({ page }) => {
         const visitor = await Visitor.arrive(page, hand);
         for (const lesson of batch) {

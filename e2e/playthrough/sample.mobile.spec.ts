@@ -1,5 +1,5 @@
 /** Plays one item of each kind of built-in content to its end on a phone-sized screen, with animations on. */
-import { challenges, courseLessons, findTheBugLessons } from '../../src/scenarios/course.ts';
+import { challengeLessons, courseLessons, findTheBugLessons } from '../../src/scenarios/course.ts';
 import { touchInput, openLesson, playLesson } from '../support/lessons.ts';
 import { playStory, shippedStory } from '../support/stories.ts';
 import { type Page, test } from '../support/test.ts';
@@ -13,7 +13,7 @@ for (const key of ['scenario/raftos-lab', 'scenario/figure-8-overwritten', 'bug/
   test(key, { tag: '@full' }, async ({ page }) => playStory(await Visitor.arrive(page, touchInput), shippedStory(key)));
 }
 
-for (const lesson of [courseLessons, challenges, findTheBugLessons].flatMap((list) => list.slice(0, 1))) {
+for (const lesson of [courseLessons, challengeLessons, findTheBugLessons].flatMap((list) => list.slice(0, 1))) {
   test(lesson.id, { tag: '@full' }, async ({ page }) => {
     const visitor = await Visitor.arrive(page, touchInput);
     await openLesson(visitor, lesson);

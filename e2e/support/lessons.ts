@@ -3,8 +3,8 @@
  * answer matches the answer computed by simulating the run.
  */
 import { expect, type Locator, type Page } from 'playwright/test';
-import { challenges, courseLessons, type CourseLesson, findTheBugLessons } from '../../src/scenarios/course.ts';
-import type { TaskStep, PredictStep, RevealStep } from '../../src/scenarios/lesson/lessonDocument.ts';
+import { challengeLessons, courseLessons, type CourseLesson, findTheBugLessons } from '../../src/scenarios/course.ts';
+import type { TaskLessonStep, PredictionLessonStep, RevealAnswerLessonStep } from '../../src/scenarios/lesson/lessonDocument.ts';
 import {
   correctAnswerOf,
   feedbackForAnswer,
@@ -38,7 +38,7 @@ export const touchInput: InputMethod = {
   choose: (radio) => radio.locator('..').tap(),
 };
 
-const questions = [...courseLessons, ...challenges, ...findTheBugLessons].flatMap(({ steps }) =>
+const questions = [...courseLessons, ...challengeLessons, ...findTheBugLessons].flatMap(({ steps }) =>
   steps.filter((step) => step.kind === 'predict'),
 );
 
@@ -46,7 +46,7 @@ const questions = [...courseLessons, ...challenges, ...findTheBugLessons].flatMa
  * Decides whether the test answers this question correctly. Within each kind of question it alternates, so both kinds of feedback
  * are covered.
  */
-function shouldAnswerCorrectly(step: PredictStep): boolean {
+function shouldAnswerCorrectly(step: PredictionLessonStep): boolean {
   return questions.filter(({ asks }) => asks.by === step.asks.by).indexOf(step) % 2 === 0;
 }
 
@@ -131,7 +131,7 @@ async function press(panel: Locator, name: string, input: InputMethod): Promise<
 }
 
 /** Answers a prediction question, correctly or not, and checks the feedback. */
-export async function answerPrediction(panel: Locator, step: PredictStep, correctly: boolean, input: InputMethod): Promise<void> {
+export async function answerPrediction(panel: Locator, step: PredictionLessonStep, correctly: boolean, input: InputMethod): Promise<void> {
   const right = correctAnswerOf(step);
   const answer = correctly ? right : plausibleWrongAnswer(step, right);
   expect(isSameAnswer(answer, right)).toBe(correctly);
@@ -142,7 +142,7 @@ export async function answerPrediction(panel: Locator, step: PredictStep, correc
 }
 
 /** Returns a plausible wrong answer: a mistake that the lesson anticipates, or else any answer other than the right one. */
-function plausibleWrongAnswer({ asks, run }: PredictStep, right: LessonAnswer): LessonAnswer {
+function plausibleWrongAnswer({ asks, run }: PredictionLessonStep, right: LessonAnswer): LessonAnswer {
   switch (right.by) {
     case 'choice':
       return { by: 'choice', option: right.option === 0 ? 1 : 0 };
@@ -157,7 +157,7 @@ function plausibleWrongAnswer({ asks, run }: PredictStep, right: LessonAnswer): 
   }
 }
 
-async function enterAnswer(panel: Locator, { asks }: PredictStep, answer: LessonAnswer, input: InputMethod): Promise<void> {
+async function enterAnswer(panel: Locator, { asks }: PredictionLessonStep, answer: LessonAnswer, input: InputMethod): Promise<void> {
   if (answer.by === 'choice')
     await input.choose(
       panel.getByRole('radio', { name: asks.by === 'choice' ? (asks.options[answer.option]?.text ?? '') : '', exact: true }),
@@ -173,7 +173,7 @@ async function enterAnswer(panel: Locator, { asks }: PredictStep, answer: Lesson
 }
 
 /** Plays a reveal step. If it asks what was seen, chooses every wrong option first, checking its feedback, and then the right one. */
-async function playRevealStep(panel: Locator, step: RevealStep, input: InputMethod): Promise<void> {
+async function playRevealStep(panel: Locator, step: RevealAnswerLessonStep, input: InputMethod): Promise<void> {
   await expect(panel.getByRole('button', { name: /^Moment \d$/ })).toHaveCount(step.rules.length);
   if (step.saw.length === 0) return;
   await press(panel, 'Next', input);
@@ -189,7 +189,7 @@ async function playRevealStep(panel: Locator, step: RevealStep, input: InputMeth
 }
 
 /** Completes a task step by taking each level of help in turn: Hint, Show and Solve. */
-async function playTaskStep(panel: Locator, step: TaskStep, input: InputMethod): Promise<void> {
+async function playTaskStep(panel: Locator, step: TaskLessonStep, input: InputMethod): Promise<void> {
   await expect(panel.getByRole('list', { name: 'Goals' }).getByRole('checkbox')).toHaveCount(step.goals.length);
   await press(panel, 'Hint', input);
   await expect(panel).toContainText(step.hint);

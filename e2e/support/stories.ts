@@ -1,8 +1,8 @@
 /** Plays a story or a comparison from its card in the library to its ending. */
-import { comparisonPresets } from '../../src/scenarios/comparisons.ts';
+import { optionComparisonPresets } from '../../src/scenarios/comparisons.ts';
 import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
 import { libraryScenarios } from '../../src/scenarios/library.ts';
-import { zooScenarios } from '../../src/scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../../src/scenarios/scenarioZoo.ts';
 import { scrollToEndOfText } from './lessons.ts';
 import { expect, type Locator } from './test.ts';
 import type { Visitor } from './visitor.ts';
@@ -17,8 +17,8 @@ export interface ShippedStory {
 /** Every story that the library offers. */
 export const shippedStories: readonly ShippedStory[] = Object.entries({
   scenario: libraryScenarios,
-  bug: zooScenarios,
-  comparison: comparisonPresets,
+  bug: knownBugScenarios,
+  comparison: optionComparisonPresets,
 }).flatMap(([kind, documents]) => documents.map(({ id, text }) => ({ key: `${kind}/${id}`, text })));
 
 export function shippedStory(key: string): ShippedStory {

@@ -4,12 +4,12 @@
  */
 import { runToCompletion } from '../base/resumable.ts';
 import type { RaftOptions } from '../raft/types.ts';
-import { comparisonPresets } from '../scenarios/comparisons.ts';
+import { optionComparisonPresets } from '../scenarios/comparisons.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenarioResumable } from '../scenarios/runner.ts';
-import type { ScenarioWorld } from '../scenarios/world.ts';
-import { zooScenarios } from '../scenarios/scenarioZoo.ts';
+import type { ScenarioRunEnvironment } from '../scenarios/world.ts';
+import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { NodeChangeTracker, currentNodeStates } from '../session/engine/nodeChanges.ts';
@@ -30,7 +30,7 @@ const lower: ThumbnailArea = { ...upper, top: upper.height };
 function createRecordedWorld(
   setup: RunSetup,
   commands: readonly RecordedCommand[] = [],
-): { world: ScenarioWorld; sketch: (place: ThumbnailArea) => ThumbnailPath[] } {
+): { world: ScenarioRunEnvironment; sketch: (place: ThumbnailArea) => ThumbnailPath[] } {
   const events: TraceEvent[] = [];
   const changes: NodeChange[] = [];
   const world = createInlineWorld(setup, { commands });
@@ -68,7 +68,7 @@ function buildPreview(text: string, options: Partial<RaftOptions> | null): RunPr
 
 const runs = [
   ...libraryScenarios.map(({ id, text }) => [`scenario/${id}`, buildPreview(text, null)] as const),
-  ...zooScenarios.map(({ id, text }) => [`bug/${id}`, buildPreview(text, null)] as const),
-  ...comparisonPresets.map(({ id, text, options }) => [`comparison/${id}`, buildPreview(text, options)] as const),
+  ...knownBugScenarios.map(({ id, text }) => [`bug/${id}`, buildPreview(text, null)] as const),
+  ...optionComparisonPresets.map(({ id, text, options }) => [`comparison/${id}`, buildPreview(text, options)] as const),
 ];
 process.stdout.write(JSON.stringify(Object.fromEntries(runs)));

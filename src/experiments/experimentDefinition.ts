@@ -5,19 +5,19 @@
 import { formatQuotedList } from '../base/quote.ts';
 import {
   MAX_DOCUMENT_NUMBER,
-  type DocumentFields,
-  type DocumentValue,
-  requireOneKey,
+  type JsonObjectWithPath,
+  type JsonValueWithPath,
+  requireExclusiveKey,
   readOptional,
   readBoolean,
-  readFields,
+  readObjectFields,
   readNonBlankText,
   readInteger,
   readList,
   readNumber,
   readEnum,
-  rejectValue,
-  ROOT_PATH,
+  throwUnexpectedValue,
+  ROOT_JSON_PATH,
   ScenarioError,
 } from '../scenarios/decode/reader.ts';
 import { parseJson } from '../scenarios/decode/json.ts';
@@ -173,17 +173,17 @@ export function parseExperimentJson(text: string): Json {
  * @throws `ScenarioError` if the value is not a valid experiment
  */
 export function readExperimentDefinition(value: Json): ExperimentDefinition {
-  const place = { path: ROOT_PATH, value };
-  const loose = readFields(place, null, 'a question (an object)');
-  if (loose.at('version').value !== 1) rejectValue(loose.at('version'), 'the version 1');
-  if (loose.has('cluster')) rejectValue(place, 'a question', 'a scenario');
-  const document = readFields(place, KEYS);
+  const place = { path: ROOT_JSON_PATH, value };
+  const loose = readObjectFields(place, null, 'a question (an object)');
+  if (loose.at('version').value !== 1) throwUnexpectedValue(loose.at('version'), 'the version 1');
+  if (loose.has('cluster')) throwUnexpectedValue(place, 'a question', 'a scenario');
+  const document = readObjectFields(place, KEYS);
   const measure = readEnum(document.at('measure'), Object.keys(MEASURES) as ExperimentMetricName[]);
   const names = new SettingUsage(measure);
   const fields = readOptional(document.at('fields'), [], (at) => readExperimentFields(at, names));
   const given = readOptional(document.at('given'), {}, (at) => readValues(names.claim(at)));
   const { varies, columns } =
-    requireOneKey(document, ['vary', 'columns']) === 'vary'
+    requireExclusiveKey(document, ['vary', 'columns']) === 'vary'
       ? readVary(document.at('vary'), names)
       : readColumns(document.at('columns'), names);
   const advice = readOptional(document.at('advice'), 'compare', (at) =>
@@ -191,13 +191,13 @@ export function readExperimentDefinition(value: Json): ExperimentDefinition {
   );
   const advised = VARIED_SETTING_FOR_ADVICE[advice];
   if (advised !== undefined && varies.join() !== advised)
-    rejectValue(
+    throwUnexpectedValue(
       document.at('advice'),
       `"vary" to have "${advised}" and nothing else for this advice`,
       formatQuotedList(varies) || '"columns"',
     );
   if (document.has('atMost') && varies.join() !== 'timeoutMs')
-    rejectValue(document.at('atMost'), '"vary" to have "timeoutMs" and nothing else', formatQuotedList(varies) || '"columns"');
+    throwUnexpectedValue(document.at('atMost'), '"vary" to have "timeoutMs" and nothing else', formatQuotedList(varies) || '"columns"');
   return {
     name: readNonBlankText(document.at('name'), 'a name', 200),
     description: readOptional<string | null>(document.at('description'), null, (at) => readNonBlankText(at, 'a description', 1000)),
@@ -208,7 +208,7 @@ export function readExperimentDefinition(value: Json): ExperimentDefinition {
     columns,
     atMost: readOptional(document.at('atMost'), MAX_COLUMNS, (at) => readInteger(at, 'a count', { low: 5, high: MAX_COLUMNS })),
     usual: readOptional<ExperimentDefinition['usual']>(document.at('usual'), null, (at) => {
-      const usual = readFields(at, ['label', 'isDefault', ...new Set(columns.flatMap(({ values }) => Object.keys(values)))]);
+      const usual = readObjectFields(at, ['label', 'isDefault', ...new Set(columns.flatMap(({ values }) => Object.keys(values)))]);
       return { label: readLabel(usual), values: readValues(usual), isDefault: readOptional(usual.at('isDefault'), false, readBoolean) };
     }),
     times: readOptional(document.at('times'), 1000, (at) => readInteger(at, 'a count', TRIAL_COUNT_RANGE)),
@@ -234,75 +234,83 @@ class SettingUsage {
   }
 
   /** Reads an object whose keys are either in `others`, or settings that the measure uses and no other part has claimed. */
-  check(place: DocumentValue, others: readonly string[] = []): DocumentFields {
-    const fields = readFields(place, [...others, ...experimentSettingNames], 'an object of settings');
+  check(place: JsonValueWithPath, others: readonly string[] = []): JsonObjectWithPath {
+    const fields = readObjectFields(place, [...others, ...experimentSettingNames], 'an object of settings');
     const known: readonly string[] = [...others, ...CLUSTER_SETTINGS, ...MEASURES[this.#measure].settings];
     for (const key of fields.keys) {
       const before = this.#claimed.get(key);
-      if (!known.includes(key)) rejectValue(fields.at(key), `a setting that the measure "${this.#measure}" looks at`, `"${key}"`);
-      if (before !== undefined) rejectValue(fields.at(key), 'each setting in one place', `"${key}" in "${before}" too`);
+      if (!known.includes(key)) throwUnexpectedValue(fields.at(key), `a setting that the measure "${this.#measure}" looks at`, `"${key}"`);
+      if (before !== undefined) throwUnexpectedValue(fields.at(key), 'each setting in one place', `"${key}" in "${before}" too`);
     }
     return fields;
   }
 
-  claim(place: DocumentValue): DocumentFields {
+  claim(place: JsonValueWithPath): JsonObjectWithPath {
     const fields = this.check(place);
     for (const key of fields.keys) this.#claimed.set(key, place.path);
     return fields;
   }
 }
 
-function settingsIn({ keys }: DocumentFields): ExperimentSettingName[] {
+function settingsIn({ keys }: JsonObjectWithPath): ExperimentSettingName[] {
   return keys.filter((key): key is ExperimentSettingName => Object.hasOwn(settingDefinitions, key));
 }
 
-function readValues(fields: DocumentFields): PartialExperimentSettings {
+function readValues(fields: JsonObjectWithPath): PartialExperimentSettings {
   return Object.fromEntries(settingsIn(fields).map((name) => [name, readSettingValue(fields.at(name), settingDefinitions[name][0])]));
 }
 
-function readLabel(fields: DocumentFields): string {
+function readLabel(fields: JsonObjectWithPath): string {
   return readNonBlankText(fields.at('label'), 'a label', 60);
 }
 
-function readExperimentFields(place: DocumentValue, names: SettingUsage): ExperimentInputField[] {
+function readExperimentFields(place: JsonValueWithPath, names: SettingUsage): ExperimentInputField[] {
   const fields = names.claim(place);
-  if (fields.keys.length > MAX_FIELDS) rejectValue(place, `at most ${MAX_FIELDS} fields`, String(fields.keys.length));
+  if (fields.keys.length > MAX_FIELDS) throwUnexpectedValue(place, `at most ${MAX_FIELDS} fields`, String(fields.keys.length));
   return settingsIn(fields).map((name) => {
     const [fullKind] = settingDefinitions[name];
-    const field = readFields(fields.at(name), ['label', 'value', ...('range' in fullKind ? ['range'] : [])], 'a field as {label, value}');
+    const field = readObjectFields(
+      fields.at(name),
+      ['label', 'value', ...('range' in fullKind ? ['range'] : [])],
+      'a field as {label, value}',
+    );
     const kind = 'range' in fullKind && field.has('range') ? readNarrowedRange(field.at('range'), fullKind) : fullKind;
     return { ...kind, name, label: readLabel(field), value: readSettingValue(field.at('value'), kind) };
   });
 }
 
-function readNarrowedRange(place: DocumentValue, fullKind: Extract<SettingTypeAndRange, { readonly range: unknown }>): SettingTypeAndRange {
+function readNarrowedRange(
+  place: JsonValueWithPath,
+  fullKind: Extract<SettingTypeAndRange, { readonly range: unknown }>,
+): SettingTypeAndRange {
   const [low, high, more] = readList(place, 'a range as [least, most]').map((end) => readNumber(end, 'an end', fullKind.range));
-  if (low === undefined || high === undefined || more !== undefined || low > high) return rejectValue(place, 'a range as [least, most]');
+  if (low === undefined || high === undefined || more !== undefined || low > high)
+    return throwUnexpectedValue(place, 'a range as [least, most]');
   return { ...fullKind, range: { low, high } };
 }
 
 type ParsedColumns = Pick<ExperimentDefinition, 'varies' | 'columns'>;
 
-function readVary(place: DocumentValue, names: SettingUsage): ParsedColumns {
+function readVary(place: JsonValueWithPath, names: SettingUsage): ParsedColumns {
   const fields = names.claim(place);
   const varies = settingsIn(fields);
-  if (varies.length < 1 || varies.length > 2) rejectValue(place, 'one or two settings, each with a list of values');
+  if (varies.length < 1 || varies.length > 2) throwUnexpectedValue(place, 'one or two settings, each with a list of values');
   let all: PartialExperimentSettings[] = [{}];
   for (const name of varies) {
     const values = readNonEmptyList(fields.at(name), 'a list of values').map((at) => readSettingValue(at, settingDefinitions[name][0]));
     const sizes = values.flatMap((value) => (typeof value === 'number' ? [value] : []));
-    if (sizes.some((size, i) => size <= (sizes[i - 1] ?? -1))) rejectValue(fields.at(name), 'numbers that rise');
+    if (sizes.some((size, i) => size <= (sizes[i - 1] ?? -1))) throwUnexpectedValue(fields.at(name), 'numbers that rise');
     all = all.flatMap((before) => values.map((value) => ({ ...before, [name]: value })));
   }
-  if (all.length > MAX_COLUMNS) rejectValue(place, `at most ${MAX_COLUMNS} columns`, String(all.length));
+  if (all.length > MAX_COLUMNS) throwUnexpectedValue(place, `at most ${MAX_COLUMNS} columns`, String(all.length));
   return { varies, columns: all.map((values) => ({ label: null, values, printed: {} })) };
 }
 
-function readColumns(place: DocumentValue, names: SettingUsage): ParsedColumns {
+function readColumns(place: JsonValueWithPath, names: SettingUsage): ParsedColumns {
   const columns = readNonEmptyList(place, 'a list of columns').map((at): ComparedSettingsColumn => {
     const column = names.check(at, ['label', 'printed']);
     const printed = readOptional(column.at('printed'), {}, (figures) => {
-      const entries = readFields(figures, PUBLISHED_STATISTICS);
+      const entries = readObjectFields(figures, PUBLISHED_STATISTICS);
       return Object.fromEntries(
         entries.keys.map((key) => [key, readNumber(entries.at(key), 'a time in ms', { low: 0, high: MAX_DOCUMENT_NUMBER })]),
       );
@@ -312,9 +320,9 @@ function readColumns(place: DocumentValue, names: SettingUsage): ParsedColumns {
   return { varies: [], columns };
 }
 
-function readNonEmptyList(place: DocumentValue, what: string): DocumentValue[] {
+function readNonEmptyList(place: JsonValueWithPath, what: string): JsonValueWithPath[] {
   const list = readList(place, what, MAX_COLUMNS);
-  return list.length > 0 ? list : rejectValue(place, `${what} that is not empty`);
+  return list.length > 0 ? list : throwUnexpectedValue(place, `${what} that is not empty`);
 }
 
 const UP_TO = /^\s*(?:up to|at most|under|below|max\.?|<=?|≤)\s*/i;
@@ -342,8 +350,8 @@ export function validateExperimentFieldValue(field: ExperimentInputField, value:
  * Reads values for an experiment's fields from an object keyed by setting name, such as the one in a link.
  * @throws `ScenarioError` for an unknown field or an invalid value
  */
-export function readExperimentFieldValues({ fields }: ExperimentDefinition, place: DocumentValue): PartialExperimentSettings {
-  const entries = readFields(
+export function readExperimentFieldValues({ fields }: ExperimentDefinition, place: JsonValueWithPath): PartialExperimentSettings {
+  const entries = readObjectFields(
     place,
     fields.map(({ name }) => name),
   );

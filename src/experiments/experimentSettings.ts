@@ -4,7 +4,7 @@
  */
 import type { ReadMode } from '../raft/types.ts';
 import {
-  type DocumentValue,
+  type JsonValueWithPath,
   type NumberRange,
   readBoolean,
   readInteger,
@@ -119,7 +119,7 @@ export const defaultExperimentSettings = Object.fromEntries(
  * Reads one setting's value from a JSON document and checks it against the setting's kind.
  * @throws `ScenarioError` if the value has the wrong type or is out of range
  */
-export function readSettingValue(place: DocumentValue, of: SettingTypeAndRange): ExperimentSettingValue {
+export function readSettingValue(place: JsonValueWithPath, of: SettingTypeAndRange): ExperimentSettingValue {
   if (of.kind === 'switch') return readBoolean(place);
   if (of.kind === 'choice') return readEnum(place, of.choices) as ExperimentSettingValue;
   if (of.kind === 'count') return readInteger(place, 'a count', of.range);

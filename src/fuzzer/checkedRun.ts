@@ -5,7 +5,7 @@
 import { SimulationHarness } from '../hosts/inline/harness.ts';
 import { BuiltInRaftProgram, type NodeProgram, createNodeProgram } from '../hosts/nodeProgram.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import type { ScenarioWorld } from '../scenarios/world.ts';
+import type { ScenarioRunEnvironment } from '../scenarios/world.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../trace/command.ts';
@@ -201,7 +201,7 @@ export class CheckedRun {
   }
 
   /** An adapter through which the steps of a scenario can drive this run. */
-  get world(): ScenarioWorld {
+  get world(): ScenarioRunEnvironment {
     return {
       simulation: this.simulation,
       runOne: (until) => this.#harness.step(until),

@@ -7,9 +7,9 @@ import type { Resumable } from '../base/resumable.ts';
 import { bugZoo } from '../bugs/zoo.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
-import { exportScenario } from '../scenarios/export/export.ts';
+import { runToScenarioDocument } from '../scenarios/export/export.ts';
 import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
-import { setupToDocument } from '../scenarios/export/writeRun.ts';
+import { setupToScenarioFields } from '../scenarios/export/writeRun.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { ClusterCode, RunSetup } from '../trace/run.ts';
 import {
@@ -85,8 +85,8 @@ export function* explainCounterexample(
   const similarBug = code && blameContext && mistake && steps.wait === null ? yield* findSimilarBug(setup, saved, harm, mistake) : null;
   const scenario =
     steps.wait === null
-      ? { ...steps.scenario, cluster: setupToDocument(setup).cluster }
-      : exportScenario(captureRunForExport(simulation, null));
+      ? { ...steps.scenario, cluster: setupToScenarioFields(setup).cluster }
+      : runToScenarioDocument(captureRunForExport(simulation, null));
   return { property, harm, run, event, time, scenario, kept: saved, moments, blame: blameOf(changed, moments, harm), similarBug };
 }
 

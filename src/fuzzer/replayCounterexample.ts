@@ -1,11 +1,11 @@
 /** Converts a shrunk run into a readable scenario, and replays such a saved counterexample with the same or with different user code. */
 import type { Resumable } from '../base/resumable.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { exportScenario } from '../scenarios/export/export.ts';
+import { runToScenarioDocument } from '../scenarios/export/export.ts';
 import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { runScenarioResumable } from '../scenarios/runner.ts';
-import { kindOnlyFormatter, type Scenario } from '../scenarios/decodedScenario.ts';
-import { buildSchedule } from '../scenarios/schedule/schedule.ts';
+import { reasonKindOnlyFormatter, type Scenario } from '../scenarios/decodedScenario.ts';
+import { buildExplicitEventSchedule } from '../scenarios/schedule/schedule.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
@@ -75,7 +75,7 @@ function scenarioOf(document: ScenarioDocument): Scenario {
  * counterexample's liveness goal. Returns `run`.
  */
 export function playCounterexampleSteps({ scenario, wait }: Omit<SavedCounterexample, 'property'>, run: CheckedRun): CheckedRun {
-  const steps = runScenarioResumable(scenarioOf(scenario), run.world, kindOnlyFormatter);
+  const steps = runScenarioResumable(scenarioOf(scenario), run.world, reasonKindOnlyFormatter);
   while (steps.next().done !== true && run.finding === null && run.simulation.eventCount < MAX_REPLAY_EVENTS);
   const events = run.simulation.eventCount;
   if (events >= MAX_REPLAY_EVENTS) run.report({ kind: 'overlong', events });
@@ -103,8 +103,10 @@ export function* toCounterexampleSteps(
   };
   const makeWorld = (start: RunSetup, commands: Run['commands']): CheckedRun['world'] =>
     new CheckedRun(start, target.rules, commands, { compareSteps: null }).world;
-  const manualDocuments = setup.network.mode === 'manual' ? [buildSchedule(exported, makeWorld).document] : [];
-  const scenario = [...manualDocuments, exportScenario(exported)].map(withoutCode).find((document) => failureEventOf(document) < Infinity);
+  const manualDocuments = setup.network.mode === 'manual' ? [buildExplicitEventSchedule(exported, makeWorld).document] : [];
+  const scenario = [...manualDocuments, runToScenarioDocument(exported)]
+    .map(withoutCode)
+    .find((document) => failureEventOf(document) < Infinity);
   if (scenario === undefined) return null;
   return { scenario: manualDocuments.length === 0 ? scenario : yield* condenseSteps(scenario, failureEventOf), wait };
 }

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { challenges, courseLessons, findTheBugLessons } from '../scenarios/course.ts';
-import { comparisonPresets } from '../scenarios/comparisons.ts';
+import { challengeLessons, courseLessons, findTheBugLessons } from '../scenarios/course.ts';
+import { optionComparisonPresets } from '../scenarios/comparisons.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { translateLesson, translateStory } from '../scenarios/translation.ts';
-import { zooScenarios } from '../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import { languages } from './languages.ts';
 import { pseudoLocale } from './pseudo/pseudo.ts';
 
-const stories = [...libraryScenarios, ...zooScenarios, ...comparisonPresets];
-const lessons = [...courseLessons, ...challenges, ...findTheBugLessons];
+const stories = [...libraryScenarios, ...knownBugScenarios, ...optionComparisonPresets];
+const lessons = [...courseLessons, ...challengeLessons, ...findTheBugLessons];
 
 /** Texts of several words that have no brackets, except under `dataKeys`. */
 function unbracketed(value: unknown, dataKeys: readonly string[]): string[] {

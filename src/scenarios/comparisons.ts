@@ -11,7 +11,7 @@ import pipelining from './comparisons/pipelining.json' with { type: 'json' };
 import preVote from './comparisons/pre-vote.json' with { type: 'json' };
 
 /** A built-in comparison: a scenario, and the Raft option that is changed for the second cluster. */
-export interface ComparisonPreset {
+export interface OptionComparisonPreset {
   /** The name of the scenario's file, without the extension. */
   readonly id: string;
   readonly name: string;
@@ -23,7 +23,7 @@ export interface ComparisonPreset {
 }
 
 /** All built-in comparisons, in the order in which they are offered to the user. */
-export const comparisonPresets: readonly ComparisonPreset[] = [
+export const optionComparisonPresets: readonly OptionComparisonPreset[] = [
   preset('pre-vote', preVote, { preVote: true }),
   preset('check-quorum', checkQuorum, { checkQuorum: true }),
   preset('no-op', noOp, { noOpOnElection: true }),
@@ -36,6 +36,6 @@ function preset(
   id: string,
   document: { readonly name: string; readonly description: string },
   options: Partial<RaftOptions>,
-): ComparisonPreset {
+): OptionComparisonPreset {
   return { id, name: document.name, description: document.description, text: JSON.stringify(document), options };
 }

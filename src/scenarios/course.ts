@@ -84,12 +84,12 @@ const challengeDocuments = {
 } satisfies Readonly<Record<string, Json>>;
 
 /** All challenges, sorted by number. They are numbered separately from the lessons. */
-export const challenges: readonly LessonWithId[] = readLessons(challengeDocuments);
+export const challengeLessons: readonly LessonWithId[] = readLessons(challengeDocuments);
 
 // Lecture plans: sequences of lessons, with the minutes that each takes in front of a class. `docs/teach/lectures.md` describes the
 // rest of each lecture.
 
-export interface LecturePart {
+export interface TimedLectureLesson {
   /** The id of a lesson of the course. */
   readonly lesson: string;
   readonly minutes: number;
@@ -101,7 +101,7 @@ export interface LecturePlan {
   readonly minutes: number;
   /** The minutes before the first lesson. */
   readonly introMinutes: number;
-  readonly parts: readonly LecturePart[];
+  readonly parts: readonly TimedLectureLesson[];
 }
 
 export const lecturePlans: readonly LecturePlan[] = [

@@ -10,7 +10,7 @@ import type { Json, ParsedStory } from '../trace/scenario.ts';
 import type { ViolationDetail } from '../trace/verdict.ts';
 
 /** An action that a scenario step can apply to messages in flight. */
-export type MessageAction = 'deliver' | 'drop' | 'duplicate' | 'hold' | 'delay';
+export type InFlightMessageAction = 'deliver' | 'drop' | 'duplicate' | 'hold' | 'delay';
 
 /** Selects the messages in flight that a scenario step acts on. A field that is null doesn't restrict the selection. */
 export interface MessageFilter {
@@ -42,7 +42,7 @@ export type ScenarioAction =
   | { readonly kind: 'command'; readonly command: RunCommand }
   | {
       readonly kind: 'messages';
-      readonly action: MessageAction;
+      readonly action: InFlightMessageAction;
       readonly filter: MessageFilter;
       /** The delay in ms for the action `delay`; 0 for the other actions. */
       readonly byMs: number;
@@ -68,7 +68,7 @@ export interface Scenario {
 // Why a step failed or had no effect, as data, and the interface that turns such reasons into text.
 
 /** The reason why a scenario step had no effect: its command was refused, or no message matched its filter. */
-export type IdleStepReason = CommandRefusal | { readonly kind: 'noMessageMatches' };
+export type IneffectiveStepReason = CommandRefusal | { readonly kind: 'noMessageMatches' };
 
 /** The reason why a scenario step failed. */
 export type StepFailureReason =
@@ -90,14 +90,14 @@ export type StepFailureReason =
  * Turns reasons into the English text that appears in a scenario's state, where `expect` steps compare it. This folder may not
  * import `i18n`, so whoever runs a scenario passes an implementation in.
  */
-export interface ReasonFormatter {
+export interface FailureReasonFormatter {
   reply(reason: RequestFailureReason): string;
-  idle(reason: IdleStepReason): string;
+  idle(reason: IneffectiveStepReason): string;
   violation(detail: ViolationDetail): string;
 }
 
 /** A `ReasonFormatter` that returns only each reason's `kind`, for callers that don't need the text. */
-export const kindOnlyFormatter: ReasonFormatter = {
+export const reasonKindOnlyFormatter: FailureReasonFormatter = {
   reply: ({ kind }) => kind,
   idle: ({ kind }) => kind,
   violation: ({ kind }) => kind,

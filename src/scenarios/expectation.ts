@@ -2,7 +2,7 @@
 
 import { escapeAndTruncate } from '../base/quote.ts';
 import type { Json, ScenarioState } from '../trace/scenario.ts';
-import { childPath } from './decode/reader.ts';
+import { childJsonPath } from './decode/reader.ts';
 
 /** The maximum lengths, in characters, of each side of a reported difference and of its path. */
 const SIDE_MAX = 400;
@@ -11,7 +11,7 @@ const PATH_MAX = 120;
 const DIFFERENCES_MAX = 100;
 
 /** One mismatch found by an `expect` step: its path in the state, and the expected and actual values as JSON. */
-export interface StateDifference {
+export interface ExpectationMismatch {
   readonly path: string;
   readonly expected: string;
   readonly got: string;
@@ -23,10 +23,10 @@ export interface StateDifference {
  * Objects are compared only on the keys that `expected` has. Lists must match in length and element by element. A number matches
  * a log entry with that term. Everything else must be equal, except that reason texts may use either kind of apostrophe.
  */
-export function findDifferences(expected: Json, actual: unknown, path = ''): StateDifference[] {
+export function findExpectationMismatches(expected: Json, actual: unknown, path = ''): ExpectationMismatch[] {
   if (Array.isArray(expected)) return listDifferences(expected as readonly Json[], actual, path);
   if (isObject(expected)) return objectDifferences(expected, actual, path);
-  if (typeof expected === 'number' && isLogEntry(actual)) return findDifferences(expected, actual.term, path);
+  if (typeof expected === 'number' && isLogEntry(actual)) return findExpectationMismatches(expected, actual.term, path);
   return expected === actual || (REASON_PATH.test(path) && normalizeApostrophes(expected) === normalizeApostrophes(actual))
     ? []
     : [difference(path, expected, actual)];
@@ -40,29 +40,29 @@ function normalizeApostrophes(value: unknown): unknown {
   return typeof value === 'string' ? value.replaceAll("'", '’') : value;
 }
 
-function listDifferences(expected: readonly Json[], actual: unknown, path: string): StateDifference[] {
+function listDifferences(expected: readonly Json[], actual: unknown, path: string): ExpectationMismatch[] {
   if (!Array.isArray(actual)) return [difference(path, expected, actual)];
   const elements = actual as readonly unknown[];
   const isShortLog = expected.every((each) => typeof each === 'number') && elements.every(isLogEntry);
   const got = isShortLog ? elements.map((entry) => (isLogEntry(entry) ? entry.term : entry)) : elements;
   if (expected.length !== got.length) return [difference(path, expected, got)];
-  const found = expected.flatMap((each, i) => findDifferences(each, got[i], `${path}[${i}]`));
+  const found = expected.flatMap((each, i) => findExpectationMismatches(each, got[i], `${path}[${i}]`));
   // For a list of primitives, showing both lists whole is clearer than listing single elements.
   return found.length > 0 && expected.every(isPrimitive) ? [difference(path, expected, got)] : found;
 }
 
-function objectDifferences(expected: Readonly<Record<string, Json>>, actual: unknown, path: string): StateDifference[] {
+function objectDifferences(expected: Readonly<Record<string, Json>>, actual: unknown, path: string): ExpectationMismatch[] {
   if (!isObject(actual)) return [difference(path, expected, actual)];
-  const found: StateDifference[] = [];
+  const found: ExpectationMismatch[] = [];
   for (const key of Object.keys(expected)) {
     if (found.length >= DIFFERENCES_MAX) break;
     const value = Object.hasOwn(actual, key) ? actual[key] : undefined;
-    found.push(...findDifferences(expected[key] as Json, value, childPath(path, key)));
+    found.push(...findExpectationMismatches(expected[key] as Json, value, childJsonPath(path, key)));
   }
   return found;
 }
 
-function difference(path: string, expected: Json, got: unknown): StateDifference {
+function difference(path: string, expected: Json, got: unknown): ExpectationMismatch {
   const sides = [JSON.stringify(expected), got === undefined ? 'nothing' : JSON.stringify(got)] as const;
   return { path: escapeAndTruncate(path, PATH_MAX), expected: excerpt(sides[0], sides[1]), got: excerpt(sides[1], sides[0]) };
 }
@@ -85,7 +85,7 @@ function isLogEntry(value: unknown): value is { readonly term: number } {
 }
 
 /** Returns true if an `expect` step checks this top-level field of the state. */
-export function expectsField(expected: Json, field: keyof ScenarioState): boolean {
+export function expectationChecksField(expected: Json, field: keyof ScenarioState): boolean {
   return isObject(expected) && Object.hasOwn(expected, field);
 }
 
@@ -96,7 +96,7 @@ export function expectsField(expected: Json, field: keyof ScenarioState): boolea
  * Returns the path of each `{}` whose actual value has keys, or `['']` if the whole step checks no value. A `{}` inside a list
  * isn't reported: it is a placeholder, and the list's length is still checked.
  */
-export function findUncheckedPaths(expected: Json, actual: unknown): string[] {
+export function findVacuousExpectations(expected: Json, actual: unknown): string[] {
   const paths = emptyObjects(expected, actual, '');
   return paths.length > 0 && !checksAnyValue(expected) ? [''] : paths;
 }
@@ -105,7 +105,7 @@ function emptyObjects(expected: Json, actual: unknown, path: string): string[] {
   if (!isObject(expected) || !isObject(actual)) return [];
   const entries = Object.entries(expected);
   if (entries.length === 0) return Object.keys(actual).length === 0 ? [] : [escapeAndTruncate(path, PATH_MAX)];
-  return entries.flatMap(([key, value]) => emptyObjects(value, Object.hasOwn(actual, key) ? actual[key] : null, childPath(path, key)));
+  return entries.flatMap(([key, value]) => emptyObjects(value, Object.hasOwn(actual, key) ? actual[key] : null, childJsonPath(path, key)));
 }
 
 function checksAnyValue(expected: Json): boolean {

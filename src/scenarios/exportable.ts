@@ -2,18 +2,18 @@
 import type { NodeId } from '../raft/types.ts';
 import type { NetworkSettings, RunCommand } from '../trace/command.ts';
 import type { Json } from '../trace/scenario.ts';
-import { readStep } from './decode/readStep.ts';
+import { readScenarioStep } from './decode/readStep.ts';
 import { ScenarioError } from './decode/reader.ts';
-import { commandToStep } from './export/writeRun.ts';
+import { commandToScenarioStep } from './export/writeRun.ts';
 
 /**
  * Returns the error message that reading `command` back from a scenario document would give, or null if there is none. A run with
  * such a command couldn't be reopened.
  */
-export function whyNotExportable(command: RunCommand, ids: readonly NodeId[], mode: NetworkSettings['mode']): string | null {
-  const value = JSON.parse(JSON.stringify(commandToStep(command))) as Json;
+export function whyCommandNotExportable(command: RunCommand, ids: readonly NodeId[], mode: NetworkSettings['mode']): string | null {
+  const value = JSON.parse(JSON.stringify(commandToScenarioStep(command))) as Json;
   try {
-    readStep({ path: '', value }, { ids: ids.slice(), mode, time: 0 });
+    readScenarioStep({ path: '', value }, { ids: ids.slice(), mode, time: 0 });
     return null;
   } catch (error) {
     if (error instanceof ScenarioError) return `${error.message}.`;

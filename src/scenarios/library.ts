@@ -91,13 +91,13 @@ export interface LibraryScenario {
 }
 
 /** The example scenarios on one topic, such as elections or snapshots. */
-export interface LibraryGroup {
+export interface ScenarioLibraryTopic {
   readonly title: string;
   readonly scenarios: readonly LibraryScenario[];
 }
 
 /** All example scenarios by topic, in the order in which they are offered to the user. */
-export const libraryGroups: readonly LibraryGroup[] = [
+export const scenarioLibraryTopics: readonly ScenarioLibraryTopic[] = [
   {
     title: 'Start here',
     scenarios: [
@@ -219,7 +219,7 @@ export const libraryGroups: readonly LibraryGroup[] = [
 ];
 
 /** All example scenarios as one flat list. */
-export const libraryScenarios: readonly LibraryScenario[] = libraryGroups.flatMap(({ scenarios }) => scenarios);
+export const libraryScenarios: readonly LibraryScenario[] = scenarioLibraryTopics.flatMap(({ scenarios }) => scenarios);
 
 function entry(
   id: string,

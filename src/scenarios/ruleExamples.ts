@@ -5,9 +5,9 @@
 import type { RuleId } from '../raft/ruleDescriptions.ts';
 
 /** Identifies the example run for a rule: a library scenario by its id, or a known bug's scenario by the bug's name. */
-export type RuleExample = { readonly scenario: string } | { readonly bug: string };
+export type RuleExampleScenarioRef = { readonly scenario: string } | { readonly bug: string };
 
-export const ruleExamples: Readonly<Partial<Record<RuleId, RuleExample>>> = {
+export const exampleScenariosByRule: Readonly<Partial<Record<RuleId, RuleExampleScenarioRef>>> = {
   stepsDown: { scenario: 'old-leader-returns' },
   isStale: { scenario: 'old-leader-returns' },
   voteAfterTermChange: { scenario: 'split-vote' },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findDifferences } from './expectation.ts';
+import { findExpectationMismatches } from './expectation.ts';
 
 const entries = [
   { index: 1, term: 1, command: null },
@@ -11,8 +11,8 @@ const state = {
   requests: [{ op: 'propose', status: 'ok', result: null }],
   linearizable: null,
 };
-const said = (expected: Parameters<typeof findDifferences>[0]) =>
-  findDifferences(expected, state).map(({ path, expected: wanted, got }) => `${path}: ${wanted} / ${got}`);
+const said = (expected: Parameters<typeof findExpectationMismatches>[0]) =>
+  findExpectationMismatches(expected, state).map(({ path, expected: wanted, got }) => `${path}: ${wanted} / ${got}`);
 
 describe('differences', () => {
   it('compares only what is named', () => {
@@ -48,9 +48,11 @@ describe('differences', () => {
       violations: [{ detail: 'S1’s log' }],
       nodes: { S1: { state: { reason: 'it’s' } } },
     };
-    expect(findDifferences({ requests: [{ reason: "S4 can't lead" }], violations: [{ detail: "S1's log" }] }, late)).toEqual([]);
-    expect(findDifferences({ requests: [{ reason: "S3 can't lead" }] }, late)).toHaveLength(1);
-    expect(findDifferences({ requests: [{ result: "it's" }], nodes: { S1: { state: { reason: "it's" } } } }, late)).toHaveLength(2);
+    expect(findExpectationMismatches({ requests: [{ reason: "S4 can't lead" }], violations: [{ detail: "S1's log" }] }, late)).toEqual([]);
+    expect(findExpectationMismatches({ requests: [{ reason: "S3 can't lead" }] }, late)).toHaveLength(1);
+    expect(findExpectationMismatches({ requests: [{ result: "it's" }], nodes: { S1: { state: { reason: "it's" } } } }, late)).toHaveLength(
+      2,
+    );
   });
 
   it('knows null from nothing, and text from numbers', () => {
@@ -69,13 +71,13 @@ describe('differences', () => {
 describe('long sides', () => {
   it('are shown where they begin to differ', () => {
     const terms = (last: number) => [...Array.from({ length: 1000 }, () => 1), last];
-    const [found] = findDifferences({ logTerms: terms(2) }, { logTerms: terms(3) });
+    const [found] = findExpectationMismatches({ logTerms: terms(2) }, { logTerms: terms(3) });
     expect(found?.expected).toMatch(/^…[1,]+2\]$/);
     expect(found?.got).toMatch(/^…[1,]+3\]$/);
   });
 
   it('are spelled out and cut', () => {
-    const [found] = findDifferences({ ['\u202E'.repeat(1000)]: '\u0000'.repeat(1000) }, {});
+    const [found] = findExpectationMismatches({ ['\u202E'.repeat(1000)]: '\u0000'.repeat(1000) }, {});
     expect(found?.path.length).toBeLessThan(130);
     expect(found?.expected.length).toBeLessThan(410);
     expect(`${found?.path ?? ''}${found?.expected ?? ''}`).not.toMatch(/\p{C}/u);
@@ -83,6 +85,6 @@ describe('long sides', () => {
 
   it('of a hundred thousand keys some are enough', () => {
     const expected = Object.fromEntries(Array.from({ length: 100_000 }, (_, i) => [`k${i}`, 1]));
-    expect(findDifferences(expected, {})).toHaveLength(100);
+    expect(findExpectationMismatches(expected, {})).toHaveLength(100);
   });
 });

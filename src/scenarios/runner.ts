@@ -12,31 +12,38 @@ import { EVENTS_MAX } from '../trace/inputLimits.ts';
 import type { Run } from '../trace/run.ts';
 import type { Json, ScenarioState } from '../trace/scenario.ts';
 import type { WorkProgress } from '../trace/workProgress.ts';
-import type { IdleStepReason, Scenario, ScenarioAction, ScenarioStep, StepFailureReason, ReasonFormatter } from './decodedScenario.ts';
-import { type StateDifference, findDifferences, expectsField, findUncheckedPaths } from './expectation.ts';
+import type {
+  IneffectiveStepReason,
+  Scenario,
+  ScenarioAction,
+  ScenarioStep,
+  StepFailureReason,
+  FailureReasonFormatter,
+} from './decodedScenario.ts';
+import { type ExpectationMismatch, findExpectationMismatches, expectationChecksField, findVacuousExpectations } from './expectation.ts';
 import {
-  applyCommand,
+  applyScenarioCommand,
   EventBudget,
   filterMessages,
-  type ResumableStep,
+  type ResumableScenarioStep,
   runDueEvents,
-  runUntil,
-  type ScenarioWorld,
+  runScenarioUntilTime,
+  type ScenarioRunEnvironment,
   StepFailure,
-  type SteppableWorld,
+  type SteppableSimulation,
 } from './world.ts';
 import { scenarioStateOf } from './scenarioState.ts';
 
 /** Reports a scenario step that failed or had no effect. `step` is its number, counting from 1. */
-export type StepReport =
+export type ScenarioStepProblem =
   /** An `expect` step didn't match the state. */
-  | { readonly kind: 'mismatch'; readonly step: number; readonly differences: readonly StateDifference[] }
+  | { readonly kind: 'mismatch'; readonly step: number; readonly differences: readonly ExpectationMismatch[] }
   /** The step couldn't be carried out. The run ended there, unless the reason is `unsupported`. */
   | { readonly kind: 'failed'; readonly step: number; readonly reason: StepFailureReason }
   /** A node threw its first exception during this step. */
   | ({ readonly kind: 'broken'; readonly step: number } & NodeException)
   /** The step had no effect, such as crashing a node that is already down. This isn't a failure. */
-  | { readonly kind: 'idle'; readonly step: number; readonly reason: IdleStepReason };
+  | { readonly kind: 'idle'; readonly step: number; readonly reason: IneffectiveStepReason };
 
 /** An exception that took a node down. `slip` holds the diagnostic if it was an error in user code. */
 export interface NodeException {
@@ -46,14 +53,14 @@ export interface NodeException {
 }
 
 /** A part of an `expect` step that matches any state; see `findUncheckedPaths`. This isn't a failure. */
-export interface UncheckedPath {
+export interface VacuousExpectation {
   readonly step: number;
   readonly path: string;
 }
 
 /** The result of running a scenario: what went wrong in its steps, the final state, and the recorded run. */
 export interface ScenarioOutcome {
-  readonly reports: readonly StepReport[];
+  readonly reports: readonly ScenarioStepProblem[];
   /** The state after the last step, or after the step that failed. */
   readonly state: ScenarioState;
   /** The recorded run, which replays to the same trace. */
@@ -65,11 +72,11 @@ export interface ScenarioOutcome {
    * linearizability.
    */
   readonly undecided: boolean;
-  readonly unchecked: readonly UncheckedPath[];
+  readonly unchecked: readonly VacuousExpectation[];
 }
 
 /** Runs a scenario to its end, synchronously. A failed `expect` step is reported but doesn't stop the run. */
-export function runScenario(scenario: Scenario, world: ScenarioWorld, formatter: ReasonFormatter): ScenarioOutcome {
+export function runScenario(scenario: Scenario, world: ScenarioRunEnvironment, formatter: FailureReasonFormatter): ScenarioOutcome {
   return runToCompletion(runScenarioResumable(scenario, world, formatter));
 }
 
@@ -79,22 +86,22 @@ export function runScenario(scenario: Scenario, world: ScenarioWorld, formatter:
  */
 export function* runScenarioResumable(
   scenario: Scenario,
-  world: ScenarioWorld,
-  formatter: ReasonFormatter,
+  world: ScenarioRunEnvironment,
+  formatter: FailureReasonFormatter,
   afterStep: (step: number) => void = () => undefined,
 ): Resumable<WorkProgress, ScenarioOutcome> {
   const { steps } = scenario;
-  const reports: StepReport[] = [];
+  const reports: ScenarioStepProblem[] = [];
   const budget = new EventBudget();
-  const unchecked: UncheckedPath[] = [];
+  const unchecked: VacuousExpectation[] = [];
   const stateNow = (): ScenarioState => scenarioStateOf(world, refusalsIn(reports, formatter), formatter);
-  const check = (partial: Json): StateDifference[] => {
+  const check = (partial: Json): ExpectationMismatch[] => {
     const state = stateNow();
-    unchecked.push(...findUncheckedPaths(partial, state).map((path) => ({ step: number, path })));
-    return findDifferences(partial, state);
+    unchecked.push(...findVacuousExpectations(partial, state).map((path) => ({ step: number, path })));
+    return findExpectationMismatches(partial, state);
   };
   let number = 0;
-  const exceptions: StepReport[] = [];
+  const exceptions: ScenarioStepProblem[] = [];
   onFirstNodeException(world.simulation, (exception) => exceptions.push({ kind: 'broken', step: number, ...exception }));
   for (const step of steps) {
     number += 1;
@@ -112,11 +119,11 @@ export function* runScenarioResumable(
   }
   const state = stateNow();
   // An unsupported step isn't a failure if a later `expect` checks `refusals`, since that lists every step skipped before it.
-  const expectedUpTo = steps.findLastIndex((step) => step.kind === 'expect' && expectsField(step.partial, 'refusals'));
+  const expectedUpTo = steps.findLastIndex((step) => step.kind === 'expect' && expectationChecksField(step.partial, 'refusals'));
   const all = [...reports.map((report) => (report.step > expectedUpTo ? failIfUnsupported(report) : report)), ...exceptions];
   const ok = all.every(({ kind }) => kind === 'idle') && state.violations.length === 0;
   const expectsUndecided = steps.some(
-    (step) => step.kind === 'expect' && findDifferences({ linearizable: null }, step.partial).length === 0,
+    (step) => step.kind === 'expect' && findExpectationMismatches({ linearizable: null }, step.partial).length === 0,
   );
   return { reports: all, state, run: world.simulation.toRun(), ok, undecided: state.linearizable === null && !expectsUndecided, unchecked };
 }
@@ -135,7 +142,7 @@ export function onFirstNodeException(simulation: Simulation, listener: (exceptio
 }
 
 /** Turns a step that was skipped because the nodes' code lacks the feature into a failure: the scenario didn't test what it claims to. */
-function failIfUnsupported(report: StepReport): StepReport {
+function failIfUnsupported(report: ScenarioStepProblem): ScenarioStepProblem {
   if (report.kind !== 'idle' || (report.reason.kind !== 'noCode' && report.reason.kind !== 'notInCode')) return report;
   return { kind: 'failed', step: report.step, reason: { kind: 'unsupported', refusal: report.reason } };
 }
@@ -148,7 +155,7 @@ const STEPS_PER_YIELD = 64;
  * when the scenario reaches its event limit.
  */
 function progressAt(
-  { simulation }: ScenarioWorld,
+  { simulation }: ScenarioRunEnvironment,
   number: number,
   of: number,
   from: { readonly time: number; readonly events: number; readonly byMs: number },
@@ -163,8 +170,8 @@ function progressAt(
 /** Runs a single step outside a scenario, followed by the events that are then due. Returns a report if it failed or had no effect. */
 export function runStepResumable(
   step: Exclude<ScenarioAction, { kind: 'expect' }>,
-  world: SteppableWorld,
-): ResumableStep<StepReport | null> {
+  world: SteppableSimulation,
+): ResumableScenarioStep<ScenarioStepProblem | null> {
   return runStep(false, step, 1, world, () => [], new EventBudget());
 }
 
@@ -172,10 +179,10 @@ function* runStep(
   exact: boolean,
   step: ScenarioStep,
   number: number,
-  world: SteppableWorld,
-  check: (partial: Json) => StateDifference[],
+  world: SteppableSimulation,
+  check: (partial: Json) => ExpectationMismatch[],
   budget: EventBudget,
-): ResumableStep<StepReport | null> {
+): ResumableScenarioStep<ScenarioStepProblem | null> {
   try {
     if (step.at !== undefined) world.simulation.advanceManualTime(step.at);
     if (step.kind === 'expect') {
@@ -196,12 +203,12 @@ function* runStep(
 function* perform(
   step: Exclude<ScenarioStep, { kind: 'expect' }>,
   exact: boolean,
-  world: SteppableWorld,
+  world: SteppableSimulation,
   budget: EventBudget,
-): ResumableStep<IdleStepReason | null> {
+): ResumableScenarioStep<IneffectiveStepReason | null> {
   switch (step.kind) {
     case 'command':
-      return yield* applyCommand(world, step.command, budget);
+      return yield* applyScenarioCommand(world, step.command, budget);
     case 'messages':
       return yield* actOnMessages(step, exact, world, budget);
     case 'settle':
@@ -211,7 +218,7 @@ function* perform(
       yield* quiesce(world, budget);
       return null;
     case 'run':
-      yield* runUntil(world, roundToMicros(world.simulation.now + step.byMs), budget);
+      yield* runScenarioUntilTime(world, roundToMicros(world.simulation.now + step.byMs), budget);
       return null;
     case 'runEvents':
       yield* runEvents(step, world, budget);
@@ -224,16 +231,16 @@ function* perform(
 function* actOnMessages(
   { action, filter, byMs }: Extract<ScenarioStep, { kind: 'messages' }>,
   exact: boolean,
-  world: SteppableWorld,
+  world: SteppableSimulation,
   budget: EventBudget,
-): ResumableStep<IdleStepReason | null> {
+): ResumableScenarioStep<IneffectiveStepReason | null> {
   const { simulation } = world;
   const found = filterMessages(simulation.inFlight(filter.id), filter);
   for (const { id } of found) {
     const full = action === 'duplicate' ? simulation.checkInFlightLimit() : null;
     if (full !== null) throw new LimitReached(full);
     const command = action === 'delay' ? ({ type: action, message: id, byMs } as const) : ({ type: action, message: id } as const);
-    yield* applyCommand(world, command, budget);
+    yield* applyScenarioCommand(world, command, budget);
     if (!exact) yield* runDueEvents(world, budget);
   }
   return found.length > 0 ? null : { kind: 'noMessageMatches' };
@@ -241,9 +248,9 @@ function* actOnMessages(
 
 function* runEvents(
   { count, until }: Extract<ScenarioStep, { kind: 'runEvents' }>,
-  world: SteppableWorld,
+  world: SteppableSimulation,
   budget: EventBudget,
-): ResumableStep {
+): ResumableScenarioStep {
   const { simulation } = world;
   for (let done = 0; done < count; done += 1) {
     if (!world.runOne(Infinity)) throw new StepFailure({ kind: 'fewerEvents', done, count });
@@ -257,7 +264,7 @@ function* runEvents(
   world.runOne(until);
 }
 
-function refusalsIn(reports: readonly StepReport[], formatter: ReasonFormatter): ScenarioState['refusals'] {
+function refusalsIn(reports: readonly ScenarioStepProblem[], formatter: FailureReasonFormatter): ScenarioState['refusals'] {
   return reports.flatMap((report) => (report.kind === 'idle' ? [{ step: report.step, reason: formatter.idle(report.reason) }] : []));
 }
 
@@ -270,13 +277,13 @@ const HEARTBEAT_ROUNDS = 2;
  * Delivers messages, oldest first, until none is in flight. Virtual time advances only in timed mode, to wait for disk writes
  * that are holding messages back.
  */
-function* quiesce(world: SteppableWorld, budget: EventBudget): ResumableStep {
+function* quiesce(world: SteppableSimulation, budget: EventBudget): ResumableScenarioStep {
   const { simulation } = world;
   for (;;) {
     yield* runDueEvents(world, budget);
     const inFlight = simulation.inFlight();
     for (const { id } of inFlight) {
-      yield* applyCommand(world, { type: 'deliver', message: id }, budget);
+      yield* applyScenarioCommand(world, { type: 'deliver', message: id }, budget);
       yield* runDueEvents(world, budget);
     }
     if (inFlight.length > 0) continue;
@@ -286,12 +293,12 @@ function* quiesce(world: SteppableWorld, budget: EventBudget): ResumableStep {
 }
 
 /** Runs `quiesce`. Then, twice, makes each leader send a heartbeat and runs `quiesce` again. */
-function* settle(world: SteppableWorld, budget: EventBudget): ResumableStep {
+function* settle(world: SteppableSimulation, budget: EventBudget): ResumableScenarioStep {
   yield* quiesce(world, budget);
   for (let round = 0; round < HEARTBEAT_ROUNDS; round += 1) {
     const leaders = world.simulation.observed.filter(({ status, node }) => status === 'up' && node?.role === 'leader');
     for (const { id } of leaders) {
-      yield* applyCommand(world, { type: 'heartbeat', node: id }, budget);
+      yield* applyScenarioCommand(world, { type: 'heartbeat', node: id }, budget);
       yield* runDueEvents(world, budget);
     }
     yield* quiesce(world, budget);
@@ -302,6 +309,6 @@ function* settle(world: SteppableWorld, budget: EventBudget): ResumableStep {
  * Returns true if a running node has a write that will complete by itself. Ignores frozen nodes, which notice a completed write
  * only when they resume, and writes that a step must complete.
  */
-function isWriting({ simulation }: SteppableWorld): boolean {
+function isWriting({ simulation }: SteppableSimulation): boolean {
   return simulation.observed.some(({ id, status }) => status === 'up' && simulation.pendingWorkOf(id).writesByItself);
 }

@@ -9,15 +9,19 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import { type ClusterSetup, RUN_VERSION } from '../trace/run.ts';
 import type { ScenarioNodeState, ScenarioState, ScenarioSessionState } from '../trace/scenario.ts';
-import type { ReasonFormatter } from './decodedScenario.ts';
-import type { ScenarioWorld } from './world.ts';
+import type { FailureReasonFormatter } from './decodedScenario.ts';
+import type { ScenarioRunEnvironment } from './world.ts';
 
 /** Returns the simulation's current state in the form that `expect` steps compare. `refusals` lists the steps so far that had no effect. */
-export function scenarioStateOf(world: ScenarioWorld, refusals: ScenarioState['refusals'], formatter: ReasonFormatter): ScenarioState {
+export function scenarioStateOf(
+  world: ScenarioRunEnvironment,
+  refusals: ScenarioState['refusals'],
+  formatter: FailureReasonFormatter,
+): ScenarioState {
   const { simulation } = world;
   return {
     time: simulation.now,
-    nodes: nodeStatesOf(simulation.setup.cluster, simulation.observed),
+    nodes: scenarioNodeStatesOf(simulation.setup.cluster, simulation.observed),
     inFlight: simulation.inFlight().map(({ id, message: { type, from, to, term } }) => ({ id, type, from, to, term })),
     requests: requestStates(simulation, formatter),
     refusals,
@@ -31,12 +35,12 @@ export function scenarioStateOf(world: ScenarioWorld, refusals: ScenarioState['r
 }
 
 /** Returns each node's state in the scenario format, keyed by node id, in cluster order. */
-export function nodeStatesOf(cluster: ClusterSetup, observed: readonly ObservedNode[]): Record<NodeId, ScenarioNodeState> {
+export function scenarioNodeStatesOf(cluster: ClusterSetup, observed: readonly ObservedNode[]): Record<NodeId, ScenarioNodeState> {
   const ids = observed.map(({ id }) => id);
   return Object.fromEntries(observed.map((each) => [each.id, nodeState(cluster, each, ids)]));
 }
 
-function requestStates({ requests }: Simulation, formatter: ReasonFormatter): ScenarioState['requests'] {
+function requestStates({ requests }: Simulation, formatter: FailureReasonFormatter): ScenarioState['requests'] {
   return requests.map(({ op, to, status, result, reason }) => ({
     op,
     to,

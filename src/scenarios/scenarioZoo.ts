@@ -36,7 +36,7 @@ import votesBlindly from './zoo/05-votes-blindly.json' with { type: 'json' };
 import writesTermAndVoteApart from './zoo/03-writes-term-and-vote-apart.json' with { type: 'json' };
 
 /** A scenario that demonstrates one known Raft bug. */
-export interface ZooScenario {
+export interface KnownBugScenario {
   /** The name of the bug. */
   readonly id: string;
   readonly name: string;
@@ -46,7 +46,7 @@ export interface ZooScenario {
 }
 
 /** One scenario for each known bug, in the order of the bug zoo. */
-export const zooScenarios: readonly ZooScenario[] = [
+export const knownBugScenarios: readonly KnownBugScenario[] = [
   entry('commits-old-term', commitsOldTerm),
   entry('forgets-its-vote', forgetsItsVote),
   entry('writes-term-and-vote-apart', writesTermAndVoteApart),
@@ -81,6 +81,6 @@ export const zooScenarios: readonly ZooScenario[] = [
   entry('new-voters-count-at-once', newVotersCountAtOnce),
 ];
 
-function entry(id: string, document: { readonly name: string; readonly description: string }): ZooScenario {
+function entry(id: string, document: { readonly name: string; readonly description: string }): KnownBugScenario {
   return { id, name: document.name, description: document.description, text: JSON.stringify(document) };
 }

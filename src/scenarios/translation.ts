@@ -3,7 +3,7 @@
  * themselves don't change.
  */
 import type { ScenarioDocument } from '../trace/scenario.ts';
-import type { Lesson, LessonQuestion, LessonStep, AnswerOption } from './lesson/lessonDocument.ts';
+import type { Lesson, LessonQuestion, LessonStep, MultipleChoiceOption } from './lesson/lessonDocument.ts';
 
 /** Looks up the translation of an English text. Returns undefined if there is none, in which case the text stays in English. */
 export type TranslationLookup = (english: string) => string | undefined;
@@ -83,6 +83,6 @@ function translateQuestion(asks: LessonQuestion, translation: TranslationLookup)
   };
 }
 
-function translateOptions(options: readonly AnswerOption[], translation: TranslationLookup): AnswerOption[] {
+function translateOptions(options: readonly MultipleChoiceOption[], translation: TranslationLookup): MultipleChoiceOption[] {
   return options.map((option) => translateFields(option, translation, 'text', 'because'));
 }

@@ -12,14 +12,14 @@ import type { Violation } from '../trace/verdict.ts';
 import type { MessageFilter, StepFailureReason } from './decodedScenario.ts';
 
 /** A simulation and a way to advance it. This is all that steps other than `expect` need. */
-export interface SteppableWorld {
+export interface SteppableSimulation {
   readonly simulation: Simulation;
   /** Runs the next event if it is due by virtual time `until`. Returns false if none is due. */
   readonly runOne: (until: VirtualMs) => boolean;
 }
 
 /** The environment that a scenario runs in: a simulation, a way to advance it, and the results of the invariant checks. */
-export interface ScenarioWorld extends SteppableWorld {
+export interface ScenarioRunEnvironment extends SteppableSimulation {
   /** Returns the violations found so far. */
   readonly violations: () => readonly Violation[];
   /** Returns whether the clients' history so far is linearizable, or null if the check reached a cost limit. */
@@ -58,10 +58,14 @@ export class EventBudget {
 }
 
 /** Part of a scenario step, written as a generator that yields wherever the caller may pause or cancel it. */
-export type ResumableStep<T = void> = Resumable<undefined, T>;
+export type ResumableScenarioStep<T = void> = Resumable<undefined, T>;
 
 /** Executes `command` without running the events that follow from it. Returns the reason if the command is refused, otherwise null. */
-export function* applyCommand(world: SteppableWorld, command: RunCommand, budget: EventBudget): ResumableStep<CommandRefusal | null> {
+export function* applyScenarioCommand(
+  world: SteppableSimulation,
+  command: RunCommand,
+  budget: EventBudget,
+): ResumableScenarioStep<CommandRefusal | null> {
   const { simulation } = world;
   const reason = simulation.checkCommand(command);
   if (reason !== null) return reason;
@@ -72,27 +76,27 @@ export function* applyCommand(world: SteppableWorld, command: RunCommand, budget
 }
 
 /** Runs all events that are due by virtual time `until`. */
-export function* runUntil(world: SteppableWorld, until: VirtualMs, budget: EventBudget): ResumableStep {
+export function* runScenarioUntilTime(world: SteppableSimulation, until: VirtualMs, budget: EventBudget): ResumableScenarioStep {
   while (world.runOne(until)) if (budget.spend()) yield;
 }
 
 /** Runs all events that are due at the current virtual time. In manual mode these are mainly completed disk writes. */
-export function runDueEvents(world: SteppableWorld, budget: EventBudget): ResumableStep {
-  return runUntil(world, world.simulation.now, budget);
+export function runDueEvents(world: SteppableSimulation, budget: EventBudget): ResumableScenarioStep {
+  return runScenarioUntilTime(world, world.simulation.now, budget);
 }
 
 // Selecting the messages in flight that a step acts on.
 
 /** Returns the messages that `filter` selects, in the order in which a step handles them. `inFlight` must be in sending order. */
 export function filterMessages<T extends Pick<Envelope, 'id' | 'message'>>(inFlight: readonly T[], filter: MessageFilter): T[] {
-  const matches = inFlight.filter((envelope) => matchesFilter(envelope, filter));
+  const matches = inFlight.filter((envelope) => messageMatchesFilter(envelope, filter));
   if (filter.newest) matches.reverse();
   if (filter.nth !== null) return matches.slice(filter.nth - 1, filter.nth);
   return filter.count === null ? matches : matches.slice(0, filter.count);
 }
 
 /** Returns true if a message satisfies the filter's conditions. Ignores `nth`, `count` and `newest`, which apply to the list of matches. */
-export function matchesFilter({ id, message }: Pick<Envelope, 'id' | 'message'>, filter: MessageFilter): boolean {
+export function messageMatchesFilter({ id, message }: Pick<Envelope, 'id' | 'message'>, filter: MessageFilter): boolean {
   const carriesEntries = message.type === 'AppendEntries' && message.entries.length > 0;
   return (
     (filter.id === null || filter.id === id) &&

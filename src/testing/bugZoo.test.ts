@@ -9,7 +9,7 @@ import { lastIndex } from '../raft/log.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario } from '../scenarios/runner.ts';
-import { zooScenarios } from '../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
@@ -60,7 +60,7 @@ describe('the zoo', () => {
   it('has the 32 bugs of the list, each with a name and a schedule', () => {
     expect(bugZoo.map(({ number }) => number)).toEqual(Array.from({ length: 32 }, (_, i) => i + 1));
     expect(new Set(bugZoo.map(({ name }) => name)).size).toBe(32);
-    expect(zooScenarios.map(({ id }) => id)).toEqual(bugZoo.map(({ name }) => name));
+    expect(knownBugScenarios.map(({ id }) => id)).toEqual(bugZoo.map(({ name }) => name));
   });
 
   it.each(bugZoo)('$number: $name overrides $rule and nothing else', ({ name, rule, override }) => {
@@ -78,7 +78,7 @@ describe('the zoo', () => {
   });
 });
 
-describe.each(bugZoo.map((bug, i) => [bug.name, bug, zooScenarios[i]?.text ?? ''] as const))('%s', (name, bug, text) => {
+describe.each(bugZoo.map((bug, i) => [bug.name, bug, knownBugScenarios[i]?.text ?? ''] as const))('%s', (name, bug, text) => {
   it(`breaks ${bug.breaks}`, () => {
     const { violated, stalled } = play(text, [name]);
     if (bug.breaks === 'Liveness') expect([violated, stalled > LIVENESS_TIMEOUTS]).toEqual([[], true]);

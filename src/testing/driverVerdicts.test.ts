@@ -4,7 +4,7 @@
  */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
-import { zooScenarios } from '../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import type { Page } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { ScenarioDocument, ScenarioState, StepDocument } from '../trace/scenario.ts';
@@ -28,10 +28,10 @@ beforeEach(async () => {
 
 const verdict = async (): Promise<string> => (await driver.checkProperties()).verdict;
 const unknownBecause = (text: string) => ({ verdict: 'unknown', reasons: [expect.stringContaining(text) as string] });
-const zooText = (bug: string): string => zooScenarios.find(({ id }) => id === bug)?.text ?? '';
+const zooText = (bug: string): string => knownBugScenarios.find(({ id }) => id === bug)?.text ?? '';
 const FALSE_EXPECT = manualScenario([...ELECTION_STEPS, { expect: { nodes: { S1: { term: 42 } } } }, { crash: 'S3' }]);
 
-describe.each(sampleOf(zooScenarios, ({ id }) => id === 'forgets-its-vote'))('the zoo’s $id', ({ text }) => {
+describe.each(sampleOf(knownBugScenarios, ({ id }) => id === 'forgets-its-vote'))('the zoo’s $id', ({ text }) => {
   const document = JSON.parse(text) as ScenarioDocument;
   it.each([
     ['with its bug', document],

@@ -3,7 +3,7 @@
  * This checks all text derived from the frame, for every question. e2e/support/lessons.ts checks the rendered page.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { challenges, courseLessons } from '../scenarios/course.ts';
+import { challengeLessons, courseLessons } from '../scenarios/course.ts';
 import { predictClientReply } from '../session/facts/requestAttempts.ts';
 import { nodesAssumingCommit, documentTitleFacts } from '../session/facts/clusterFacts.ts';
 import { headlineFacts } from '../session/facts/headline/headlineFacts.ts';
@@ -44,7 +44,7 @@ function saidOn({ first, store }: Page): string[] {
   ];
 }
 
-const questions = [...courseLessons, ...challenges].flatMap((lesson) =>
+const questions = [...courseLessons, ...challengeLessons].flatMap((lesson) =>
   lesson.steps.flatMap((step, at) => (step.kind === 'predict' ? [[`${lesson.name}: ${step.question}`, lesson, step, at] as const] : [])),
 );
 

@@ -5,9 +5,14 @@
  */
 import { describe, expect, it } from 'vitest';
 import { bugNames } from '../bugs/registry.ts';
-import { challenges, courseLessons, findTheBugLessons } from '../scenarios/course.ts';
+import { challengeLessons, courseLessons, findTheBugLessons } from '../scenarios/course.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
-import type { TaskStep, AnswerOption, PredictStep, RevealStep } from '../scenarios/lesson/lessonDocument.ts';
+import type {
+  TaskLessonStep,
+  MultipleChoiceOption,
+  PredictionLessonStep,
+  RevealAnswerLessonStep,
+} from '../scenarios/lesson/lessonDocument.ts';
 import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptionIndexes } from '../session/lessons/lessonAnswers.ts';
 import { conditionHolds, type ConditionContext } from '../session/lessons/conditions.ts';
 import { simulateLessonActions, type LessonSegment, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
@@ -15,10 +20,10 @@ import { isPracticeStepDone } from '../session/lessons/practice.ts';
 import { sampleOf } from './sweep.ts';
 
 /** The texts of those that hold. */
-const right = (options: readonly AnswerOption[], seen: ConditionContext): string[] =>
+const right = (options: readonly MultipleChoiceOption[], seen: ConditionContext): string[] =>
   correctOptionIndexes(options, seen).map((i) => options[i]?.text ?? '');
 
-function checkPrediction(step: PredictStep): void {
+function checkPrediction(step: PredictionLessonStep): void {
   const { run, at, until, asks } = step;
   if (asks.by === 'choice') expect(right(asks.options, simulateLessonSegment(run, at, until)), step.question).toHaveLength(1);
   const answer = correctAnswerOf(step);
@@ -31,14 +36,14 @@ function checkPrediction(step: PredictStep): void {
   ).not.toContain(feedbackForAnswer(step, answer, answer));
 }
 
-function checkReveal(step: RevealStep): void {
+function checkReveal(step: RevealAnswerLessonStep): void {
   expect(() => evaluateRevealedRules(step)).not.toThrow();
   if (step.saw.length > 0) expect(right(step.saw, simulateLessonSegment(step.run, step.at, step.until)), step.title).toHaveLength(1);
 }
 
-function checkGoals(step: TaskStep): void {
+function checkGoals(step: TaskLessonStep): void {
   const { run, at, goals, title, solve, ways, misses } = step;
-  const after = (steps: TaskStep['solve']): LessonSegment => {
+  const after = (steps: TaskLessonStep['solve']): LessonSegment => {
     const seen = simulateLessonActions(run, at, steps);
     expect(seen.ineffectiveSteps, `${title}: steps that had nothing to do`).toBe(0);
     return seen;
@@ -55,7 +60,7 @@ function checkGoals(step: TaskStep): void {
 
 it.each([
   ['lesson', courseLessons],
-  ['challenge', challenges],
+  ['challenge', challengeLessons],
 ] as const)('has every %s once', (_kind, all) => {
   expect(new Set(all.map(({ number }) => number)).size).toBe(all.length);
 });
@@ -68,7 +73,7 @@ it('the right drawing is the log of the node that is asked about', () => {
 });
 
 describe.each(
-  [...sampleOf(courseLessons, 5), ...sampleOf(challenges, 2)].map((lesson) => [`${lesson.number} ${lesson.name}`, lesson] as const),
+  [...sampleOf(courseLessons, 5), ...sampleOf(challengeLessons, 2)].map((lesson) => [`${lesson.number} ${lesson.name}`, lesson] as const),
 )('%s', (_name, { id, steps }) => {
   it.each(steps.map((step, i) => [i + 1, step.kind, step] as const))('step %d (%s)', (_number, _kind, step) => {
     if (step.kind === 'predict') checkPrediction(step);

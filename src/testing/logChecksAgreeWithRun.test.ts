@@ -8,7 +8,7 @@ import type { LogCheckId } from '../importers/checks/checkVerdict.ts';
 import { type LogCheckOutcome, overallLogOutcome } from '../importers/checks/coverage.ts';
 import { importTexts } from '../importers/read.testkit.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
-import { zooScenarios } from '../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import { sampleOf, sweep } from './sweep.ts';
 import { randomTrace, scenarioTrace } from './traceCheck/traces.testkit.ts';
 
@@ -42,7 +42,7 @@ const checkOf: Readonly<Record<string, LogCheckId>> = {
 
 describe.each(
   sampleOf(
-    bugZoo.map((bug, i) => [bug.name, bug.breaks, zooScenarios[i]?.text ?? ''] as const),
+    bugZoo.map((bug, i) => [bug.name, bug.breaks, knownBugScenarios[i]?.text ?? ''] as const),
     5,
   ),
 )('%s', (_name, breaks, text) => {

@@ -4,22 +4,22 @@ import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { ruleFiredIn } from '../trace/noteRanking.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
-import { ruleExamples, type RuleExample } from '../scenarios/ruleExamples.ts';
+import { exampleScenariosByRule, type RuleExampleScenarioRef } from '../scenarios/ruleExamples.ts';
 import { runScenario } from '../scenarios/runner.ts';
-import { kindOnlyFormatter } from '../scenarios/decodedScenario.ts';
-import { zooScenarios } from '../scenarios/scenarioZoo.ts';
+import { reasonKindOnlyFormatter } from '../scenarios/decodedScenario.ts';
+import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 
-function textOf(run: RuleExample): string {
-  const found = 'bug' in run ? zooScenarios.find(({ id }) => id === run.bug) : libraryScenarios.find(({ id }) => id === run.scenario);
+function textOf(run: RuleExampleScenarioRef): string {
+  const found = 'bug' in run ? knownBugScenarios.find(({ id }) => id === run.bug) : libraryScenarios.find(({ id }) => id === run.scenario);
   return found?.text ?? '';
 }
 
 describe('the run that is named for a rule', () => {
-  it.each(Object.entries(ruleExamples) as [RuleId, RuleExample][])('shows %s at work', (rule, run) => {
+  it.each(Object.entries(exampleScenariosByRule) as [RuleId, RuleExampleScenarioRef][])('shows %s at work', (rule, run) => {
     const scenario = decodeScenario(textOf(run));
     let seen = false;
     const world = createInlineWorld(scenario.setup, { listener: (event) => void (seen ||= ruleFiredIn(event, rule)) });
-    runScenario(scenario, world, kindOnlyFormatter);
+    runScenario(scenario, world, reasonKindOnlyFormatter);
     expect(seen).toBe(true);
   });
 });

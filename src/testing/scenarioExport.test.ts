@@ -6,9 +6,9 @@ import { compareScheduleWithRun } from '../cli/fuzz/schedules.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../userCode/userCodeProgram.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { exportScenario, formatScenario } from '../scenarios/export/export.ts';
+import { runToScenarioDocument, formatScenarioJson } from '../scenarios/export/export.ts';
 import { captureRunForExport, type ExportedRun } from '../scenarios/export/exportedRun.ts';
-import { commandTypes } from '../scenarios/lesson/readCondition.ts';
+import { runCommandTypes } from '../scenarios/lesson/readCondition.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -45,7 +45,7 @@ function fuzzedRun(seed: number): ExportedRun & { readonly hash: string } {
 }
 
 function replayed(document: ScenarioDocument) {
-  const scenario = decodeScenario(formatScenario(document));
+  const scenario = decodeScenario(formatScenarioJson(document));
   return runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter);
 }
 
@@ -56,7 +56,7 @@ describe('an exported run', () => {
     'makes the same trace again (%s, seed %i)',
     (_kind, seed, makeRun) => {
       const exported = makeRun(seed);
-      const { state, reports, run } = replayed(exportScenario(exported));
+      const { state, reports, run } = replayed(runToScenarioDocument(exported));
       expect(reports).toEqual([]);
       expect(state.traceHash).toBe(exported.hash);
       expect([state.time, run.commands]).toEqual([exported.endTime, exported.run.commands]);
@@ -70,7 +70,7 @@ describe('an exported run', () => {
     const hash = createTraceHash();
     const run = byHand.toRun();
     replayRun(run, byHand.eventCount, (event) => hashEvent(hash, event));
-    const { state, reports } = replayed(exportScenario(captureRunForExport(byHand, null)));
+    const { state, reports } = replayed(runToScenarioDocument(captureRunForExport(byHand, null)));
     expect([reports, state.traceHash, state.time]).toEqual([[], traceDigest(hash), byHand.now]);
   });
 
@@ -164,9 +164,9 @@ describe('an exported run', () => {
       // The messages of a candidate leave when its vote is on disk.
       if (command.type === 'campaign' && world.simulation.inFlight().length === 0) world.runOne(Infinity);
     }
-    expect([...new Set(commands.map(({ type }) => type))].sort()).toEqual([...commandTypes].sort());
+    expect([...new Set(commands.map(({ type }) => type))].sort()).toEqual([...runCommandTypes].sort());
     const { simulation } = world;
-    const again = replayed(exportScenario(captureRunForExport(simulation, 'all')));
+    const again = replayed(runToScenarioDocument(captureRunForExport(simulation, 'all')));
     expect(again.run.commands.map(({ command }) => command)).toEqual(commands);
     expect(again.state.traceHash).toBe(world.traceHash());
   });
@@ -177,7 +177,7 @@ describe('an exported run', () => {
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
     runScenario(scenario, world, englishScenarioReasonFormatter);
-    expect(formatScenario(exportScenario(captureRunForExport(world.simulation, 'mine')))).toBe(
+    expect(formatScenarioJson(runToScenarioDocument(captureRunForExport(world.simulation, 'mine')))).toBe(
       [
         '{',
         '  "version": 1,',

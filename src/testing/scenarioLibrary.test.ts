@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { exportScenario, formatScenario } from '../scenarios/export/export.ts';
+import { runToScenarioDocument, formatScenarioJson } from '../scenarios/export/export.ts';
 import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
@@ -34,7 +34,7 @@ describe.each(sampleOf(libraryScenarios, 12).map((each) => [each.id, each] as co
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
     const { state } = runScenario(scenario, world, englishScenarioReasonFormatter);
-    const again = play(formatScenario(exportScenario(captureRunForExport(world.simulation, name))));
+    const again = play(formatScenarioJson(runToScenarioDocument(captureRunForExport(world.simulation, name))));
     expect(again).toMatchObject({ reports: [], ok: breaks.length === 0 });
     expect(again.state).toEqual(state);
   });

@@ -4,20 +4,20 @@
  */
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../base/resumable.ts';
-import { comparisonPresets } from '../scenarios/comparisons.ts';
+import { optionComparisonPresets } from '../scenarios/comparisons.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
-import { nodeStatesOf } from '../scenarios/scenarioState.ts';
-import { zooScenarios } from '../scenarios/scenarioZoo.ts';
+import { scenarioNodeStatesOf } from '../scenarios/scenarioState.ts';
+import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import type { Chapter, StoryPointer } from '../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleOf } from './sweep.ts';
 
-type Nodes = ReturnType<typeof nodeStatesOf>;
+type Nodes = ReturnType<typeof scenarioNodeStatesOf>;
 
 /** The chapters as the page has them, each with the nodes where it ends. */
 function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: Nodes }[] {
@@ -28,7 +28,7 @@ function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: 
   const shown = createInlineWorld(setup, { commands: run.commands });
   return ends.chapters().map((chapter) => {
     while (shown.simulation.eventCount < chapter.until.event && shown.runOne(Infinity));
-    return { chapter, nodes: nodeStatesOf(setup.cluster, shown.simulation.observed) };
+    return { chapter, nodes: scenarioNodeStatesOf(setup.cluster, shown.simulation.observed) };
   });
 }
 
@@ -56,7 +56,7 @@ function isThere(look: StoryPointer, nodes: Nodes): boolean {
   return nodes[node]?.log.some((entry) => entry.index === index) ?? false;
 }
 
-const offered = Object.entries({ library: libraryScenarios, zoo: zooScenarios, comparisons: comparisonPresets }).flatMap(
+const offered = Object.entries({ library: libraryScenarios, zoo: knownBugScenarios, comparisons: optionComparisonPresets }).flatMap(
   ([where, documents]) => documents.map(({ id, text }) => [`${where}: ${id}`, decodeScenario(text)] as const),
 );
 
@@ -82,7 +82,7 @@ describe.each(sampleOf(offered, 20))('%s', (_id, scenario) => {
     expect(ending?.saw).toMatch(/\.$/);
     for (const next of ending?.try ?? []) {
       if ('scenario' in next) expect(libraryScenarios.map(({ id }) => id)).toContain(next.scenario);
-      if ('comparison' in next) expect(comparisonPresets.map(({ id }) => id)).toContain(next.comparison);
+      if ('comparison' in next) expect(optionComparisonPresets.map(({ id }) => id)).toContain(next.comparison);
     }
   });
 });

@@ -2,7 +2,7 @@
 import { type KnownRaftBug, bugZoo } from '../../bugs/zoo.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { type BenchRow, median } from './benchTable.ts';
 
 export interface BugDetectionTiming {
@@ -44,7 +44,7 @@ export function timeBugDetection(bug: string, seeds: readonly number[]): BugDete
 
 /** Returns the number of steps in the bug's reference scenario in the zoo, not counting expectations. */
 function referenceStepCount({ name }: KnownRaftBug): number {
-  const text = zooScenarios.find(({ id }) => id === name)?.text ?? '';
+  const text = knownBugScenarios.find(({ id }) => id === name)?.text ?? '';
   return decodeScenario(text).steps.filter(({ kind }) => kind !== 'expect').length;
 }
 

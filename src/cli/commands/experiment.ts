@@ -17,7 +17,7 @@ import { MODELLED_RAFT_SYSTEMS } from '../../experiments/systems.ts';
 import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
 import { plainText } from '../../i18n/text.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
-import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
+import { runToScenarioDocument, formatScenarioJson } from '../../scenarios/export/export.ts';
 import { formatCsv } from '../../session/homework/submissions.ts';
 import { runTrialsOnThreads } from '../experiments/trialThreads.ts';
 import { readFileOrBundled } from '../io/bundled.ts';
@@ -141,5 +141,5 @@ function trialAsScenario(plan: ExperimentPlan, which: string): string {
     integerParser(1, TRIAL_COUNT_RANGE.high)(number, 'The trial of --play'),
   );
   const title = `${words.whichDot(plan, played.dot)}: ${words.time(played.dot.ms)}`;
-  return formatScenario({ description: plainText(words.why(played)), ...exportScenario({ ...played, title }) });
+  return formatScenarioJson({ description: plainText(words.why(played)), ...runToScenarioDocument({ ...played, title }) });
 }

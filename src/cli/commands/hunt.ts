@@ -17,7 +17,7 @@ import { formatCodeDiagnostic } from '../../i18n/en/diagnostics.ts';
 import { plainText } from '../../i18n/text.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { formatScenario } from '../../scenarios/export/export.ts';
+import { formatScenarioJson } from '../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../session/driving/playwrightExport.ts';
 import { counterexampleToLink } from '../../session/links/counterexampleLink.ts';
 import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
@@ -39,7 +39,7 @@ import { codeNotAllowedError, ALLOW_USER_CODE_OPTION } from '../userCode/codeOpt
 
 const FORMATS = {
   scenario: (counterexample: FuzzCounterexample, name: string) =>
-    formatScenario({ ...counterexample.scenario, name, description: plainText(fuzzWords.harm(counterexample)) }),
+    formatScenarioJson({ ...counterexample.scenario, name, description: plainText(fuzzWords.harm(counterexample)) }),
   link: (counterexample: FuzzCounterexample, title: string) => `${counterexampleToLink(counterexample, title)}\n`,
   test: counterexampleToPlaywrightTest,
 };

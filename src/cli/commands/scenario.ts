@@ -6,9 +6,14 @@ import { formatWorkProgress } from '../../i18n/en/appWords.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
-import { formatScenario } from '../../scenarios/export/export.ts';
+import { formatScenarioJson } from '../../scenarios/export/export.ts';
 import { runScenarioResumable } from '../../scenarios/runner.ts';
-import { buildCausalSchedule, type WorldFactory, type SchedulableRun, buildSchedule } from '../../scenarios/schedule/schedule.ts';
+import {
+  buildCausalSchedule,
+  type ScenarioEnvironmentFactory,
+  type SchedulableRun,
+  buildExplicitEventSchedule,
+} from '../../scenarios/schedule/schedule.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
@@ -128,8 +133,8 @@ function holdsCode({ setup, steps }: Scenario): boolean {
 /** Returns the number of steps written. */
 function writeSchedule(run: SchedulableRun, event: EventId | undefined, file: string): number {
   if (event !== undefined && event > run.endEvents) throw new UsageError(`There is no event ${event}: the run has ${run.endEvents}.`);
-  const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
-  const { document } = event === undefined ? buildSchedule(run, makeWorld) : buildCausalSchedule(run, event, makeWorld);
-  runFileOperation(file, 'write', (path) => writeFileSync(path, formatScenario(document)));
+  const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createInlineWorld(setup, { commands });
+  const { document } = event === undefined ? buildExplicitEventSchedule(run, makeWorld) : buildCausalSchedule(run, event, makeWorld);
+  runFileOperation(file, 'write', (path) => writeFileSync(path, formatScenarioJson(document)));
   return document.steps?.length ?? 0;
 }

@@ -5,7 +5,7 @@ import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { createFuzzTarget } from '../../fuzzer/fuzzTarget.ts';
 import { createReproductionRun, shrinkFailedRun } from '../../fuzzer/shrink.ts';
 import { playShrinkCandidate } from '../../fuzzer/shrinkCandidate.ts';
-import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
+import { runToScenarioDocument, formatScenarioJson } from '../../scenarios/export/export.ts';
 import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
@@ -42,5 +42,5 @@ export function shrinkFuzzFailure(result: FuzzRunResult, bugs: readonly string[]
 export function formatCounterexampleScenario({ run, event, detail }: ShrunkFuzzRun, name: string): string {
   const { simulation, host } = startInlineRun(run, run.commands);
   runToEventCount(simulation, host, event);
-  return formatScenario({ ...exportScenario(captureRunForExport(simulation, name)), description: detail });
+  return formatScenarioJson({ ...runToScenarioDocument(captureRunForExport(simulation, name)), description: detail });
 }

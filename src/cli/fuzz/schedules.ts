@@ -4,11 +4,16 @@
  */
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { formatScenario } from '../../scenarios/export/export.ts';
+import { formatScenarioJson } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { comparableNodeStateOf, comparableStateOf, differingStateKeys } from '../../scenarios/schedule/comparableState.ts';
-import { buildCausalSchedule, type WorldFactory, type Schedule, buildSchedule } from '../../scenarios/schedule/schedule.ts';
-import type { ScenarioWorld } from '../../scenarios/world.ts';
+import {
+  buildCausalSchedule,
+  type ScenarioEnvironmentFactory,
+  type ExplicitEventSchedule,
+  buildExplicitEventSchedule,
+} from '../../scenarios/schedule/schedule.ts';
+import type { ScenarioRunEnvironment } from '../../scenarios/world.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
@@ -20,7 +25,7 @@ import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts
 import { plainText } from '../../i18n/text.ts';
 import { runManualTimingFaults, runSlowNodeFaults, type FuzzRunOptions, type FuzzRunResult, runMixedFaults } from '../../fuzzer/fuzzRun.ts';
 
-const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
+const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createInlineWorld(setup, { commands });
 
 /** A fuzz result whose finding is described by a sentence. */
 export interface ScheduleFuzzResult extends Omit<FuzzRunResult, 'finding' | 'waiting'> {
@@ -29,7 +34,7 @@ export interface ScheduleFuzzResult extends Omit<FuzzRunResult, 'finding' | 'wai
 
 /** The result of building a schedule, playing it, and comparing it with the original run. */
 export interface ScheduleReplayComparison {
-  readonly schedule: Schedule;
+  readonly schedule: ExplicitEventSchedule;
   /** The simulation that played the schedule. */
   readonly simulation: Simulation;
   /** The differences from the original run. Empty if they agree. */
@@ -69,7 +74,7 @@ export function fuzzScheduleExport(seed: number, options: FuzzRunOptions, cones:
  * Compares events 1 to `endEvents` of `run` with their schedule: the final states, requests and messages, and all violations on the way.
  */
 export function compareScheduleWithRun(run: Run, endEvents: EventId): ScheduleReplayComparison {
-  const schedule = buildSchedule({ run, title: null, endEvents }, makeWorld);
+  const schedule = buildExplicitEventSchedule({ run, title: null, endEvents }, makeWorld);
   const [original, violationLines] = createMonitoredWorld(run);
   while (original.simulation.eventCount < endEvents && original.runOne(Infinity));
   const { world, idle, violationLines: replayedViolations } = playSchedule(schedule);
@@ -97,7 +102,7 @@ export function compareCausalConeReplay(run: Run, id: EventId): ScheduleReplayCo
       if (event.id === id) last = event;
     },
   });
-  const nodeIn = (simulation: Simulation, each: ObservedNode, requests: Schedule['requests'] | null = null): string =>
+  const nodeIn = (simulation: Simulation, each: ObservedNode, requests: ExplicitEventSchedule['requests'] | null = null): string =>
     `${each.id} ${comparableNodeStateOf(simulation, each, schedule.timed, requests)}`;
   for (const each of original.simulation.observed) seen.add(nodeIn(original.simulation, each));
   while (original.simulation.eventCount < id && original.runOne(Infinity));
@@ -126,25 +131,25 @@ function eventSignature(event: TraceEvent | null): string {
   return `${event.node}: ${event.notes.map(({ what }) => what).join(', ')}`;
 }
 
-function createMonitoredWorld(run: Run): [ScenarioWorld, string[]] {
+function createMonitoredWorld(run: Run): [ScenarioRunEnvironment, string[]] {
   const violationLines: string[] = [];
   const world = createInlineWorld(run, { commands: run.commands, listener: (event) => recordViolations(world, event, violationLines) });
   return [world, violationLines];
 }
 
 /** Appends a line to `violationLines` for each property that `event` violates. */
-function recordViolations(world: ScenarioWorld, event: TraceEvent, violationLines: string[]): void {
+function recordViolations(world: ScenarioRunEnvironment, event: TraceEvent, violationLines: string[]): void {
   for (const { property } of world.violations().filter((violation) => violation.event === event.id))
     violationLines.push(`${property} by ${eventSignature(event)}`);
 }
 
-function playSchedule({ document }: Schedule): {
-  readonly world: ScenarioWorld;
+function playSchedule({ document }: ExplicitEventSchedule): {
+  readonly world: ScenarioRunEnvironment;
   readonly idle: readonly string[];
   readonly events: readonly TraceEvent[];
   readonly violationLines: readonly string[];
 } {
-  const scenario = decodeScenario(formatScenario(document));
+  const scenario = decodeScenario(formatScenarioJson(document));
   const events: TraceEvent[] = [];
   const violationLines: string[] = [];
   const world = createInlineWorld(scenario.setup, {

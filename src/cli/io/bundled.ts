@@ -21,15 +21,15 @@ export interface BundledScenarioOrLesson {
  */
 export async function bundledScenarios(): Promise<(BundledScenarioOrLesson & { readonly text: string; readonly kind: string })[]> {
   const { libraryScenarios: library } = await import('../../scenarios/library.ts');
-  const { zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
-  const { comparisonPresets: comparisons } = await import('../../scenarios/comparisons.ts');
+  const { knownBugScenarios: zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
+  const { optionComparisonPresets: comparisons } = await import('../../scenarios/comparisons.ts');
   return Object.entries({ scenario: library, bug: zooScenarios, comparison: comparisons }).flatMap(([kind, items]) =>
     items.map(({ id, name, text }) => ({ id, name, text, kind })),
   );
 }
 
 export async function bundledLessons(): Promise<LessonWithId[]> {
-  const { courseLessons: course, challenges, findTheBugLessons: findTheBug } = await import('../../scenarios/course.ts');
+  const { courseLessons: course, challengeLessons: challenges, findTheBugLessons: findTheBug } = await import('../../scenarios/course.ts');
   return [...course, ...challenges, ...findTheBug];
 }
 

@@ -1,7 +1,14 @@
 /** Formats a lesson for its author: the events of each step with their times, the right answers, and the goals. */
 import { describeEvent } from '../../i18n/en/events/describeEvent.ts';
 import { plainText } from '../../i18n/text.ts';
-import type { TaskStep, Lesson, LessonStep, AnswerOption, PredictStep, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
+import type {
+  TaskLessonStep,
+  Lesson,
+  LessonStep,
+  MultipleChoiceOption,
+  PredictionLessonStep,
+  RevealAnswerLessonStep,
+} from '../../scenarios/lesson/lessonDocument.ts';
 import type { ConditionContext } from '../../session/lessons/conditions.ts';
 import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptionIndexes } from '../../session/lessons/lessonAnswers.ts';
 import { simulateLessonActions, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
@@ -35,22 +42,22 @@ function linesOf(step: LessonStep): string[] {
   }
 }
 
-function prediction(step: PredictStep): string[] {
+function prediction(step: PredictionLessonStep): string[] {
   const seen = simulateLessonSegment(step.run, step.at, step.until);
   const answer = correctAnswerOf(step);
   const options = step.asks.by === 'choice' ? formatOptions(step.asks.options, seen) : [`  answer: ${JSON.stringify(answer)}`];
   return [...eventsOf(seen), ...nodesOf(seen), `  ${step.question}`, ...options, `  hears: ${feedbackForAnswer(step, answer, answer)}`];
 }
 
-function reveal(step: RevealStep): string[] {
+function reveal(step: RevealAnswerLessonStep): string[] {
   const rules = evaluateRevealedRules(step).map(
     ({ event, left, sign, right, names, so }) => `  event ${event}: ${left} ${sign} ${right} (${names}) ${so}`,
   );
   return [...rules, ...formatOptions(step.saw, simulateLessonSegment(step.run, step.at, step.until))];
 }
 
-function practice(step: TaskStep): string[] {
-  const formatAttempt = (what: string, steps: TaskStep['solve']): string[] => {
+function practice(step: TaskLessonStep): string[] {
+  const formatAttempt = (what: string, steps: TaskLessonStep['solve']): string[] => {
     const seen = simulateLessonActions(step.run, step.at, steps);
     const goals = step.goals.map((goal) => goalStatus(goal, seen));
     return [
@@ -71,7 +78,7 @@ function practice(step: TaskStep): string[] {
   ];
 }
 
-function formatOptions(options: readonly AnswerOption[], seen: ConditionContext): string[] {
+function formatOptions(options: readonly MultipleChoiceOption[], seen: ConditionContext): string[] {
   const right = correctOptionIndexes(options, seen);
   return options.map(({ text }, i) => `  ${right.includes(i) ? 'x' : ' '} ${text}`);
 }

@@ -3,7 +3,7 @@ import { escapeAndTruncate } from '../../base/quote.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
 import { type CodeGradeResult, countTestStatuses, type TestFailureDetail, type TestVerdict } from '../../grader/testVerdict.ts';
-import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
+import { runToScenarioDocument, formatScenarioJson } from '../../scenarios/export/export.ts';
 import { type ExportedRun, captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import { writeRunLink } from '../../session/links/link.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
@@ -34,7 +34,7 @@ function runUpTo({ run, event }: TestFailureDetail, title: string): ExportedRun 
 }
 
 export function findingToScenarioText(verdict: TestVerdict, finding: TestFailureDetail): string {
-  return formatScenario(exportScenario(runUpTo(finding, graderWords.titleOf(verdict))));
+  return formatScenarioJson(runToScenarioDocument(runUpTo(finding, graderWords.titleOf(verdict))));
 }
 
 /** Longer links would exceed the command-line limit on Windows. */

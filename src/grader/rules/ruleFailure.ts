@@ -11,7 +11,7 @@ import { paperRules } from '../../raft/rules.ts';
 import type { NodeId, ClientRequestKind } from '../../raft/types.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { StepFailure } from '../../scenarios/world.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ObservedNode } from '../../trace/event.ts';
@@ -155,7 +155,7 @@ function runWithRule(exercise: RuleExercise, userRule: RuleImplementation, name:
       linearizable: () => null,
       traceHash: () => '',
     },
-    kindOnlyFormatter,
+    reasonKindOnlyFormatter,
   );
   return {
     name,

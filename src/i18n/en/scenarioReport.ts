@@ -1,6 +1,6 @@
 /** Formats the problems found while running a scenario as lines of text, for the terminal and for the errors of a Playwright test. */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { NodeException, StepReport, UncheckedPath } from '../../scenarios/runner.ts';
+import type { NodeException, ScenarioStepProblem, VacuousExpectation } from '../../scenarios/runner.ts';
 import type { ScenarioState } from '../../trace/scenario.ts';
 import { plainText } from '../text.ts';
 import { describeScenarioStepFailure } from './refusals.ts';
@@ -22,7 +22,7 @@ export function formatScenarioStepPosition(step: number, steps: number): string 
 }
 
 /** Formats the report on one step. `steps` is the total number of steps in the scenario. */
-export function formatScenarioStepProblem(report: StepReport, steps: number): string[] {
+export function formatScenarioStepProblem(report: ScenarioStepProblem, steps: number): string[] {
   const place = formatScenarioStepPosition(report.step, steps);
   switch (report.kind) {
     case 'mismatch':
@@ -37,7 +37,7 @@ export function formatScenarioStepProblem(report: StepReport, steps: number): st
 }
 
 /** Formats the warning for an expectation that is empty and therefore checks nothing. */
-export function formatEmptyExpectWarning({ step, path }: UncheckedPath, steps: number): string {
+export function formatEmptyExpectWarning({ step, path }: VacuousExpectation, steps: number): string {
   const what = path === '' ? 'names no value, so it checks nothing' : `has {} for ${path}, which checks nothing: that is not empty`;
   return `note: ${formatScenarioStepPosition(step, steps)} ${what}`;
 }

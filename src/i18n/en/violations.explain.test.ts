@@ -2,8 +2,8 @@ import { expect, it, test } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../scenarios/runner.ts';
-import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { ViolationDetail } from '../../trace/verdict.ts';
 import { plainText } from '../text.ts';
@@ -93,12 +93,12 @@ test('secondLeader', () => {
 });
 
 it('tells no bug of the zoo as code', () => {
-  const said = zooScenarios.flatMap(({ text }) => {
+  const said = knownBugScenarios.flatMap(({ text }) => {
     const scenario = decodeScenario(text);
     const world = createInlineWorld(scenario.setup);
-    runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter));
+    runToCompletion(runScenarioResumable(scenario, world, reasonKindOnlyFormatter));
     return world.violations().map(({ detail }) => plainText(explainInvariantViolation(detail)));
   });
-  expect(said.length).toBeGreaterThanOrEqual(zooScenarios.length - 4);
+  expect(said.length).toBeGreaterThanOrEqual(knownBugScenarios.length - 4);
   expect(said.filter((sentence) => /[{}[\]"]/.test(sentence))).toEqual([]);
 });

@@ -18,32 +18,32 @@ import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
 import { parseJson } from './json.ts';
 import {
   MAX_DOCUMENT_NUMBER,
-  describeValue,
-  type DocumentFields,
-  type DocumentValue,
-  requireOneKey,
+  describeJsonValue,
+  type JsonObjectWithPath,
+  type JsonValueWithPath,
+  requireExclusiveKey,
   readOptional,
   readBoolean,
-  readFields,
+  readObjectFields,
   readNonBlankText,
   readInteger,
   readKnownNodeId,
   readList,
   readNumber,
-  readOneOrMore,
+  readValueOrList,
   readText,
-  readTrue,
+  readTrueOnlyFlag,
   readEnum,
   readWordLimitedText,
-  rejectValue,
-  ROOT_PATH,
+  throwUnexpectedValue,
+  ROOT_JSON_PATH,
   ScenarioError,
 } from './reader.ts';
-import { readSetup, SETUP_KEYS } from './readSetup.ts';
-import { readStep, type StepContext } from './readStep.ts';
+import { readRunSetup, RUN_SETUP_JSON_KEYS } from './readSetup.ts';
+import { readScenarioStep, type StepValidationState } from './readStep.ts';
 
 /** The maximum length of a scenario document, in characters. */
-export const MAX_DOCUMENT_LENGTH = 5_000_000;
+export const MAX_SCENARIO_TEXT_LENGTH = 5_000_000;
 const NAME_MAX = 200;
 const DESCRIPTION_MAX = 10_000;
 
@@ -52,25 +52,34 @@ const DESCRIPTION_MAX = 10_000;
  * @throws ScenarioError if the text is too long, isn't JSON, or isn't a valid scenario
  */
 export function decodeScenario(text: string): Scenario {
-  if (text.length > MAX_DOCUMENT_LENGTH) {
-    throw new ScenarioError(ROOT_PATH, `at most ${MAX_DOCUMENT_LENGTH} characters`, String(text.length));
+  if (text.length > MAX_SCENARIO_TEXT_LENGTH) {
+    throw new ScenarioError(ROOT_JSON_PATH, `at most ${MAX_SCENARIO_TEXT_LENGTH} characters`, String(text.length));
   }
-  return readScenario({ path: ROOT_PATH, value: parseJson(text) });
+  return readScenario({ path: ROOT_JSON_PATH, value: parseJson(text) });
 }
 
 /**
  * Validates already parsed JSON as a scenario, and fills in the defaults.
  * @throws ScenarioError
  */
-export function readScenario(input: DocumentValue): Scenario {
-  const version = readFields(input, null, 'a scenario (an object)').at('version');
-  if (version.value !== SCENARIO_VERSION) rejectValue(version, `the version ${SCENARIO_VERSION}`);
-  const fields = readFields(input, ['version', 'name', 'description', ...SETUP_KEYS, 'exact', 'steps', ...STORY_KEYS, '$schema']);
+export function readScenario(input: JsonValueWithPath): Scenario {
+  const version = readObjectFields(input, null, 'a scenario (an object)').at('version');
+  if (version.value !== SCENARIO_VERSION) throwUnexpectedValue(version, `the version ${SCENARIO_VERSION}`);
+  const fields = readObjectFields(input, [
+    'version',
+    'name',
+    'description',
+    ...RUN_SETUP_JSON_KEYS,
+    'exact',
+    'steps',
+    ...STORY_KEYS,
+    '$schema',
+  ]);
   const text = (key: string, max: number): string | null =>
     readOptional<string | null>(fields.at(key), null, (at) => readText(at, `a ${key}`, max));
   const name = text('name', NAME_MAX);
   const description = text('description', DESCRIPTION_MAX);
-  const setup = readSetup(fields);
+  const setup = readRunSetup(fields);
   const { cluster, network } = setup;
   const context = { ids: cluster.nodes.map(({ id }) => id), mode: network.mode, time: 0 };
   const exact = readOptional(fields.at('exact'), false, readBoolean);
@@ -87,12 +96,16 @@ export function readScenario(input: DocumentValue): Scenario {
 }
 
 /** Reads the list of steps. A stopped client still counts towards the limit on clients, as it does in the simulation. */
-function readSteps(input: DocumentValue, context: StepContext): ScenarioStep[] {
+function readSteps(input: JsonValueWithPath, context: StepValidationState): ScenarioStep[] {
   const clients = new Set<ClientId>();
   return readOptional(input, [], (at) => readList(at, 'a list of steps')).map((at) => {
-    const step = readStep(at, context);
+    const step = readScenarioStep(at, context);
     if (step.kind === 'command' && step.command.type === 'startClient' && clients.add(step.command.client).size > CLIENTS_MAX) {
-      rejectValue(at, `at most ${CLIENTS_MAX} automatic clients`, `${describeValue(step.command.client)}, which would be one more`);
+      throwUnexpectedValue(
+        at,
+        `at most ${CLIENTS_MAX} automatic clients`,
+        `${describeJsonValue(step.command.client)}, which would be one more`,
+      );
     }
     return step;
   });
@@ -129,10 +142,10 @@ const CHAPTERS_MAX = 26;
 /** The same range of playback speeds as on the page. */
 export const PLAYBACK_SPEED_RANGE = { low: 0.001, high: 100 };
 
-function readStory(fields: DocumentFields, context: StoryContext): ParsedStory {
+function readStory(fields: JsonObjectWithPath, context: StoryContext): ParsedStory {
   const chapters = readOptional(fields.at('chapters'), [], (at) => readList(at, 'a list of chapters', CHAPTERS_MAX));
   return {
-    cites: readOptional(fields.at('cites'), [], (at) => readList(at, 'a list of sections')).map(readCitation),
+    cites: readOptional(fields.at('cites'), [], (at) => readList(at, 'a list of sections')).map(readPaperCitation),
     level: readOptional<StoryLevel | null>(fields.at('level'), null, readLevel),
     speed: readOptional<number | null>(fields.at('speed'), null, (at) => readNumber(at, 'virtual seconds a second', PLAYBACK_SPEED_RANGE)),
     chapters: readChapters(chapters, context),
@@ -144,80 +157,81 @@ function readStory(fields: DocumentFields, context: StoryContext): ParsedStory {
  * Reads a citation: a section of the Raft paper (`P5.4.2`) or dissertation (`T6.4`), a figure (`Figure 8`), the correction to the
  * dissertation (`raft-dev 2015`), or an issue (`etcd #8243`).
  */
-export function readCitation(input: DocumentValue): string {
+export function readPaperCitation(input: JsonValueWithPath): string {
   const text = readText(input, 'a section', LINK_TEXT_MAX);
   return /^([PT]\d+(\.\d+)*|Figure \d+|raft-dev \d{4}|\w+ #\d+)$/.test(text)
     ? text
-    : rejectValue(input, 'a section such as "P5.4.2" or "T6.4", or "Figure 8"');
+    : throwUnexpectedValue(input, 'a section such as "P5.4.2" or "T6.4", or "Figure 8"');
 }
 
-function readLevel(input: DocumentValue): StoryLevel {
+function readLevel(input: JsonValueWithPath): StoryLevel {
   return readInteger(input, 'a level', { low: 1, high: 3 }) as StoryLevel;
 }
 
-function readChapters(inputs: readonly DocumentValue[], context: StoryContext): ParsedChapter[] {
+function readChapters(inputs: readonly JsonValueWithPath[], context: StoryContext): ParsedChapter[] {
   const chapters: ParsedChapter[] = [];
   for (const [i, input] of inputs.entries()) {
-    const fields = readFields(input, ['name', 'until', 'text', 'look'], 'a chapter (an object)');
+    const fields = readObjectFields(input, ['name', 'until', 'text', 'look'], 'a chapter (an object)');
     const until = readUntil(fields.at('until'), context, i === inputs.length - 1);
     checkOrder(fields.at('until'), until, chapters);
     chapters.push({
       name: readNonBlankText(fields.at('name'), 'a name', CHAPTER_NAME_MAX),
       until,
       text: readParagraphs(fields.at('text')),
-      look: readLinks(fields.at('look'), (at) => readStoryPointer(at, context)),
+      look: readLinks(fields.at('look'), (at) => readStoryHighlightLink(at, context)),
     });
   }
   return chapters;
 }
 
-function readUntil(input: DocumentValue, { steps }: StoryContext, last: boolean): Until | null {
-  if (input.value === undefined) return last ? null : rejectValue(input, 'where the chapter ends (only the last may leave it out)');
-  const fields = readFields(input, ['step', 'time'], 'a step or a time, such as {"step": 3}');
-  const key = requireOneKey(fields, ['step', 'time']);
+function readUntil(input: JsonValueWithPath, { steps }: StoryContext, last: boolean): Until | null {
+  if (input.value === undefined)
+    return last ? null : throwUnexpectedValue(input, 'where the chapter ends (only the last may leave it out)');
+  const fields = readObjectFields(input, ['step', 'time'], 'a step or a time, such as {"step": 3}');
+  const key = requireExclusiveKey(fields, ['step', 'time']);
   if (key === 'time') return { time: readNumber(fields.at('time'), 'a virtual time', { low: 0, high: MAX_DOCUMENT_NUMBER }) };
   const step = readInteger(fields.at('step'), 'the number of a step', { low: 1, high: MAX_DOCUMENT_NUMBER });
-  return step <= steps ? { step } : rejectValue(fields.at('step'), `one of the ${steps} steps, which count from 1`);
+  return step <= steps ? { step } : throwUnexpectedValue(fields.at('step'), `one of the ${steps} steps, which count from 1`);
 }
 
 /** Checks that a chapter ends after all earlier ones. An end given as a step can't be compared with one given as a time. */
-function checkOrder(input: DocumentValue, until: Until | null, before: readonly ParsedChapter[]): void {
+function checkOrder(input: JsonValueWithPath, until: Until | null, before: readonly ParsedChapter[]): void {
   for (const { until: earlier } of before) {
     if (until === null || earlier === null) continue;
     if ('step' in until && 'step' in earlier && until.step <= earlier.step)
-      rejectValue(input, `a step after ${earlier.step}, where an earlier chapter ends`);
+      throwUnexpectedValue(input, `a step after ${earlier.step}, where an earlier chapter ends`);
     if ('time' in until && 'time' in earlier && until.time <= earlier.time)
-      rejectValue(input, `a time after ${earlier.time}, where an earlier chapter ends`);
+      throwUnexpectedValue(input, `a time after ${earlier.time}, where an earlier chapter ends`);
   }
 }
 
-function readParagraphs(input: DocumentValue): string[] {
-  if (Array.isArray(input.value) && input.value.length === 0) rejectValue(input, 'one paragraph or two');
+function readParagraphs(input: JsonValueWithPath): string[] {
+  if (Array.isArray(input.value) && input.value.length === 0) throwUnexpectedValue(input, 'one paragraph or two');
   if (Array.isArray(input.value) && input.value.length > PARAGRAPHS_MAX)
-    rejectValue(input, `at most ${PARAGRAPHS_MAX} paragraphs`, String(input.value.length));
-  return readOneOrMore(input, (at) => readWordLimitedText(at, 'a paragraph', PARAGRAPH_WORDS_MAX));
+    throwUnexpectedValue(input, `at most ${PARAGRAPHS_MAX} paragraphs`, String(input.value.length));
+  return readValueOrList(input, (at) => readWordLimitedText(at, 'a paragraph', PARAGRAPH_WORDS_MAX));
 }
 
 /** Reads a story's link to a node, a log entry or a network link that the user should look at. */
-export function readStoryPointer(input: DocumentValue, { ids }: Pick<StoryContext, 'ids'>): StoryPointer {
-  const fields = readFields(input, ['text', ...POINTER_KEYS], 'something to look at (an object)');
+export function readStoryHighlightLink(input: JsonValueWithPath, { ids }: Pick<StoryContext, 'ids'>): StoryPointer {
+  const fields = readObjectFields(input, ['text', ...POINTER_KEYS], 'something to look at (an object)');
   const text = readNonBlankText(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);
-  const key = requireOneKey(fields, POINTER_KEYS);
+  const key = requireExclusiveKey(fields, POINTER_KEYS);
   const at = fields.at(key);
   if (key === 'node') return { text, node: readKnownNodeId(at, ids) };
   if (key === 'entry') {
-    const entry = readFields(at, ['node', 'index'], 'an entry, such as {"node": "S1", "index": 2}');
+    const entry = readObjectFields(at, ['node', 'index'], 'an entry, such as {"node": "S1", "index": 2}');
     const index = readInteger(entry.at('index'), 'an index', { low: 1, high: MAX_DOCUMENT_NUMBER });
     return { text, entry: { node: readKnownNodeId(entry.at('node'), ids), index } };
   }
   const [from, to, ...more] = readList(at, 'two nodes, such as ["S1", "S2"]');
-  if (from === undefined || to === undefined || more.length > 0) return rejectValue(at, 'two nodes, such as ["S1", "S2"]');
+  if (from === undefined || to === undefined || more.length > 0) return throwUnexpectedValue(at, 'two nodes, such as ["S1", "S2"]');
   const link = [readKnownNodeId(from, ids), readKnownNodeId(to, ids)] as const;
-  return link[0] === link[1] ? rejectValue(to, 'another node than the first') : { text, link };
+  return link[0] === link[1] ? throwUnexpectedValue(to, 'another node than the first') : { text, link };
 }
 
-function readEnding(input: DocumentValue, { bugs }: StoryContext): ParsedStory['ending'] {
-  const fields = readFields(input, ['saw', 'try'], 'an ending (an object)');
+function readEnding(input: JsonValueWithPath, { bugs }: StoryContext): ParsedStory['ending'] {
+  const fields = readObjectFields(input, ['saw', 'try'], 'an ending (an object)');
   return {
     saw: readOptional<string | null>(fields.at('saw'), null, (at) => readNonBlankText(at, 'a sentence', SENTENCE_MAX)),
     try: readLinks(fields.at('try'), (at) => readNextRun(at, bugs)),
@@ -228,19 +242,19 @@ function readEnding(input: DocumentValue, { bugs }: StoryContext): ParsedStory['
  * Reads a suggestion for what to run next. Scenario and comparison names aren't checked against the library, because the document
  * may come from elsewhere.
  */
-function readNextRun(input: DocumentValue, hasBug: boolean): NextRun {
-  const fields = readFields(input, ['text', ...NEXT_RUN_KEYS], 'something to try (an object)');
+function readNextRun(input: JsonValueWithPath, hasBug: boolean): NextRun {
+  const fields = readObjectFields(input, ['text', ...NEXT_RUN_KEYS], 'something to try (an object)');
   const text = readNonBlankText(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);
-  const key = requireOneKey(fields, NEXT_RUN_KEYS);
+  const key = requireExclusiveKey(fields, NEXT_RUN_KEYS);
   const at = fields.at(key);
   if (key === 'bug') return { text, bug: readEnum(at, bugNames) };
   if (key === 'scenario') return { text, scenario: readNonBlankText(at, 'the name of a scenario', LINK_TEXT_MAX) };
   if (key === 'comparison') return { text, comparison: readNonBlankText(at, 'the name of a comparison', LINK_TEXT_MAX) };
   return hasBug
-    ? { text, withoutBug: readTrue(at) }
-    : rejectValue(input, 'a run with a bug, as this says to take it out', describeValue(at.value));
+    ? { text, withoutBug: readTrueOnlyFlag(at) }
+    : throwUnexpectedValue(input, 'a run with a bug, as this says to take it out', describeJsonValue(at.value));
 }
 
-function readLinks<T>(input: DocumentValue, read: (input: DocumentValue) => T): T[] {
+function readLinks<T>(input: JsonValueWithPath, read: (input: JsonValueWithPath) => T): T[] {
   return readOptional(input, [], (at) => readList(at, 'a list', LINKS_MAX)).map(read);
 }

@@ -1,5 +1,5 @@
 /** Lists invalid scenario documents, each with the facts that the decoder must report about it. */
-import { MAX_DOCUMENT_LENGTH } from './decode.ts';
+import { MAX_SCENARIO_TEXT_LENGTH } from './decode.ts';
 import {
   documentWithCluster,
   manualDocumentWithSteps,
@@ -17,7 +17,7 @@ export const invalidDocuments: readonly (readonly [what: string, document: unkno
   ['an empty file', '', { path: 'line 1, column 1' }],
   ['a list', '[]', { path: 'document', found: '[]' }],
   ['a key twice', '{"version": 1, "version": 1}', { path: 'line 1, column 16', found: '"version"' }],
-  ['too much', ' '.repeat(MAX_DOCUMENT_LENGTH + 1), { path: 'document', expected: '≤5000000', found: '5000001' }],
+  ['too much', ' '.repeat(MAX_SCENARIO_TEXT_LENGTH + 1), { path: 'document', expected: '≤5000000', found: '5000001' }],
   // The top.
   ['no version', { cluster: { nodes: threeNodeIds } }, { path: 'version', expected: '1' }],
   ['another version', { version: 2, clusters: [] }, { path: 'version', expected: '1', found: '2' }],

@@ -4,7 +4,7 @@
  */
 import { escapeAndTruncate, quoteForMessage } from '../../base/quote.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { describeValue, ScenarioError } from './reader.ts';
+import { describeJsonValue, ScenarioError } from './reader.ts';
 
 const DEPTH_MAX = 64;
 const NUMBER_SHOWN = 40;
@@ -75,7 +75,7 @@ function readObject(cursor: Cursor, depth: number): Json {
     const start = cursor.at;
     if (cursor.text[start] !== '"') fail(cursor, 'a key in double quotes');
     const key = readString(cursor);
-    if (key in value) fail({ ...cursor, at: start }, 'each key once', `${describeValue(key)} a second time`);
+    if (key in value) fail({ ...cursor, at: start }, 'each key once', `${describeJsonValue(key)} a second time`);
     if (!consume(cursor, ':')) fail(cursor, '":"');
     value[key] = readValue(cursor, depth + 1);
   } while (consume(cursor, ','));

@@ -5,13 +5,13 @@ import type { NodeId } from '../../raft/types.ts';
 import type { FilterDocument } from '../../trace/scenario.ts';
 import {
   MAX_DOCUMENT_NUMBER,
-  type DocumentFields,
-  type DocumentValue,
+  type JsonObjectWithPath,
+  type JsonValueWithPath,
   readOptional,
   readBoolean,
   readInteger,
   readKnownNodeId,
-  readOneOrMore,
+  readValueOrList,
   readEnum,
 } from './reader.ts';
 import type { MessageFilter } from '../decodedScenario.ts';
@@ -28,7 +28,7 @@ export const MESSAGE_TYPES = listUnionMembers<MessageType>({
   TimeoutNow: true,
 });
 
-export const FILTER_KEYS = listUnionMembers<keyof FilterDocument>({
+export const MESSAGE_FILTER_KEYS = listUnionMembers<keyof FilterDocument>({
   id: true,
   from: true,
   to: true,
@@ -44,9 +44,9 @@ export const FILTER_KEYS = listUnionMembers<keyof FilterDocument>({
 });
 
 /** Reads a message filter from `fields`. The caller must already have rejected unknown keys. `known` lists the valid node ids. */
-export function readMessageFilter(fields: DocumentFields, known: readonly NodeId[]): MessageFilter {
-  const oneOrMore = <T>(key: string, read: (input: DocumentValue) => T): T[] | null =>
-    readOptional<T[] | null>(fields.at(key), null, (at) => readOneOrMore(at, read));
+export function readMessageFilter(fields: JsonObjectWithPath, known: readonly NodeId[]): MessageFilter {
+  const oneOrMore = <T>(key: string, read: (input: JsonValueWithPath) => T): T[] | null =>
+    readOptional<T[] | null>(fields.at(key), null, (at) => readValueOrList(at, read));
   const integer = (key: string, what: string, low = 0): number | null =>
     readOptional<number | null>(fields.at(key), null, (at) => readInteger(at, what, { low, high: MAX_DOCUMENT_NUMBER }));
   return {

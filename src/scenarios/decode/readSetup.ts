@@ -22,14 +22,14 @@ import type { ClusterCode, ClusterSetup, PreparedNode, RunSetup } from '../../tr
 import { defaultDiskV1, defaultNetworkV1, defaultOptionsV1, defaultSeedV1 } from '../defaultsV1.ts';
 import {
   MAX_DOCUMENT_NUMBER,
-  describeValue,
-  type DocumentFields,
-  type DocumentValue,
-  inDocumentOrder,
+  describeJsonValue,
+  type JsonObjectWithPath,
+  type JsonValueWithPath,
+  withDocumentKeyOrder,
   readNullable,
   readOptional,
   readBoolean,
-  readFields,
+  readObjectFields,
   readInteger,
   readKnownNodeId,
   readKnownNodeIds,
@@ -39,8 +39,8 @@ import {
   readNumber,
   readText,
   readEnum,
-  rejectValue,
-  atMostOneKey,
+  throwUnexpectedValue,
+  findExclusiveKey,
 } from './reader.ts';
 
 // Log commands: the client commands `set`, `delete`, `cas` and `append`, each with an optional session, and the other kinds of entry.
@@ -48,43 +48,43 @@ import {
 type SessionKey = keyof ClientSessionFields;
 type CommandKey = Exclude<KeysOfUnion<DictCommand>, SessionKey>;
 
-export const COMMAND_KEYS = listUnionMembers<CommandKey>({ set: true, delete: true, cas: true, append: true });
+export const WRITE_COMMAND_JSON_KEYS = listUnionMembers<CommandKey>({ set: true, delete: true, cas: true, append: true });
 export const READ_MODES = listUnionMembers<ReadMode>({ readIndex: true, lease: true, log: true, local: true });
-export const SESSION_KEYS = listUnionMembers<SessionKey>({ client: true, seq: true });
+export const CLIENT_SESSION_JSON_KEYS = listUnionMembers<SessionKey>({ client: true, seq: true });
 const LOG_ONLY_KEYS = listUnionMembers<Exclude<KeysOfUnion<NonNullable<Command>>, SessionKey | CommandKey>>({ read: true, config: true });
 /** All keys allowed in the command of a log entry. */
-const LOG_COMMAND_KEYS = [...COMMAND_KEYS, ...LOG_ONLY_KEYS, ...SESSION_KEYS] as const;
+const LOG_COMMAND_KEYS = [...WRITE_COMMAND_JSON_KEYS, ...LOG_ONLY_KEYS, ...CLIENT_SESSION_JSON_KEYS] as const;
 
 /** Reads the client command in `fields`, with its session's client and sequence number if given. Returns null if there is no command. */
-export function readDictCommand(fields: DocumentFields): DictCommand | null {
-  const key = atMostOneKey(fields, COMMAND_KEYS);
+export function readDictCommand(fields: JsonObjectWithPath): DictCommand | null {
+  const key = findExclusiveKey(fields, WRITE_COMMAND_JSON_KEYS);
   const stamp = readSessionStamp(fields);
-  if (key !== null) return inDocumentOrder(fields, { ...readCommandBody(fields, key), ...stamp });
-  return stamp === null ? null : rejectValue(fields.at('client'), 'a command beside it, as a no-op has no session');
+  if (key !== null) return withDocumentKeyOrder(fields, { ...readCommandBody(fields, key), ...stamp });
+  return stamp === null ? null : throwUnexpectedValue(fields.at('client'), 'a command beside it, as a no-op has no session');
 }
 
 /** Reads the command of a log entry from `fields`. Returns null for a no-op. */
-function readLogCommand(fields: DocumentFields, ids: readonly NodeId[]): Command {
-  const key = atMostOneKey(fields, [...COMMAND_KEYS, ...LOG_ONLY_KEYS]);
+function readLogCommand(fields: JsonObjectWithPath, ids: readonly NodeId[]): Command {
+  const key = findExclusiveKey(fields, [...WRITE_COMMAND_JSON_KEYS, ...LOG_ONLY_KEYS]);
   if (key === 'read' || key === 'config') {
-    for (const other of SESSION_KEYS) if (fields.has(other)) rejectValue(fields.at(other), `nothing beside "${key}"`);
+    for (const other of CLIENT_SESSION_JSON_KEYS) if (fields.has(other)) throwUnexpectedValue(fields.at(other), `nothing beside "${key}"`);
     return key === 'read' ? { read: readDictKey(fields.at('read')) } : { config: readConfiguration(fields.at('config'), ids) };
   }
   return readDictCommand(fields);
 }
 
 /** Reads a session's `client` and `seq`. Returns null if both are absent; one without the other is an error. */
-function readSessionStamp(fields: DocumentFields): ClientSessionFields | null {
-  if (!SESSION_KEYS.some((key) => fields.has(key))) return null;
+function readSessionStamp(fields: JsonObjectWithPath): ClientSessionFields | null {
+  if (!CLIENT_SESSION_JSON_KEYS.some((key) => fields.has(key))) return null;
   const client = readText(fields.at('client'), "a client's name", CLIENT_ID_MAX);
-  if (client === '') rejectValue(fields.at('client'), "a client's name that is not empty");
+  if (client === '') throwUnexpectedValue(fields.at('client'), "a client's name that is not empty");
   return { client, seq: readInteger(fields.at('seq'), "the number of the client's command", { low: 0, high: MAX_DOCUMENT_NUMBER }) };
 }
 
-function readConfiguration(input: DocumentValue, ids: readonly NodeId[]): Configuration {
-  const fields = readFields(input, ['voters', 'votersOutgoing', 'learners'], 'a configuration (an object)');
+function readConfiguration(input: JsonValueWithPath, ids: readonly NodeId[]): Configuration {
+  const fields = readObjectFields(input, ['voters', 'votersOutgoing', 'learners'], 'a configuration (an object)');
   const voters = readKnownNodeIds(fields.at('voters'), ids);
-  if (voters.length === 0) rejectValue(fields.at('voters'), 'at least one voter');
+  if (voters.length === 0) throwUnexpectedValue(fields.at('voters'), 'at least one voter');
   return {
     voters,
     votersOutgoing: readOptional(fields.at('votersOutgoing'), [], (at) => readKnownNodeIds(at, ids)),
@@ -92,7 +92,7 @@ function readConfiguration(input: DocumentValue, ids: readonly NodeId[]): Config
   };
 }
 
-function readCommandBody(fields: DocumentFields, key: CommandKey): DictCommand {
+function readCommandBody(fields: JsonObjectWithPath, key: CommandKey): DictCommand {
   const input = fields.at(key);
   switch (key) {
     case 'set':
@@ -106,27 +106,31 @@ function readCommandBody(fields: DocumentFields, key: CommandKey): DictCommand {
   }
 }
 
-function readKeyValue(input: DocumentValue): [key: string, value: string] {
+function readKeyValue(input: JsonValueWithPath): [key: string, value: string] {
   const [key, value] = readParts(input, 2, '[key, value]');
-  return [readDictKey(key as DocumentValue), readValue(value as DocumentValue)];
+  return [readDictKey(key as JsonValueWithPath), readValue(value as JsonValueWithPath)];
 }
 
-function readCompareAndSet(input: DocumentValue): [key: string, expected: string | null, next: string] {
+function readCompareAndSet(input: JsonValueWithPath): [key: string, expected: string | null, next: string] {
   const [key, expected, next] = readParts(input, 3, '[key, old value or null, new value]');
-  return [readDictKey(key as DocumentValue), readNullable(expected as DocumentValue, readValue), readValue(next as DocumentValue)];
+  return [
+    readDictKey(key as JsonValueWithPath),
+    readNullable(expected as JsonValueWithPath, readValue),
+    readValue(next as JsonValueWithPath),
+  ];
 }
 
-function readParts(input: DocumentValue, size: number, shape: string): DocumentValue[] {
+function readParts(input: JsonValueWithPath, size: number, shape: string): JsonValueWithPath[] {
   const parts = readList(input, shape);
-  return parts.length === size ? parts : rejectValue(input, shape);
+  return parts.length === size ? parts : throwUnexpectedValue(input, shape);
 }
 
-export function readDictKey(input: DocumentValue): string {
+export function readDictKey(input: JsonValueWithPath): string {
   const key = readText(input, 'a key', KEY_MAX);
-  return key === '' ? rejectValue(input, 'a key that is not empty') : key;
+  return key === '' ? throwUnexpectedValue(input, 'a key that is not empty') : key;
 }
 
-function readValue(input: DocumentValue): string {
+function readValue(input: JsonValueWithPath): string {
   return readText(input, 'a value', VALUE_MAX);
 }
 
@@ -137,10 +141,10 @@ const MEMBERSHIPS = listUnionMembers<RaftOptions['membership']>({ joint: true, s
 /** Timers need at least 1 ms. A timer of zero would fire for ever without time advancing. */
 const TIMER_MS = { low: 1, high: MAX_DOCUMENT_NUMBER };
 
-function readCluster(input: DocumentValue): ClusterSetup {
-  const fields = readFields(input, ['nodes', 'voters', 'learners', 'options', 'bugs', 'code']);
+function readCluster(input: JsonValueWithPath): ClusterSetup {
+  const fields = readObjectFields(input, ['nodes', 'voters', 'learners', 'options', 'bugs', 'code']);
   const inputs = readList(fields.at('nodes'), 'a list of nodes', NODES_MAX);
-  if (inputs.length === 0) rejectValue(fields.at('nodes'), 'at least one node');
+  if (inputs.length === 0) throwUnexpectedValue(fields.at('nodes'), 'at least one node');
   const ids = readIds(inputs);
   const learners = readOptional(fields.at('learners'), [], (at) => readKnownNodeIds(at, ids));
   const others = ids.filter((id) => !learners.includes(id));
@@ -148,22 +152,22 @@ function readCluster(input: DocumentValue): ClusterSetup {
   for (const [i, id] of learners.entries()) {
     if (voters.includes(id)) {
       const at = { path: `${fields.at('learners').path}[${i}]`, value: id };
-      rejectValue(at, 'a node that is not among the voters', `${describeValue(id)}, which is`);
+      throwUnexpectedValue(at, 'a node that is not among the voters', `${describeJsonValue(id)}, which is`);
     }
   }
-  if (voters.length === 0) rejectValue(fields.at('voters'), 'at least one voter');
+  if (voters.length === 0) throwUnexpectedValue(fields.at('voters'), 'at least one voter');
   return {
     nodes: inputs.map((at) => readNode(at, ids)),
     voters,
     learners,
     options: readOptions(fields.at('options')),
-    bugs: readBugs(fields.at('bugs')),
+    bugs: readKnownBugNames(fields.at('bugs')),
     ...(fields.has('code') ? { code: readCode(fields.at('code'), ids) } : {}),
   };
 }
 
-function readCode(input: DocumentValue, ids: readonly NodeId[]): ClusterCode {
-  const { at, has } = readFields(input, ['text', 'nodes', 'rule']);
+function readCode(input: JsonValueWithPath, ids: readonly NodeId[]): ClusterCode {
+  const { at, has } = readObjectFields(input, ['text', 'nodes', 'rule']);
   return {
     text: readSourceCode(at('text')),
     ...(has('nodes') ? { nodes: readKnownNodeIds(at('nodes'), ids) } : {}),
@@ -172,26 +176,26 @@ function readCode(input: DocumentValue, ids: readonly NodeId[]): ClusterCode {
 }
 
 /** Reads user source code, given as one string or as a list of lines. The list form exists because JSON has no multi-line strings. */
-export function readSourceCode(input: DocumentValue): string {
+export function readSourceCode(input: JsonValueWithPath): string {
   if (!Array.isArray(input.value)) return readText(input, 'code', CODE_MAX);
   const lines = readList(input, 'a list of lines', CODE_MAX + 1).map((line) => readText(line, 'a line of code', CODE_MAX));
   return readText({ path: input.path, value: lines.join('\n') }, 'code', CODE_MAX);
 }
 
-function readIds(inputs: readonly DocumentValue[]): NodeId[] {
+function readIds(inputs: readonly JsonValueWithPath[]): NodeId[] {
   const ids: NodeId[] = [];
   for (const input of inputs) {
-    const at = typeof input.value === 'string' ? input : readFields(input, null, 'a node id or an object').at('id');
+    const at = typeof input.value === 'string' ? input : readObjectFields(input, null, 'a node id or an object').at('id');
     const id = readNewNodeId(at);
-    if (ids.includes(id)) rejectValue(at, 'each node id once', `${describeValue(id)} a second time`);
+    if (ids.includes(id)) throwUnexpectedValue(at, 'each node id once', `${describeJsonValue(id)} a second time`);
     ids.push(id);
   }
   return ids;
 }
 
-function readNode(input: DocumentValue, ids: readonly NodeId[]): PreparedNode {
+function readNode(input: JsonValueWithPath, ids: readonly NodeId[]): PreparedNode {
   const { path, value } = input;
-  const fields = readFields({ path, value: typeof value === 'string' ? { id: value } : value }, [
+  const fields = readObjectFields({ path, value: typeof value === 'string' ? { id: value } : value }, [
     'id',
     'term',
     'votedFor',
@@ -202,7 +206,7 @@ function readNode(input: DocumentValue, ids: readonly NodeId[]): PreparedNode {
   const log = readOptional(fields.at('log'), [], (at) => readLog(at, ids));
   const lastTerm = log.at(-1)?.term ?? 0;
   const term = readOptional(fields.at('term'), lastTerm, (at) => readInteger(at, 'a term', { low: 0, high: TERM_MAX }));
-  if (term < lastTerm) rejectValue(fields.at('term'), `a term of at least ${lastTerm} (that of the last entry)`);
+  if (term < lastTerm) throwUnexpectedValue(fields.at('term'), `a term of at least ${lastTerm} (that of the last entry)`);
   return {
     id: readNewNodeId(fields.at('id')),
     term,
@@ -213,12 +217,12 @@ function readNode(input: DocumentValue, ids: readonly NodeId[]): PreparedNode {
   };
 }
 
-function readCommitIndex(input: DocumentValue, lastIndex: number): number {
+function readCommitIndex(input: JsonValueWithPath, lastIndex: number): number {
   const index = readInteger(input, 'an index', { low: 0, high: MAX_DOCUMENT_NUMBER });
-  return index <= lastIndex ? index : rejectValue(input, `an index of at most ${lastIndex} (where the log ends)`);
+  return index <= lastIndex ? index : throwUnexpectedValue(input, `an index of at most ${lastIndex} (where the log ends)`);
 }
 
-function readLog(input: DocumentValue, ids: readonly NodeId[]): Entry[] {
+function readLog(input: JsonValueWithPath, ids: readonly NodeId[]): Entry[] {
   const entries: Entry[] = [];
   let minTerm = 1;
   for (const at of readList(input, 'a list of entries')) {
@@ -233,33 +237,33 @@ function readLog(input: DocumentValue, ids: readonly NodeId[]): Entry[] {
  * Reads a log entry in any of its three forms: a bare term, `{term, set: …}`, or `{index, term, command}` as printed in the final
  * state.
  */
-function readEntry(input: DocumentValue, index: number, minTerm: Term, ids: readonly NodeId[]): Entry {
+function readEntry(input: JsonValueWithPath, index: number, minTerm: Term, ids: readonly NodeId[]): Entry {
   if (typeof input.value === 'number') return { index, term: readEntryTerm(input, minTerm), command: null };
-  const fields = readFields(input, ['index', 'term', 'command', ...LOG_COMMAND_KEYS], 'a term or an entry');
+  const fields = readObjectFields(input, ['index', 'term', 'command', ...LOG_COMMAND_KEYS], 'a term or an entry');
   const term = readEntryTerm(fields.at('term'), minTerm);
   const indexAt = fields.at('index');
-  if (indexAt.value !== undefined && indexAt.value !== index) rejectValue(indexAt, `${index}, the entry's place`);
+  if (indexAt.value !== undefined && indexAt.value !== index) throwUnexpectedValue(indexAt, `${index}, the entry's place`);
   const commandAt = fields.at('command');
   const beside = readLogCommand(fields, ids);
   if (commandAt.value === undefined || commandAt.value === null) return { index, term, command: beside };
-  if (beside !== null) rejectValue(commandAt, 'one command only');
-  const command = readLogCommand(readFields(commandAt, LOG_COMMAND_KEYS), ids);
-  return command === null ? rejectValue(commandAt, 'a command or null') : { index, term, command };
+  if (beside !== null) throwUnexpectedValue(commandAt, 'one command only');
+  const command = readLogCommand(readObjectFields(commandAt, LOG_COMMAND_KEYS), ids);
+  return command === null ? throwUnexpectedValue(commandAt, 'a command or null') : { index, term, command };
 }
 
-function readEntryTerm(input: DocumentValue, minTerm: Term): Term {
+function readEntryTerm(input: JsonValueWithPath, minTerm: Term): Term {
   if (typeof input.value === 'number' && input.value < minTerm && input.value >= 1) {
-    rejectValue(input, `a term of at least ${minTerm} (terms never fall in a log)`);
+    throwUnexpectedValue(input, `a term of at least ${minTerm} (terms never fall in a log)`);
   }
   return readInteger(input, 'a term', { low: 1, high: TERM_MAX });
 }
 
-function readOptions(input: DocumentValue): RaftOptions {
+function readOptions(input: JsonValueWithPath): RaftOptions {
   if (input.value === undefined) return defaultOptionsV1;
-  const fields = readFields(input, Object.keys(defaultOptionsV1));
-  const read = <K extends keyof RaftOptions>(key: K, by: (at: DocumentValue) => RaftOptions[K]): RaftOptions[K] =>
+  const fields = readObjectFields(input, Object.keys(defaultOptionsV1));
+  const read = <K extends keyof RaftOptions>(key: K, by: (at: JsonValueWithPath) => RaftOptions[K]): RaftOptions[K] =>
     readOptional(fields.at(key), defaultOptionsV1[key], by);
-  const limit = (at: DocumentValue): number | null =>
+  const limit = (at: JsonValueWithPath): number | null =>
     readNullable(at, (one) => readInteger(one, 'a limit', { low: 1, high: MAX_DOCUMENT_NUMBER }));
   return {
     electionTimeoutMs: read('electionTimeoutMs', (at) => readMsRange(at, TIMER_MS)),
@@ -281,21 +285,25 @@ function readOptions(input: DocumentValue): RaftOptions {
 }
 
 /** Reads Raft options and returns only those that the document gives, without filling in defaults. */
-export function readOptionChanges(input: DocumentValue): Partial<RaftOptions> {
-  const given = readFields(input, null).keys;
+export function readRaftOptionOverrides(input: JsonValueWithPath): Partial<RaftOptions> {
+  const given = readObjectFields(input, null).keys;
   return Object.fromEntries(Object.entries(readOptions(input)).filter(([key]) => given.includes(key)));
 }
 
 /** Reads a list of known bugs, each given by name or number, and returns their names. */
-export function readBugs(input: DocumentValue): string[] {
+export function readKnownBugNames(input: JsonValueWithPath): string[] {
   const names: string[] = [];
   for (const at of readOptional(input, [], (list) => readList(list, 'a list of bugs of the zoo'))) {
     const bug = typeof at.value === 'string' || typeof at.value === 'number' ? findKnownBug(String(at.value)) : null;
     if (bug === null) {
       const guess = typeof at.value === 'string' ? didYouMean(at.value, bugNames) : '';
-      return rejectValue(at, 'the name or number of a bug of the zoo, such as "commits-old-term"', describeValue(at.value) + guess);
+      return throwUnexpectedValue(
+        at,
+        'the name or number of a bug of the zoo, such as "commits-old-term"',
+        describeJsonValue(at.value) + guess,
+      );
     }
-    if (names.includes(bug.name)) rejectValue(at, 'each bug once', `${describeValue(at.value)} a second time`);
+    if (names.includes(bug.name)) throwUnexpectedValue(at, 'each bug once', `${describeJsonValue(at.value)} a second time`);
     names.push(bug.name);
   }
   return names;
@@ -303,11 +311,11 @@ export function readBugs(input: DocumentValue): string[] {
 
 // The `network` and `disk` settings, both in the initial setup and in steps that change them.
 
-export const MS_RANGE = { low: 0, high: MAX_DOCUMENT_NUMBER };
+export const ALLOWED_MS_RANGE = { low: 0, high: MAX_DOCUMENT_NUMBER };
 export const PROBABILITY_RANGE = { low: 0, high: 1 };
-const probability = (input: DocumentValue): number => readNumber(input, 'a probability', PROBABILITY_RANGE);
-const readers: { readonly [K in keyof Required<LinkSettings>]: (input: DocumentValue) => Required<LinkSettings>[K] } = {
-  latencyMs: (input) => readMsRange(input, MS_RANGE),
+const probability = (input: JsonValueWithPath): number => readNumber(input, 'a probability', PROBABILITY_RANGE);
+const readers: { readonly [K in keyof Required<LinkSettings>]: (input: JsonValueWithPath) => Required<LinkSettings>[K] } = {
+  latencyMs: (input) => readMsRange(input, ALLOWED_MS_RANGE),
   loss: probability,
   duplicate: probability,
   reorder: readBoolean,
@@ -316,32 +324,32 @@ export const LINK_SETTING_KEYS = Object.keys(readers) as (keyof typeof readers)[
 const MODES = listUnionMembers<NetworkSettings['mode']>({ timed: true, manual: true });
 const DISK_KEYS = listUnionMembers<keyof DiskSettings>({ fsyncMs: true, mode: true });
 
-function readNetwork(input: DocumentValue): NetworkSettings {
+function readNetwork(input: JsonValueWithPath): NetworkSettings {
   if (input.value === undefined) return defaultNetworkV1;
-  const fields = readFields(input, ['mode', ...LINK_SETTING_KEYS]);
+  const fields = readObjectFields(input, ['mode', ...LINK_SETTING_KEYS]);
   const mode = readOptional(fields.at('mode'), defaultNetworkV1.mode, (at) => readEnum(at, MODES));
   return { ...defaultNetworkV1, ...readLinkSettings(fields), mode };
 }
 
 /** Reads the network link settings (latency, loss, duplication, reordering) that `fields` has, without filling in defaults. */
-export function readLinkSettings(fields: DocumentFields): LinkSettings {
+export function readLinkSettings(fields: JsonObjectWithPath): LinkSettings {
   const given = LINK_SETTING_KEYS.filter((key) => fields.has(key)).map((key) => [key, readers[key](fields.at(key))] as const);
-  return inDocumentOrder<LinkSettings>(fields, Object.fromEntries(given));
+  return withDocumentKeyOrder<LinkSettings>(fields, Object.fromEntries(given));
 }
 
-export function readDiskSettings(input: DocumentValue): DiskSettings {
+export function readDiskSettings(input: JsonValueWithPath): DiskSettings {
   if (input.value === undefined) return defaultDiskV1;
-  const fields = readFields(input, DISK_KEYS);
-  const fsyncMs = readOptional(fields.at('fsyncMs'), defaultDiskV1.fsyncMs, (at) => readMsRange(at, MS_RANGE));
+  const fields = readObjectFields(input, DISK_KEYS);
+  const fsyncMs = readOptional(fields.at('fsyncMs'), defaultDiskV1.fsyncMs, (at) => readMsRange(at, ALLOWED_MS_RANGE));
   const mode = readOptional(fields.at('mode'), 'timed', (at) => readEnum(at, ['timed', 'manual']));
   return mode === 'manual' ? { fsyncMs, mode } : { fsyncMs };
 }
 
 /** The top-level keys of a document that `readSetup` reads. */
-export const SETUP_KEYS = listUnionMembers<keyof RunSetup>({ seed: true, cluster: true, network: true, disk: true });
+export const RUN_SETUP_JSON_KEYS = listUnionMembers<keyof RunSetup>({ seed: true, cluster: true, network: true, disk: true });
 const SEED = { low: Number.MIN_SAFE_INTEGER, high: Number.MAX_SAFE_INTEGER };
 
-export function readSetup(fields: DocumentFields): RunSetup {
+export function readRunSetup(fields: JsonObjectWithPath): RunSetup {
   const seed = readOptional(fields.at('seed'), defaultSeedV1, (at) => readInteger(at, 'a seed', SEED));
   const cluster = readCluster(fields.at('cluster'));
   const network = readNetwork(fields.at('network'));

@@ -11,19 +11,19 @@ import type { LinkEnd, NetworkSettings, RunCommand, Slowness, TimerKind } from '
 import { CRASH_REASON_MAX, NODE_ID_MAX, NODES_MAX } from '../../trace/inputLimits.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { StepActionName, StepOptionKey, Json, ScenarioNodeState, ScenarioState } from '../../trace/scenario.ts';
-import type { MessageAction, ScenarioAction, ScenarioStep } from '../decodedScenario.ts';
+import type { InFlightMessageAction, ScenarioAction, ScenarioStep } from '../decodedScenario.ts';
 import { defaultClientV1 } from '../defaultsV1.ts';
 import { readSourceCode } from './readSetup.ts';
 import {
   MAX_DOCUMENT_NUMBER,
-  describeValue,
-  type DocumentFields,
-  type DocumentValue,
-  inDocumentOrder,
+  describeJsonValue,
+  type JsonObjectWithPath,
+  type JsonValueWithPath,
+  withDocumentKeyOrder,
   readNullable,
   readOptional,
   readBoolean,
-  readFields,
+  readObjectFields,
   readInteger,
   readKnownNodeId,
   readKnownNodeIds,
@@ -31,55 +31,59 @@ import {
   readMsRange,
   readNewNodeId,
   readNumber,
-  readOneOrMore,
+  readValueOrList,
   readText,
-  readTrue,
+  readTrueOnlyFlag,
   readEnum,
-  rejectValue,
+  throwUnexpectedValue,
 } from './reader.ts';
-import { FILTER_KEYS, readMessageFilter } from './readFilter.ts';
+import { MESSAGE_FILTER_KEYS, readMessageFilter } from './readFilter.ts';
 import {
-  COMMAND_KEYS,
+  WRITE_COMMAND_JSON_KEYS,
   LINK_SETTING_KEYS,
-  MS_RANGE,
+  ALLOWED_MS_RANGE,
   PROBABILITY_RANGE,
   READ_MODES,
   readDictCommand,
   readDiskSettings,
   readDictKey,
   readLinkSettings,
-  SESSION_KEYS,
+  CLIENT_SESSION_JSON_KEYS,
 } from './readSetup.ts';
 
 // The `startClient` step, which starts a client that sends requests automatically. Omitted settings come from `defaultClientV1`.
 
 const CLIENT_WORKLOADS = listUnionMembers<ClientSettings['does']>({ append: true, set: true, mixed: true });
 
-function readStartClient(input: DocumentValue): RunCommand {
-  const fields = readFields(input, ['client', ...Object.keys(defaultClientV1), 'remembers'], 'a client (an object)');
+function readStartClient(input: JsonValueWithPath): RunCommand {
+  const fields = readObjectFields(input, ['client', ...Object.keys(defaultClientV1), 'remembers'], 'a client (an object)');
   const client = readClientName(fields.at('client'));
-  const read = <K extends keyof ClientSettings>(key: K, by: (at: DocumentValue) => ClientSettings[K]): ClientSettings[K] =>
+  const read = <K extends keyof ClientSettings>(key: K, by: (at: JsonValueWithPath) => ClientSettings[K]): ClientSettings[K] =>
     readOptional(fields.at(key), defaultClientV1[key], by);
-  const settings = inDocumentOrder<ClientSettings>(fields, {
+  const settings = withDocumentKeyOrder<ClientSettings>(fields, {
     does: read('does', (at) => readEnum(at, CLIENT_WORKLOADS)),
     key: read('key', readDictKey),
     reads: read('reads', (at) => readNullable(at, (mode) => readEnum(mode, READ_MODES))),
     session: read('session', readBoolean),
-    thinkMs: read('thinkMs', (at) => readMsRange(at, MS_RANGE)),
-    latencyMs: read('latencyMs', (at) => readMsRange(at, MS_RANGE)),
+    thinkMs: read('thinkMs', (at) => readMsRange(at, ALLOWED_MS_RANGE)),
+    latencyMs: read('latencyMs', (at) => readMsRange(at, ALLOWED_MS_RANGE)),
     loss: read('loss', (at) => readNumber(at, 'a probability', PROBABILITY_RANGE)),
     timeoutMs: read('timeoutMs', (at) => readNumber(at, 'a number of milliseconds', { low: 1, high: MAX_DOCUMENT_NUMBER })),
     ...(readOptional(fields.at('remembers'), false, readBoolean) && { remembers: true }),
   });
   if (!clientTakesTime(settings)) {
-    rejectValue(input, 'a client that rests, or whose messages take time, for 0.001 ms at least', 'one for whom no time would pass');
+    throwUnexpectedValue(
+      input,
+      'a client that rests, or whose messages take time, for 0.001 ms at least',
+      'one for whom no time would pass',
+    );
   }
   return { type: 'startClient', client, settings };
 }
 
-function readClientName(input: DocumentValue): string {
+function readClientName(input: JsonValueWithPath): string {
   const name = readText(input, "a client's name", NODE_ID_MAX);
-  return name === '' ? rejectValue(input, "a client's name that is not empty") : name;
+  return name === '' ? throwUnexpectedValue(input, "a client's name that is not empty") : name;
 }
 
 // The `expect` step. Its keys are validated here, so that a typo is reported as an invalid document and not as a failed run.
@@ -119,10 +123,10 @@ const NODE_KEYS = listUnionMembers<keyof ScenarioNodeState>({
 const CONFIG_KEYS = listUnionMembers<keyof Configuration>({ voters: true, votersOutgoing: true, learners: true });
 
 /** Validates the keys of an `expect` step and returns its value unchanged. */
-function checkExpectation(input: DocumentValue, ids: readonly NodeId[]): Json {
-  const state = readFields(input, STATE_KEYS, 'a part of the state (an object)');
+function checkExpectation(input: JsonValueWithPath, ids: readonly NodeId[]): Json {
+  const state = readObjectFields(input, STATE_KEYS, 'a part of the state (an object)');
   if (state.has('nodes')) {
-    const nodes = readFields(state.at('nodes'), null);
+    const nodes = readObjectFields(state.at('nodes'), null);
     for (const id of nodes.keys) {
       readKnownNodeId({ path: nodes.at(id).path, value: id }, ids);
       checkNode(nodes.at(id), ids);
@@ -131,14 +135,14 @@ function checkExpectation(input: DocumentValue, ids: readonly NodeId[]): Json {
   return input.value as Json;
 }
 
-function checkNode(input: DocumentValue, ids: readonly NodeId[]): void {
-  const node = readFields(input, NODE_KEYS);
-  if (node.has('config')) readFields(node.at('config'), CONFIG_KEYS);
+function checkNode(input: JsonValueWithPath, ids: readonly NodeId[]): void {
+  const node = readObjectFields(input, NODE_KEYS);
+  if (node.has('config')) readObjectFields(node.at('config'), CONFIG_KEYS);
   for (const key of ['state', 'sessions']) {
-    if (node.has(key)) readFields(node.at(key), null);
+    if (node.has(key)) readObjectFields(node.at(key), null);
   }
   for (const key of ['nextIndex', 'matchIndex']) {
-    if (node.has(key)) readFields(node.at(key), ids);
+    if (node.has(key)) readObjectFields(node.at(key), ids);
   }
 }
 
@@ -147,51 +151,51 @@ function checkNode(input: DocumentValue, ids: readonly NodeId[]): void {
 const RATE = { low: 0.01, high: 100 };
 
 /** Reads one `{from, to}` or a list of them. */
-function readLinks(input: DocumentValue, ids: readonly NodeId[]): LinkEnd[] {
-  return readOneOrMore(input, (at) => readLinkEnd(readFields(at, ['from', 'to'], 'a link as {from, to}'), ids));
+function readLinks(input: JsonValueWithPath, ids: readonly NodeId[]): LinkEnd[] {
+  return readValueOrList(input, (at) => readLinkEnd(readObjectFields(at, ['from', 'to'], 'a link as {from, to}'), ids));
 }
 
 /** Reads a `crash` step: a node id, or `{node, reason}` for a process that died on its own. */
-function readCrash(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
+function readCrash(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
   if (typeof input.value !== 'object' || input.value === null) return { type: 'crash', node: readKnownNodeId(input, ids) };
-  const fields = readFields(input, ['node', 'reason'], 'a node, or {node, reason}');
+  const fields = readObjectFields(input, ['node', 'reason'], 'a node, or {node, reason}');
   const node = readKnownNodeId(fields.at('node'), ids);
   return { type: 'crash', node, reason: readText(fields.at('reason'), 'a reason', CRASH_REASON_MAX) };
 }
 
 /** Reads the links of a `heal` step. Returns null for `true`, which means all links. */
-function readHealed(input: DocumentValue, ids: readonly NodeId[]): LinkEnd[] | null {
+function readHealed(input: JsonValueWithPath, ids: readonly NodeId[]): LinkEnd[] | null {
   if (input.value === true) return null;
-  return typeof input.value === 'object' ? readLinks(input, ids) : rejectValue(input, 'true, or a link as {from, to}');
+  return typeof input.value === 'object' ? readLinks(input, ids) : throwUnexpectedValue(input, 'true, or a link as {from, to}');
 }
 
-function readLinkEnd(fields: DocumentFields, ids: readonly NodeId[]): LinkEnd {
+function readLinkEnd(fields: JsonObjectWithPath, ids: readonly NodeId[]): LinkEnd {
   const from = readKnownNodeId(fields.at('from'), ids);
   const to = readKnownNodeId(fields.at('to'), ids);
-  return from === to ? rejectValue(fields.at('to'), 'another node than "from"') : { from, to };
+  return from === to ? throwUnexpectedValue(fields.at('to'), 'another node than "from"') : { from, to };
 }
 
 /** Reads the groups of a partition. No node may be in two groups. */
-function readGroups(input: DocumentValue, ids: readonly NodeId[]): NodeId[][] {
+function readGroups(input: JsonValueWithPath, ids: readonly NodeId[]): NodeId[][] {
   const seen: NodeId[] = [];
   return readList(input, 'a list of groups of nodes').map((at) => readKnownNodeIds(at, ids, seen));
 }
 
-function readNetworkChange(input: DocumentValue): RunCommand {
-  const fields = readFields(input, LINK_SETTING_KEYS);
-  if (fields.keys.length === 0) rejectValue(input, `one of ${formatQuotedList(LINK_SETTING_KEYS, 'or')}`);
+function readNetworkChange(input: JsonValueWithPath): RunCommand {
+  const fields = readObjectFields(input, LINK_SETTING_KEYS);
+  if (fields.keys.length === 0) throwUnexpectedValue(input, `one of ${formatQuotedList(LINK_SETTING_KEYS, 'or')}`);
   return { type: 'network', link: null, settings: readLinkSettings(fields) };
 }
 
-function readLink(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
-  const fields = readFields(input, ['from', 'to', ...LINK_SETTING_KEYS]);
+function readLink(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
+  const fields = readObjectFields(input, ['from', 'to', ...LINK_SETTING_KEYS]);
   const link = readLinkEnd(fields, ids);
-  if (!LINK_SETTING_KEYS.some((key) => fields.has(key))) rejectValue(input, `one of ${formatQuotedList(LINK_SETTING_KEYS, 'or')}`);
+  if (!LINK_SETTING_KEYS.some((key) => fields.has(key))) throwUnexpectedValue(input, `one of ${formatQuotedList(LINK_SETTING_KEYS, 'or')}`);
   return { type: 'network', link, settings: readLinkSettings(fields) };
 }
 
-function readCodeChange(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
-  const { at, has } = readFields(input, ['text', 'nodes', 'lines']);
+function readCodeChange(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
+  const { at, has } = readObjectFields(input, ['text', 'nodes', 'lines']);
   const [first, last = first] = has('lines')
     ? readList(at('lines'), 'a first and a last line', 2).map((line) => readInteger(line, 'a line', { low: 1, high: MAX_DOCUMENT_NUMBER }))
     : [];
@@ -203,24 +207,27 @@ function readCodeChange(input: DocumentValue, ids: readonly NodeId[]): RunComman
   };
 }
 
-function readClockRate(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
-  const fields = readFields(input, ['node', 'rate']);
+function readClockRate(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
+  const fields = readObjectFields(input, ['node', 'rate']);
   const node = readKnownNodeId(fields.at('node'), ids);
   return { type: 'clockRate', node, rate: readNumber(fields.at('rate'), 'a rate', RATE) };
 }
 
-const SLOWNESS: { readonly [K in keyof Required<Slowness>]: (input: DocumentValue) => Required<Slowness>[K] } = {
-  fsyncMs: (input) => readMsRange(input, MS_RANGE),
+const SLOWNESS: { readonly [K in keyof Required<Slowness>]: (input: JsonValueWithPath) => Required<Slowness>[K] } = {
+  fsyncMs: (input) => readMsRange(input, ALLOWED_MS_RANGE),
   waitsForDisk: readBoolean,
   pauses: (input) => {
-    const fields = readFields(input, ['everyMs', 'forMs'], 'pauses as {everyMs, forMs}');
-    return { everyMs: readMsRange(fields.at('everyMs'), { ...MS_RANGE, low: 1 }), forMs: readMsRange(fields.at('forMs'), MS_RANGE) };
+    const fields = readObjectFields(input, ['everyMs', 'forMs'], 'pauses as {everyMs, forMs}');
+    return {
+      everyMs: readMsRange(fields.at('everyMs'), { ...ALLOWED_MS_RANGE, low: 1 }),
+      forMs: readMsRange(fields.at('forMs'), ALLOWED_MS_RANGE),
+    };
   },
   busy: (input) => readNumber(input, 'a share of the time', PROBABILITY_RANGE),
 };
 
-function readSlow(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
-  const fields = readFields(input, ['node', ...Object.keys(SLOWNESS)]);
+function readSlow(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
+  const fields = readObjectFields(input, ['node', ...Object.keys(SLOWNESS)]);
   const given = fields.keys.filter((key): key is keyof Slowness => key !== 'node');
   const settings: Slowness = Object.fromEntries(given.map((key) => [key, SLOWNESS[key](fields.at(key))]));
   return { type: 'slow', node: readKnownNodeId(fields.at('node'), ids), settings };
@@ -228,20 +235,20 @@ function readSlow(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
 
 // Steps that send a request to a node (proposal, read, membership change, leadership transfer, snapshot) or add a node.
 
-function readPropose(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
-  const fields = readFields(input, ['to', ...COMMAND_KEYS, 'noop', ...SESSION_KEYS], 'a proposal (an object)');
+function readPropose(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
+  const fields = readObjectFields(input, ['to', ...WRITE_COMMAND_JSON_KEYS, 'noop', ...CLIENT_SESSION_JSON_KEYS], 'a proposal (an object)');
   const to = readKnownNodeId(fields.at('to'), ids);
   const command = readDictCommand(fields);
-  const noop = readOptional(fields.at('noop'), false, readTrue);
+  const noop = readOptional(fields.at('noop'), false, readTrueOnlyFlag);
   if ((command === null) !== noop) {
-    const commands = [...COMMAND_KEYS, 'noop'];
-    rejectValue(input, `one of ${formatQuotedList(commands, 'or')}`, formatQuotedList(commands.filter((key) => fields.has(key))));
+    const commands = [...WRITE_COMMAND_JSON_KEYS, 'noop'];
+    throwUnexpectedValue(input, `one of ${formatQuotedList(commands, 'or')}`, formatQuotedList(commands.filter((key) => fields.has(key))));
   }
   return { type: 'propose', to, command };
 }
 
-function readRead(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
-  const fields = readFields(input, ['to', 'key', 'mode'], 'a read (an object)');
+function readRead(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
+  const fields = readObjectFields(input, ['to', 'key', 'mode'], 'a read (an object)');
   return {
     type: 'read',
     to: readKnownNodeId(fields.at('to'), ids),
@@ -254,9 +261,9 @@ function readRead(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
  * Reads a membership change. An invalid configuration (empty, or with a node twice) is accepted here, because refusing it is the
  * leader's job.
  */
-function readChange(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
-  const fields = readFields(input, ['via', 'voters', 'learners'], 'a change (an object)');
-  const members = (at: DocumentValue): NodeId[] => readList(at, 'a list of node ids').map((each) => readKnownNodeId(each, ids));
+function readChange(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
+  const fields = readObjectFields(input, ['via', 'voters', 'learners'], 'a change (an object)');
+  const members = (at: JsonValueWithPath): NodeId[] => readList(at, 'a list of node ids').map((each) => readKnownNodeId(each, ids));
   return {
     type: 'change',
     via: readKnownNodeId(fields.at('via'), ids),
@@ -265,13 +272,13 @@ function readChange(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
   };
 }
 
-function readTransfer(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
-  const fields = readFields(input, ['from', 'to'], 'a transfer (an object)');
+function readTransfer(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
+  const fields = readObjectFields(input, ['from', 'to'], 'a transfer (an object)');
   return { type: 'transfer', from: readKnownNodeId(fields.at('from'), ids), to: readKnownNodeId(fields.at('to'), ids) };
 }
 
-function readCompact(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
-  const fields = readFields(input, ['node', 'upTo'], 'a compaction (an object)');
+function readCompact(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
+  const fields = readObjectFields(input, ['node', 'upTo'], 'a compaction (an object)');
   return {
     type: 'compact',
     node: readKnownNodeId(fields.at('node'), ids),
@@ -280,15 +287,16 @@ function readCompact(input: DocumentValue, ids: readonly NodeId[]): RunCommand {
 }
 
 /** Reads the id of a new node. `ids` are the nodes that already exist. */
-function readAddNode(input: DocumentValue, ids: readonly NodeId[]): NodeId {
+function readAddNode(input: JsonValueWithPath, ids: readonly NodeId[]): NodeId {
   const id = readNewNodeId(input);
-  if (ids.includes(id)) rejectValue(input, 'a node that is not there yet', `${describeValue(id)}, which is`);
-  if (ids.length >= NODES_MAX) rejectValue(input, `at most ${NODES_MAX} nodes`, `${describeValue(id)}, which would be one more`);
+  if (ids.includes(id)) throwUnexpectedValue(input, 'a node that is not there yet', `${describeJsonValue(id)}, which is`);
+  if (ids.length >= NODES_MAX)
+    throwUnexpectedValue(input, `at most ${NODES_MAX} nodes`, `${describeJsonValue(id)}, which would be one more`);
   return id;
 }
 
 /** The state against which a scenario step is validated. Reading a step updates it for the following steps. */
-export interface StepContext {
+export interface StepValidationState {
   /** The nodes that exist at this step. An `addNode` step appends one. */
   readonly ids: NodeId[];
   readonly mode: NetworkSettings['mode'];
@@ -296,7 +304,7 @@ export interface StepContext {
   time: VirtualMs;
 }
 
-type Decoder = (input: DocumentValue, context: StepContext, step: DocumentFields) => ScenarioAction;
+type Decoder = (input: JsonValueWithPath, context: StepValidationState, step: JsonObjectWithPath) => ScenarioAction;
 
 const RUN_MS = { low: 0, high: MAX_DOCUMENT_NUMBER };
 const NOTE_MAX = 2000;
@@ -308,9 +316,9 @@ const onNode =
   (input, { ids }) =>
     command({ type, node: readKnownNodeId(input, ids) });
 const onMessages =
-  (action: Exclude<MessageAction, 'delay'>): Decoder =>
+  (action: Exclude<InFlightMessageAction, 'delay'>): Decoder =>
   (input, { ids }) => {
-    const filter = readMessageFilter(readFields(input, FILTER_KEYS, 'a filter (an object)'), ids);
+    const filter = readMessageFilter(readObjectFields(input, MESSAGE_FILTER_KEYS, 'a filter (an object)'), ids);
     return { kind: 'messages', action, filter, byMs: 0 };
   };
 
@@ -343,8 +351,8 @@ const ACTIONS: Readonly<Record<StepActionName, Decoder>> = {
   duplicate: onMessages('duplicate'),
   hold: timedOnly(onMessages('hold')),
   delay: timedOnly(readDelay),
-  settle: (input) => (readTrue(input), { kind: 'settle' }),
-  quiesce: (input) => (readTrue(input), { kind: 'quiesce' }),
+  settle: (input) => (readTrueOnlyFlag(input), { kind: 'settle' }),
+  quiesce: (input) => (readTrueOnlyFlag(input), { kind: 'quiesce' }),
   run: timedOnly((input) => ({ kind: 'run', byMs: readNumber(input, 'a number of milliseconds', RUN_MS) })),
   runEvents: readRunEvents,
   partition: (input, { ids }) => command({ type: 'partition', groups: readGroups(input, ids) }),
@@ -374,15 +382,20 @@ const COMPANION_KEYS: {
 };
 
 /** Reads and validates one step of a scenario, and updates `context` for the next one. */
-export function readStep(input: DocumentValue, context: StepContext): ScenarioStep {
-  const fields = readFields(input, null, 'a step (an object with one action)');
+export function readScenarioStep(input: JsonValueWithPath, context: StepValidationState): ScenarioStep {
+  const fields = readObjectFields(input, null, 'a step (an object with one action)');
   const actions = fields.keys.filter(isAction);
   const [action] = actions;
-  if (actions.length > 1) rejectValue(input, 'one action', formatQuotedList(actions));
+  if (actions.length > 1) throwUnexpectedValue(input, 'one action', formatQuotedList(actions));
   if (action === undefined) {
-    return rejectValue(input, `one of the actions ${formatQuotedList(ACTION_NAMES, 'or')}`, describeUnknownAction(fields.keys));
+    return throwUnexpectedValue(input, `one of the actions ${formatQuotedList(ACTION_NAMES, 'or')}`, describeUnknownAction(fields.keys));
   }
-  readFields(input, [action, 'note', 'at', ...(action in COMPANION_KEYS ? COMPANION_KEYS[action as keyof typeof COMPANION_KEYS] : [])]);
+  readObjectFields(input, [
+    action,
+    'note',
+    'at',
+    ...(action in COMPANION_KEYS ? COMPANION_KEYS[action as keyof typeof COMPANION_KEYS] : []),
+  ]);
   readOptional(fields.at('note'), '', (at) => readText(at, 'a note', NOTE_MAX));
   const at = fields.has('at') ? { at: readAt(fields.at('at'), context) } : {};
   return { ...at, ...ACTIONS[action](fields.at(action), context, fields) };
@@ -392,10 +405,10 @@ export function readStep(input: DocumentValue, context: StepContext): ScenarioSt
  * Reads a step's `at`. In manual mode only `at` advances virtual time, so a step that goes back in time can be rejected before
  * anything runs.
  */
-function readAt(input: DocumentValue, context: StepContext): VirtualMs {
-  if (context.mode !== 'manual') rejectValue(input, 'network.mode "manual" for a step with a time', '"timed"');
+function readAt(input: JsonValueWithPath, context: StepValidationState): VirtualMs {
+  if (context.mode !== 'manual') throwUnexpectedValue(input, 'network.mode "manual" for a step with a time', '"timed"');
   const at = readNumber(input, 'a virtual time', RUN_MS);
-  if (at < context.time) rejectValue(input, `at least ${context.time} (time never goes back)`);
+  if (at < context.time) throwUnexpectedValue(input, `at least ${context.time} (time never goes back)`);
   context.time = at;
   return at;
 }
@@ -408,44 +421,44 @@ function describeUnknownAction(keys: readonly string[]): string {
 
 function timedOnly(decode: Decoder): Decoder {
   return (input, context, step) => {
-    if (context.mode !== 'timed') rejectValue(input, 'network.mode "timed" for this step', '"manual"');
+    if (context.mode !== 'timed') throwUnexpectedValue(input, 'network.mode "timed" for this step', '"manual"');
     return decode(input, context, step);
   };
 }
 
-function readAdvance(input: DocumentValue, { ids }: StepContext, step: DocumentFields): ScenarioAction {
+function readAdvance(input: JsonValueWithPath, { ids }: StepValidationState, step: JsonObjectWithPath): ScenarioAction {
   const byMs = readNumber(input, 'a number of milliseconds', RUN_MS);
   const node = readOptional<NodeId | null>(step.at('node'), null, (at) => readKnownNodeId(at, ids));
   if (!step.has('look') || readBoolean(step.at('look'))) return command({ type: 'advance', node, byMs });
   return command({ type: 'advance', node, byMs, look: false });
 }
 
-function readResume(input: DocumentValue, { ids }: StepContext, step: DocumentFields): ScenarioAction {
+function readResume(input: JsonValueWithPath, { ids }: StepValidationState, step: JsonObjectWithPath): ScenarioAction {
   const node = readKnownNodeId(input, ids);
   if (!step.has('inbox')) return command({ type: 'resume', node });
-  if (step.at('inbox').value !== 'waits') rejectValue(step.at('inbox'), '"waits"');
+  if (step.at('inbox').value !== 'waits') throwUnexpectedValue(step.at('inbox'), '"waits"');
   return command({ type: 'resume', node, keepInbox: true });
 }
 
-function readTimer(input: DocumentValue, { ids }: StepContext, step: DocumentFields): ScenarioAction {
+function readTimer(input: JsonValueWithPath, { ids }: StepValidationState, step: JsonObjectWithPath): ScenarioAction {
   const node = readKnownNodeId(input, ids);
   const which = readOptional<TimerKind>(step.at('which'), 'due', (at) => readEnum(at, TIMERS));
   return command({ type: 'timer', node, which });
 }
 
-function readTake(input: DocumentValue, { ids }: StepContext, step: DocumentFields): ScenarioAction {
+function readTake(input: JsonValueWithPath, { ids }: StepValidationState, step: JsonObjectWithPath): ScenarioAction {
   const node = readKnownNodeId(input, ids);
   const nth = readOptional(step.at('nth'), 1, (at) => readInteger(at, 'a place in the inbox', { low: 1, high: MAX_DOCUMENT_NUMBER }));
   return command({ type: 'take', node, nth });
 }
 
-function readDelay(input: DocumentValue, { ids }: StepContext): ScenarioAction {
-  const fields = readFields(input, [...FILTER_KEYS, 'byMs'], 'a filter (an object)');
+function readDelay(input: JsonValueWithPath, { ids }: StepValidationState): ScenarioAction {
+  const fields = readObjectFields(input, [...MESSAGE_FILTER_KEYS, 'byMs'], 'a filter (an object)');
   const byMs = readNumber(fields.at('byMs'), 'a number of milliseconds', RUN_MS);
   return { kind: 'messages', action: 'delay', filter: readMessageFilter(fields, ids), byMs };
 }
 
-function readRunEvents(input: DocumentValue, _context: StepContext, step: DocumentFields): ScenarioAction {
+function readRunEvents(input: JsonValueWithPath, _context: StepValidationState, step: JsonObjectWithPath): ScenarioAction {
   const count = readInteger(input, 'a number of events', { low: 0, high: MAX_DOCUMENT_NUMBER });
   const until = readOptional<number | null>(step.at('until'), null, (at) => readNumber(at, 'a virtual time', RUN_MS));
   return { kind: 'runEvents', count, until };

@@ -13,7 +13,7 @@ import {
   type ResolvedStory,
 } from '../../trace/scenario.ts';
 import type { ExportedRun } from './exportedRun.ts';
-import { setupToDocument, commandToStep } from './writeRun.ts';
+import { setupToScenarioFields, commandToScenarioStep } from './writeRun.ts';
 
 /** The point in a run at which a command was given, or at which the run ended (then `command` is null). */
 interface RunPoint {
@@ -32,7 +32,7 @@ interface RunPoint {
  * Returns a scenario document that reproduces a run, including its `story` if one is given. The run isn't simulated again: the
  * position of each command was recorded when it was given.
  */
-export function exportScenario(exported: ExportedRun, story: ResolvedStory | null = null): ScenarioDocument {
+export function runToScenarioDocument(exported: ExportedRun, story: ResolvedStory | null = null): ScenarioDocument {
   const { run, title } = exported;
   const points = pointsOf(exported);
   const exact = points.some(({ plain }) => !plain);
@@ -45,7 +45,9 @@ export function exportScenario(exported: ExportedRun, story: ResolvedStory | nul
     event += point.events;
     if (steps.length > 0) ends.push({ step: steps.length, event, time: point.at });
     if (point.command === null) continue;
-    steps.push(timed || point.byMs === 0 ? commandToStep(point.command) : { ...commandToStep(point.command), at: point.at });
+    steps.push(
+      timed || point.byMs === 0 ? commandToScenarioStep(point.command) : { ...commandToScenarioStep(point.command), at: point.at },
+    );
     event += 1;
   }
   return {
@@ -53,7 +55,7 @@ export function exportScenario(exported: ExportedRun, story: ResolvedStory | nul
     ...(title === null ? {} : { name: title }),
     ...(story === null || story.description === null ? {} : { description: story.description }),
     ...(story === null ? {} : storyDocument(story, ends)),
-    ...setupToDocument(run),
+    ...setupToScenarioFields(run),
     ...(exact ? { exact: true } : {}),
     steps,
   };
@@ -89,7 +91,7 @@ function pointsOf({ run, endTime, endEvents, amid }: ExportedRun): RunPoint[] {
 }
 
 /** Formats a scenario document as readable JSON, with one step per line. */
-export function formatScenario({ steps = [], ...head }: ScenarioDocument): string {
+export function formatScenarioJson({ steps = [], ...head }: ScenarioDocument): string {
   const { nodes, ...cluster } = head.cluster;
   const lines = Object.entries({ ...head, cluster: { nodes: null, ...cluster } }).map(([key, value]) =>
     key === 'cluster'

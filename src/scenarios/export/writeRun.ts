@@ -9,7 +9,11 @@ import { defaultDiskV1, defaultNetworkV1, defaultOptionsV1 } from '../defaultsV1
 
 // The setup: seed, cluster, network and disk. Values equal to the format's defaults are left out.
 
-export function setupToDocument({ seed, cluster, ...rest }: RunSetup): Pick<ScenarioDocument, 'seed' | 'cluster' | 'network' | 'disk'> {
+export function setupToScenarioFields({
+  seed,
+  cluster,
+  ...rest
+}: RunSetup): Pick<ScenarioDocument, 'seed' | 'cluster' | 'network' | 'disk'> {
   const { network, disk } = rest;
   return {
     seed,
@@ -60,7 +64,7 @@ function isEmpty(object: object): boolean {
 // Commands as scenario steps.
 
 /** Returns the scenario step that gives `command`. */
-export function commandToStep(command: RunCommand): StepDocument {
+export function commandToScenarioStep(command: RunCommand): StepDocument {
   switch (command.type) {
     case 'campaign':
       return { campaign: command.node };

@@ -18,11 +18,11 @@ export interface Lesson {
   readonly minutes: number;
   readonly steps: readonly LessonStep[];
   /** The summary shown after the last step. */
-  readonly card: LessonCard;
+  readonly card: LessonSummaryCard;
 }
 
 /** The summary shown at the end of a lesson: how the run started and ended, and the rule to remember. */
-export interface LessonCard {
+export interface LessonSummaryCard {
   readonly title: string;
   readonly start: string;
   readonly end: string;
@@ -31,17 +31,17 @@ export interface LessonCard {
   /** The known bugs that break this rule: a description and the bug's name for each. */
   readonly without: readonly { readonly text: string; readonly bug: string }[];
   /** An experiment to try after the lesson, or null. */
-  readonly ask: CardExperimentLink | null;
+  readonly ask: LessonExperimentLink | null;
 }
 
 /** A link from a lesson's summary to an experiment. `question` is the experiment's id, and `values` fills in its fields. */
-export interface CardExperimentLink {
+export interface LessonExperimentLink {
   readonly text: string;
   readonly question: string;
   readonly values: Json;
 }
 
-export type LessonStep = ShowStep | PredictStep | RevealStep | TaskStep | FreePlayStep;
+export type LessonStep = PlaybackLessonStep | PredictionLessonStep | RevealAnswerLessonStep | TaskLessonStep | FreePlayLessonStep;
 
 /** The panels that a lesson step can show next to the stage. */
 export const lessonSidePanels = ['logs', 'events', 'console', 'clients'] as const;
@@ -66,12 +66,12 @@ interface PlaybackFields {
 }
 
 /** A lesson step that plays a segment of a run, without asking anything. */
-export interface ShowStep extends StepBase, PlaybackFields {
+export interface PlaybackLessonStep extends StepBase, PlaybackFields {
   readonly kind: 'show';
 }
 
 /** A lesson step that asks the user to predict the state of the run at the time `until`. */
-export interface PredictStep extends StepBase, PlaybackFields {
+export interface PredictionLessonStep extends StepBase, PlaybackFields {
   readonly kind: 'predict';
   readonly question: string;
   readonly asks: LessonQuestion;
@@ -81,9 +81,9 @@ export interface PredictStep extends StepBase, PlaybackFields {
 
 /** The way in which a prediction is answered: by choosing an option, picking a node, entering numbers, or drawing a log. */
 export type LessonQuestion =
-  | { readonly by: 'choice'; readonly options: readonly AnswerOption[] }
+  | { readonly by: 'choice'; readonly options: readonly MultipleChoiceOption[] }
   /** The answer is the one node that matches `facts`, or "nobody". `reasons` has the feedback for each node id and for `nobody`. */
-  | { readonly by: 'node'; readonly facts: ExpectedValue; readonly reasons: Readonly<Record<string, string>> }
+  | { readonly by: 'node'; readonly facts: ConditionValuePattern; readonly reasons: Readonly<Record<string, string>> }
   | ({ readonly by: 'numbers'; readonly numbers: readonly NumberToPredict[] } & AnswerFeedback)
   /** The answer is the sequence of terms in a node's log. */
   | ({ readonly by: 'drawing'; readonly node: NodeId } & AnswerFeedback);
@@ -92,7 +92,7 @@ export type LessonQuestion =
  * One option of a multiple-choice question in a lesson. It is correct if the condition `when` holds; `because` is the feedback
  * for choosing it.
  */
-export interface AnswerOption {
+export interface MultipleChoiceOption {
   readonly text: string;
   readonly when: LessonCondition;
   readonly because: string;
@@ -101,41 +101,41 @@ export interface AnswerOption {
 /** A number that a lesson asks the user to predict, and how to measure its true value in the run. */
 export interface NumberToPredict {
   readonly label: string;
-  readonly value: MeasuredNumber;
+  readonly value: ConstantOrRunMeasurement;
   /** The run and the segment to measure, if they aren't the step's own. Otherwise null. */
   readonly of: { readonly run: Scenario; readonly at: VirtualMs; readonly until: VirtualMs } | null;
 }
 
 /** The feedback on numbers or a drawn log: `slips` for anticipated mistakes, `right` for the correct answer, `otherwise` for all others. */
 interface AnswerFeedback {
-  readonly slips: readonly AnticipatedMistake[];
+  readonly slips: readonly AnticipatedWrongAnswer[];
   readonly right: string;
   readonly otherwise: string;
 }
 
 /** A wrong answer that the lesson's author expects, with the feedback for it (`because`). `said` matches exactly these numbers. */
-export type AnticipatedMistake = { readonly because: string } & (
+export type AnticipatedWrongAnswer = { readonly because: string } & (
   | { readonly said: readonly number[] }
   /** Matches any answer that contains this number. */
   | { readonly with: number }
 );
 
 /** A lesson step that plays the outcome of the preceding prediction and shows which rules decided it. */
-export interface RevealStep extends StepBase, PlaybackFields {
+export interface RevealAnswerLessonStep extends StepBase, PlaybackFields {
   readonly kind: 'reveal';
   /** The outcome, in one sentence. */
   readonly title: string;
-  readonly rules: readonly DecidingRule[];
+  readonly rules: readonly OutcomeDecidingRaftRule[];
   /** The options for the follow-up question "What did you see?". If empty, the question isn't asked. */
-  readonly saw: readonly AnswerOption[];
+  readonly saw: readonly MultipleChoiceOption[];
 }
 
 /** A Raft rule that decided the outcome shown in a `reveal` step, with the two values that it compared. */
-export interface DecidingRule {
+export interface OutcomeDecidingRaftRule {
   /** Selects the event at which the rule applied: the first one in the segment that matches. */
   readonly event: EventPattern;
   /** The comparison to display, which must be true. Each side is a field of the event, or a number measured at the end of the segment. */
-  readonly compares: readonly [ComparedValue, ComparisonOperator, ComparedValue];
+  readonly compares: readonly [RuleComparisonOperand, ComparisonOperator, RuleComparisonOperand];
   /** Describes the two compared values, such as `the entry’s term, S1’s term`. */
   readonly names: string;
   /** The sentence that says what follows from the comparison. */
@@ -144,12 +144,12 @@ export interface DecidingRule {
 }
 
 /** One side of a comparison in a lesson: the name of a field of the event, or a number measured in the run. */
-export type ComparedValue = string | MeasuredNumber;
+export type RuleComparisonOperand = string | ConstantOrRunMeasurement;
 export const comparisonOperators = ['=', '≠', '<', '>', '≤', '≥'] as const;
 export type ComparisonOperator = (typeof comparisonOperators)[number];
 
 /** A lesson step that sets a task: the user operates the cluster until its goals are reached. */
-export interface TaskStep extends StepBase {
+export interface TaskLessonStep extends StepBase {
   readonly kind: 'do';
   readonly title: string;
   /** The intermediate goals, shown as a checklist. */
@@ -171,11 +171,14 @@ export interface LessonGoal {
   readonly text: string;
   readonly when: LessonCondition;
   /** Two numbers shown next to the goal, either as a comparison (`0 < 2`) or as a count (`3 of 5`). */
-  readonly figures: { readonly as: 'compares' | 'counts'; readonly of: readonly [MeasuredNumber, MeasuredNumber] } | null;
+  readonly figures: {
+    readonly as: 'compares' | 'counts';
+    readonly of: readonly [ConstantOrRunMeasurement, ConstantOrRunMeasurement];
+  } | null;
 }
 
 /** A lesson step in which the user experiments freely with the cluster. */
-export interface FreePlayStep extends StepBase {
+export interface FreePlayLessonStep extends StepBase {
   readonly kind: 'play';
 }
 
@@ -186,11 +189,11 @@ export interface FreePlayStep extends StepBase {
  * A pattern that a value must match in a lesson's condition. It is an exact value, an object of which only the given keys are
  * compared, or one of `{"least": 2}`, `{"most": 5}`, `{"not": 1}` and `{"in": ["S1", "S2"]}`.
  */
-export type ExpectedValue = Json;
+export type ConditionValuePattern = Json;
 
 /** A pattern that matches events since the start of a lesson step. A field that is null matches anything. */
 export interface EventPattern {
-  readonly node: ExpectedValue | null;
+  readonly node: ConditionValuePattern | null;
   readonly note: NoteKind | null;
   readonly command: CommandType | null;
   /** The type of the message that the event handled. */
@@ -199,34 +202,34 @@ export interface EventPattern {
    * The required field values. Each field is looked up in the event's note, then its command, then its message; `time` is the
    * event's time.
    */
-  readonly with: Readonly<Record<string, ExpectedValue>>;
+  readonly with: Readonly<Record<string, ConditionValuePattern>>;
 }
 
-export type ConditionClause =
-  | { readonly is: 'node'; readonly node: NodeId; readonly facts: ExpectedValue }
+export type LessonConditionClause =
+  | { readonly is: 'node'; readonly node: NodeId; readonly facts: ConditionValuePattern }
   /** The number of nodes that match `facts` must match `nodes`. */
-  | { readonly is: 'count'; readonly facts: ExpectedValue; readonly nodes: ExpectedValue }
-  | { readonly is: 'every'; readonly facts: ExpectedValue }
-  | { readonly is: 'did'; readonly event: EventPattern; readonly times: ExpectedValue }
+  | { readonly is: 'count'; readonly facts: ConditionValuePattern; readonly nodes: ConditionValuePattern }
+  | { readonly is: 'every'; readonly facts: ConditionValuePattern }
+  | { readonly is: 'did'; readonly event: EventPattern; readonly times: ConditionValuePattern }
   /** At least one client request of the run matches `facts`. */
-  | { readonly is: 'request'; readonly facts: ExpectedValue }
+  | { readonly is: 'request'; readonly facts: ConditionValuePattern }
   /** This property has been violated. */
   | { readonly is: 'broken'; readonly property: string }
   | { readonly is: 'any'; readonly of: readonly LessonCondition[] }
   | { readonly is: 'not'; readonly of: LessonCondition };
 
 /** A condition on the state of a run, used for a lesson's answers and goals. It holds if all its clauses hold. */
-export type LessonCondition = readonly ConditionClause[];
+export type LessonCondition = readonly LessonConditionClause[];
 
 /** A number in a lesson: either a constant, or a description of how to measure it at some moment of a run. */
-export type MeasuredNumber =
+export type ConstantOrRunMeasurement =
   | { readonly is: 'number'; readonly number: number }
   /** A field of a node, given as a path such as `["nextIndex", "S3"]`. */
   | { readonly is: 'field'; readonly node: NodeId; readonly path: readonly string[] }
   /** The number of nodes that match `facts`. */
-  | { readonly is: 'nodes'; readonly facts: ExpectedValue }
+  | { readonly is: 'nodes'; readonly facts: ConditionValuePattern }
   /** The number of client requests in the run that match `facts`. */
-  | { readonly is: 'requests'; readonly facts: ExpectedValue }
+  | { readonly is: 'requests'; readonly facts: ConditionValuePattern }
   /** The number of matching events since the step began. */
   | { readonly is: 'times'; readonly event: EventPattern };
 

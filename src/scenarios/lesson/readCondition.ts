@@ -6,18 +6,25 @@ import type { NoteKind } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { CommandType } from '../../trace/command.ts';
 import {
-  type DocumentValue,
+  type JsonValueWithPath,
   readOptional,
-  readFields,
+  readObjectFields,
   readKnownNodeId,
   readList,
-  readOneOrMore,
+  readValueOrList,
   readText,
   readEnum,
-  rejectValue,
+  throwUnexpectedValue,
 } from '../decode/reader.ts';
 import { MESSAGE_TYPES } from '../decode/readFilter.ts';
-import type { ConditionClause, EventPattern, ExpectedValue, LessonCondition, MeasuredNumber, LessonNodeFacts } from './lessonDocument.ts';
+import type {
+  LessonConditionClause,
+  EventPattern,
+  ConditionValuePattern,
+  LessonCondition,
+  ConstantOrRunMeasurement,
+  LessonNodeFacts,
+} from './lessonDocument.ts';
 
 const KEYWORDS = ['some', 'every', 'none', 'count', 'did', 'never', 'request', 'broken', 'any', 'not'] as const;
 const FACT_MAX = 60;
@@ -26,32 +33,32 @@ const FACT_MAX = 60;
  * Reads a lesson's condition, such as `{"S1": {"role": "leader"}}`. Each key is a node id or a keyword like `some` or `did`, and
  * all of them must hold.
  */
-export function readCondition(input: DocumentValue, ids: readonly NodeId[]): LessonCondition {
-  const fields = readFields(input, [...KEYWORDS, ...ids], 'a condition, such as {"S1": {"role": "leader"}}');
-  if (fields.keys.length === 0) rejectValue(input, 'a condition that asks for something');
-  return fields.keys.flatMap((key): ConditionClause[] => {
+export function readLessonCondition(input: JsonValueWithPath, ids: readonly NodeId[]): LessonCondition {
+  const fields = readObjectFields(input, [...KEYWORDS, ...ids], 'a condition, such as {"S1": {"role": "leader"}}');
+  if (fields.keys.length === 0) throwUnexpectedValue(input, 'a condition that asks for something');
+  return fields.keys.flatMap((key): LessonConditionClause[] => {
     const at = fields.at(key);
     const word = KEYWORDS.find((each) => each === key);
     switch (word) {
       case undefined:
-        return [{ is: 'node', node: key, facts: readNodePattern(at) }];
+        return [{ is: 'node', node: key, facts: readNodeStatePattern(at) }];
       case 'some':
-        return [{ is: 'count', facts: readNodePattern(at), nodes: { least: 1 } }];
+        return [{ is: 'count', facts: readNodeStatePattern(at), nodes: { least: 1 } }];
       case 'none':
-        return [{ is: 'count', facts: readNodePattern(at), nodes: 0 }];
+        return [{ is: 'count', facts: readNodeStatePattern(at), nodes: 0 }];
       case 'every':
-        return [{ is: 'every', facts: readNodePattern(at) }];
+        return [{ is: 'every', facts: readNodeStatePattern(at) }];
       case 'count': {
-        const { at: part } = readFields(at, ['nodes', 'of'], 'a count, such as {"nodes": 2, "of": {"role": "leader"}}');
-        return [{ is: 'count', facts: readNodePattern(part('of')), nodes: readExpectedValue(part('nodes')) }];
+        const { at: part } = readObjectFields(at, ['nodes', 'of'], 'a count, such as {"nodes": 2, "of": {"role": "leader"}}');
+        return [{ is: 'count', facts: readNodeStatePattern(part('of')), nodes: readExpectedValue(part('nodes')) }];
       }
       case 'did':
-        return readOneOrMore(at, (each) => {
+        return readValueOrList(at, (each) => {
           const { event, times } = readEventPattern(each, ids);
           return { is: 'did', event, times };
         });
       case 'never':
-        return readOneOrMore(at, (each) => ({ is: 'did', event: readEventPattern(each, ids).event, times: 0 }));
+        return readValueOrList(at, (each) => ({ is: 'did', event: readEventPattern(each, ids).event, times: 0 }));
       case 'request':
         return [{ is: 'request', facts: readRequestPattern(at) }];
       case 'broken':
@@ -65,22 +72,22 @@ export function readCondition(input: DocumentValue, ids: readonly NodeId[]): Les
           },
         ];
       case 'any':
-        return [{ is: 'any', of: readList(at, 'a list of conditions').map((each) => readCondition(each, ids)) }];
+        return [{ is: 'any', of: readList(at, 'a list of conditions').map((each) => readLessonCondition(each, ids)) }];
       case 'not':
-        return [{ is: 'not', of: readCondition(at, ids) }];
+        return [{ is: 'not', of: readLessonCondition(at, ids) }];
     }
   });
 }
 
 /** Reads a pattern for a node's state, such as `{"role": "leader", "term": {"least": 2}}`. */
-export function readNodePattern(input: DocumentValue): ExpectedValue {
-  readFields(input, factNames, 'what a node is like, such as {"role": "leader"}');
+export function readNodeStatePattern(input: JsonValueWithPath): ConditionValuePattern {
+  readObjectFields(input, factNames, 'what a node is like, such as {"role": "leader"}');
   return readExpectedValue(input);
 }
 
 /** Reads a pattern for a client request, such as `{"to": "S1", "status": "ok"}`. */
-function readRequestPattern(input: DocumentValue): ExpectedValue {
-  readFields(input, requestFacts, 'what a request is like, such as {"status": "ok"}');
+function readRequestPattern(input: JsonValueWithPath): ConditionValuePattern {
+  readObjectFields(input, requestFacts, 'what a request is like, such as {"status": "ok"}');
   return readExpectedValue(input);
 }
 
@@ -89,37 +96,42 @@ function readRequestPattern(input: DocumentValue): ExpectedValue {
  * once).
  */
 export function readEventPattern(
-  input: DocumentValue,
+  input: JsonValueWithPath,
   ids: readonly NodeId[],
-): { readonly event: EventPattern; readonly times: ExpectedValue } {
-  const fields = readFields(
+): { readonly event: EventPattern; readonly times: ConditionValuePattern } {
+  const fields = readObjectFields(
     input,
     ['node', 'note', 'command', 'message', 'with', 'times'],
     'an event, such as {"note": "voteRefused", "node": "S2"}',
   );
-  if (!['note', 'command', 'message'].some((key) => fields.has(key))) rejectValue(input, 'an event with "note", "command" or "message"');
+  if (!['note', 'command', 'message'].some((key) => fields.has(key)))
+    throwUnexpectedValue(input, 'an event with "note", "command" or "message"');
   if (typeof fields.at('node').value === 'string') readKnownNodeId(fields.at('node'), ids);
   const event = {
-    node: readOptional<ExpectedValue>(fields.at('node'), null, readExpectedValue),
+    node: readOptional<ConditionValuePattern>(fields.at('node'), null, readExpectedValue),
     note: readOptional<EventPattern['note']>(fields.at('note'), null, (at) => readEnum(at, noteKinds)),
-    command: readOptional<EventPattern['command']>(fields.at('command'), null, (at) => readEnum(at, commandTypes)),
+    command: readOptional<EventPattern['command']>(fields.at('command'), null, (at) => readEnum(at, runCommandTypes)),
     message: readOptional<EventPattern['message']>(fields.at('message'), null, (at) => readEnum(at, MESSAGE_TYPES)),
     with: readOptional<EventPattern['with']>(fields.at('with'), {}, readExpectedFields),
   };
-  return { event, times: readOptional<ExpectedValue>(fields.at('times'), { least: 1 }, readExpectedValue) };
+  return { event, times: readOptional<ConditionValuePattern>(fields.at('times'), { least: 1 }, readExpectedValue) };
 }
 
 /**
  * Reads a constant or a number to measure in the run, such as `{"S1": "commitIndex"}`, `{"S1": "nextIndex.S3"}`,
  * `{"nodes": {"role": "leader"}}` or `{"times": {"note": "appendRefused"}}`.
  */
-export function readMeasuredNumber(input: DocumentValue, ids: readonly NodeId[]): MeasuredNumber {
+export function readConstantOrMeasurement(input: JsonValueWithPath, ids: readonly NodeId[]): ConstantOrRunMeasurement {
   if (typeof input.value === 'number') return { is: 'number', number: input.value };
-  const fields = readFields(input, ['nodes', 'requests', 'times', ...ids], 'a number, or where it is read, such as {"S1": "commitIndex"}');
+  const fields = readObjectFields(
+    input,
+    ['nodes', 'requests', 'times', ...ids],
+    'a number, or where it is read, such as {"S1": "commitIndex"}',
+  );
   const [key, ...more] = fields.keys;
-  if (key === undefined || more.length > 0) return rejectValue(input, 'one thing to read', String(fields.keys.length));
+  if (key === undefined || more.length > 0) return throwUnexpectedValue(input, 'one thing to read', String(fields.keys.length));
   const at = fields.at(key);
-  if (key === 'nodes') return { is: 'nodes', facts: readNodePattern(at) };
+  if (key === 'nodes') return { is: 'nodes', facts: readNodeStatePattern(at) };
   if (key === 'requests') return { is: 'requests', facts: readRequestPattern(at) };
   if (key === 'times') return { is: 'times', event: readEventPattern(at, ids).event };
   const path = readText(at, 'a fact, such as "commitIndex"', FACT_MAX).split('.');
@@ -127,13 +139,13 @@ export function readMeasuredNumber(input: DocumentValue, ids: readonly NodeId[])
   return { is: 'field', node: key, path };
 }
 
-function readExpectedFields(input: DocumentValue): Readonly<Record<string, ExpectedValue>> {
-  const fields = readFields(input, null, 'fields of the event, such as {"candidate": "S1"}');
+function readExpectedFields(input: JsonValueWithPath): Readonly<Record<string, ConditionValuePattern>> {
+  const fields = readObjectFields(input, null, 'fields of the event, such as {"candidate": "S1"}');
   return Object.fromEntries(fields.keys.map((key) => [key, readExpectedValue(fields.at(key))]));
 }
 
-function readExpectedValue(input: DocumentValue): ExpectedValue {
-  return input.value === undefined ? rejectValue(input, 'what it has to be') : input.value;
+function readExpectedValue(input: JsonValueWithPath): ConditionValuePattern {
+  return input.value === undefined ? throwUnexpectedValue(input, 'what it has to be') : input.value;
 }
 
 // The names that a condition may use. They are validated so that a typo isn't mistaken for something that never happened.
@@ -212,7 +224,7 @@ const noteKinds = listUnionMembers<NoteKind>({
   sessionRefused: true,
 });
 
-export const commandTypes = listUnionMembers<CommandType>({
+export const runCommandTypes = listUnionMembers<CommandType>({
   campaign: true,
   heartbeat: true,
   crash: true,

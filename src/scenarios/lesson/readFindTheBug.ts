@@ -6,22 +6,22 @@ import { type KnownRaftBug, findKnownBug } from '../../bugs/zoo.ts';
 import { ruleDescriptions } from '../../raft/ruleDescriptions.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { decodeScenario, readCitation } from '../decode/decode.ts';
+import { decodeScenario, readPaperCitation } from '../decode/decode.ts';
 import {
-  type DocumentValue,
-  readFields,
+  type JsonValueWithPath,
+  readObjectFields,
   readNonBlankText,
   readList,
   readEnum,
   readWordLimitedText,
-  rejectValue,
-  ROOT_PATH,
+  throwUnexpectedValue,
+  ROOT_JSON_PATH,
 } from '../decode/reader.ts';
 import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
-import { zooScenarios } from '../scenarioZoo.ts';
-import type { LessonCondition, AnswerOption, PredictStep, ShowStep } from './lessonDocument.ts';
-import { MAX_STEP_WORDS, MAX_EXPLANATION_WORDS, MAX_QUESTION_WORDS } from './readLessonStep.ts';
-import { NAME_MAX, type LessonWithId, readCardSentence } from './readLesson.ts';
+import { knownBugScenarios } from '../scenarioZoo.ts';
+import type { LessonCondition, MultipleChoiceOption, PredictionLessonStep, PlaybackLessonStep } from './lessonDocument.ts';
+import { MAX_STEP_TEXT_WORDS, MAX_EXPLANATION_WORDS, MAX_QUESTION_WORDS } from './readLessonStep.ts';
+import { NAME_MAX, type LessonWithId, readSummaryCardSentence } from './readLesson.ts';
 
 /**
  * A "Find the bug" exercise: a lesson that shows a failing run, then asks which of four rules is the bug. Its id and name don't
@@ -29,7 +29,7 @@ import { NAME_MAX, type LessonWithId, readCardSentence } from './readLesson.ts';
  */
 export interface FindTheBugLesson extends LessonWithId {
   readonly bug: KnownRaftBug;
-  readonly steps: readonly [ShowStep, PredictStep];
+  readonly steps: readonly [PlaybackLessonStep, PredictionLessonStep];
 }
 
 const RULE_COUNT = 4;
@@ -49,20 +49,20 @@ const NEVER: LessonCondition = [{ is: 'any', of: [] }];
  * @throws ScenarioError
  */
 export function readFindTheBugLessons(document: Json): FindTheBugLesson[] {
-  const fields = readFields({ path: ROOT_PATH, value: document }, ['question', 'bugs'], 'a question, and the bugs (an object)');
+  const fields = readObjectFields({ path: ROOT_JSON_PATH, value: document }, ['question', 'bugs'], 'a question, and the bugs (an object)');
   const question = readWordLimitedText(fields.at('question'), 'a question', MAX_QUESTION_WORDS);
   return readList(fields.at('bugs'), 'a list of bugs').map((input) => readFindTheBugLesson(input, question));
 }
 
-function readFindTheBugLesson(input: DocumentValue, question: string): FindTheBugLesson {
-  const fields = readFields(input, ['bug', 'name', 'words', 'rules', 'card'], 'a bug to find (an object)');
-  const bug = findKnownBug(readEnum(fields.at('bug'), bugNames)) ?? rejectValue(fields.at('bug'), 'a bug of the zoo');
+function readFindTheBugLesson(input: JsonValueWithPath, question: string): FindTheBugLesson {
+  const fields = readObjectFields(input, ['bug', 'name', 'words', 'rules', 'card'], 'a bug to find (an object)');
+  const bug = findKnownBug(readEnum(fields.at('bug'), bugNames)) ?? throwUnexpectedValue(fields.at('bug'), 'a bug of the zoo');
   const { run, until } = anonymousRunOf(bug);
   const options = readList(fields.at('rules'), 'a list of rules', RULE_COUNT).map((each) => readRule(each, bug));
-  if (options.length < RULE_COUNT) rejectValue(fields.at('rules'), `${RULE_COUNT} rules`, String(options.length));
-  const words = readWordLimitedText(fields.at('words'), 'what is to be seen', MAX_STEP_WORDS);
+  if (options.length < RULE_COUNT) throwUnexpectedValue(fields.at('rules'), `${RULE_COUNT} rules`, String(options.length));
+  const words = readWordLimitedText(fields.at('words'), 'what is to be seen', MAX_STEP_TEXT_WORDS);
   const name = readNonBlankText(fields.at('name'), 'a name that doesn’t tell which bug it is', NAME_MAX);
-  const card = readFields(fields.at('card'), ['end', 'rule', 'cites'], 'a card (an object)');
+  const card = readObjectFields(fields.at('card'), ['end', 'rule', 'cites'], 'a card (an object)');
   return {
     bug,
     id: `find-${bug.number}`,
@@ -72,10 +72,10 @@ function readFindTheBugLesson(input: DocumentValue, question: string): FindTheBu
     minutes: BUG_MINUTES,
     card: {
       title: name,
-      start: options.find(({ when }) => when === ALWAYS)?.text ?? rejectValue(fields.at('rules'), `the rule ${bug.rule}`),
-      end: readCardSentence(card.at('end')),
-      rule: readCardSentence(card.at('rule')),
-      cites: readList(card.at('cites'), 'a list of sections').map(readCitation),
+      start: options.find(({ when }) => when === ALWAYS)?.text ?? throwUnexpectedValue(fields.at('rules'), `the rule ${bug.rule}`),
+      end: readSummaryCardSentence(card.at('end')),
+      rule: readSummaryCardSentence(card.at('rule')),
+      cites: readList(card.at('cites'), 'a list of sections').map(readPaperCitation),
       ask: null,
       without: [{ text: bug.seenIn, bug: bug.name }],
     },
@@ -98,8 +98,8 @@ function readFindTheBugLesson(input: DocumentValue, question: string): FindTheBu
 }
 
 /** Reads one of the offered rules. The correct answer is the rule that the bug overrides, so the document needn't mark it. */
-function readRule(input: DocumentValue, bug: KnownRaftBug): AnswerOption {
-  const fields = readFields(input, ['rule', 'text', 'because'], 'a rule as the code has it (an object)');
+function readRule(input: JsonValueWithPath, bug: KnownRaftBug): MultipleChoiceOption {
+  const fields = readObjectFields(input, ['rule', 'text', 'because'], 'a rule as the code has it (an object)');
   const rule = readEnum(fields.at('rule'), Object.keys({ ...ruleDescriptions, ...paperRules }));
   return {
     text: readWordLimitedText(fields.at('text'), 'a rule', RULE_WORDS),
@@ -110,7 +110,7 @@ function readRule(input: DocumentValue, bug: KnownRaftBug): AnswerOption {
 
 /** Returns the bug's scenario without the name and story that would give the answer away, spread over time so that it can be played. */
 function anonymousRunOf({ name }: KnownRaftBug): { readonly run: Scenario; readonly until: number } {
-  const { setup, exact, steps } = decodeScenario(zooScenarios.find(({ id }) => id === name)?.text ?? '');
+  const { setup, exact, steps } = decodeScenario(knownBugScenarios.find(({ id }) => id === name)?.text ?? '');
   const run = { name: null, description: null, exact, story: { cites: [], level: null, speed: null, chapters: [], ending: null } };
   if (setup.network.mode === 'timed') return { run: { ...run, setup, steps }, until: durationOf(steps) };
   if (steps.every(({ kind }) => kind === 'command' || kind === 'settle')) {

@@ -3,22 +3,22 @@
 
 import { bugNames } from '../../bugs/registry.ts';
 import { type Json, SCENARIO_VERSION } from '../../trace/scenario.ts';
-import { readCitation, readScenario } from '../decode/decode.ts';
+import { readPaperCitation, readScenario } from '../decode/decode.ts';
 import {
-  type DocumentFields,
-  type DocumentValue,
+  type JsonObjectWithPath,
+  type JsonValueWithPath,
   readOptional,
-  readFields,
+  readObjectFields,
   readNonBlankText,
   readInteger,
   readList,
   readEnum,
   readWordLimitedText,
-  rejectValue,
-  ROOT_PATH,
+  throwUnexpectedValue,
+  ROOT_JSON_PATH,
 } from '../decode/reader.ts';
 import type { Scenario } from '../decodedScenario.ts';
-import type { Lesson, LessonCard, LessonStep } from './lessonDocument.ts';
+import type { Lesson, LessonSummaryCard, LessonStep } from './lessonDocument.ts';
 import { readLessonStep } from './readLessonStep.ts';
 
 export const NAME_MAX = 40;
@@ -47,15 +47,15 @@ export function readLessons(documents: Readonly<Record<string, Json>>): LessonWi
  * @throws ScenarioError
  */
 export function readLesson(document: Json): Lesson {
-  const fields = readFields(
-    { path: ROOT_PATH, value: document },
+  const fields = readObjectFields(
+    { path: ROOT_JSON_PATH, value: document },
     ['number', 'name', 'question', 'minutes', 'runs', 'steps', 'card'],
     'a lesson (an object)',
   );
   const runs = readRuns(fields.at('runs'));
   const steps: LessonStep[] = [];
   for (const input of readList(fields.at('steps'), 'a list of steps')) steps.push(readLessonStep(input, runs, steps.at(-1) ?? null));
-  if (steps.length === 0) rejectValue(fields.at('steps'), 'at least one step');
+  if (steps.length === 0) throwUnexpectedValue(fields.at('steps'), 'at least one step');
   return {
     number: readInteger(fields.at('number'), 'its place in the course', NUMBER),
     name: readNonBlankText(fields.at('name'), 'a name', NAME_MAX),
@@ -67,40 +67,40 @@ export function readLesson(document: Json): Lesson {
 }
 
 /** Reads a lesson's runs: scenarios by name, in the format of docs/reference/scenario-format.md, where `version` is optional. */
-function readRuns(input: DocumentValue): ReadonlyMap<string, Scenario> {
-  const fields: DocumentFields = readFields(input, null, 'runs by name (an object)');
+function readRuns(input: JsonValueWithPath): ReadonlyMap<string, Scenario> {
+  const fields: JsonObjectWithPath = readObjectFields(input, null, 'runs by name (an object)');
   return new Map(
     fields.keys.map((name) => {
       const { path, value } = fields.at(name);
-      readFields({ path, value }, null, 'a scenario (an object)');
+      readObjectFields({ path, value }, null, 'a scenario (an object)');
       const scenario = readScenario({ path, value: { version: SCENARIO_VERSION, name, ...(value as Readonly<Record<string, Json>>) } });
       return scenario.setup.network.mode === 'timed'
         ? [name, scenario]
-        : rejectValue(fields.at(name), 'a timed run (a manual one has nothing to play)');
+        : throwUnexpectedValue(fields.at(name), 'a timed run (a manual one has nothing to play)');
     }),
   );
 }
 
-export function readCardSentence(input: DocumentValue): string {
+export function readSummaryCardSentence(input: JsonValueWithPath): string {
   return readWordLimitedText(input, 'a sentence', CARD_WORDS);
 }
 
-function readCard(input: DocumentValue): LessonCard {
-  const fields = readFields(input, ['title', 'start', 'end', 'rule', 'cites', 'without', 'ask'], 'a card (an object)');
+function readCard(input: JsonValueWithPath): LessonSummaryCard {
+  const fields = readObjectFields(input, ['title', 'start', 'end', 'rule', 'cites', 'without', 'ask'], 'a card (an object)');
   return {
     title: readNonBlankText(fields.at('title'), 'a title', QUESTION_MAX),
-    start: readCardSentence(fields.at('start')),
-    end: readCardSentence(fields.at('end')),
-    rule: readCardSentence(fields.at('rule')),
-    cites: readList(fields.at('cites'), 'a list of sections').map(readCitation),
+    start: readSummaryCardSentence(fields.at('start')),
+    end: readSummaryCardSentence(fields.at('end')),
+    rule: readSummaryCardSentence(fields.at('rule')),
+    cites: readList(fields.at('cites'), 'a list of sections').map(readPaperCitation),
     without: readOptional(fields.at('without'), [], (at) => readList(at, 'a list of bugs')).map((each) => {
-      const bug = readFields(each, ['text', 'bug'], 'a bug, and what it does (an object)');
+      const bug = readObjectFields(each, ['text', 'bug'], 'a bug, and what it does (an object)');
       return { text: readNonBlankText(bug.at('text'), 'what it does', QUESTION_MAX), bug: readEnum(bug.at('bug'), bugNames) };
     }),
-    ask: readOptional<LessonCard['ask']>(fields.at('ask'), null, (at) => {
-      const ask = readFields(at, ['text', 'question', 'values'], 'a question with numbers (an object)');
+    ask: readOptional<LessonSummaryCard['ask']>(fields.at('ask'), null, (at) => {
+      const ask = readObjectFields(at, ['text', 'question', 'values'], 'a question with numbers (an object)');
       const [text, question] = [
-        readCardSentence(ask.at('text')),
+        readSummaryCardSentence(ask.at('text')),
         readNonBlankText(ask.at('question'), 'the name of a question', QUESTION_MAX),
       ];
       return { text, question, values: ask.at('values').value ?? {} };

@@ -2,11 +2,11 @@
 import type { NodeId } from '../../raft/types.ts';
 import {
   MAX_DOCUMENT_NUMBER,
-  type DocumentFields,
-  type DocumentValue,
-  requireOneKey,
+  type JsonObjectWithPath,
+  type JsonValueWithPath,
+  requireExclusiveKey,
   readOptional,
-  readFields,
+  readObjectFields,
   readNonBlankText,
   readInteger,
   readKnownNodeId,
@@ -14,27 +14,27 @@ import {
   readNumber,
   readEnum,
   readWordLimitedText,
-  rejectValue,
+  throwUnexpectedValue,
 } from '../decode/reader.ts';
-import { readStep } from '../decode/readStep.ts';
-import { PLAYBACK_SPEED_RANGE, readCitation, readStoryPointer } from '../decode/decode.ts';
+import { readScenarioStep } from '../decode/readStep.ts';
+import { PLAYBACK_SPEED_RANGE, readPaperCitation, readStoryHighlightLink } from '../decode/decode.ts';
 import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
 import {
   type NumberToPredict,
-  type ComparedValue,
-  type DecidingRule,
-  type TaskStep,
+  type RuleComparisonOperand,
+  type OutcomeDecidingRaftRule,
+  type TaskLessonStep,
   type LessonGoal,
   type LessonQuestion,
   type LessonStep,
-  type AnswerOption,
-  type ShowStep,
+  type MultipleChoiceOption,
+  type PlaybackLessonStep,
   type LessonSidePanel,
   lessonSidePanels,
   comparisonOperators,
-  type AnticipatedMistake,
+  type AnticipatedWrongAnswer,
 } from './lessonDocument.ts';
-import { readCondition, readEventPattern, readNodePattern, readMeasuredNumber } from './readCondition.ts';
+import { readLessonCondition, readEventPattern, readNodeStatePattern, readConstantOrMeasurement } from './readCondition.ts';
 
 // The four kinds of question in a `predict` step: multiple choice, picking a node, entering numbers, and drawing a log.
 
@@ -47,13 +47,13 @@ const LABEL_MAX = 40;
 const OPTIONS = { least: 2, most: 5 };
 const NUMBER = { low: 0, high: MAX_DOCUMENT_NUMBER };
 
-function readQuestion(fields: DocumentFields, runs: ReadonlyMap<string, Scenario>, { run, ids }: StepRun): LessonQuestion {
-  const key = requireOneKey(fields, ['options', 'node', 'numbers', 'draw']);
+function readQuestion(fields: JsonObjectWithPath, runs: ReadonlyMap<string, Scenario>, { run, ids }: StepRun): LessonQuestion {
+  const key = requireExclusiveKey(fields, ['options', 'node', 'numbers', 'draw']);
   switch (key) {
     case 'options':
       return { by: 'choice', options: readOptions(fields.at(key), ids) };
     case 'node':
-      return { by: 'node', facts: readNodePattern(fields.at(key)), reasons: readReasons(fields.at('reasons'), ids) };
+      return { by: 'node', facts: readNodeStatePattern(fields.at(key)), reasons: readReasons(fields.at('reasons'), ids) };
     case 'numbers':
       return {
         by: 'numbers',
@@ -66,40 +66,40 @@ function readQuestion(fields: DocumentFields, runs: ReadonlyMap<string, Scenario
 }
 
 /** Reads multiple-choice options with their feedback. Exactly one must be correct; the lessons' test checks that. */
-function readOptions(input: DocumentValue, ids: readonly NodeId[]): AnswerOption[] {
+function readOptions(input: JsonValueWithPath, ids: readonly NodeId[]): MultipleChoiceOption[] {
   const inputs = readList(input, 'a list of answers', OPTIONS.most);
-  if (inputs.length < OPTIONS.least) rejectValue(input, `at least ${OPTIONS.least} answers`, String(inputs.length));
+  if (inputs.length < OPTIONS.least) throwUnexpectedValue(input, `at least ${OPTIONS.least} answers`, String(inputs.length));
   return inputs.map((each) => {
-    const fields = readFields(each, ['text', 'when', 'because'], 'an answer (an object)');
+    const fields = readObjectFields(each, ['text', 'when', 'because'], 'an answer (an object)');
     return {
       text: readWordLimitedText(fields.at('text'), 'an answer', OPTION_WORDS),
-      when: readCondition(fields.at('when'), ids),
+      when: readLessonCondition(fields.at('when'), ids),
       because: readWordLimitedText(fields.at('because'), 'what it hears', MAX_EXPLANATION_WORDS),
     };
   });
 }
 
-function readReasons(input: DocumentValue, ids: readonly NodeId[]): Readonly<Record<string, string>> {
+function readReasons(input: JsonValueWithPath, ids: readonly NodeId[]): Readonly<Record<string, string>> {
   const choices = [...ids, 'nobody'];
-  const fields = readFields(input, choices, 'what each choice hears (an object)');
+  const fields = readObjectFields(input, choices, 'what each choice hears (an object)');
   return Object.fromEntries(
     choices.map((choice) => [choice, readWordLimitedText(fields.at(choice), 'what this choice hears', MAX_EXPLANATION_WORDS)]),
   );
 }
 
-function readNumberToPredict(input: DocumentValue, runs: ReadonlyMap<string, Scenario>, run: Scenario): NumberToPredict {
-  const fields = readFields(input, ['label', 'value', 'run', 'at', 'until'], 'a number that is asked for (an object)');
+function readNumberToPredict(input: JsonValueWithPath, runs: ReadonlyMap<string, Scenario>, run: Scenario): NumberToPredict {
+  const fields = readObjectFields(input, ['label', 'value', 'run', 'at', 'until'], 'a number that is asked for (an object)');
   const other = fields.has('run') ? readRun(fields.at('run'), runs, run) : null;
   const time = (key: string): number => readNumber(fields.at(key), 'a virtual time', NUMBER);
   return {
     label: readNonBlankText(fields.at('label'), 'a label', LABEL_MAX),
-    value: readMeasuredNumber(fields.at('value'), idsOf(other ?? run)),
+    value: readConstantOrMeasurement(fields.at('value'), idsOf(other ?? run)),
     of: other === null ? null : { run: other, at: time('at'), until: time('until') },
   };
 }
 
-function readAnswerFeedback(fields: DocumentFields): {
-  readonly slips: readonly AnticipatedMistake[];
+function readAnswerFeedback(fields: JsonObjectWithPath): {
+  readonly slips: readonly AnticipatedWrongAnswer[];
   readonly right: string;
   readonly otherwise: string;
 } {
@@ -111,11 +111,11 @@ function readAnswerFeedback(fields: DocumentFields): {
   };
 }
 
-function readAnticipatedMistake(input: DocumentValue): AnticipatedMistake {
-  const fields = readFields(input, ['said', 'with', 'because'], 'a foreseen answer (an object)');
+function readAnticipatedMistake(input: JsonValueWithPath): AnticipatedWrongAnswer {
+  const fields = readObjectFields(input, ['said', 'with', 'because'], 'a foreseen answer (an object)');
   const because = readWordLimitedText(fields.at('because'), 'what it hears', MAX_EXPLANATION_WORDS);
-  const integer = (at: DocumentValue): number => readInteger(at, 'a number', NUMBER);
-  return requireOneKey(fields, ['said', 'with']) === 'said'
+  const integer = (at: JsonValueWithPath): number => readInteger(at, 'a number', NUMBER);
+  return requireExclusiveKey(fields, ['said', 'with']) === 'said'
     ? { because, said: readList(fields.at('said'), 'a list of numbers').map(integer) }
     : { because, with: integer(fields.at('with')) };
 }
@@ -129,7 +129,7 @@ const KEYS_BY_KIND = {
 } as const satisfies Record<LessonStep['kind'], readonly string[]>;
 
 /** The maximum number of words in the text of a lesson step. */
-export const MAX_STEP_WORDS = 60;
+export const MAX_STEP_TEXT_WORDS = 60;
 const TITLE_WORDS = 16;
 /** The maximum number of words in a question to the learner. */
 export const MAX_QUESTION_WORDS = 22;
@@ -141,15 +141,15 @@ const MS = { low: 0, high: MAX_DOCUMENT_NUMBER };
  * Reads one step of a lesson. `runs` are the lesson's scenarios by name. A step that names no run continues that of the previous
  * step, `before`.
  */
-export function readLessonStep(input: DocumentValue, runs: ReadonlyMap<string, Scenario>, before: LessonStep | null): LessonStep {
+export function readLessonStep(input: JsonValueWithPath, runs: ReadonlyMap<string, Scenario>, before: LessonStep | null): LessonStep {
   const kinds = Object.keys(KEYS_BY_KIND) as LessonStep['kind'][];
-  const kind = readEnum(readFields(input, null, 'a step (an object)').at('kind'), kinds);
-  const fields = readFields(input, ['kind', 'run', 'at', 'words', 'panel', ...KEYS_BY_KIND[kind]], `a step of kind ${kind}`);
+  const kind = readEnum(readObjectFields(input, null, 'a step (an object)').at('kind'), kinds);
+  const fields = readObjectFields(input, ['kind', 'run', 'at', 'words', 'panel', ...KEYS_BY_KIND[kind]], `a step of kind ${kind}`);
   const run = readRun(fields.at('run'), runs, before?.run ?? null);
   const ids = idsOf(run);
   const inherited = before !== null && before.run === run ? before : null;
   const at = readStartTime(fields.at('at'), kind, inherited);
-  const words = readOptional(fields.at('words'), '', (text) => readWordLimitedText(text, 'the words of a step', MAX_STEP_WORDS));
+  const words = readOptional(fields.at('words'), '', (text) => readWordLimitedText(text, 'the words of a step', MAX_STEP_TEXT_WORDS));
   const panel = readOptional<LessonSidePanel>(fields.at('panel'), 'logs', (name) => readEnum(name, lessonSidePanels));
   const base = { run, at, words, panel };
   switch (kind) {
@@ -163,12 +163,12 @@ export function readLessonStep(input: DocumentValue, runs: ReadonlyMap<string, S
         question: readWordLimitedText(fields.at('question'), 'a question', MAX_QUESTION_WORDS),
         asks: readQuestion(fields, runs, { run, ids }),
         after: readOptional<string | null>(fields.at('after'), null, (text) =>
-          readWordLimitedText(text, 'what is said after it', MAX_STEP_WORDS),
+          readWordLimitedText(text, 'what is said after it', MAX_STEP_TEXT_WORDS),
         ),
       };
     case 'reveal': {
       if (before?.kind !== 'predict')
-        return rejectValue(input, 'a step of kind "predict" before one of kind "reveal"', before?.kind ?? 'none');
+        return throwUnexpectedValue(input, 'a step of kind "predict" before one of kind "reveal"', before?.kind ?? 'none');
       return {
         kind,
         ...base,
@@ -189,73 +189,74 @@ export function readLessonStep(input: DocumentValue, runs: ReadonlyMap<string, S
  * Reads a step's start time. By default a `reveal` starts where its question was asked, and any other step where the previous one
  * ended.
  */
-function readStartTime(input: DocumentValue, kind: LessonStep['kind'], before: LessonStep | null): number {
+function readStartTime(input: JsonValueWithPath, kind: LessonStep['kind'], before: LessonStep | null): number {
   const fallback = before === null ? 0 : kind === 'reveal' || !('until' in before) ? before.at : before.until;
   return readOptional(input, fallback, (at) => readNumber(at, 'a virtual time', MS));
 }
 
-function readPlayback(fields: DocumentFields, at: number, fallback: number | null): Pick<ShowStep, 'until' | 'speed'> {
+function readPlayback(fields: JsonObjectWithPath, at: number, fallback: number | null): Pick<PlaybackLessonStep, 'until' | 'speed'> {
   const input = fields.at('until');
   const until = input.value === undefined && fallback !== null ? fallback : readNumber(input, 'a virtual time', MS);
-  if (until < at) rejectValue(input, `a time not before ${at}, where the step begins`);
+  if (until < at) throwUnexpectedValue(input, `a time not before ${at}, where the step begins`);
   const speed = readOptional<number | null>(fields.at('speed'), null, (given) =>
     readNumber(given, 'virtual seconds a second', PLAYBACK_SPEED_RANGE),
   );
   return { until, speed };
 }
 
-function readRule(input: DocumentValue, ids: readonly NodeId[]): DecidingRule {
-  const fields = readFields(input, ['event', 'compares', 'names', 'so', 'cites'], 'a rule that decided (an object)');
+function readRule(input: JsonValueWithPath, ids: readonly NodeId[]): OutcomeDecidingRaftRule {
+  const fields = readObjectFields(input, ['event', 'compares', 'names', 'so', 'cites'], 'a rule that decided (an object)');
   const comparison = 'two fields or readings with a sign between them, such as ["entryTerm", "≠", "currentTerm"]';
   const [left, operator, right, ...more] = readList(fields.at('compares'), comparison);
   if (left === undefined || operator === undefined || right === undefined || more.length > 0)
-    return rejectValue(fields.at('compares'), comparison);
-  const compared = (side: DocumentValue): ComparedValue => (typeof side.value === 'string' ? side.value : readMeasuredNumber(side, ids));
+    return throwUnexpectedValue(fields.at('compares'), comparison);
+  const compared = (side: JsonValueWithPath): RuleComparisonOperand =>
+    typeof side.value === 'string' ? side.value : readConstantOrMeasurement(side, ids);
   return {
     event: readEventPattern(fields.at('event'), ids).event,
     compares: [compared(left), readEnum(operator, comparisonOperators), compared(right)],
     names: readWordLimitedText(fields.at('names'), 'what is compared', TITLE_WORDS),
     so: readWordLimitedText(fields.at('so'), 'what follows', RULE_WORDS),
-    cites: readCitation(fields.at('cites')),
+    cites: readPaperCitation(fields.at('cites')),
   };
 }
 
 function readTask(
-  fields: DocumentFields,
+  fields: JsonObjectWithPath,
   run: Scenario,
   ids: readonly NodeId[],
-): Omit<TaskStep, 'kind' | 'run' | 'at' | 'words' | 'panel'> {
-  const steps = (input: DocumentValue): ScenarioStep[] => {
+): Omit<TaskLessonStep, 'kind' | 'run' | 'at' | 'words' | 'panel'> {
+  const steps = (input: JsonValueWithPath): ScenarioStep[] => {
     const context = { ids: [...ids], mode: run.setup.network.mode, time: 0 };
-    return readList(input, 'a list of steps, as a scenario has them').map((each) => readStep(each, context));
+    return readList(input, 'a list of steps, as a scenario has them').map((each) => readScenarioStep(each, context));
   };
-  const show = readFields(fields.at('show'), ['text', 'look'], 'what is shown to who asks (an object)');
+  const show = readObjectFields(fields.at('show'), ['text', 'look'], 'what is shown to who asks (an object)');
   return {
     title: readWordLimitedText(fields.at('title'), 'what is to be reached', TITLE_WORDS),
     goals: readList(fields.at('goals'), 'a list of goals', 5).map((each) => readGoal(each, ids)),
-    done: readOptional<TaskStep['done']>(fields.at('done'), null, (at) => readCondition(at, ids)),
+    done: readOptional<TaskLessonStep['done']>(fields.at('done'), null, (at) => readLessonCondition(at, ids)),
     hint: readWordLimitedText(fields.at('hint'), 'a hint', RULE_WORDS),
     show: {
       text: readWordLimitedText(show.at('text'), 'what is shown', RULE_WORDS),
-      look: readOptional<TaskStep['show']['look']>(show.at('look'), null, (at) => readStoryPointer(at, { ids })),
+      look: readOptional<TaskLessonStep['show']['look']>(show.at('look'), null, (at) => readStoryHighlightLink(at, { ids })),
     },
     solve: steps(fields.at('solve')),
     ways: readOptional(fields.at('ways'), [], (list) => readList(list, 'other ways')).map(steps),
     misses: readOptional(fields.at('misses'), [], (list) => readList(list, 'ways that miss')).map(steps),
     after: readOptional<string | null>(fields.at('after'), null, (text) =>
-      readWordLimitedText(text, 'what is said after it', MAX_STEP_WORDS),
+      readWordLimitedText(text, 'what is said after it', MAX_STEP_TEXT_WORDS),
     ),
   };
 }
 
-function readGoal(input: DocumentValue, ids: readonly NodeId[]): LessonGoal {
-  const fields = readFields(input, ['text', 'when', 'compares', 'counts'], 'a goal (an object)');
+function readGoal(input: JsonValueWithPath, ids: readonly NodeId[]): LessonGoal {
+  const fields = readObjectFields(input, ['text', 'when', 'compares', 'counts'], 'a goal (an object)');
   const as = (['compares', 'counts'] as const).find((key) => fields.has(key));
-  const [left, right] = as === undefined ? [] : readList(fields.at(as), 'two readings').map((each) => readMeasuredNumber(each, ids));
-  if (as !== undefined && (left === undefined || right === undefined)) rejectValue(fields.at(as), 'two readings');
+  const [left, right] = as === undefined ? [] : readList(fields.at(as), 'two readings').map((each) => readConstantOrMeasurement(each, ids));
+  if (as !== undefined && (left === undefined || right === undefined)) throwUnexpectedValue(fields.at(as), 'two readings');
   return {
     text: readWordLimitedText(fields.at('text'), 'a goal', GOAL_WORDS),
-    when: readCondition(fields.at('when'), ids),
+    when: readLessonCondition(fields.at('when'), ids),
     figures: as === undefined || left === undefined || right === undefined ? null : { as, of: [left, right] },
   };
 }
@@ -273,7 +274,7 @@ function idsOf({ setup, steps }: Scenario): readonly NodeId[] {
   return [...setup.cluster.nodes.map(({ id }) => id), ...added];
 }
 
-function readRun(input: DocumentValue, runs: ReadonlyMap<string, Scenario>, fallback: Scenario | null): Scenario {
+function readRun(input: JsonValueWithPath, runs: ReadonlyMap<string, Scenario>, fallback: Scenario | null): Scenario {
   if (input.value === undefined && fallback !== null) return fallback;
-  return runs.get(readEnum(input, [...runs.keys()])) ?? rejectValue(input, 'the name of a run');
+  return runs.get(readEnum(input, [...runs.keys()])) ?? throwUnexpectedValue(input, 'the name of a run');
 }

@@ -10,13 +10,13 @@ import type { ObservedNode } from '../../trace/event.ts';
  * A simulation's state as strings that can be compared: one for each node, and one each for the requests, the messages in flight
  * and the cut links.
  */
-export type ComparableState = ReadonlyMap<string, string>;
+export type ComparableSimulationState = ReadonlyMap<string, string>;
 
 /**
  * Captures a simulation's state, to compare a schedule with the run it was made from.
  * @param includeClocks whether deadlines and the times of last contact are part of the state
  */
-export function comparableStateOf(simulation: Simulation, includeClocks: boolean): ComparableState {
+export function comparableStateOf(simulation: Simulation, includeClocks: boolean): ComparableSimulationState {
   const { requests, conditions, observed } = simulation;
   const inFlight = simulation.inFlight();
   return new Map([
@@ -66,6 +66,6 @@ function comparableMemory(node: NonNullable<ObservedNode['node']>, includeClocks
 }
 
 /** Returns the keys whose values differ between two captured states; empty if the states are equal. */
-export function differingStateKeys(a: ComparableState, b: ComparableState): string[] {
+export function differingStateKeys(a: ComparableSimulationState, b: ComparableSimulationState): string[] {
   return [...new Set([...a.keys(), ...b.keys()])].filter((name) => a.get(name) !== b.get(name));
 }

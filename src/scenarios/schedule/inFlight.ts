@@ -5,8 +5,8 @@ import type { Message } from '../../raft/messages.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/ids.ts';
 import type { FilterDocument } from '../../trace/scenario.ts';
-import { countCopiesNeeded, type RecordedEvent, type MessageOrigins } from './record.ts';
-import { type FilterableMessage, findExactFilter } from './messageFilters.ts';
+import { countMessageCopiesNeeded, type EventWithScheduleContext, type DuplicateToOriginalIds } from './record.ts';
+import { type FilterableMessage, findExactMessageFilter } from './messageFilters.ts';
 
 interface TrackedMessage extends FilterableMessage {
   origin: MessageId;
@@ -17,10 +17,10 @@ interface TrackedMessage extends FilterableMessage {
  * that selects the right ones. Messages are identified by their ids in the original run, and copies of one message are
  * interchangeable.
  */
-export class InFlightTracker {
+export class InFlightMessageTracker {
   readonly #messages: TrackedMessage[] = [];
   #nextId = 1;
-  readonly #origins: MessageOrigins;
+  readonly #origins: DuplicateToOriginalIds;
   readonly #needed: Map<MessageId, number>;
   readonly #dropped = new Set<MessageId>();
   /**
@@ -29,10 +29,10 @@ export class InFlightTracker {
    */
   readonly #isWholeRun: boolean;
 
-  constructor(events: readonly RecordedEvent[], origins: MessageOrigins, isWholeRun: boolean) {
+  constructor(events: readonly EventWithScheduleContext[], origins: DuplicateToOriginalIds, isWholeRun: boolean) {
     this.#isWholeRun = isWholeRun;
     this.#origins = origins;
-    this.#needed = countCopiesNeeded(events, origins, isWholeRun);
+    this.#needed = countMessageCopiesNeeded(events, origins, isWholeRun);
   }
 
   /** Adds the messages that an event sent. Returns the ids of those that the network lost at random, which may need a `drop` step. */
@@ -84,7 +84,7 @@ export class InFlightTracker {
    */
   take(ids: readonly MessageId[]): FilterDocument | null {
     const wanted = ids.map((id) => this.#first(id));
-    const match = new Set(wanted).size < wanted.length ? null : findExactFilter(this.#messages, wanted);
+    const match = new Set(wanted).size < wanted.length ? null : findExactMessageFilter(this.#messages, wanted);
     if (match === null) return null;
     const { filter, found } = match;
     for (const gone of found) this.#messages.splice(this.#messages.indexOf(gone), 1);
@@ -106,7 +106,7 @@ export class InFlightTracker {
   /** Adds another copy of the message, and returns the filter for the `duplicate` step. */
   duplicate(id: MessageId): FilterDocument {
     const original = this.#first(id);
-    const { filter } = assertDefined(findExactFilter(this.#messages, [original]), 'a filter of one');
+    const { filter } = assertDefined(findExactMessageFilter(this.#messages, [original]), 'a filter of one');
     this.#add(original.origin, original.message);
     return filter;
   }

@@ -2,7 +2,7 @@
 import type { Message } from '../../raft/messages.ts';
 import type { FilterDocument } from '../../trace/scenario.ts';
 import type { MessageFilter } from '../decodedScenario.ts';
-import { matchesFilter, filterMessages } from '../world.ts';
+import { messageMatchesFilter, filterMessages } from '../world.ts';
 
 export interface FilterableMessage {
   readonly id: number;
@@ -12,13 +12,16 @@ export interface FilterableMessage {
 }
 
 /** A message filter and the messages that it selects: the wanted ones, or others with identical content. */
-export interface FilterMatch<T extends FilterableMessage> {
+export interface MessageFilterMatch<T extends FilterableMessage> {
   readonly filter: FilterDocument;
   readonly found: readonly T[];
 }
 
 /** Returns a filter that selects exactly `wanted`, in this order, or null if there is none. A single message always has one. */
-export function findExactFilter<T extends FilterableMessage>(inFlight: readonly T[], wanted: readonly T[]): FilterMatch<T> | null {
+export function findExactMessageFilter<T extends FilterableMessage>(
+  inFlight: readonly T[],
+  wanted: readonly T[],
+): MessageFilterMatch<T> | null {
   const [first, ...more] = wanted;
   if (first === undefined) return null;
   const filters = more.length === 0 ? [filterForOne(inFlight, first)] : candidateFilters(wanted);
@@ -45,7 +48,7 @@ function selectIfExact<T extends FilterableMessage>(
   }
   const found: T[] = [];
   for (const each of inFlight) {
-    if (!matchesFilter(each, match)) continue;
+    if (!messageMatchesFilter(each, match)) continue;
     if (each.text !== wanted[found.length]?.text) return null;
     found.push(each);
     if (found.length === match.count) break;

@@ -6,7 +6,7 @@ import { nextAuxiliaryDeadline } from '../../raft/step.ts';
 import type { LocalMs, NodeId, RequestId } from '../../raft/types.ts';
 import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/ids.ts';
-import type { ScenarioWorld } from '../world.ts';
+import type { ScenarioRunEnvironment } from '../world.ts';
 
 /** The facts about a node, just before an event, that determine which schedule step reproduces the event. */
 export interface NodeBeforeEvent {
@@ -19,7 +19,7 @@ export interface NodeBeforeEvent {
 }
 
 /** A trace event with the extra context needed to reproduce it as a step of a schedule. */
-export interface RecordedEvent {
+export interface EventWithScheduleContext {
   readonly event: TraceEvent;
   /** The event's node just before the event. Null if the event has no node, or adds the node. */
   readonly before: NodeBeforeEvent | null;
@@ -34,12 +34,12 @@ export interface RecordedEvent {
 }
 
 /** Runs `world` up to the event with id `last`, and returns all events with their context. The world must not have run any events yet. */
-export function recordEvents(world: ScenarioWorld, last: EventId): RecordedEvent[] {
+export function recordEventsForSchedule(world: ScenarioRunEnvironment, last: EventId): EventWithScheduleContext[] {
   const { simulation } = world;
   const rules = rulesWithBugs(simulation.setup.cluster.bugs);
   const nodes = new Map<NodeId, NodeBeforeEvent>();
   for (const observedNode of simulation.observed) nodes.set(observedNode.id, describeNode(observedNode, rules));
-  const events: RecordedEvent[] = [];
+  const events: EventWithScheduleContext[] = [];
   const writes = new Map<NodeId, number>();
   let requests = 0;
   simulation.onEvent((event, observed) => {
@@ -81,13 +81,13 @@ function describeNode({ status, node }: ObservedNode, rules: Rules): NodeBeforeE
 // Counting the copies of each message. Both the network's randomness and the user's commands can duplicate and lose messages.
 
 /** Maps each message id to the id of the original message that it is a duplicate of. A message that isn't a duplicate maps to itself. */
-export type MessageOrigins = ReadonlyMap<MessageId, MessageId>;
+export type DuplicateToOriginalIds = ReadonlyMap<MessageId, MessageId>;
 
 /**
  * Returns the original of every message sent in `events`. Pass the whole run, because an event outside a causal cone may have
  * made a duplicate.
  */
-export function messageOriginsOf(events: readonly RecordedEvent[]): MessageOrigins {
+export function mapDuplicatesToOriginals(events: readonly EventWithScheduleContext[]): DuplicateToOriginalIds {
   const origins = new Map<MessageId, MessageId>();
   const note = ({ id, copyOf }: Envelope): unknown => origins.set(id, copyOf === null ? id : (origins.get(copyOf) ?? copyOf));
   for (const { event } of events) event.sent.forEach(note);
@@ -98,9 +98,9 @@ export function messageOriginsOf(events: readonly RecordedEvent[]): MessageOrigi
  * Returns how many copies of each original message reach a node in `events`. With `includeInFlight`, copies still in flight at
  * the end count too.
  */
-export function countCopiesNeeded(
-  events: readonly RecordedEvent[],
-  origins: MessageOrigins,
+export function countMessageCopiesNeeded(
+  events: readonly EventWithScheduleContext[],
+  origins: DuplicateToOriginalIds,
   includeInFlight: boolean,
 ): Map<MessageId, number> {
   const needed = new Map<MessageId, number>();

@@ -27,13 +27,13 @@ import type { RunSetup } from '../../trace/run.ts';
 import { SCENARIO_VERSION, type ScenarioDocument } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { decodeScenario } from '../decode/decode.ts';
-import { kindOnlyFormatter } from '../decodedScenario.ts';
+import { reasonKindOnlyFormatter } from '../decodedScenario.ts';
 import { defaultDiskV1, defaultNetworkV1 } from '../defaultsV1.ts';
 import type { ExportedRun } from '../export/exportedRun.ts';
-import { setupToDocument } from '../export/writeRun.ts';
+import { setupToScenarioFields } from '../export/writeRun.ts';
 import { runScenario } from '../runner.ts';
-import type { ScenarioWorld } from '../world.ts';
-import { type RecordedEvent, type MessageOrigins, messageOriginsOf, recordEvents } from './record.ts';
+import type { ScenarioRunEnvironment } from '../world.ts';
+import { type EventWithScheduleContext, type DuplicateToOriginalIds, mapDuplicatesToOriginals, recordEventsForSchedule } from './record.ts';
 import { writeScheduleSteps } from './write.ts';
 import { causalConeOf } from './causalCone.ts';
 
@@ -41,10 +41,10 @@ import { causalConeOf } from './causalCone.ts';
 export type SchedulableRun = Pick<ExportedRun, 'run' | 'title' | 'endEvents'>;
 
 /** Creates a fresh `ScenarioWorld` with this setup, whose simulation replays the given commands as it advances. */
-export type WorldFactory = (setup: RunSetup, commands: readonly RecordedCommand[]) => ScenarioWorld;
+export type ScenarioEnvironmentFactory = (setup: RunSetup, commands: readonly RecordedCommand[]) => ScenarioRunEnvironment;
 
 /** A run rewritten as a manual-mode scenario in which every delivery, loss and timer is an explicit step. */
-export interface Schedule {
+export interface ExplicitEventSchedule {
   readonly document: ScenarioDocument;
   /** For each request in the schedule, in order: its id in the original run. */
   readonly requests: readonly RequestId[];
@@ -56,10 +56,10 @@ export interface Schedule {
 const WRITE_LOOKAHEAD_EVENTS = 16;
 
 /** Converts a whole run, up to `endEvents`, to a manual-mode scenario that ends in the same state. */
-export function buildSchedule(exported: SchedulableRun, makeWorld: WorldFactory): Schedule {
+export function buildExplicitEventSchedule(exported: SchedulableRun, makeWorld: ScenarioEnvironmentFactory): ExplicitEventSchedule {
   const { run, endEvents } = exported;
-  const events = recordEvents(makeWorld(run, run.commands), endEvents);
-  return writeSchedule(exported, events, messageOriginsOf(events), { targetEvent: null, reorders: hasNoBugs(run) });
+  const events = recordEventsForSchedule(makeWorld(run, run.commands), endEvents);
+  return writeSchedule(exported, events, mapDuplicatesToOriginals(events), { targetEvent: null, reorders: hasNoBugs(run) });
 }
 
 /**
@@ -69,13 +69,13 @@ export function buildSchedule(exported: SchedulableRun, makeWorld: WorldFactory)
  * because a violation may depend on something that didn't affect the event, such as another node being leader. Larger cones are
  * tried until the violation appears.
  */
-export function buildCausalSchedule(exported: SchedulableRun, id: EventId, makeWorld: WorldFactory): Schedule {
+export function buildCausalSchedule(exported: SchedulableRun, id: EventId, makeWorld: ScenarioEnvironmentFactory): ExplicitEventSchedule {
   const { run, endEvents } = exported;
   const world = makeWorld(run, run.commands);
-  const events = recordEvents(world, Math.min(endEvents, id + WRITE_LOOKAHEAD_EVENTS));
-  const origins = messageOriginsOf(events);
+  const events = recordEventsForSchedule(world, Math.min(endEvents, id + WRITE_LOOKAHEAD_EVENTS));
+  const origins = mapDuplicatesToOriginals(events);
   const wanted = world.violations().filter(({ event }) => event === id);
-  let schedule: Schedule | null = null;
+  let schedule: ExplicitEventSchedule | null = null;
   for (const roots of candidateRoots(id, wanted, events.slice(0, id))) {
     const cone = causalConeOf(events, roots);
     for (const reorders of wanted.length > 0 || hasNoBugs(run) ? [true, false] : [false]) {
@@ -98,7 +98,7 @@ function hasNoBugs({ cluster }: RunSetup): boolean {
  * Returns the sets of root events to try, smallest first: the event alone; with the latest event of each node that a violation
  * names; with the latest event of every node.
  */
-function candidateRoots(id: EventId, violations: readonly Violation[], events: readonly RecordedEvent[]): EventId[][] {
+function candidateRoots(id: EventId, violations: readonly Violation[], events: readonly EventWithScheduleContext[]): EventId[][] {
   const named = new Set(violations.flatMap(({ nodes }) => nodes));
   const latest = new Map<string, EventId>();
   for (const { event } of events) if (event.node !== null) latest.set(event.node, event.id);
@@ -108,9 +108,9 @@ function candidateRoots(id: EventId, violations: readonly Violation[], events: r
   return events[id - 1]?.event.node === null ? [everything] : [[id], [id, ...ofNamed], everything];
 }
 
-function reproducesViolations(document: ScenarioDocument, wanted: readonly Violation[], makeWorld: WorldFactory): boolean {
+function reproducesViolations(document: ScenarioDocument, wanted: readonly Violation[], makeWorld: ScenarioEnvironmentFactory): boolean {
   const scenario = decodeScenario(JSON.stringify(document));
-  const { state } = runScenario(scenario, makeWorld(scenario.setup, []), kindOnlyFormatter);
+  const { state } = runScenario(scenario, makeWorld(scenario.setup, []), reasonKindOnlyFormatter);
   return wanted.every(({ property }) => state.violations.some((found) => found.property === property));
 }
 
@@ -122,10 +122,10 @@ interface ScheduleScope {
 
 function writeSchedule(
   { run, title, endEvents }: SchedulableRun,
-  events: readonly RecordedEvent[],
-  origins: MessageOrigins,
+  events: readonly EventWithScheduleContext[],
+  origins: DuplicateToOriginalIds,
   { targetEvent, reorders }: ScheduleScope,
-): Schedule {
+): ExplicitEventSchedule {
   const timed = dependsOnClocks(run, events);
   const options = { targetEvent, timed, fromManual: run.network.mode === 'manual', reorders: !timed && reorders };
   const steps = writeScheduleSteps(events, origins, options);
@@ -135,7 +135,7 @@ function writeSchedule(
     version: SCENARIO_VERSION,
     ...(title === null ? {} : { name: title }),
     description: `${which}, by hand: every delivery, loss, timer and write is a step.`,
-    ...setupToDocument({ seed: run.seed, cluster: run.cluster, network, disk: defaultDiskV1 }),
+    ...setupToScenarioFields({ seed: run.seed, cluster: run.cluster, network, disk: defaultDiskV1 }),
     steps,
   };
   const requests = events.flatMap(({ opensRequest }) => (opensRequest === null ? [] : [opensRequest]));
@@ -147,7 +147,7 @@ function writeSchedule(
  * CheckQuorum, PreVote or HashiCorp's timers, and when a leader transfers leadership, changes the membership, resends entries
  * that a follower hasn't acknowledged in time, or delays its next snapshot while it is sending the previous one.
  */
-function dependsOnClocks({ cluster: { options } }: RunSetup, events: readonly RecordedEvent[]): boolean {
+function dependsOnClocks({ cluster: { options } }: RunSetup, events: readonly EventWithScheduleContext[]): boolean {
   if (options.checkQuorum || options.preVote || options.hashicorpTimers) return true;
   return events.some(
     ({ event: { command, notes }, opensRequest }) =>

@@ -11,22 +11,22 @@ import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/ids.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
-import { commandToStep } from '../export/writeRun.ts';
-import { InFlightTracker } from './inFlight.ts';
+import { commandToScenarioStep } from '../export/writeRun.ts';
+import { InFlightMessageTracker } from './inFlight.ts';
 import { reorderForFewerSteps } from './reorder.ts';
-import type { RecordedEvent, MessageOrigins } from './record.ts';
+import type { EventWithScheduleContext, DuplicateToOriginalIds } from './record.ts';
 
 // The events that manual mode runs automatically after a step: completing writes, and draining a resumed node's inbox.
 
 /** An input that is waiting in a node's inbox because it arrived while the node was frozen. */
-export type QueuedInput =
+export type FrozenNodeInboxInput =
   | { readonly kind: 'message'; readonly id: MessageId }
   /** The notification that a disk write has become durable. */
   | { readonly kind: 'disk'; readonly cause: EventId | null }
   | { readonly kind: 'request'; readonly command: RunCommand };
 
 /** Returns true if this is the event in which the node handles the inbox item `waiting`. */
-function isHandled(waiting: QueuedInput, { event, opensRequest, completesWrite }: RecordedEvent): boolean {
+function isHandled(waiting: FrozenNodeInboxInput, { event, opensRequest, completesWrite }: EventWithScheduleContext): boolean {
   switch (waiting.kind) {
     case 'message':
       return event.kind === 'deliver' && event.message?.id === waiting.id;
@@ -38,9 +38,9 @@ function isHandled(waiting: QueuedInput, { event, opensRequest, completesWrite }
 }
 
 /** Describes which events manual mode would run automatically after a schedule step. */
-export interface AutomaticFollowUps {
+export interface AutomaticFollowUpEvents {
   /** The inbox that the node drains, if the step resumes it. Empty otherwise. */
-  readonly inbox: readonly QueuedInput[];
+  readonly inbox: readonly FrozenNodeInboxInput[];
   /** True if disk writes complete automatically. */
   readonly writes: boolean;
   /** True if the events must also have exactly the step's virtual time. */
@@ -51,15 +51,19 @@ export interface AutomaticFollowUps {
  * Returns how many of the events after index `at` manual mode would run automatically. Null if the run differs from that, because
  * another event comes in between or an expected one is missing.
  */
-function countAutomaticEvents(events: readonly RecordedEvent[], at: number, { inbox, writes, timed }: AutomaticFollowUps): number | null {
+function countAutomaticEvents(
+  events: readonly EventWithScheduleContext[],
+  at: number,
+  { inbox, writes, timed }: AutomaticFollowUpEvents,
+): number | null {
   const first = events[at];
   if (first === undefined) return null;
-  let queue: { readonly node: NodeId | null; readonly is: (recorded: RecordedEvent) => boolean }[] = inbox.map((waiting) => ({
+  let queue: { readonly node: NodeId | null; readonly is: (recorded: EventWithScheduleContext) => boolean }[] = inbox.map((waiting) => ({
     node: first.event.node,
     is: (recorded) => isHandled(waiting, recorded),
   }));
-  const addWrites = ({ event: { id, node, persist } }: RecordedEvent): void => {
-    const is = ({ completesWrite, event: { cause } }: RecordedEvent): boolean => completesWrite && cause === id;
+  const addWrites = ({ event: { id, node, persist } }: EventWithScheduleContext): void => {
+    const is = ({ completesWrite, event: { cause } }: EventWithScheduleContext): boolean => completesWrite && cause === id;
     if (writes) persist.forEach(() => queue.push({ node, is }));
   };
   addWrites(first);
@@ -93,7 +97,10 @@ export interface ScheduleWriteOptions {
 }
 
 /** Returns true if a schedule has to reproduce this event. Commands without a lasting effect and clients' internal events are left out. */
-export function belongsInSchedule({ event, before, stops }: RecordedEvent, { timed, targetEvent }: ScheduleWriteOptions): boolean {
+export function eventBelongsInSchedule(
+  { event, before, stops }: EventWithScheduleContext,
+  { timed, targetEvent }: ScheduleWriteOptions,
+): boolean {
   const { kind, command, error, notes } = event;
   if (kind === 'client') return false;
   if (kind !== 'command') return true;
@@ -150,7 +157,7 @@ export function belongsInSchedule({ event, before, stops }: RecordedEvent, { tim
 /** Returns the step that repeats a user's command, or null if none is needed. */
 function commandStep(
   command: RunCommand,
-  recorded: RecordedEvent,
+  recorded: EventWithScheduleContext,
   options: ScheduleWriteOptions,
   inboxWaits: boolean,
 ): StepDocument | null {
@@ -159,11 +166,11 @@ function commandStep(
       return inboxWaits ? { resume: command.node, inbox: 'waits' } : { resume: command.node };
     case 'advance':
       // A timer that becomes due gets a step of its own.
-      return commandToStep({ ...command, look: false });
+      return commandToScenarioStep({ ...command, look: false });
     case 'timer':
-      return command.which === 'due' && !options.timed ? dueTimerStep(command, recorded, options) : commandToStep(command);
+      return command.which === 'due' && !options.timed ? dueTimerStep(command, recorded, options) : commandToScenarioStep(command);
     default:
-      return commandToStep(command);
+      return commandToScenarioStep(command);
   }
 }
 
@@ -173,7 +180,7 @@ function commandStep(
  */
 function dueTimerStep(
   { node }: Extract<RunCommand, { type: 'timer' }>,
-  recorded: RecordedEvent,
+  recorded: EventWithScheduleContext,
   options: ScheduleWriteOptions,
 ): StepDocument | null {
   const { id, notes } = recorded.event;
@@ -186,7 +193,10 @@ function dueTimerStep(
  * Returns the step for an expired timer. In a schedule without times, deadlines are meaningless, so the step names the timer. In
  * one with times, the node's clock reads as it did in the run, so timers that were due together fire together.
  */
-function timerStep({ event, before, clockDue }: RecordedEvent, { timed, fromManual }: ScheduleWriteOptions): StepDocument | null {
+function timerStep(
+  { event, before, clockDue }: EventWithScheduleContext,
+  { timed, fromManual }: ScheduleWriteOptions,
+): StepDocument | null {
   const { node } = event;
   if (node === null) return null;
   if (fromManual && event.kind === 'timer') return { timer: node, which: 'clock' };
@@ -206,18 +216,18 @@ const MAX_MESSAGES_PER_STEP = 16;
 
 /** Returns the manual-mode scenario steps that reproduce `events`. */
 export function writeScheduleSteps(
-  events: readonly RecordedEvent[],
-  origins: MessageOrigins,
+  events: readonly EventWithScheduleContext[],
+  origins: DuplicateToOriginalIds,
   options: ScheduleWriteOptions,
 ): readonly StepDocument[] {
   return new ScheduleWriter(events, origins, options).write();
 }
 
 class ScheduleWriter {
-  readonly #events: readonly RecordedEvent[];
+  readonly #events: readonly EventWithScheduleContext[];
   readonly #options: ScheduleWriteOptions;
-  readonly #inFlight: InFlightTracker;
-  readonly #inboxes = new Map<NodeId, QueuedInput[]>();
+  readonly #inFlight: InFlightMessageTracker;
+  readonly #inboxes = new Map<NodeId, FrozenNodeInboxInput[]>();
   /** The messages that have left the network for a frozen node's inbox. */
   readonly #arrived = new Set<MessageId>();
   /** The lost messages for which no `drop` step has been written yet. */
@@ -227,10 +237,10 @@ class ScheduleWriter {
   /** True once the disk is in manual mode, where every write has its own step. */
   #isDiskManual = false;
 
-  constructor(events: readonly RecordedEvent[], origins: MessageOrigins, options: ScheduleWriteOptions) {
+  constructor(events: readonly EventWithScheduleContext[], origins: DuplicateToOriginalIds, options: ScheduleWriteOptions) {
     this.#options = options;
-    this.#inFlight = new InFlightTracker(events, origins, options.targetEvent === null);
-    const included = events.filter((recorded) => belongsInSchedule(recorded, options));
+    this.#inFlight = new InFlightMessageTracker(events, origins, options.targetEvent === null);
+    const included = events.filter((recorded) => eventBelongsInSchedule(recorded, options));
     this.#events = options.reorders ? reorderForFewerSteps(included) : included;
   }
 
@@ -263,19 +273,19 @@ class ScheduleWriter {
   }
 
   #countAutomatic(at: number): number | null {
-    const { event, before } = this.#events[at] as RecordedEvent;
+    const { event, before } = this.#events[at] as EventWithScheduleContext;
     const resumes = event.command?.type === 'resume' && before?.status === 'paused';
     const inbox = resumes ? this.#inboxOf(event.node) : [];
     return countAutomaticEvents(this.#events, at, { inbox, writes: !this.#isDiskManual, timed: this.#options.timed });
   }
 
   /** Returns true if a message leaves the network in this event. */
-  #arrives({ event: { kind, message } }: RecordedEvent): boolean {
+  #arrives({ event: { kind, message } }: EventWithScheduleContext): boolean {
     return (kind === 'deliver' || kind === 'inbox') && message !== null && !this.#arrived.has(message.id);
   }
 
   /** Writes the step for one event, if it needs one. */
-  #writeEvent(recorded: RecordedEvent, inboxWaits: boolean): void {
+  #writeEvent(recorded: EventWithScheduleContext, inboxWaits: boolean): void {
     const { event, before, completesWrite } = recorded;
     const node = event.node ?? '';
     const paused = before?.status === 'paused';
@@ -303,7 +313,7 @@ class ScheduleWriter {
     }
   }
 
-  #writeCommand(recorded: RecordedEvent, inboxWaits: boolean): void {
+  #writeCommand(recorded: EventWithScheduleContext, inboxWaits: boolean): void {
     const { event, before, opensRequest } = recorded;
     const { command, node } = event;
     if (command === null) return;
@@ -318,14 +328,14 @@ class ScheduleWriter {
    * covered. `firstEnd` is the index after the first delivery and its automatic follow-up events.
    */
   #deliver(at: number, firstEnd: number): number {
-    const first = this.#events[at] as RecordedEvent;
+    const first = this.#events[at] as EventWithScheduleContext;
     const ids = [messageIdOf(first)];
     const ends = [firstEnd];
     if (this.#inFlight.needsCopy(ids[0] as MessageId)) this.#duplicate(first, ids[0] as MessageId);
     for (let next = firstEnd; ids.length < MAX_MESSAGES_PER_STEP; next = ends.at(-1) as number) {
       const end = this.#endIfJoinable(next, first);
       if (end === null) break;
-      ids.push(messageIdOf(this.#events[next] as RecordedEvent));
+      ids.push(messageIdOf(this.#events[next] as EventWithScheduleContext));
       ends.push(end);
     }
     let filter = this.#inFlight.take(ids);
@@ -345,7 +355,7 @@ class ScheduleWriter {
    * Returns the index after the delivery at `at` and its automatic follow-up events, if it can share a step with `first`.
    * Otherwise null.
    */
-  #endIfJoinable(at: number, first: RecordedEvent): number | null {
+  #endIfJoinable(at: number, first: EventWithScheduleContext): number | null {
     const recorded = this.#events[at];
     if (recorded === undefined || !this.#arrives(recorded)) return null;
     // For readability, a step delivers only one type of message.
@@ -394,24 +404,24 @@ class ScheduleWriter {
     }
   }
 
-  #duplicate(recorded: RecordedEvent, id: MessageId): void {
+  #duplicate(recorded: EventWithScheduleContext, id: MessageId): void {
     this.#addStep({ duplicate: this.#inFlight.duplicate(id) }, recorded);
   }
 
-  #takeFromInbox(recorded: RecordedEvent): void {
+  #takeFromInbox(recorded: EventWithScheduleContext): void {
     const { node } = recorded.event;
     const nth = 1 + this.#inboxOf(node).findIndex((waiting) => isHandled(waiting, recorded));
     if (node === null || nth === 0) return;
     this.#addStep(nth === 1 ? { take: node } : { take: node, nth }, recorded);
   }
 
-  #inboxOf(node: NodeId | null): QueuedInput[] {
+  #inboxOf(node: NodeId | null): FrozenNodeInboxInput[] {
     const inbox = this.#inboxes.get(node ?? '') ?? [];
     this.#inboxes.set(node ?? '', inbox);
     return inbox;
   }
 
-  #addStep(step: StepDocument | null, recorded: RecordedEvent): void {
+  #addStep(step: StepDocument | null, recorded: EventWithScheduleContext): void {
     if (step === null) return;
     const { time } = recorded.event;
     const moves = this.#options.timed && time > this.#now;
@@ -420,10 +430,10 @@ class ScheduleWriter {
   }
 }
 
-function isLoss({ event: { kind, command } }: RecordedEvent): boolean {
+function isLoss({ event: { kind, command } }: EventWithScheduleContext): boolean {
   return kind === 'lost' || command?.type === 'drop';
 }
 
-function messageIdOf({ event: { message } }: RecordedEvent): MessageId {
+function messageIdOf({ event: { message } }: EventWithScheduleContext): MessageId {
   return message?.id ?? 0;
 }

@@ -4,8 +4,8 @@
  */
 import type { RequestId } from '../../raft/types.ts';
 import type { ScenarioAction } from '../../scenarios/decodedScenario.ts';
-import type { StateDifference } from '../../scenarios/expectation.ts';
-import type { NodeException, StepReport } from '../../scenarios/runner.ts';
+import type { ExpectationMismatch } from '../../scenarios/expectation.ts';
+import type { NodeException, ScenarioStepProblem } from '../../scenarios/runner.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
@@ -18,7 +18,7 @@ export interface InspectionTable {
   /** Lists the differences between the current state and a scenario's `expect` step. */
   readonly expect: {
     readonly given: { readonly partial: Json } & Pick<ScenarioState, 'refusals'>;
-    readonly answer: readonly StateDifference[];
+    readonly answer: readonly ExpectationMismatch[];
   };
   /** Collects the evidence for a verdict on the run. The argument is the text of the scenario that the run was opened from, if any. */
   readonly audit: { readonly given: string | null; readonly answer: RunAudit };
@@ -38,7 +38,7 @@ export interface ScenarioStepPlan {
   /** The run's event count after the step. */
   readonly endEvent: EventId;
   /** Why the step would fail or have nothing to do. Null if it would succeed. */
-  readonly report: StepReport | null;
+  readonly report: ScenarioStepProblem | null;
 }
 
 /** The evidence needed to decide whether Raft's properties hold in a run up to the displayed moment. */
@@ -54,7 +54,7 @@ export interface RunAudit extends Pick<ScenarioState, 'violations' | 'linearizab
     /** The first step that is not complete at the displayed moment, counted from 1. */
     readonly nextStep: number | null;
     /** The step reports of the whole scenario, each with the run's event count at the end of its step. */
-    readonly reports: readonly (StepReport & { readonly event: EventId })[];
+    readonly reports: readonly (ScenarioStepProblem & { readonly event: EventId })[];
   } | null;
 }
 

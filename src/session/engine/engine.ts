@@ -359,7 +359,7 @@ function simulationAt(simulation: Simulation, time: VirtualMs, commands: readonl
 async function findRefusal(simulation: Simulation, command: RunCommand): Promise<RefusalReason | null> {
   const refused = simulation.checkCommand(command);
   if (refused !== null) return refused;
-  const { whyNotExportable: whyUntellable } = await import('../../scenarios/exportable.ts');
+  const { whyCommandNotExportable: whyUntellable } = await import('../../scenarios/exportable.ts');
   const { setup, observed } = simulation;
   const ids = observed.map(({ id }) => id);
   const documentError = whyUntellable(command, ids, setup.network.mode);

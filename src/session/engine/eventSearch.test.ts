@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
-import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { type StepUnit, significanceOf } from '../../trace/stepUnit.ts';
 import { RequestRefusedError } from './cancellableWork.ts';
 import { openScenario } from './scenarioDocuments.ts';
@@ -53,8 +53,8 @@ it('what doesn’t come within reach is refused, and nothing was played for it',
 });
 
 it('a violation is found ahead and behind', async () => {
-  const zoo = zooScenarios.find(({ id }) => id === 'half-is-enough');
-  page.applyUpdate(await openScenario(page.engine, zoo?.text ?? '', kindOnlyFormatter));
+  const zoo = knownBugScenarios.find(({ id }) => id === 'half-is-enough');
+  page.applyUpdate(await openScenario(page.engine, zoo?.text ?? '', reasonKindOnlyFormatter));
   const first = await on('violation');
   const broken = () => page.state.frame.invariants.filter(({ violation }) => violation?.event === at());
   expect(broken()).not.toEqual([]);

@@ -2,7 +2,7 @@
 import { runToCompletion } from '../../base/resumable.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { startInlineRun } from '../../hosts/inline/inlineHost.ts';
-import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
+import { runToScenarioDocument, formatScenarioJson } from '../../scenarios/export/export.ts';
 import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import { replayResumably } from './replay.ts';
@@ -16,5 +16,5 @@ export function exportSavedRun({ setup, title, branches, branch, time, events }:
   const { simulation, host } = startInlineRun(setup, commands);
   runToCompletion(replayResumably(simulation, host, { events, time: Infinity }));
   runToCompletion(replayResumably(simulation, host, { events, time }));
-  return formatScenario(exportScenario(captureRunForExport(simulation, title)));
+  return formatScenarioJson(runToScenarioDocument(captureRunForExport(simulation, title)));
 }

@@ -3,7 +3,7 @@
  * the command line, tests, and engine requests that need a separate copy of a run.
  */
 import { SimulationHarness } from '../../hosts/inline/harness.ts';
-import type { ScenarioWorld } from '../../scenarios/world.ts';
+import type { ScenarioRunEnvironment } from '../../scenarios/world.ts';
 import { type EventListener, Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
@@ -19,7 +19,7 @@ export interface InlineWorldOptions {
 }
 
 /** Creates a checked simulation at time 0, with all nodes on this thread, for the scenario runner to drive. */
-export function createInlineWorld(setup: RunSetup, options: InlineWorldOptions = {}): ScenarioWorld {
+export function createInlineWorld(setup: RunSetup, options: InlineWorldOptions = {}): ScenarioRunEnvironment {
   const { listener, thorough = false, commands = [] } = options;
   const hash = createTraceHash();
   const harness = new SimulationHarness(Simulation.create(setup, commands), { thorough, onEvent: (event) => hashEvent(hash, event) });

@@ -5,10 +5,10 @@
 import type { Resumable } from '../../base/resumable.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import type { ReasonFormatter } from '../../scenarios/decodedScenario.ts';
-import { type StateDifference, findDifferences } from '../../scenarios/expectation.ts';
+import type { FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
+import { type ExpectationMismatch, findExpectationMismatches } from '../../scenarios/expectation.ts';
 import { type NodeException, onFirstNodeException, runScenarioResumable, runStepResumable } from '../../scenarios/runner.ts';
-import type { ScenarioWorld } from '../../scenarios/world.ts';
+import type { ScenarioRunEnvironment } from '../../scenarios/world.ts';
 import { scenarioStateOf } from '../../scenarios/scenarioState.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
@@ -31,7 +31,7 @@ type ResumableWork<T> = Resumable<WorkProgress, T>;
 export async function inspectRun(
   engine: Engine,
   { of, given }: InspectionQuery,
-  loadWording: () => Promise<ReasonFormatter>,
+  loadWording: () => Promise<FailureReasonFormatter>,
 ): Promise<InspectionResult> {
   switch (of) {
     case 'plan':
@@ -72,14 +72,14 @@ function* planStep({ simulation: shown, history }: Engine, step: InspectionTable
 function* checkExpectation(
   engine: Engine,
   { partial, refusals }: InspectionTable['expect']['given'],
-  wording: ReasonFormatter,
-): ResumableWork<StateDifference[]> {
+  wording: FailureReasonFormatter,
+): ResumableWork<ExpectationMismatch[]> {
   const world = copyFromStart(engine);
   yield* playTo(world, engine.simulation.eventCount);
-  return findDifferences(partial, { ...scenarioStateOf(world, refusals, wording), time: engine.simulation.now });
+  return findExpectationMismatches(partial, { ...scenarioStateOf(world, refusals, wording), time: engine.simulation.now });
 }
 
-function* auditRun(engine: Engine, document: string | null, wording: ReasonFormatter): ResumableWork<RunAudit> {
+function* auditRun(engine: Engine, document: string | null, wording: FailureReasonFormatter): ResumableWork<RunAudit> {
   const { simulation: shown, history } = engine;
   const world = copyFromStart(engine);
   const stops: (NodeException & { readonly event: EventId })[] = [];
@@ -103,7 +103,7 @@ function* auditRun(engine: Engine, document: string | null, wording: ReasonForma
  * Runs the scenario document with the current run's setup, whose user code may have changed since it was opened. Null if the
  * resulting trace differs from the current run's, since the reports then don't apply.
  */
-function* auditScenario(engine: Engine, document: string, wording: ReasonFormatter): ResumableWork<RunAudit['scenario']> {
+function* auditScenario(engine: Engine, document: string, wording: FailureReasonFormatter): ResumableWork<RunAudit['scenario']> {
   const scenario = { ...decodeScenario(document), setup: engine.simulation.setup };
   const world = createInlineWorld(scenario.setup);
   const stepEnds: EventId[] = [];
@@ -122,11 +122,11 @@ function* auditScenario(engine: Engine, document: string, wording: ReasonFormatt
 }
 
 /** Returns a fresh copy of the current branch, before its first event. */
-function copyFromStart({ simulation, history }: Engine): ScenarioWorld {
+function copyFromStart({ simulation, history }: Engine): ScenarioRunEnvironment {
   return createInlineWorld(simulation.setup, { commands: history.commands });
 }
 
-function* playTo(world: ScenarioWorld, event: EventId): ResumableWork<void> {
+function* playTo(world: ScenarioRunEnvironment, event: EventId): ResumableWork<void> {
   const { simulation } = world;
   while (simulation.eventCount < event && world.runOne(Infinity)) {
     if (simulation.eventCount % EVENTS_PER_YIELD === 0) yield simulationProgress(simulation);

@@ -2,7 +2,7 @@
 // src/sandboxWorker.ts connect it to a worker's messages.
 
 import { assert, formatErrorWithStack, unreachable } from '../../base/assert.ts';
-import type { ReasonFormatter } from '../../scenarios/decodedScenario.ts';
+import type { FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { EngineReply, EngineCall, EngineUpdate, DecodedEngineReply, UpdateRequest } from '../contract/engineProtocol.ts';
@@ -11,7 +11,7 @@ import type { Engine } from './engine.ts';
 import { WorkCancelledError, RequestRefusedError } from './cancellableWork.ts';
 
 /** Loads the messages for the scenario runner's reports. They are only needed once a scenario document is opened or checked. */
-export type WordingLoader = () => Promise<ReasonFormatter>;
+export type WordingLoader = () => Promise<FailureReasonFormatter>;
 
 /**
  * Handles the requests that only a sandboxed engine supports, and returns null for all others. It is passed in so that the

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { libraryScenarios } from '../../scenarios/library.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
-import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
+import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 
@@ -16,7 +16,7 @@ const timed = (steps: object[], chapters: object[]) =>
 
 async function opened(text: string): Promise<TestPage> {
   const page = new TestPage();
-  page.applyUpdate(await openScenario(page.engine, text, kindOnlyFormatter));
+  page.applyUpdate(await openScenario(page.engine, text, reasonKindOnlyFormatter));
   return page;
 }
 
@@ -52,7 +52,7 @@ describe('where the chapters of a run end', () => {
 
 describe('a run tells', () => {
   it('its document, its text and the first of each property that it violates', async () => {
-    const text = zooScenarios[0]?.text ?? '';
+    const text = knownBugScenarios[0]?.text ?? '';
     const { story } = (await opened(text)).state;
     expect(story).toMatchObject({ document: text, changed: false });
     expect(story?.violations.map(({ property, event }) => [event, property])).toEqual([

@@ -4,11 +4,11 @@ import { unreachable } from '../../base/assert.ts';
 import { runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
-import type { ReasonFormatter } from '../../scenarios/decodedScenario.ts';
-import { exportScenario, formatScenario } from '../../scenarios/export/export.ts';
-import { runScenarioResumable, type StepReport } from '../../scenarios/runner.ts';
-import type { WorldFactory } from '../../scenarios/schedule/schedule.ts';
-import type { ScenarioWorld } from '../../scenarios/world.ts';
+import type { FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
+import { runToScenarioDocument, formatScenarioJson } from '../../scenarios/export/export.ts';
+import { runScenarioResumable, type ScenarioStepProblem } from '../../scenarios/runner.ts';
+import type { ScenarioEnvironmentFactory } from '../../scenarios/schedule/schedule.ts';
+import type { ScenarioRunEnvironment } from '../../scenarios/world.ts';
 import { roundToMicros } from '../../simulation/clock.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
@@ -31,7 +31,7 @@ const MAX_REMARKS = 4;
  * @throws RequestRefusedError if the document is invalid, with the path, the expected value and the value found. The previous run
  * stays open.
  */
-export async function openScenario(engine: Engine, text: string, wording: ReasonFormatter): Promise<EngineUpdate> {
+export async function openScenario(engine: Engine, text: string, wording: FailureReasonFormatter): Promise<EngineUpdate> {
   const scenario = decodeOrRefuse(text);
   const prepared = prepareRun(scenario.setup, []);
   const { simulation } = prepared.world;
@@ -62,7 +62,7 @@ function firstViolationPerProperty(violations: readonly Violation[]): Violation[
   return violations.filter(({ property }, i) => violations.findIndex((each) => each.property === property) === i);
 }
 
-function scenarioWorld({ world: { simulation, checker }, host }: PreparedRun): ScenarioWorld {
+function scenarioWorld({ world: { simulation, checker }, host }: PreparedRun): ScenarioRunEnvironment {
   const hash = createTraceHash();
   simulation.onEvent((event) => hashEvent(hash, event));
   return {
@@ -76,7 +76,7 @@ function scenarioWorld({ world: { simulation, checker }, host }: PreparedRun): S
 
 /** Returns the run up to the cursor as the text of a scenario document that reproduces the same trace. */
 export function exportScenarioText(engine: Engine, narration: ResolvedStory | null = null): string {
-  return formatScenario(exportScenario(engine.exportRun(), narration));
+  return formatScenarioJson(runToScenarioDocument(engine.exportRun(), narration));
 }
 
 /**
@@ -97,10 +97,11 @@ export async function exportScheduleText(engine: Engine, event: EventId | null):
     throw new RequestRefusedError({ kind: 'longSchedule', events: endEvents, most: MAX_SCHEDULE_EVENTS });
   }
   if (event !== null && event > endEvents) throw new RequestRefusedError({ kind: 'notYet', event });
-  const { buildCausalSchedule: coneScheduleOf, buildSchedule: scheduleOf } = await import('../../scenarios/schedule/schedule.ts');
-  const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
+  const { buildCausalSchedule: coneScheduleOf, buildExplicitEventSchedule: scheduleOf } =
+    await import('../../scenarios/schedule/schedule.ts');
+  const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createInlineWorld(setup, { commands });
   const { document } = event === null ? scheduleOf(exported, makeWorld) : coneScheduleOf(exported, event, makeWorld);
-  return formatScenario(document);
+  return formatScenarioJson(document);
 }
 
 function decodeOrRefuse(text: string): ReturnType<typeof decodeScenario> {
@@ -112,7 +113,7 @@ function decodeOrRefuse(text: string): ReturnType<typeof decodeScenario> {
   }
 }
 
-function remarksOf(report: StepReport): EngineNotice[] {
+function remarksOf(report: ScenarioStepProblem): EngineNotice[] {
   switch (report.kind) {
     case 'mismatch':
       return report.differences.map(({ path, expected, got }) => ({

@@ -14,8 +14,8 @@ import {
 import type { ExperimentSettingName, PartialExperimentSettings } from '../../experiments/experimentSettings.ts';
 import { MODELLED_RAFT_SYSTEMS, type ModelledRaftSystem } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
-import { type DocumentValue, readNullable, readInteger, readList, readEnum } from '../../scenarios/decode/reader.ts';
-import type { CardExperimentLink } from '../../scenarios/lesson/lessonDocument.ts';
+import { type JsonValueWithPath, readNullable, readInteger, readList, readEnum } from '../../scenarios/decode/reader.ts';
+import type { LessonExperimentLink } from '../../scenarios/lesson/lessonDocument.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { linkKindOf, packLink, unpackLink } from '../links/link.ts';
 import { readTuple, trimTrailingDefaults } from '../links/version1.ts';
@@ -82,7 +82,7 @@ export function switchExperiment(before: ExperimentInput, id: string): Experimen
  * Returns the input for the experiment that a lesson card refers to, with the card's field values.
  * @throws `ScenarioError` for an unknown experiment or an invalid value
  */
-export function experimentFromLessonCard({ question, values }: CardExperimentLink): ExperimentInput {
+export function experimentFromLessonCard({ question, values }: LessonExperimentLink): ExperimentInput {
   const input = createExperimentInput(question);
   return { ...input, values: readExperimentFieldValues(input.question, { path: 'values', value: values }) };
 }
@@ -140,7 +140,7 @@ export function parseExperimentHash(hash: string): ExperimentInput {
   return named === null ? unpackLink(hash, 'q', readInputV1) : createExperimentInput(named[1] ?? DEFAULT_EXPERIMENT_ID);
 }
 
-function readInputV1(place: DocumentValue): ExperimentInput {
+function readInputV1(place: JsonValueWithPath): ExperimentInput {
   const { at } = readTuple(place, 'a question', 6);
   const system = readNullable(at(5, 'system'), (name) => readEnum(name, MODELLED_RAFT_SYSTEMS));
   const input = { ...createExperimentInput(at(0, 'question').value ?? null), ...(system && { system }) };

@@ -4,7 +4,7 @@
 import { type KnownRaftBug, bugZoo } from '../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { ruleExamples } from '../../scenarios/ruleExamples.ts';
+import { exampleScenariosByRule } from '../../scenarios/ruleExamples.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { isStaleLeader } from './clusterFacts.ts';
 import { documentedRuleId } from './why/ruleCallChecks.ts';
@@ -27,7 +27,7 @@ export type Figure2Rule = (typeof figure2Boxes)[number]['rules'][number];
 const inFigure2: ReadonlySet<RuleId> = new Set(figure2Boxes.flatMap(({ rules }) => rules));
 
 /** The documented Raft rules for which the page has a run that demonstrates them. */
-export const rulesWithExampleRun = (Object.keys(ruleDescriptions) as RuleId[]).filter((rule) => rule in ruleExamples);
+export const rulesWithExampleRun = (Object.keys(ruleDescriptions) as RuleId[]).filter((rule) => rule in exampleScenariosByRule);
 
 /** The rules with an example run that are not in Figure 2, but in the rest of the Raft paper or in the dissertation. */
 export const rulesBeyondFigure2: readonly RuleId[] = rulesWithExampleRun.filter((rule) => !inFigure2.has(rule));

@@ -9,7 +9,7 @@ import { declaresManualSave } from '../../grader/course/stepSources.ts';
 import { type CoursePart, courseParts } from '../../grader/testList.ts';
 import { type GradeRequest, countTestStatuses, type TestVerdict } from '../../grader/testVerdict.ts';
 import { readSourceCode } from '../../scenarios/decode/readSetup.ts';
-import { type DocumentValue, readNonBlankText, readText, readEnum } from '../../scenarios/decode/reader.ts';
+import { type JsonValueWithPath, readNonBlankText, readText, readEnum } from '../../scenarios/decode/reader.ts';
 import { packLink, unpackLink } from '../links/link.ts';
 import { readTuple } from '../links/version1.ts';
 import { MAX_STUDENT_NAME_LENGTH, MAX_TASK_TEXT_LENGTH, MAX_TASK_TITLE_LENGTH } from './task.ts';
@@ -30,7 +30,7 @@ export interface CodeAnswer {
 
 const taskToArray = ({ title, text, stage }: CodeTask): readonly unknown[] => [title, text, stage];
 
-function parseTask(place: DocumentValue): CodeTask {
+function parseTask(place: JsonValueWithPath): CodeTask {
   const { at } = readTuple(place, 'a task', 3);
   return {
     title: readNonBlankText(at(0, 'title'), 'a title', MAX_TASK_TITLE_LENGTH),

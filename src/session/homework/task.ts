@@ -2,7 +2,12 @@
 // and answers are exchanged as links, without a server.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { ExpectedValue, LessonGoal, LessonCondition, MeasuredNumber } from '../../scenarios/lesson/lessonDocument.ts';
+import type {
+  ConditionValuePattern,
+  LessonGoal,
+  LessonCondition,
+  ConstantOrRunMeasurement,
+} from '../../scenarios/lesson/lessonDocument.ts';
 import type { CommandType, RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { NodeFrame } from '../contract/frame.ts';
@@ -134,7 +139,7 @@ export type TaskGoal =
   | { readonly kind: 'broken'; readonly property: string };
 
 export function goalToCondition(goal: TaskGoal): LessonCondition {
-  const of = (node: NodeId, facts: ExpectedValue): LessonCondition => [{ is: 'node', node, facts }];
+  const of = (node: NodeId, facts: ConditionValuePattern): LessonCondition => [{ is: 'node', node, facts }];
   switch (goal.kind) {
     case 'leader':
       return of(goal.node, { role: 'leader' });
@@ -175,7 +180,7 @@ export function taskGoalStatus(goal: TaskGoal, text: string, context: ConditionC
 }
 
 function goalComparison(goal: TaskGoal): LessonGoal['figures'] {
-  const number = (value: number): MeasuredNumber => ({ is: 'number', number: value });
+  const number = (value: number): ConstantOrRunMeasurement => ({ is: 'number', number: value });
   switch (goal.kind) {
     case 'committed':
       return { as: 'compares', of: [{ is: 'field', node: goal.node, path: ['commitIndex'] }, number(goal.index)] };

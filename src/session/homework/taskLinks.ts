@@ -3,7 +3,7 @@
 import { invariants } from '../../checking/invariants.ts';
 import {
   MAX_DOCUMENT_NUMBER,
-  type DocumentValue,
+  type JsonValueWithPath,
   readNullable,
   readNonBlankText,
   readInteger,
@@ -11,7 +11,7 @@ import {
   readList,
   readText,
   readEnum,
-  rejectValue,
+  throwUnexpectedValue,
 } from '../../scenarios/decode/reader.ts';
 import { KEY_MAX, NODES_MAX, VALUE_MAX } from '../../trace/inputLimits.ts';
 import { packLink, unpackLink } from '../links/link.ts';
@@ -86,12 +86,12 @@ export function writeTaskV1({ title, text, start, allowed, goals, most, ownSeeds
 }
 
 /** @throws `ScenarioError` with the path of the invalid part */
-function readTaskV1(place: DocumentValue): HomeworkTask {
+function readTaskV1(place: JsonValueWithPath): HomeworkTask {
   const { at } = readTuple(place, 'a task', 8);
   const start = readRun(at(2, 'start'));
   const ids = nodeIdsAfterCommands(start.run.setup, start.run.branches[0]?.commands ?? []);
   const goals = readList(at(4, 'goals'), 'a list of goals', MAX_TASK_GOALS);
-  if (goals.length === 0) rejectValue(at(4, 'goals'), 'at least one goal');
+  if (goals.length === 0) throwUnexpectedValue(at(4, 'goals'), 'at least one goal');
   const micros = readNullable(at(6, 'most time'), (most) =>
     readInteger(most, 'microseconds', { low: 1, high: MAX_DOCUMENT_NUMBER * 1000 }),
   );
@@ -114,7 +114,7 @@ function writeAnswerV1({ task, name, run }: HomeworkAnswer): readonly unknown[] 
 }
 
 /** @throws `ScenarioError` with the path of the invalid part */
-function readAnswerV1(place: DocumentValue): HomeworkAnswer {
+function readAnswerV1(place: JsonValueWithPath): HomeworkAnswer {
   const { at } = readTuple(place, 'an answer', 3);
   return {
     task: readTaskV1(at(0, 'task')),
@@ -127,11 +127,11 @@ function writeRun({ run, made }: HomeworkRun): readonly unknown[] {
   return writeRunV1({ run, made, view: null, told: null });
 }
 
-function readRun(place: DocumentValue): HomeworkRun {
+function readRun(place: JsonValueWithPath): HomeworkRun {
   const { run, made } = readRunV1(place);
   return run.branches.length === 1
     ? { run, made }
-    : rejectValue({ path: place.path, value: null }, 'a run with one branch', `${run.branches.length}`);
+    : throwUnexpectedValue({ path: place.path, value: null }, 'a run with one branch', `${run.branches.length}`);
 }
 
 function writeGoal(goal: TaskGoal): readonly unknown[] {
@@ -139,7 +139,7 @@ function writeGoal(goal: TaskGoal): readonly unknown[] {
   return [goal.kind, ...goalFields[goal.kind].map((field) => fields[field])];
 }
 
-function readGoal(place: DocumentValue, ids: readonly string[]): TaskGoal {
+function readGoal(place: JsonValueWithPath, ids: readonly string[]): TaskGoal {
   const { at } = readTuple(place, 'a goal', 4);
   const node = (): string => readKnownNodeId(at(1, place.path), ids);
   const number = (nth: number, low = 1): number => readInteger(at(nth, place.path), 'a number', { low, high: MAX_DOCUMENT_NUMBER });
@@ -162,7 +162,7 @@ function readGoal(place: DocumentValue, ids: readonly string[]): TaskGoal {
       return { kind, index: number(1), term: number(2, 0) };
     case 'value': {
       const key = readText(at(2, place.path), 'a key', KEY_MAX);
-      if (CONDITION_OPERATORS.includes(key)) rejectValue(at(2, place.path), 'a key that is no word of conditions');
+      if (CONDITION_OPERATORS.includes(key)) throwUnexpectedValue(at(2, place.path), 'a key that is no word of conditions');
       return { kind, node: node(), key, value: readText(at(3, place.path), 'a value', VALUE_MAX) };
     }
     case 'broken':

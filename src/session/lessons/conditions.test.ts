@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
-import type { ExpectedValue } from '../../scenarios/lesson/lessonDocument.ts';
-import { readCondition, readMeasuredNumber } from '../../scenarios/lesson/readCondition.ts';
+import type { ConditionValuePattern } from '../../scenarios/lesson/lessonDocument.ts';
+import { readLessonCondition, readConstantOrMeasurement } from '../../scenarios/lesson/readCondition.ts';
 import { matchesExpected, conditionHolds, evaluateNumber } from './conditions.ts';
 import { simulateLessonSegment } from './lessonRun.ts';
 
 describe('what a value has to be', () => {
-  it.each<[ExpectedValue, unknown, boolean]>([
+  it.each<[ConditionValuePattern, unknown, boolean]>([
     [2, 2, true],
     [2, '2', false],
     [null, null, true],
@@ -33,9 +33,9 @@ describe('what is so of a moment', () => {
   if (step?.kind !== 'predict') throw new Error('the lesson has changed');
   const seen = simulateLessonSegment(step.run, step.at, step.until);
   const ids = seen.nodes.map(({ id }) => id);
-  const at = (value: ExpectedValue) => ({ path: 'when', value });
+  const at = (value: ConditionValuePattern) => ({ path: 'when', value });
 
-  it.each<[ExpectedValue, boolean]>([
+  it.each<[ConditionValuePattern, boolean]>([
     [{ S3: { role: 'leader' }, S1: { role: 'follower' } }, true],
     [{ S3: { role: 'leader' }, S1: { role: 'leader' } }, false],
     [{ some: { role: 'leader' } }, true],
@@ -55,10 +55,10 @@ describe('what is so of a moment', () => {
     [{ any: [{ S1: { role: 'leader' } }, { S3: { role: 'leader' } }] }, true],
     [{ not: { S1: { role: 'leader' } } }, true],
   ])('%j: %s', (condition, expected) => {
-    expect(conditionHolds(readCondition(at(condition), ids), seen)).toBe(expected);
+    expect(conditionHolds(readLessonCondition(at(condition), ids), seen)).toBe(expected);
   });
 
-  it.each<[ExpectedValue, number]>([
+  it.each<[ConditionValuePattern, number]>([
     [7, 7],
     [{ S3: 'votes' }, 2],
     [{ S3: 'nextIndex.S1' }, 3],
@@ -67,7 +67,7 @@ describe('what is so of a moment', () => {
     [{ requests: { status: 'ok' } }, 0],
     [{ times: { note: 'voteRefused' } }, 3],
   ])('%j reads %d', (reading, expected) => {
-    expect(evaluateNumber(readMeasuredNumber(at(reading), ids), seen)).toBe(expected);
+    expect(evaluateNumber(readConstantOrMeasurement(at(reading), ids), seen)).toBe(expected);
   });
 
   it('leaves out what was before it, and what is done by hand at its end', () => {

@@ -2,11 +2,11 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import type {
-  ConditionClause,
+  LessonConditionClause,
   EventPattern,
-  ExpectedValue,
+  ConditionValuePattern,
   LessonCondition,
-  MeasuredNumber,
+  ConstantOrRunMeasurement,
   LessonNodeFacts,
 } from '../../scenarios/lesson/lessonDocument.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
@@ -28,7 +28,7 @@ export function conditionHolds(condition: LessonCondition, context: ConditionCon
   return condition.every((clause) => clauseHolds(clause, context));
 }
 
-function clauseHolds(clause: ConditionClause, context: ConditionContext): boolean {
+function clauseHolds(clause: LessonConditionClause, context: ConditionContext): boolean {
   switch (clause.is) {
     case 'node':
       return matchesExpected(clause.facts, nodeFieldsById(context, clause.node));
@@ -50,7 +50,7 @@ function clauseHolds(clause: ConditionClause, context: ConditionContext): boolea
 }
 
 /** Evaluates a lesson's numeric expression: a constant, a node's field, or a count of matching nodes, requests or events. */
-export function evaluateNumber(reading: MeasuredNumber, context: ConditionContext): number {
+export function evaluateNumber(reading: ConstantOrRunMeasurement, context: ConditionContext): number {
   switch (reading.is) {
     case 'number':
       return reading.number;
@@ -70,7 +70,7 @@ export function evaluateNumber(reading: MeasuredNumber, context: ConditionContex
 }
 
 /** Returns the ids of the nodes whose fields match `facts`. */
-export function findMatchingNodes(facts: ExpectedValue, { nodes }: Pick<ConditionContext, 'nodes'>): string[] {
+export function findMatchingNodes(facts: ConditionValuePattern, { nodes }: Pick<ConditionContext, 'nodes'>): string[] {
   return nodes.filter((node) => matchesExpected(facts, conditionFieldsOf(node))).map(({ id }) => id);
 }
 
@@ -103,17 +103,17 @@ export function matchEventPattern(event: TraceEvent, { node, note, command, mess
  *
  *   matchesExpected({ term: { least: 2 } }, { term: 3, role: 'leader' }) // → true
  */
-export function matchesExpected(expected: ExpectedValue, actual: unknown): boolean {
+export function matchesExpected(expected: ConditionValuePattern, actual: unknown): boolean {
   if (Array.isArray(expected)) {
-    const all = expected as readonly ExpectedValue[];
+    const all = expected as readonly ConditionValuePattern[];
     return Array.isArray(actual) && actual.length === all.length && all.every((each, i) => matchesExpected(each, actual[i]));
   }
   if (typeof expected !== 'object' || expected === null) return expected === actual;
-  const { least, most, not, in: some, ...others } = expected as Readonly<Record<string, ExpectedValue>>;
+  const { least, most, not, in: some, ...others } = expected as Readonly<Record<string, ConditionValuePattern>>;
   if (least !== undefined && !(typeof actual === 'number' && actual >= Number(least))) return false;
   if (most !== undefined && !(typeof actual === 'number' && actual <= Number(most))) return false;
   if (not !== undefined && matchesExpected(not, actual)) return false;
-  if (Array.isArray(some) && !some.some((each: ExpectedValue) => matchesExpected(each, actual))) return false;
+  if (Array.isArray(some) && !some.some((each: ConditionValuePattern) => matchesExpected(each, actual))) return false;
   return Object.entries(others).every(([key, value]) => matchesExpected(value, fieldOf(actual, key)));
 }
 

@@ -4,13 +4,13 @@
 import type { Entry, NodeId } from '../../raft/types.ts';
 import type {
   NumberToPredict,
-  DecidingRule,
-  MeasuredNumber,
-  AnswerOption,
-  PredictStep,
-  RevealStep,
+  OutcomeDecidingRaftRule,
+  ConstantOrRunMeasurement,
+  MultipleChoiceOption,
+  PredictionLessonStep,
+  RevealAnswerLessonStep,
   ComparisonOperator,
-  AnticipatedMistake,
+  AnticipatedWrongAnswer,
 } from '../../scenarios/lesson/lessonDocument.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
@@ -33,7 +33,7 @@ export type LessonAnswer =
   | { readonly by: 'numbers' | 'drawing'; readonly numbers: readonly number[] };
 
 /** Computes the correct answer to a prediction step by simulating its run up to the step's end. */
-export function correctAnswerOf({ run, at, until, asks }: PredictStep): LessonAnswer {
+export function correctAnswerOf({ run, at, until, asks }: PredictionLessonStep): LessonAnswer {
   const segment = simulateLessonSegment(run, at, until);
   switch (asks.by) {
     case 'choice':
@@ -48,7 +48,7 @@ export function correctAnswerOf({ run, at, until, asks }: PredictStep): LessonAn
 }
 
 /** Returns the indexes of the multiple-choice options whose condition holds. The lessons' tests ensure that there is exactly one. */
-export function correctOptionIndexes(options: readonly AnswerOption[], segment: ConditionContext): number[] {
+export function correctOptionIndexes(options: readonly MultipleChoiceOption[], segment: ConditionContext): number[] {
   return options.flatMap(({ when }, i) => (conditionHolds(when, segment) ? [i] : []));
 }
 
@@ -57,7 +57,7 @@ export function isSameAnswer(a: LessonAnswer, b: LessonAnswer): boolean {
 }
 
 /** Returns the lesson's feedback text for the user's `answer`. `right` is the correct answer. */
-export function feedbackForAnswer({ asks }: PredictStep, answer: LessonAnswer, right: LessonAnswer): string {
+export function feedbackForAnswer({ asks }: PredictionLessonStep, answer: LessonAnswer, right: LessonAnswer): string {
   if (asks.by === 'choice') return answer.by === 'choice' ? (asks.options[answer.option]?.because ?? '') : '';
   if (asks.by === 'node') return answer.by === 'node' ? (asks.reasons[answer.node ?? 'nobody'] ?? '') : '';
   if (isSameAnswer(answer, right)) return asks.right;
@@ -65,7 +65,7 @@ export function feedbackForAnswer({ asks }: PredictStep, answer: LessonAnswer, r
   return asks.slips.find((mistake) => matchesMistake(mistake, given))?.because ?? asks.otherwise;
 }
 
-function matchesMistake(mistake: AnticipatedMistake, given: readonly number[]): boolean {
+function matchesMistake(mistake: AnticipatedWrongAnswer, given: readonly number[]): boolean {
   return 'said' in mistake
     ? mistake.said.length === given.length && mistake.said.every((each, i) => each === given[i])
     : given.includes(mistake.with);
@@ -76,7 +76,7 @@ function numberOf({ value, of }: NumberToPredict, segment: ConditionContext): nu
 }
 
 /** A Raft rule that a lesson points out after a prediction, with the event that it decided and the values that it compared. */
-export interface RevealedRule extends Pick<DecidingRule, 'names' | 'so' | 'cites'> {
+export interface RevealedRule extends Pick<OutcomeDecidingRaftRule, 'names' | 'so' | 'cites'> {
   /** The rule's position in the reveal step, starting at 1. */
   readonly number: number;
   readonly event: EventId;
@@ -96,13 +96,13 @@ type Operand = string | number | null;
  * Finds, for each rule of a reveal step, the first matching event and the values that the rule compared there.
  * @throws Error if no event matches, or the comparison that the lesson states is false
  */
-export function evaluateRevealedRules({ run, at, until, rules }: RevealStep): RevealedRule[] {
+export function evaluateRevealedRules({ run, at, until, rules }: RevealAnswerLessonStep): RevealedRule[] {
   const segment = simulateLessonSegment(run, at, until);
   return rules.map(({ event: pattern, compares, names, so, cites }, i) => {
     const [event] = findMatchingEvents(pattern, segment);
     if (event === undefined) throw new Error(`nothing like ${JSON.stringify(pattern)} happens between ${at} and ${until} ms`);
     const values = new Map<string, unknown>(Object.entries(matchEventPattern(event, pattern) ?? {}));
-    const side = (compared: string | MeasuredNumber): Operand => {
+    const side = (compared: string | ConstantOrRunMeasurement): Operand => {
       if (typeof compared !== 'string') return evaluateNumber(compared, segment);
       const value = values.get(compared);
       if (value === null || typeof value === 'string' || typeof value === 'number') return value;
@@ -127,7 +127,7 @@ export function evaluateRevealedRules({ run, at, until, rules }: RevealStep): Re
 }
 
 /** Infers from its name whether an operand is a Raft term, as with `entryTerm`, `lastTerm` or `entries.2`. */
-function isTerm(compared: string | MeasuredNumber): boolean {
+function isTerm(compared: string | ConstantOrRunMeasurement): boolean {
   return /term$|^entries/i.test(typeof compared === 'string' ? compared : compared.is === 'field' ? compared.path.join('.') : '');
 }
 
@@ -166,7 +166,7 @@ export interface RemovedEntry {
 }
 
 /** Returns the entries that are truncated from the nodes' logs during a reveal step, in the order of their removal. */
-export function findRemovedEntries({ run, at, until }: RevealStep): RemovedEntry[] {
+export function findRemovedEntries({ run, at, until }: RevealAnswerLessonStep): RemovedEntry[] {
   const { nodes } = simulateLessonSegment(run, at, at);
   const gone = new Map<string, RemovedEntry>();
   for (const { id: event, time, node, notes } of simulateLessonSegment(run, at, until).events) {

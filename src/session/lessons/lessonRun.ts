@@ -3,9 +3,9 @@
 
 import { runToCompletion } from '../../base/resumable.ts';
 import type { CourseLesson } from '../../scenarios/course.ts';
-import { kindOnlyFormatter, type Scenario, type ScenarioStep } from '../../scenarios/decodedScenario.ts';
+import { reasonKindOnlyFormatter, type Scenario, type ScenarioStep } from '../../scenarios/decodedScenario.ts';
 import { runScenarioResumable } from '../../scenarios/runner.ts';
-import type { ScenarioWorld } from '../../scenarios/world.ts';
+import type { ScenarioRunEnvironment } from '../../scenarios/world.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
@@ -37,7 +37,7 @@ function commandsOf(scenario: Scenario): readonly RecordedCommand[] {
   const known = commandCache.get(scenario);
   if (known !== undefined) return known;
   const world = createInlineWorld(scenario.setup);
-  const { commands } = runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter)).run;
+  const { commands } = runToCompletion(runScenarioResumable(scenario, world, reasonKindOnlyFormatter)).run;
   commandCache.set(scenario, commands);
   return commands;
 }
@@ -65,7 +65,7 @@ function simulate(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: 
   const begun = events.findIndex(({ kind, time }) => kind === 'command' && time >= from);
   const first = begun === -1 ? events.length : begun;
   runTo(world, until);
-  const { reports } = runToCompletion(runScenarioResumable({ ...scenario, steps }, world, kindOnlyFormatter));
+  const { reports } = runToCompletion(runScenarioResumable({ ...scenario, steps }, world, reasonKindOnlyFormatter));
   return {
     nodes: simulation.observed.map((observed) => buildNodeFrame(simulation, observed, null)),
     events: events.slice(first),
@@ -80,7 +80,7 @@ function simulate(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: 
   };
 }
 
-function runTo({ runOne }: ScenarioWorld, time: VirtualMs): void {
+function runTo({ runOne }: ScenarioRunEnvironment, time: VirtualMs): void {
   while (runOne(time));
 }
 

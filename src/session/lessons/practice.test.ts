@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { challenges, courseLessons } from '../../scenarios/course.ts';
-import type { TaskStep, ExpectedValue, RevealStep } from '../../scenarios/lesson/lessonDocument.ts';
-import { readCondition } from '../../scenarios/lesson/readCondition.ts';
+import { challengeLessons, courseLessons } from '../../scenarios/course.ts';
+import type { TaskLessonStep, ConditionValuePattern, RevealAnswerLessonStep } from '../../scenarios/lesson/lessonDocument.ts';
+import { readLessonCondition } from '../../scenarios/lesson/readCondition.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { conditionHolds } from './conditions.ts';
 import { evaluateRevealedRules, keepMomentsThatOccurred, findRemovedEntries } from './lessonAnswers.ts';
@@ -10,8 +10,8 @@ import { goalPreviews, type GoalPreview } from './practice.ts';
 import { stepUiNeeds, type StepUiNeeds } from './stepUiNeeds.ts';
 
 const figure8 = courseLessons.find(({ id }) => id === 'figure-8')?.steps ?? [];
-const save = figure8.find((step): step is TaskStep => step.kind === 'do');
-const reveal = figure8.find((step): step is RevealStep => step.kind === 'reveal');
+const save = figure8.find((step): step is TaskLessonStep => step.kind === 'do');
+const reveal = figure8.find((step): step is RevealAnswerLessonStep => step.kind === 'reveal');
 if (save === undefined || reveal === undefined) throw new Error('the lesson has changed');
 const goals = save.goals.map(({ when }) => when);
 
@@ -47,7 +47,7 @@ describe('what the goals of Figure 8 want', () => {
 describe('a condition’s picture', () => {
   const seen = after(0);
   const ids = seen.nodes.map(({ id }) => id);
-  it.each<[ExpectedValue, GoalPreview[]]>([
+  it.each<[ConditionValuePattern, GoalPreview[]]>([
     [{ S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
     [{ S1: { role: 'leader' } }, []],
     [{ S4: { lastIndex: { least: 3 } } }, [{ is: 'entry', node: 'S4', index: 3, term: null }]],
@@ -69,7 +69,7 @@ describe('a condition’s picture', () => {
     [{ some: { commitIndex: { least: 1 } }, S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
     [{ never: { note: 'commitAdvanced', with: { to: { least: 2 } } }, S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
   ])('%j', (condition, expected) => {
-    expect(goalPreviews([readCondition({ path: 'when', value: condition }, ids)], seen)).toEqual(expected);
+    expect(goalPreviews([readLessonCondition({ path: 'when', value: condition }, ids)], seen)).toEqual(expected);
   });
 
   it('is none of a node that isn’t there', () => {
@@ -78,7 +78,7 @@ describe('a condition’s picture', () => {
 });
 
 it('has nothing left of any goal that is reached', () => {
-  for (const { steps } of [...courseLessons, ...challenges]) {
+  for (const { steps } of [...courseLessons, ...challengeLessons]) {
     for (const step of steps) {
       if (step.kind !== 'do') continue;
       const solved = simulateLessonActions(step.run, step.at, step.solve);

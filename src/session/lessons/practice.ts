@@ -3,9 +3,9 @@
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ScenarioStep } from '../../scenarios/decodedScenario.ts';
 import type {
-  ConditionClause,
-  TaskStep,
-  ExpectedValue,
+  LessonConditionClause,
+  TaskLessonStep,
+  ConditionValuePattern,
   LessonGoal,
   LessonCondition,
   ComparisonOperator,
@@ -32,12 +32,12 @@ export function goalStatus({ text, when, figures }: LessonGoal, context: Conditi
 }
 
 /** Returns whether a hands-on step is complete: its `done` condition holds or, if it has none, all its goals do. */
-export function isPracticeStepDone({ goals, done }: TaskStep, context: ConditionContext): boolean {
+export function isPracticeStepDone({ goals, done }: TaskLessonStep, context: ConditionContext): boolean {
   return done === null ? goals.every(({ when }) => conditionHolds(when, context)) : conditionHolds(done, context);
 }
 
 /** Returns the number of actions in the step's shortest known solution. Waiting does not count as an action. */
-export function fewestActionsToSolve({ solve, ways }: TaskStep): number {
+export function fewestActionsToSolve({ solve, ways }: TaskLessonStep): number {
   return Math.min(...[solve, ...ways].map(countActions));
 }
 
@@ -84,7 +84,7 @@ function previewsOfGoal(goal: LessonCondition, context: ConditionContext): reado
   return conditionHolds(goal, context) ? [] : goal.flatMap((clause) => previewsOfClause(clause, context));
 }
 
-function previewsOfClause(clause: ConditionClause, context: ConditionContext): readonly GoalPreview[] {
+function previewsOfClause(clause: LessonConditionClause, context: ConditionContext): readonly GoalPreview[] {
   switch (clause.is) {
     case 'node':
       return [...nodePreviews(clause.node, clause.facts, context), ...commitPreviews(clause.facts, 'commitIndex', context)];
@@ -108,7 +108,7 @@ function previewsOfClause(clause: ConditionClause, context: ConditionContext): r
   }
 }
 
-function nodePreviews(id: NodeId, facts: ExpectedValue, { nodes }: ConditionContext): readonly GoalPreview[] {
+function nodePreviews(id: NodeId, facts: ConditionValuePattern, { nodes }: ConditionContext): readonly GoalPreview[] {
   const node = nodes.find((each) => each.id === id);
   if (node === undefined) return [];
   const { role, up, lastIndex, lastTerm, snapshotIndex, entries } = conditionFieldsOf(node);
@@ -125,8 +125,8 @@ function nodePreviews(id: NodeId, facts: ExpectedValue, { nodes }: ConditionCont
     // Skip entries that are compacted or already match, and conditions that cannot be drawn, such as "not term 2" or "no entry".
     if (
       index <= snapshotIndex ||
-      matchesExpected(wanted as ExpectedValue, entries[index]) ||
-      (ofTerm === null && lowerBoundOf(wanted as ExpectedValue) === null)
+      matchesExpected(wanted as ConditionValuePattern, entries[index]) ||
+      (ofTerm === null && lowerBoundOf(wanted as ConditionValuePattern) === null)
     )
       continue;
     previews.push({ is: 'entry', node: id, index, term: ofTerm });
@@ -135,19 +135,19 @@ function nodePreviews(id: NodeId, facts: ExpectedValue, { nodes }: ConditionCont
 }
 
 /** Previews the commit index that the goal requires, unless some node has already reached it. */
-function commitPreviews(facts: ExpectedValue, field: string, { nodes }: ConditionContext): readonly GoalPreview[] {
+function commitPreviews(facts: ConditionValuePattern, field: string, { nodes }: ConditionContext): readonly GoalPreview[] {
   const index = lowerBoundOf(expectedField(facts, field));
   return index === null || nodes.some(({ commitIndex }) => commitIndex >= index) ? [] : [{ is: 'committed', index }];
 }
 
-function expectedField(facts: ExpectedValue, field: string): ExpectedValue | undefined {
+function expectedField(facts: ConditionValuePattern, field: string): ConditionValuePattern | undefined {
   return typeof facts === 'object' && facts !== null && !Array.isArray(facts)
-    ? (facts as Readonly<Record<string, ExpectedValue>>)[field]
+    ? (facts as Readonly<Record<string, ConditionValuePattern>>)[field]
     : undefined;
 }
 
 /** Returns the number in a pattern such as `{"least": 2}`, or null if the pattern has no lower bound. */
-function lowerBoundOf(wanted: ExpectedValue | undefined): number | null {
+function lowerBoundOf(wanted: ConditionValuePattern | undefined): number | null {
   const least = wanted === undefined ? undefined : expectedField(wanted, 'least');
   return typeof least === 'number' ? least : null;
 }

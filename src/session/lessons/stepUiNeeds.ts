@@ -1,6 +1,6 @@
 // Decides which parts of the UI a lesson's step needs besides the stage and the text, so that the others can stay hidden.
 
-import type { TaskStep, Lesson, LessonQuestion, LessonStep, LessonSidePanel } from '../../scenarios/lesson/lessonDocument.ts';
+import type { TaskLessonStep, Lesson, LessonQuestion, LessonStep, LessonSidePanel } from '../../scenarios/lesson/lessonDocument.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { simulateLessonActions, simulateLessonSegment } from './lessonRun.ts';
 
@@ -50,7 +50,7 @@ function stepGroupOf(steps: readonly LessonStep[], at: number): number {
   return step?.kind === 'show' && next?.kind === 'predict' && next.run === step.run ? at + 1 : at;
 }
 
-function commandsThatSolve({ run, at, solve }: TaskStep): CommandType[] {
+function commandsThatSolve({ run, at, solve }: TaskLessonStep): CommandType[] {
   const { commands, commandsBeforeStart } = simulateLessonActions(run, at, solve);
   return commands.slice(commandsBeforeStart).map(({ command }) => command.type);
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createHash } from 'node:crypto';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
-import { formatScenario } from '../../scenarios/export/export.ts';
-import { setupToDocument } from '../../scenarios/export/writeRun.ts';
+import { formatScenarioJson } from '../../scenarios/export/export.ts';
+import { setupToScenarioFields } from '../../scenarios/export/writeRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { fullOnly, sweep } from '../../testing/sweep.ts';
 import type { ClusterCode } from '../../trace/run.ts';
@@ -229,7 +229,7 @@ describe('a run with code', () => {
   it('keeps every character, its nodes and its rule, in a link and in an exported file', () => {
     const link = withCode(odd);
     expect(readRunLink(writeRunLink(link))).toEqual(link);
-    const file = formatScenario({ version: 1, ...setupToDocument(link.run.setup), steps: [] });
+    const file = formatScenarioJson({ version: 1, ...setupToScenarioFields(link.run.setup), steps: [] });
     expect(decodeScenario(file).setup.cluster.code).toEqual(odd);
     expect(file).toContain('\n      "\\t😀",\n');
   });

@@ -14,7 +14,7 @@ import { fromBase64Url, toBase64Url } from '../../base/base64url.ts';
 import { createHash, hashDigest, addTextToHash } from '../../base/hash.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
-import { type DocumentValue, ScenarioError } from '../../scenarios/decode/reader.ts';
+import { type JsonValueWithPath, ScenarioError } from '../../scenarios/decode/reader.ts';
 import { type LinkContents, LinkError } from './linkContents.ts';
 import { readRunV1, writeRunV1 } from './version1.ts';
 
@@ -61,7 +61,7 @@ export function packLink(kind: LinkKind, contents: readonly unknown[]): string {
  * Decompresses a link of the kind `wanted`, and passes its JSON to the parser `contents`.
  * @throws LinkError if the link is damaged, has another kind or version, or is rejected by the parser
  */
-export function unpackLink<T>(hash: string, wanted: LinkKind, contents: (place: DocumentValue) => T): T {
+export function unpackLink<T>(hash: string, wanted: LinkKind, contents: (place: JsonValueWithPath) => T): T {
   const [, version, kind, payload] = LINK_PATTERN.exec(hash) ?? [];
   if (payload === undefined) throw new LinkError({ kind: 'noRun' });
   if (Number(version) !== CURRENT_VERSION || kind !== wanted) throw new LinkError({ kind: 'newer', version: `v${version}.${kind}` });

@@ -1,10 +1,10 @@
 // Fixtures for link tests: builds realistic runs on a real engine, and checks that a run survives being encoded as a link and reopened.
 
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
-import { comparisonPresets } from '../../scenarios/comparisons.ts';
-import { kindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { optionComparisonPresets } from '../../scenarios/comparisons.ts';
+import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import type { EngineUpdate } from '../contract/engineProtocol.ts';
@@ -16,7 +16,7 @@ import { readRunLink, writeRunLink } from './link.ts';
 import { type LinkContents, fingerprintRun } from './linkContents.ts';
 
 /** Every built-in scenario: the library, the known bugs and the comparisons. */
-export const allScenarioDocuments = [...libraryScenarios, ...zooScenarios, ...comparisonPresets];
+export const allScenarioDocuments = [...libraryScenarios, ...knownBugScenarios, ...optionComparisonPresets];
 
 /** A test page that records its run, so that it can produce a share link. */
 export class LinkTestPage extends TestPage {
@@ -47,7 +47,7 @@ export class LinkTestPage extends TestPage {
 /** Plays a scenario document to its end, and returns the contents of a link to that run. */
 export async function linkOfScenario(text: string): Promise<LinkContents> {
   const page = new LinkTestPage();
-  page.applyUpdate(await openScenario(page.engine, text, kindOnlyFormatter));
+  page.applyUpdate(await openScenario(page.engine, text, reasonKindOnlyFormatter));
   page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
   return page.link;
 }

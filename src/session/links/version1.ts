@@ -10,20 +10,20 @@ import { listUnionMembers } from '../../base/typeLevel.ts';
 import type { NodeId } from '../../raft/types.ts';
 import {
   MAX_DOCUMENT_NUMBER,
-  type DocumentValue,
+  type JsonValueWithPath,
   readNullable,
-  readFields,
+  readObjectFields,
   readInteger,
   readKnownNodeId,
   readList,
   readNumber,
   readText,
   readEnum,
-  rejectValue,
+  throwUnexpectedValue,
 } from '../../scenarios/decode/reader.ts';
-import { readBugs, readOptionChanges, readSetup, SETUP_KEYS } from '../../scenarios/decode/readSetup.ts';
-import { readStep, type StepContext } from '../../scenarios/decode/readStep.ts';
-import { setupToDocument, commandToStep } from '../../scenarios/export/writeRun.ts';
+import { readKnownBugNames, readRaftOptionOverrides, readRunSetup, RUN_SETUP_JSON_KEYS } from '../../scenarios/decode/readSetup.ts';
+import { readScenarioStep, type StepValidationState } from '../../scenarios/decode/readStep.ts';
+import { setupToScenarioFields, commandToScenarioStep } from '../../scenarios/export/writeRun.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import { EVENTS_MAX } from '../../trace/inputLimits.ts';
 import type { EventId, MessageId } from '../../trace/ids.ts';
@@ -42,7 +42,7 @@ export function writeRunV1({ run, made, view, told }: LinkContents): readonly un
   const { mark = null, term = null, leader = null, commitIndex = null } = made.seen ?? {};
   const moment = trimTrailingDefaults([branch, events, Math.round(time * 1000), mark, term, commitIndex, leader], 0);
   return trimTrailingDefaults(
-    [made.core, title, setupToDocument(setup), writeBranches(branches), moment, view === null ? null : writeView(view), told],
+    [made.core, title, setupToScenarioFields(setup), writeBranches(branches), moment, view === null ? null : writeView(view), told],
     null,
   );
 }
@@ -51,14 +51,14 @@ export function writeRunV1({ run, made, view, told }: LinkContents): readonly un
  * Parses and validates the JSON of a version 1 link to a run.
  * @throws `ScenarioError` with the path of the invalid part
  */
-export function readRunV1(place: DocumentValue): LinkContents {
+export function readRunV1(place: JsonValueWithPath): LinkContents {
   const { at } = readTuple(place, 'a run', 7);
-  const setup = readSetup(readFields(at(2, 'setup'), SETUP_KEYS));
+  const setup = readRunSetup(readObjectFields(at(2, 'setup'), RUN_SETUP_JSON_KEYS));
   const branches = readBranches(at(3, 'branches'), setup);
   const moment = readTuple(at(4, 'moment'), 'a moment', 7);
   const branch = readInteger(moment.at(0, 'moment, branch', 0), 'a branch', { low: 0, high: branches.length - 1 });
   const shown = branches[branch];
-  if (shown === undefined) return rejectValue(at(3, 'branches'), 'at least one branch');
+  if (shown === undefined) return throwUnexpectedValue(at(3, 'branches'), 'at least one branch');
   const ids = nodeIdsAfterCommands(setup, shown.commands);
   const events = readInteger(moment.at(1, 'moment, events', 0), 'a number of events (where its branch ends)', {
     low: 0,
@@ -100,14 +100,14 @@ export function trimTrailingDefaults(values: readonly unknown[], defaultValue: u
 /** Reads the elements of a positional array in a link. */
 export interface TupleReader {
   /** Returns the element at `index`, labelled `path` for error messages. An absent element has the value `missing`, or else null. */
-  readonly at: (index: number, path: string, missing?: number) => DocumentValue;
+  readonly at: (index: number, path: string, missing?: number) => JsonValueWithPath;
 }
 
 /**
  * Checks that `place` is null or an array of at most `maxLength` elements, and returns a reader for them. `what` names the array
  * in error messages.
  */
-export function readTuple(place: DocumentValue, what: string, maxLength: number): TupleReader {
+export function readTuple(place: JsonValueWithPath, what: string, maxLength: number): TupleReader {
   const list = place.value === null ? [] : readList(place, what, maxLength);
   return { at: (index, path, missing) => ({ path, value: list[index]?.value ?? missing ?? null }) };
 }
@@ -121,7 +121,7 @@ function writeView({ speed, panel, selection, compared }: LinkViewSettings): rea
   return trimTrailingDefaults([writeSpeed(speed), panel, selection === null ? null : writeSelection(selection), compared], null);
 }
 
-function readView(place: DocumentValue, ids: readonly NodeId[]): LinkViewSettings {
+function readView(place: JsonValueWithPath, ids: readonly NodeId[]): LinkViewSettings {
   const { at } = readTuple(place, 'a view', 4);
   return {
     speed: readSpeed(at(0, 'speed')),
@@ -137,18 +137,18 @@ function writeSpeed(speed: number | null): number {
   return speed >= 1 ? speed : -Number((1 / speed).toPrecision(12));
 }
 
-function readSpeed(place: DocumentValue): number | null {
+function readSpeed(place: JsonValueWithPath): number | null {
   const written = readNumber(place, 'a speed', { low: -1 / MIN_PLAYBACK_SPEED, high: MAX_PLAYBACK_SPEED });
   if (written === 0) return null;
-  if (Math.abs(written) < 1) rejectValue(place, 'a speed, or −n for one nth of it');
+  if (Math.abs(written) < 1) throwUnexpectedValue(place, 'a speed, or −n for one nth of it');
   return written < 0 ? -1 / written : written;
 }
 
-function readChange(place: DocumentValue): SetupChange {
-  const fields = readFields(place, ['options', 'bugs', 'core']);
+function readChange(place: JsonValueWithPath): SetupChange {
+  const fields = readObjectFields(place, ['options', 'bugs', 'core']);
   return {
-    ...(fields.has('options') ? { options: readOptionChanges(fields.at('options')) } : {}),
-    ...(fields.has('bugs') ? { bugs: readBugs(fields.at('bugs')) } : {}),
+    ...(fields.has('options') ? { options: readRaftOptionOverrides(fields.at('options')) } : {}),
+    ...(fields.has('bugs') ? { bugs: readKnownBugNames(fields.at('bugs')) } : {}),
     ...(fields.has('core') ? { core: true } : {}),
   };
 }
@@ -169,7 +169,7 @@ function writeSelection(selection: Selection): readonly unknown[] {
   }
 }
 
-function readSelection(place: DocumentValue, ids: readonly NodeId[]): Selection {
+function readSelection(place: JsonValueWithPath, ids: readonly NodeId[]): Selection {
   const { at } = readTuple(place, 'what is selected', 3);
   const node = (index: number): NodeId => readKnownNodeId(at(index, 'selection'), ids);
   const number = (index: number, high = MAX_DOCUMENT_NUMBER): number => readInteger(at(index, 'selection'), 'a number', { low: 1, high });
@@ -191,11 +191,11 @@ function readSelection(place: DocumentValue, ids: readonly NodeId[]): Selection 
 // Commands, which are encoded as steps of the scenario format.
 
 /** Parses one command. `message` is the id to which the command's relative message id is added. */
-function readCommand(place: DocumentValue, message: MessageId, context: StepContext): RunCommand {
-  const step = readStep({ ...place, value: withAbsoluteMessageId(message, place.value) }, context);
+function readCommand(place: JsonValueWithPath, message: MessageId, context: StepValidationState): RunCommand {
+  const step = readScenarioStep({ ...place, value: withAbsoluteMessageId(message, place.value) }, context);
   if (step.kind === 'command') return step.command;
   const about = step.kind === 'messages' ? step.filter.id : null;
-  if (step.kind !== 'messages' || about === null) return rejectValue(place, 'a command');
+  if (step.kind !== 'messages' || about === null) return throwUnexpectedValue(place, 'a command');
   const { action, byMs } = step;
   return action === 'delay' ? { type: action, message: about, byMs } : { type: action, message: about };
 }
@@ -264,7 +264,7 @@ function writeBranches(branches: readonly SavedBranch[]): readonly unknown[] {
 }
 
 function writeRow({ time, afterEvents, command }: RecordedCommand, { micros, events, message }: DeltaBase): readonly unknown[] {
-  const step = commandToStep('message' in command ? { ...command, message: command.message - message } : command);
+  const step = commandToScenarioStep('message' in command ? { ...command, message: command.message - message } : command);
   return [Math.round(time * 1000) - micros, afterEvents - events, step];
 }
 
@@ -272,18 +272,18 @@ function haveSamePrefix(a: readonly RecordedCommand[], b: readonly RecordedComma
   return a.length >= length && JSON.stringify(a.slice(0, length)) === JSON.stringify(b.slice(0, length));
 }
 
-function readBranches(place: DocumentValue, setup: RunSetup): SavedBranch[] {
+function readBranches(place: JsonValueWithPath, setup: RunSetup): SavedBranch[] {
   const read: SavedBranch[] = [];
   for (const at of readList(place, 'a list of branches', MAX_BRANCHES)) read.push(readBranch(at, setup, read));
   return read;
 }
 
-function readBranch(place: DocumentValue, setup: RunSetup, others: readonly SavedBranch[]): SavedBranch {
+function readBranch(place: JsonValueWithPath, setup: RunSetup, others: readonly SavedBranch[]): SavedBranch {
   const id = others.length;
   const name = `branch ${id + 1}`;
   const [rows, micros, events, from, sharing] = readList(place, 'a branch', 5);
   if (rows === undefined || micros === undefined || events === undefined)
-    return rejectValue({ ...place, path: name }, 'its commands and its end');
+    return throwUnexpectedValue({ ...place, path: name }, 'its commands and its end');
   const source = from === undefined ? -1 : readInteger({ ...from, path: name }, 'an earlier branch', { low: -1, high: id - 1 });
   const known = others[source]?.commands;
   const shared =
@@ -311,13 +311,13 @@ function readBranch(place: DocumentValue, setup: RunSetup, others: readonly Save
 }
 
 function readRow(
-  place: DocumentValue,
+  place: JsonValueWithPath,
   { micros, events, message }: DeltaBase,
   context: Parameters<typeof readCommand>[2],
 ): RecordedCommand {
   const [time, after, step] = readList(place, 'a command with its time', 3);
-  if (time === undefined || after === undefined || step === undefined) return rejectValue(place, 'a command with its time');
-  const at = (part: DocumentValue): DocumentValue => ({ ...part, path: place.path });
+  if (time === undefined || after === undefined || step === undefined) return throwUnexpectedValue(place, 'a command with its time');
+  const at = (part: JsonValueWithPath): JsonValueWithPath => ({ ...part, path: place.path });
   return {
     time: (micros + readInteger(at(time), 'microseconds', MICROS_RANGE)) / 1000,
     afterEvents: events + readInteger(at(after), 'a number of events', { ...EVENTS_RANGE, high: EVENTS_MAX - events }),

@@ -1,5 +1,5 @@
 /** Test doubles for what a page needs from the browser (engine workers, animation frames and a timer), all running on one thread. */
-import { kindOnlyFormatter, type ReasonFormatter } from '../../scenarios/decodedScenario.ts';
+import { reasonKindOnlyFormatter, type FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import type { EngineReply, EngineCall, EngineCancel, EngineChannel, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
 import { createRequestHandler } from '../engine/requestHandler.ts';
@@ -43,7 +43,7 @@ export class FakeEngineWorker implements EngineChannel {
   tickMs = 0.1;
   #ticks = 0;
   host = new MirrorHost();
-  wording: ReasonFormatter = kindOnlyFormatter;
+  wording: FailureReasonFormatter = reasonKindOnlyFormatter;
   /** Simulates an endless loop: neither calls nor pings are answered. */
   stuck = false;
   /** Simulates a busy worker: only pings are answered. */

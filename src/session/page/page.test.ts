@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { findKnownBug } from '../../bugs/zoo.ts';
-import { type ZooScenario, zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { type KnownBugScenario, knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { canPlay, currentLeader } from '../facts/clusterFacts.ts';
@@ -110,15 +110,15 @@ describe('playing', () => {
   });
 
   // Processes of the bench go by the paper's rules, so only runs that are known to their end have their bug.
-  const byHand = ({ id, text }: ZooScenario) => {
+  const byHand = ({ id, text }: KnownBugScenario) => {
     const { network } = JSON.parse(text) as { network: { mode: string } };
     const breaks = findKnownBug(id)?.breaks ?? '';
     return network.mode === 'manual' ? [[id, breaks] as const] : [];
   };
-  it.each(sampleOf(zooScenarios.flatMap(byHand), 3))(
+  it.each(sampleOf(knownBugScenarios.flatMap(byHand), 3))(
     '%s: stops at the event that breaks %s, and plays on from there',
     async (name, breaks) => {
-      const zoo = zooScenarios.find(({ id }) => id === name);
+      const zoo = knownBugScenarios.find(({ id }) => id === name);
       expect(await page.openScenario(zoo?.text ?? '', 'zoo.json')).toBe(true);
       page.setSpeed(Infinity);
       const brokenAt = () => frame().invariants.find(({ property }) => property === breaks)?.violation?.event;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
@@ -22,7 +22,7 @@ it.each(
   ),
 )('$name: the page sees it, and nothing in the same run without it', async ({ name, breaks }) => {
   const page = createPlaygroundPage(new FakeBrowser());
-  const scenario = zooScenarios.find(({ id }) => id === name);
+  const scenario = knownBugScenarios.find(({ id }) => id === name);
   expect(await page.openScenario(scenario?.text ?? '', name)).toBe(true);
   expect(await violatedAtEnd(page)).toContain(breaks);
 

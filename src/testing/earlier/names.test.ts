@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import { findKnownBug } from '../../bugs/zoo.ts';
 import { invariants } from '../../checking/invariants.ts';
-import { challenges, courseLessons, findTheBugLessons, lecturePlans } from '../../scenarios/course.ts';
-import { comparisonPresets } from '../../scenarios/comparisons.ts';
+import { challengeLessons, courseLessons, findTheBugLessons, lecturePlans } from '../../scenarios/course.ts';
+import { optionComparisonPresets } from '../../scenarios/comparisons.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { studentActionKinds } from '../../session/homework/task.ts';
 import lessonSteps from './lessonSteps.json' with { type: 'json' };
 import names from './names.json' with { type: 'json' };
@@ -14,9 +14,9 @@ const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ 
 
 it.each<[where: string, earlier: readonly string[], now: readonly string[]]>([
   ['#scenario=', names.scenario, idsOf(libraryScenarios)],
-  ['#bug=', names.bug, idsOf(zooScenarios)],
-  ['#comparison=', names.comparison, idsOf(comparisonPresets)],
-  ['#lesson=', names.lesson, idsOf([...courseLessons, ...challenges, ...findTheBugLessons])],
+  ['#bug=', names.bug, idsOf(knownBugScenarios)],
+  ['#comparison=', names.comparison, idsOf(optionComparisonPresets)],
+  ['#lesson=', names.lesson, idsOf([...courseLessons, ...challengeLessons, ...findTheBugLessons])],
   ['#talk=', names.talk.map(String), lecturePlans.map(({ minutes }) => String(minutes))],
   ['properties that a task asks for', names.properties, invariants.map(({ property }) => property)],
   ['actions that a task allows', names.actions, studentActionKinds],

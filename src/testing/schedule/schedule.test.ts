@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { runManualTimingFaults, runMixedFaults } from '../../fuzzer/fuzzRun.ts';
 import { compareCausalConeReplay, compareScheduleWithRun, fuzzScheduleExport } from '../../cli/fuzz/schedules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { formatScenario } from '../../scenarios/export/export.ts';
+import { formatScenarioJson } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
@@ -134,7 +134,7 @@ describe('a schedule', () => {
   it.each(sweep([1], [1, 2, 6, 14]))('has a trace that holds when it is checked from outside (seed %i)', (seed) => {
     const { simulation } = runMixedFaults(seed, { events: 400 });
     const { document } = compareScheduleWithRun(simulation.toRun(), simulation.eventCount).schedule;
-    expect(checkTrace(scenarioTrace(formatScenario(document)))).toEqual([]);
+    expect(checkTrace(scenarioTrace(formatScenarioJson(document)))).toEqual([]);
   });
 
   fullOnly(it)('is explicit: no chance is left, and no step waits for time', () => {

@@ -7,14 +7,14 @@ import { bugZoo } from '../../bugs/zoo.ts';
 import { compareScheduleWithRun } from '../../cli/fuzz/schedules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { buildCausalSchedule, type WorldFactory } from '../../scenarios/schedule/schedule.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { buildCausalSchedule, type ScenarioEnvironmentFactory } from '../../scenarios/schedule/schedule.ts';
+import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { sampleOf } from '../sweep.ts';
 
-const makeWorld: WorldFactory = (setup, commands) => createInlineWorld(setup, { commands });
+const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createInlineWorld(setup, { commands });
 
 function violated(document: ScenarioDocument, bugs: readonly string[]): string[] {
   const scenario = decodeScenario(JSON.stringify({ ...document, cluster: { ...document.cluster, bugs } }));
@@ -31,7 +31,7 @@ function played(text: string) {
 }
 
 const zoo = sampleOf(
-  bugZoo.map((bug, i) => [bug.name, bug, zooScenarios[i]?.text ?? ''] as const),
+  bugZoo.map((bug, i) => [bug.name, bug, knownBugScenarios[i]?.text ?? ''] as const),
   4,
 );
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { BugName } from '../../bugs/zoo.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
 import { checkTrace } from './checkTrace.ts';
 import type { TracedLine } from './format.ts';
@@ -97,7 +97,7 @@ describe('with a bug of the zoo switched on, the text of its schedule shows it',
     ['counts-stale-votes', 'oneVotePerTerm'],
     ['half-is-enough', 'oneLeaderPerTerm'],
   ];
-  const textOf = (bug: BugName): string => zooScenarios.find(({ id }) => id === bug)?.text ?? '';
+  const textOf = (bug: BugName): string => knownBugScenarios.find(({ id }) => id === bug)?.text ?? '';
 
   it.each(sampleOf(bugs, 4))('%s: %s', (bug, check) => {
     expect(checkTrace(scenarioTrace(textOf(bug))).map((complaint) => complaint.check)).toContain(check);

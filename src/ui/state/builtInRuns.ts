@@ -1,7 +1,7 @@
 // Names and opens the runs that ship with the page: library scenarios, known bugs and comparisons. Their documents are loaded
 // when the first one is opened. Also reruns the current run without its bugs.
 
-import type { ComparisonPreset } from '../../scenarios/comparisons.ts';
+import type { OptionComparisonPreset } from '../../scenarios/comparisons.ts';
 import type { Cluster } from '../../session/contract/cluster.ts';
 import type { Page } from '../../session/contract/page.ts';
 import type { FirstWords, CoreUiWords } from '../../i18n/catalogue.ts';
@@ -46,7 +46,7 @@ export async function openBuiltInRun(page: Page, words: FirstWords, runId: Built
 interface BuiltInRun {
   readonly name: string;
   readonly text?: string;
-  readonly options?: ComparisonPreset['options'];
+  readonly options?: OptionComparisonPreset['options'];
 }
 
 async function loadBuiltInRun(runId: BuiltInRunId): Promise<BuiltInRun> {
@@ -55,10 +55,10 @@ async function loadBuiltInRun(runId: BuiltInRunId): Promise<BuiltInRun> {
     return { name: runId.scenario, ...library.find(({ id }) => id === runId.scenario) };
   }
   if ('bug' in runId) {
-    const { zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
+    const { knownBugScenarios: zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
     return { name: runId.bug, ...zooScenarios.find(({ id }) => id === runId.bug) };
   }
-  const { comparisonPresets: comparisons } = await import('../../scenarios/comparisons.ts');
+  const { optionComparisonPresets: comparisons } = await import('../../scenarios/comparisons.ts');
   return { name: runId.comparison, ...comparisons.find(({ id }) => id === runId.comparison) };
 }
 

@@ -2,9 +2,9 @@
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
-import { comparisonPresets } from '../../scenarios/comparisons.ts';
+import { optionComparisonPresets } from '../../scenarios/comparisons.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
-import { zooScenarios } from '../../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { SetupChange } from '../../session/contract/comparison.ts';
 import type { RunStory } from '../../session/contract/runStory.ts';
 import type { Page } from '../../session/contract/page.ts';
@@ -17,8 +17,8 @@ import { goToStoryMoment, isAtLastStoryStop, goToNextChapter, goToPreviousChapte
 
 const stories: readonly { id: string; text: string; options?: SetupChange['options'] }[] = [
   ...libraryScenarios.map((each) => ({ ...each, id: `scenario=${each.id}` })),
-  ...zooScenarios.map((each) => ({ ...each, id: `bug=${each.id}` })),
-  ...comparisonPresets.map((each) => ({ ...each, id: `comparison=${each.id}` })),
+  ...knownBugScenarios.map((each) => ({ ...each, id: `bug=${each.id}` })),
+  ...optionComparisonPresets.map((each) => ({ ...each, id: `comparison=${each.id}` })),
 ];
 const lab = 'scenario=raftos-lab';
 /** The lab, a story on a manual network, a bug and a comparison. */

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { libraryScenarios } from '../../../scenarios/library.ts';
-import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { createPlaygroundPage } from '../../page/playgroundPage.ts';
 import type { Page } from '../../contract/page.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
@@ -123,7 +123,7 @@ describe('a run that tells a story', () => {
   });
 
   it('is no longer told by the same run with something changed', async () => {
-    await open(zooScenarios[0]?.text ?? '');
+    await open(knownBugScenarios[0]?.text ?? '');
     await page.rerun({ bugs: [] }, null);
     expect(place()).toBe('changed');
     page.setSpeed(100);

@@ -5,7 +5,7 @@ import { importSamples, importTexts } from '../../../importers/read.testkit.ts';
 import type { ImportedTrace } from '../../../importers/importedTrace.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { runScenario } from '../../../scenarios/runner.ts';
-import { kindOnlyFormatter } from '../../../scenarios/decodedScenario.ts';
+import { reasonKindOnlyFormatter } from '../../../scenarios/decodedScenario.ts';
 import type { StepDocument } from '../../../trace/scenario.ts';
 import { createInlineWorld } from '../../engine/inlineWorld.ts';
 import { buildTimeAxis } from '../axis.ts';
@@ -35,7 +35,7 @@ function leadersHere({ document }: ElectionReplay): string[] {
       for (const { id, node } of observed) if (node?.role === 'leader') leaders.add(`${id} in ${node.currentTerm}`);
     },
   });
-  const { ok, reports } = runScenario(scenario, world, kindOnlyFormatter);
+  const { ok, reports } = runScenario(scenario, world, reasonKindOnlyFormatter);
   expect([ok, reports]).toEqual([true, []]);
   return [...leaders];
 }

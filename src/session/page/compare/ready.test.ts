@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { comparisonPresets } from '../../../scenarios/comparisons.ts';
+import { optionComparisonPresets } from '../../../scenarios/comparisons.ts';
 import { committedIndex, highestTerm, currentLeader } from '../../facts/clusterFacts.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../fakeBrowser.testkit.ts';
 
 /** Both clusters at the end of a ready-made comparison. */
 async function ends(id: string) {
-  const found = comparisonPresets.find((each) => each.id === id);
+  const found = optionComparisonPresets.find((each) => each.id === id);
   if (found === undefined) throw new Error(`no comparison ${id}`);
   const page = createPlaygroundPage(new FakeBrowser());
   expect(await page.openScenario(found.text, id)).toBe(true);
@@ -68,7 +68,7 @@ describe('a ready-made comparison shows what it says', () => {
   });
 
   it('covers every comparison there is', () => {
-    expect(comparisonPresets.map(({ id }) => id)).toEqual([
+    expect(optionComparisonPresets.map(({ id }) => id)).toEqual([
       'pre-vote',
       'check-quorum',
       'no-op',

@@ -4,20 +4,20 @@
  */
 import {
   MAX_DOCUMENT_NUMBER,
-  type DocumentValue,
+  type JsonValueWithPath,
   readNullable,
   readOptional,
   readBoolean,
-  readFields,
+  readObjectFields,
   readInteger,
   readList,
   readNumber,
   readText,
-  rejectValue,
+  throwUnexpectedValue,
   ScenarioError,
 } from '../../../scenarios/decode/reader.ts';
 import { defaultClientV1 } from '../../../scenarios/defaultsV1.ts';
-import { readSetup, SETUP_KEYS } from '../../../scenarios/decode/readSetup.ts';
+import { readRunSetup, RUN_SETUP_JSON_KEYS } from '../../../scenarios/decode/readSetup.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { Chapter, Json, NextRun, StoryLevel, StoryMoment, StoryPointer } from '../../../trace/scenario.ts';
 import type { TraceChecksums } from '../../../trace/traceChecksums.ts';
@@ -40,7 +40,7 @@ export const SAVED_RUN_PREFIX = /^\{("version":\d+,)?"run":/;
 /** Parses a saved run and its view settings. Returns the reason instead if the text is malformed or from a newer version. */
 export function parseSavedRun(text: string): RunWithView | RefusalReason {
   try {
-    const root = readFields({ path: 'kept', value: JSON.parse(text) as Json }, null);
+    const root = readObjectFields({ path: 'kept', value: JSON.parse(text) as Json }, null);
     // The first version wrote no version number.
     if (readOptional(root.at('version'), 1, count) > SAVE_FORMAT_VERSION) return { kind: 'keptByNewer' };
     return { run: readRun(root.at('run')), view: readView(root.at('view')) };
@@ -50,13 +50,13 @@ export function parseSavedRun(text: string): RunWithView | RefusalReason {
   }
 }
 
-function readRun(place: DocumentValue): SavedRun {
-  const { at } = readFields(place, null);
+function readRun(place: JsonValueWithPath): SavedRun {
+  const { at } = readObjectFields(place, null);
   const branches = readList(at('branches')).map(readBranch);
   const branch = count(at('branch'));
-  if (!branches.some(({ id }) => id === branch)) rejectValue(at('branch'), 'one of its branches');
+  if (!branches.some(({ id }) => id === branch)) throwUnexpectedValue(at('branch'), 'one of its branches');
   return {
-    setup: readSetup(readFields(at('setup'), SETUP_KEYS)),
+    setup: readRunSetup(readObjectFields(at('setup'), RUN_SETUP_JSON_KEYS)),
     title: readNullable(at('title'), text),
     story: readNullable(at('story'), readStory),
     branches,
@@ -66,8 +66,8 @@ function readRun(place: DocumentValue): SavedRun {
   };
 }
 
-function readBranch(place: DocumentValue): SavedBranch {
-  const { at, has } = readFields(place, null);
+function readBranch(place: JsonValueWithPath): SavedBranch {
+  const { at, has } = readObjectFields(place, null);
   return {
     id: count(at('id')),
     partedAt: time(at('partedAt')),
@@ -80,14 +80,14 @@ function readBranch(place: DocumentValue): SavedBranch {
   };
 }
 
-function readRecorded(place: DocumentValue): RecordedCommand {
-  const { at } = readFields(place, null);
+function readRecorded(place: JsonValueWithPath): RecordedCommand {
+  const { at } = readObjectFields(place, null);
   return { time: time(at('time')), afterEvents: count(at('afterEvents')), command: readCommand(at('command')) };
 }
 
 /** Reads a command, checking only that it has a type. The simulation decides whether it is valid. */
-function readCommand(place: DocumentValue): RunCommand {
-  text(readFields(place, null).at('type'));
+function readCommand(place: JsonValueWithPath): RunCommand {
+  text(readObjectFields(place, null).at('type'));
   const command = place.value as unknown as RunCommand;
   if (command.type !== 'startClient') return command;
   // Fill in settings that didn't exist when the run was saved. Existing keys must keep their order, because the hash that finds
@@ -96,13 +96,13 @@ function readCommand(place: DocumentValue): RunCommand {
   return { ...command, settings: { ...settings, ...defaultClientV1, ...settings } };
 }
 
-function readMarks(place: DocumentValue): TraceChecksums {
-  const { at } = readFields(place, null);
+function readMarks(place: JsonValueWithPath): TraceChecksums {
+  const { at } = readObjectFields(place, null);
   return { every: count(at('every')), marks: list(at('marks'), (mark) => readInteger(mark, 'a mark', { low: 0, high: 2 ** 32 })) };
 }
 
-function readStory(place: DocumentValue): RunStory {
-  const { at, has } = readFields(place, null);
+function readStory(place: JsonValueWithPath): RunStory {
+  const { at, has } = readObjectFields(place, null);
   return {
     name: readNullable(at('name'), text),
     description: readNullable(at('description'), text),
@@ -111,7 +111,7 @@ function readStory(place: DocumentValue): RunStory {
     speed: readNullable(at('speed'), speed),
     chapters: list(at('chapters'), readChapter),
     ending: readNullable(at('ending'), (ending) => {
-      const { at: of } = readFields(ending, null);
+      const { at: of } = readObjectFields(ending, null);
       return { saw: readNullable(of('saw'), text), try: list(of('try'), readObjectWithText<NextRun>) };
     }),
     violations: list(at('violations'), readViolation),
@@ -123,8 +123,8 @@ function readStory(place: DocumentValue): RunStory {
   };
 }
 
-function readChapter(place: DocumentValue): Chapter {
-  const { at } = readFields(place, null);
+function readChapter(place: JsonValueWithPath): Chapter {
+  const { at } = readObjectFields(place, null);
   return {
     name: text(at('name')),
     until: moment(at('until')),
@@ -133,9 +133,9 @@ function readChapter(place: DocumentValue): Chapter {
   };
 }
 
-function readViolation(place: DocumentValue): Violation {
-  const { at } = readFields(place, null);
-  text(readFields(at('detail'), null).at('kind'));
+function readViolation(place: JsonValueWithPath): Violation {
+  const { at } = readObjectFields(place, null);
+  text(readObjectFields(at('detail'), null).at('kind'));
   return {
     property: text(at('property')),
     time: time(at('time')),
@@ -146,8 +146,8 @@ function readViolation(place: DocumentValue): Violation {
   };
 }
 
-function readLesson(place: DocumentValue): LessonRunInfo {
-  const { at, has } = readFields(place, null);
+function readLesson(place: JsonValueWithPath): LessonRunInfo {
+  const { at, has } = readObjectFields(place, null);
   return {
     id: text(at('id')),
     step: count(at('step')),
@@ -158,8 +158,8 @@ function readLesson(place: DocumentValue): LessonRunInfo {
   };
 }
 
-function readTask(place: DocumentValue): HomeworkRunInfo {
-  const { at, has } = readFields(place, null);
+function readTask(place: JsonValueWithPath): HomeworkRunInfo {
+  const { at, has } = readObjectFields(place, null);
   return {
     link: text(at('link')),
     name: readNullable(at('name'), text),
@@ -169,51 +169,51 @@ function readTask(place: DocumentValue): HomeworkRunInfo {
   };
 }
 
-function readBeginning(place: DocumentValue): LessonRunInfo['begins'] {
-  const { at, has } = readFields(place, null);
+function readBeginning(place: JsonValueWithPath): LessonRunInfo['begins'] {
+  const { at, has } = readObjectFields(place, null);
   return { event: count(at('event')), commands: count(at('commands')), ...(has('time') ? { time: time(at('time')) } : {}) };
 }
 
-function readView(place: DocumentValue): SavedView {
-  const { at } = readFields(place, null);
+function readView(place: JsonValueWithPath): SavedView {
+  const { at } = readObjectFields(place, null);
   return {
     selection: readNullable(at('selection'), (selection) => {
-      const kind = text(readFields(selection, null).at('kind'));
+      const kind = text(readObjectFields(selection, null).at('kind'));
       return SELECTION_KINDS.includes(kind) ? (selection.value as unknown as Selection) : null;
     }),
     speed: readNullable(at('speed'), speed),
     // Not validated further: the second cluster refuses to start with unknown settings, and the page says why.
-    compared: readNullable(at('compared'), (change) => (readFields(change, null), change.value as SetupChange)),
+    compared: readNullable(at('compared'), (change) => (readObjectFields(change, null), change.value as SetupChange)),
   };
 }
 
 /** Reads a `StoryPointer` or `NextRun`, checking only its `text`. The scenario decoder validated the rest before the run was saved. */
-function readObjectWithText<T extends StoryPointer | NextRun>(place: DocumentValue): T {
-  text(readFields(place, null).at('text'));
+function readObjectWithText<T extends StoryPointer | NextRun>(place: JsonValueWithPath): T {
+  text(readObjectFields(place, null).at('text'));
   return place.value as unknown as T;
 }
 
-function moment(place: DocumentValue): StoryMoment {
-  const { at } = readFields(place, null);
+function moment(place: JsonValueWithPath): StoryMoment {
+  const { at } = readObjectFields(place, null);
   return { event: count(at('event')), time: time(at('time')) };
 }
 
-function list<T>(place: DocumentValue, read: (place: DocumentValue) => T): T[] {
+function list<T>(place: JsonValueWithPath, read: (place: JsonValueWithPath) => T): T[] {
   return readList(place, 'a list', MAX_DOCUMENT_NUMBER).map(read);
 }
 
-function text(place: DocumentValue): string {
+function text(place: JsonValueWithPath): string {
   return readText(place, 'text', MAX_DOCUMENT_NUMBER);
 }
 
-function count(place: DocumentValue): number {
+function count(place: JsonValueWithPath): number {
   return readInteger(place, 'a number', NON_NEGATIVE_RANGE);
 }
 
-function time(place: DocumentValue): number {
+function time(place: JsonValueWithPath): number {
   return readNumber(place, 'a time', NON_NEGATIVE_RANGE);
 }
 
-function speed(place: DocumentValue): number {
+function speed(place: JsonValueWithPath): number {
   return readNumber(place, 'a speed', { low: MIN_PLAYBACK_SPEED, high: MAX_PLAYBACK_SPEED });
 }

@@ -7,7 +7,7 @@ import { bugZoo } from '../../../bugs/zoo.ts';
 import { SimulationHarness } from '../../../hosts/inline/harness.ts';
 import { Simulation } from '../../../simulation/simulation.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
-import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
+import { knownBugScenarios } from '../../../scenarios/scenarioZoo.ts';
 import type { ViolationDetail } from '../../../trace/verdict.ts';
 import { describeViolationExactly } from '../../../i18n/en/violations.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -42,7 +42,7 @@ function untrueIn(
 /** In these a checker has told what didn't happen. */
 const seeds = [4, 10, 16, 17, 21, 28, 29, 35, 36, 40, 58, 71, 195, 210, 247, 250];
 const random = seeds.map((seed) => ({ name: `seed ${seed}`, run: fuzzedRun(seed).make() }));
-const infected = zooScenarios.map(({ id, text }) => ({ name: id, run: runOfScenario(decodeScenario(text)) }));
+const infected = knownBugScenarios.map(({ id, text }) => ({ name: id, run: runOfScenario(decodeScenario(text)) }));
 
 describe('what is said of a broken property', () => {
   it.each(bugZoo.map(({ name }) => name))(

@@ -2,13 +2,13 @@
 import { assertDefined } from '../../../base/assert.ts';
 import { runToCompletion } from '../../../base/resumable.ts';
 import { fuzzOneSeed } from '../../../fuzzer/fuzzRun.ts';
-import { challenges, courseLessons, findTheBugLessons } from '../../../scenarios/course.ts';
-import { comparisonPresets } from '../../../scenarios/comparisons.ts';
+import { challengeLessons, courseLessons, findTheBugLessons } from '../../../scenarios/course.ts';
+import { optionComparisonPresets } from '../../../scenarios/comparisons.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../../../scenarios/library.ts';
 import { runScenarioResumable } from '../../../scenarios/runner.ts';
-import { kindOnlyFormatter, type Scenario } from '../../../scenarios/decodedScenario.ts';
-import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
+import { reasonKindOnlyFormatter, type Scenario } from '../../../scenarios/decodedScenario.ts';
+import { knownBugScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { createInlineWorld } from '../../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import type { RecordedCommand } from '../../../trace/command.ts';
@@ -31,14 +31,14 @@ export interface NamedRun {
 /** Plays a scenario and returns the resulting run. */
 export function runOfScenario(scenario: Scenario): ReplayableRun {
   const world = createInlineWorld(scenario.setup);
-  const { commands } = runToCompletion(runScenarioResumable(scenario, world, kindOnlyFormatter)).run;
+  const { commands } = runToCompletion(runScenarioResumable(scenario, world, reasonKindOnlyFormatter)).run;
   return { setup: scenario.setup, commands, events: world.simulation.eventCount };
 }
 
 /** Returns the runs of all lessons, challenges and find-the-bug exercises. A run shared by several steps appears once. */
 function lessonRuns(): NamedRun[] {
   const seen = new Map<Scenario, string>();
-  for (const { name, steps } of [...courseLessons, ...challenges]) {
+  for (const { name, steps } of [...courseLessons, ...challengeLessons]) {
     for (const [i, { run }] of steps.entries()) if (!seen.has(run)) seen.set(run, `${name}, step ${i + 1}`);
   }
   for (const { bug, steps } of findTheBugLessons) {
@@ -59,11 +59,11 @@ export function libraryRuns(ids: readonly string[] = libraryScenarios.map(({ id 
  * exercises.
  */
 export function builtInRuns(): NamedRun[] {
-  const stories = [...libraryScenarios, ...zooScenarios, ...comparisonPresets].map(({ id, text }) => ({
+  const stories = [...libraryScenarios, ...knownBugScenarios, ...optionComparisonPresets].map(({ id, text }) => ({
     name: id,
     make: () => runOfScenario(decodeScenario(text)),
   }));
-  const others = comparisonPresets.map(({ id, text, options }) => ({
+  const others = optionComparisonPresets.map(({ id, text, options }) => ({
     name: `${id}, the other side`,
     make: () => {
       const scenario = decodeScenario(text);

@@ -6,7 +6,7 @@
  * means the same as in a scenario file, while the node workers, undo and a comparison's second cluster all work as usual.
  */
 import { assertDefined } from '../../../base/assert.ts';
-import { readStep } from '../../../scenarios/decode/readStep.ts';
+import { readScenarioStep } from '../../../scenarios/decode/readStep.ts';
 import type { ScenarioAction } from '../../../scenarios/decodedScenario.ts';
 import type { CommandResult } from '../../../session/contract/engineProtocol.ts';
 import type { InspectionTable } from '../../../session/contract/inspection.ts';
@@ -47,7 +47,7 @@ export class StepPlayer {
    */
   async play(document: StepDocument): Promise<CommandResult | null> {
     const { nodes, network, time } = currentFrame(this.#page);
-    const { at, ...step } = readStep(
+    const { at, ...step } = readScenarioStep(
       { path: 'step', value: document as Json },
       { ids: nodes.map(({ id }) => id), mode: network.mode, time },
     );

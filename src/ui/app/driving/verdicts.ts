@@ -4,7 +4,7 @@
  */
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import { parseJson } from '../../../scenarios/decode/json.ts';
-import { setupToDocument } from '../../../scenarios/export/writeRun.ts';
+import { setupToScenarioFields } from '../../../scenarios/export/writeRun.ts';
 import type { RunAudit } from '../../../session/contract/inspection.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import type { PropertyCheck } from '../../../session/driving/drivingContract.ts';
@@ -34,7 +34,7 @@ export async function playToEnd(page: Page): Promise<PlayedSteps | null> {
     if (story?.changed === true) {
       // The page replays the old commands with the changed code, but `settle` and `deliver` may expand to different commands now.
       // Reopen the scenario.
-      const text = JSON.stringify({ ...(parseJson(document) as object), ...setupToDocument(setup) });
+      const text = JSON.stringify({ ...(parseJson(document) as object), ...setupToScenarioFields(setup) });
       await runOrThrowNotice(page, () => withCodeConsent(page, true, () => page.openScenario(text, 'the run')));
       ({ scenario } = await inspectEngine(page, 'audit', text));
     } else if (frame.branch !== 0 && frame.eventCount === frame.endEvents) {

@@ -5,7 +5,7 @@
 import { assertDefined } from '../../../base/assert.ts';
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import type { NodeId, RequestId } from '../../../raft/types.ts';
-import { describeValue, readKnownNodeId } from '../../../scenarios/decode/reader.ts';
+import { describeJsonValue, readKnownNodeId } from '../../../scenarios/decode/reader.ts';
 import type { CommandResult } from '../../../session/contract/engineProtocol.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -145,5 +145,5 @@ async function playUntil(
 /** Validates a timeout. Tests in JavaScript can pass any value, and a wait of NaN ms would never end. */
 function validateTimeout(within: unknown): VirtualMs {
   if (typeof within === 'number' && within >= 0) return within;
-  throw new Error(`within: expected a number of milliseconds of at least 0, found ${describeValue(within)}`);
+  throw new Error(`within: expected a number of milliseconds of at least 0, found ${describeJsonValue(within)}`);
 }

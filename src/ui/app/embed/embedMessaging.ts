@@ -3,14 +3,14 @@
 
 import {
   MAX_DOCUMENT_NUMBER,
-  type DocumentFields,
-  type DocumentValue,
-  requireOneKey,
-  readFields,
+  type JsonObjectWithPath,
+  type JsonValueWithPath,
+  requireExclusiveKey,
+  readObjectFields,
   readInteger,
   readNumber,
   readEnum,
-  rejectValue,
+  throwUnexpectedValue,
 } from '../../../scenarios/decode/reader.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Page } from '../../../session/contract/page.ts';
@@ -217,11 +217,11 @@ const types = Object.keys(keys) as EmbedCommand['type'][];
  * @throws `ScenarioError` with a description of what was expected
  */
 export function parseEmbedCommand(message: unknown, letters: readonly string[]): EmbedCommand {
-  const place: DocumentValue = { path: 'message', value: message as Json };
-  const all = readFields(place, null);
+  const place: JsonValueWithPath = { path: 'message', value: message as Json };
+  const all = readObjectFields(place, null);
   readInteger(all.at(PROTOCOL_KEY), 'a version of these messages', { low: VERSION, high: VERSION });
   const type = readEnum(all.at('type'), types);
-  const fields = readFields(place, [PROTOCOL_KEY, 'type', ...keys[type]]);
+  const fields = readObjectFields(place, [PROTOCOL_KEY, 'type', ...keys[type]]);
   switch (type) {
     case 'play':
     case 'pause':
@@ -238,15 +238,15 @@ export function parseEmbedCommand(message: unknown, letters: readonly string[]):
   }
 }
 
-function readSeek(fields: DocumentFields): EmbedCommand {
-  if (requireOneKey(fields, keys.seek) === 'ms')
+function readSeek(fields: JsonObjectWithPath): EmbedCommand {
+  if (requireExclusiveKey(fields, keys.seek) === 'ms')
     return { type: 'seek', ms: readNumber(fields.at('ms'), 'a virtual time in ms', { low: 0, high: MAX_DOCUMENT_NUMBER }) };
   return { type: 'seek', event: readInteger(fields.at('event'), 'the number of an event', { low: 0, high: EVENTS_MAX }) };
 }
 
 /** Reads a chapter given by letter (`c`) or by 1-based number (3), and returns its letter. */
-function readChapter(place: DocumentValue, letters: readonly string[]): string {
-  if (letters.length === 0) return rejectValue(place, 'a run that has chapters', 'one without');
+function readChapter(place: JsonValueWithPath, letters: readonly string[]): string {
+  if (letters.length === 0) return throwUnexpectedValue(place, 'a run that has chapters', 'one without');
   if (typeof place.value !== 'number') return readEnum(place, letters);
   return letters[readInteger(place, 'a chapter', { low: 1, high: letters.length }) - 1] ?? '';
 }

@@ -2,7 +2,7 @@
 
 import { Check, Minus } from 'lucide-react';
 import { type CSSProperties, useMemo } from 'react';
-import type { TaskStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { TaskLessonStep, RevealAnswerLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { evaluateRevealedRules, findRemovedEntries } from '../../../session/lessons/lessonAnswers.ts';
 import { type GoalStatus, goalStatus } from '../../../session/lessons/practice.ts';
@@ -135,7 +135,7 @@ function SlideAsideView({ beside }: { beside: SlideAside }) {
 }
 
 /** Lists the rules that decided the outcome. It also marks in the panels where they fired and which entries were removed. */
-function Rules({ step }: { step: RevealStep }) {
+function Rules({ step }: { step: RevealAnswerLessonStep }) {
   const rules = useMemo(() => evaluateRevealedRules(step), [step]);
   const gone = useMemo(() => findRemovedEntries(step), [step]);
   useRevealAnnotations(rules, gone);
@@ -156,7 +156,7 @@ function Rules({ step }: { step: RevealStep }) {
   );
 }
 
-function Goals({ step }: { step: TaskStep }) {
+function Goals({ step }: { step: TaskLessonStep }) {
   const words = usePresenterWords();
   // Select a JSON string, so that frames with the same goal states don't cause a re-render.
   const goals = JSON.parse(

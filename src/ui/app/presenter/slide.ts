@@ -2,7 +2,7 @@
 // speaker notes.
 
 import type { CourseLesson, LecturePlan } from '../../../scenarios/course.ts';
-import type { TaskStep, PredictStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { TaskLessonStep, PredictionLessonStep, RevealAnswerLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { correctAnswerOf, feedbackForAnswer, correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import type { LessonWords, PresenterWords, CoreUiWords } from '../../../i18n/catalogue.ts';
@@ -26,8 +26,8 @@ export type SlideAside =
   /** Answers for a show of hands. `right` is the index of the correct one, or null until it is revealed. */
   | { readonly is: 'answers'; readonly answers: readonly string[]; readonly right: number | null }
   /** The rules that decided the outcome. `right` is the index of the correct answer to the previous step's question. */
-  | { readonly is: 'rules'; readonly step: RevealStep; readonly right: number }
-  | { readonly is: 'goals'; readonly step: TaskStep };
+  | { readonly is: 'rules'; readonly step: RevealAnswerLessonStep; readonly right: number }
+  | { readonly is: 'goals'; readonly step: TaskLessonStep };
 
 export interface SlideWords {
   readonly lesson: LessonWords;
@@ -70,7 +70,7 @@ export function buildLessonSlide({ lesson, at, step }: LessonView, { phase, card
   }
 }
 
-function questionSlide(step: PredictStep, words: SlideWords): Slide {
+function questionSlide(step: PredictionLessonStep, words: SlideWords): Slide {
   return {
     title: step.question,
     text: orderOf(step, words),
@@ -78,18 +78,18 @@ function questionSlide(step: PredictStep, words: SlideWords): Slide {
   };
 }
 
-function outcomeSlide(step: PredictStep, words: SlideWords): Slide {
+function outcomeSlide(step: PredictionLessonStep, words: SlideWords): Slide {
   const { title, beside } = questionSlide(step, words);
   const text = [correctAnswerFeedback(step), ...(step.after === null ? [] : [step.after])];
   return { title, text, beside: beside?.is === 'answers' ? { ...beside, right: correctOptionIndex(step) } : beside };
 }
 
 /** Returns a line that labels the numbers of an answer, if an answer has more than one. */
-function orderOf({ asks }: PredictStep, { presenter }: SlideWords): readonly string[] {
+function orderOf({ asks }: PredictionLessonStep, { presenter }: SlideWords): readonly string[] {
   return asks.by === 'numbers' && asks.numbers.length > 1 ? [presenter.order(asks.numbers.map(({ label }) => label))] : [];
 }
 
-function formatChoice(choice: PollOption, { asks }: PredictStep, { lesson, presenter }: SlideWords): string {
+function formatChoice(choice: PollOption, { asks }: PredictionLessonStep, { lesson, presenter }: SlideWords): string {
   if (choice === null) return presenter.somethingElse;
   if (choice.by === 'choice') return (asks.by === 'choice' ? asks.options[choice.option]?.text : null) ?? '';
   if (choice.by === 'node') return choice.node ?? lesson.nobody;
@@ -97,7 +97,7 @@ function formatChoice(choice: PollOption, { asks }: PredictStep, { lesson, prese
 }
 
 /** Returns the feedback for the correct answer. */
-function correctAnswerFeedback(step: PredictStep): string {
+function correctAnswerFeedback(step: PredictionLessonStep): string {
   const right = correctAnswerOf(step);
   return feedbackForAnswer(step, right, right);
 }
@@ -162,7 +162,7 @@ function stepTitle(step: CourseLesson['steps'][number], { lesson }: SlideWords):
 }
 
 /** Returns the answers that students are likely to give, each with its feedback. */
-function expectedAnswers(step: PredictStep, words: SlideWords): readonly ExpectedAnswer[] {
+function expectedAnswers(step: PredictionLessonStep, words: SlideWords): readonly ExpectedAnswer[] {
   const right = correctAnswerOf(step);
   const place = correctOptionIndex(step);
   // No anticipated mistake is an empty list, so this answer gets the default feedback.
@@ -181,7 +181,7 @@ function expectedAnswers(step: PredictStep, words: SlideWords): readonly Expecte
  */
 const DISCUSS = { from: 0.3, to: 0.7 } as const;
 
-function advise(step: PredictStep, { votes, began }: PresentationProgress, { presenter }: SlideWords): string {
+function advise(step: PredictionLessonStep, { votes, began }: PresentationProgress, { presenter }: SlideWords): string {
   const { advice } = presenter.teacher;
   const hands = currentPoll(votes, began)?.hands ?? [];
   const all = hands.reduce((sum, each) => sum + each, 0);

@@ -1,7 +1,7 @@
 // Renders the dialog that starts a comparison of two clusters, either from options that the user changes or from a built-in comparison.
 
 import { useState } from 'react';
-import { comparisonPresets } from '../../../scenarios/comparisons.ts';
+import { optionComparisonPresets } from '../../../scenarios/comparisons.ts';
 import type { SetupChange } from '../../../session/contract/comparison.ts';
 import { clusterOptionTable } from '../../../session/facts/optionTable.ts';
 import { Button } from '../../components/Button.tsx';
@@ -30,7 +30,7 @@ function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
   };
   return (
     <ul className={styles.comparisonsList}>
-      {comparisonPresets.map((comparison) => (
+      {optionComparisonPresets.map((comparison) => (
         <li key={comparison.id}>
           <button type="button" className={styles.comparison} onClick={() => show(comparison.id)}>
             <span className={styles.name}>{pageTranslation(comparison.name)}</span>

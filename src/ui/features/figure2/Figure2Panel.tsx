@@ -6,7 +6,7 @@ import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
 import type { KnownRaftBug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
-import { ruleExamples } from '../../../scenarios/ruleExamples.ts';
+import { exampleScenariosByRule } from '../../../scenarios/ruleExamples.ts';
 import {
   rulesBeyondFigure2,
   bugsOverridingRule,
@@ -54,7 +54,7 @@ function NeverFired({ rule }: { rule: RuleId }) {
   const page = usePage();
   const words = useAllWords();
   const { figure2 } = useOnDemandWords();
-  const run = ruleExamples[rule];
+  const run = exampleScenariosByRule[rule];
   return (
     <>
       <p className={styles.label}>{figure2.neverYet}</p>

@@ -6,7 +6,7 @@ import { ChevronDown, Play } from 'lucide-react';
 import { use } from 'react';
 import { findKnownBug } from '../../../bugs/zoo.ts';
 import type { CounterexampleKeyEvent, FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
-import { formatScenario } from '../../../scenarios/export/export.ts';
+import { formatScenarioJson } from '../../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../../session/driving/playwrightExport.ts';
 import { counterexampleToLink } from '../../../session/links/counterexampleLink.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -166,7 +166,8 @@ export function ExportCounterexampleMenu({ counterexample, label }: { counterexa
       () => page.notify('good', words.find.copied),
       () => page.notify('bad', words.find.notCopied),
     );
-  const scenario = (): string => formatScenario({ ...counterexample.scenario, name, description: plainText(words.harm(counterexample)) });
+  const scenario = (): string =>
+    formatScenarioJson({ ...counterexample.scenario, name, description: plainText(words.harm(counterexample)) });
   const entries: MenuAction[] = [
     { label: words.find.copyLink, run: () => copy(new URL(counterexampleToLink(counterexample, name), location.href).href) },
     { label: words.find.download, run: () => downloadScenario(scenario(), scenarioFileName(name, counterexample.run.seed)) },

@@ -3,7 +3,7 @@
 import { ChevronLeft, ChevronRight, Presentation, RotateCcw } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
-import type { TaskStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { TaskLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { pointerToSelection } from '../../../session/facts/story/storyPointer.ts';
 import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
@@ -227,7 +227,7 @@ function CardFoot({ lesson }: { lesson: CourseLesson }) {
 }
 
 /** Renders a hands-on step: goals that are ticked as the user reaches them, the number of actions taken, and buttons for help. */
-function PracticeStep({ view: { lesson, at }, step }: { view: LessonView; step: TaskStep }) {
+function PracticeStep({ view: { lesson, at }, step }: { view: LessonView; step: TaskLessonStep }) {
   const page = usePage();
   const words = useLessonWords();
   const { help } = useLessonAttempt(lesson.id, at);

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useId } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
-import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { highestTerm, currentLeader, findNode } from '../../../session/facts/clusterFacts.ts';
 import type { LessonAnswer } from '../../../session/lessons/lessonAnswers.ts';
 import { Button } from '../../components/Button.tsx';
@@ -112,7 +112,7 @@ function useTerms(id: NodeId): readonly number[] {
 }
 
 /** Shows a prediction question and, once the run plays on, its outcome. */
-export function PredictionStepView({ view: { lesson, at }, step }: { view: LessonView; step: PredictStep }) {
+export function PredictionStepView({ view: { lesson, at }, step }: { view: LessonView; step: PredictionLessonStep }) {
   const { answer } = useLessonAttempt(lesson.id, at);
   const phase = useQuestionPhase(lesson.id, at);
   const heading = useId();
@@ -134,7 +134,7 @@ export function PredictionStepView({ view: { lesson, at }, step }: { view: Lesso
 }
 
 interface AnswerInputProps {
-  readonly step: PredictStep;
+  readonly step: PredictionLessonStep;
   readonly answer: LessonAnswer | null;
   /** The id of the question's heading element. */
   readonly heading: string;

@@ -1,14 +1,14 @@
 // Renders the result of a lesson's prediction question.
 
 import { type ReactNode, useMemo } from 'react';
-import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { correctAnswerOf, feedbackForAnswer, type LessonAnswer, isSameAnswer } from '../../../session/lessons/lessonAnswers.ts';
 import type { LessonWords } from '../../../i18n/catalogue.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import stepBodyStyles from './StepBody.module.css';
 
 interface PredictionOutcomeProps {
-  readonly asked: PredictStep;
+  readonly asked: PredictionLessonStep;
   /** The user's answer, or null if they gave none. */
   readonly answer: LessonAnswer | null;
   /** True while the run is still playing towards the result. */
@@ -60,7 +60,11 @@ export function PredictionOutcome({ asked, answer, plays, title, children }: Pre
 }
 
 /** Formats an answer for display: a multiple-choice answer as its letter and text, and any other answer as its value. */
-function formatAnswer(answer: LessonAnswer, { asks }: PredictStep, words: LessonWords): { readonly mark: string; readonly text: string } {
+function formatAnswer(
+  answer: LessonAnswer,
+  { asks }: PredictionLessonStep,
+  words: LessonWords,
+): { readonly mark: string; readonly text: string } {
   if (answer.by === 'choice')
     return { mark: words.letter(answer.option), text: (asks.by === 'choice' ? asks.options[answer.option]?.text : null) ?? '' };
   if (answer.by === 'node') return { mark: answer.node ?? words.nobody, text: '' };

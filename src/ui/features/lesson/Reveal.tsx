@@ -3,7 +3,7 @@
 
 import { type CSSProperties, useId, useMemo } from 'react';
 import { createPortal } from 'react-dom';
-import type { PredictStep, RevealStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { PredictionLessonStep, RevealAnswerLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
 import {
   type RevealedRule,
@@ -86,7 +86,7 @@ function RuleMarkers({ rules }: { rules: readonly RevealedRule[] }) {
 }
 
 /** Shows the outcome of the preceding prediction and then, on a separate page, asks what the user observed. */
-export function RevealStepView({ view: { lesson, at }, step }: { view: LessonView; step: RevealStep }) {
+export function RevealStepView({ view: { lesson, at }, step }: { view: LessonView; step: RevealAnswerLessonStep }) {
   const asked = lesson.steps[at - 1];
   const { answer } = useLessonAttempt(lesson.id, at - 1);
   const plays = useQuestionPhase(lesson.id, at) === 'plays';
@@ -117,7 +117,15 @@ export function RevealStepView({ view: { lesson, at }, step }: { view: LessonVie
 }
 
 /** Highlights, in the other views, where the rules decided and which log entries were removed. */
-function RevealHighlights({ rules, step, asked }: { rules: readonly RevealedRule[]; step: RevealStep; asked: PredictStep }) {
+function RevealHighlights({
+  rules,
+  step,
+  asked,
+}: {
+  rules: readonly RevealedRule[];
+  step: RevealAnswerLessonStep;
+  asked: PredictionLessonStep;
+}) {
   // If the user drew a log, it is shown beside the actual log, which says more than marking removed entries.
   const isDrawn = asked.asks.by === 'drawing';
   const gone = useMemo(() => (isDrawn ? [] : findRemovedEntries(step)), [step, isDrawn]);
@@ -159,7 +167,7 @@ function ComparedValue({ value, isTerm }: { value: RevealedRule['left']; isTerm:
 }
 
 /** Asks what the user observed, answered with one click. A wrong choice replays the segment and explains what contradicts it. */
-function ObservationQuestion({ lesson, at, step }: { lesson: string; at: number; step: RevealStep }) {
+function ObservationQuestion({ lesson, at, step }: { lesson: string; at: number; step: RevealAnswerLessonStep }) {
   const page = usePage();
   const words = useLessonWords();
   const label = useId();

@@ -2,9 +2,9 @@
 // should continue with.
 
 import { bugZoo } from '../../../bugs/zoo.ts';
-import { comparisonPresets } from '../../../scenarios/comparisons.ts';
-import { libraryGroups } from '../../../scenarios/library.ts';
-import { zooScenarios } from '../../../scenarios/scenarioZoo.ts';
+import { optionComparisonPresets } from '../../../scenarios/comparisons.ts';
+import { scenarioLibraryTopics } from '../../../scenarios/library.ts';
+import { knownBugScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { translateStory } from '../../../scenarios/translation.ts';
 import type { ScenarioDocument, StoryLevel } from '../../../trace/scenario.ts';
 import type { LibraryWords } from '../../../i18n/catalogue.ts';
@@ -73,21 +73,21 @@ function itemOf(words: LibraryWords, { offered, text, number = null, breaks = []
     level,
     breaks,
     seenIn,
-    texts: texts,
+    texts,
   };
 }
 
 /** Builds the library's sections: the nine of the course, then the known bugs and the comparisons. */
 export function buildLibrarySections(words: LibraryWords): LibrarySection[] {
   const { zoo, zooDetail, sideBySide, sideBySideDetail } = words.library;
-  const course = libraryGroups.map(({ title, scenarios }, i) => ({
+  const course = scenarioLibraryTopics.map(({ title, scenarios }, i) => ({
     id: title,
     title: pageTranslation(title),
     number: i + 1,
     detail: null,
     items: scenarios.map(({ id, text, breaks }) => itemOf(words, { offered: { scenario: id }, text, breaks })),
   }));
-  const bugs = zooScenarios.map(({ id, text }) => {
+  const bugs = knownBugScenarios.map(({ id, text }) => {
     const bug = bugZoo.find(({ name }) => name === id);
     const also = `${bug === undefined ? '' : pageTranslation(bug.does)} ${bug?.seenIn ?? ''}`;
     return itemOf(words, {
@@ -99,7 +99,7 @@ export function buildLibrarySections(words: LibraryWords): LibrarySection[] {
       also,
     });
   });
-  const pairs = comparisonPresets.map(({ id, text }) => itemOf(words, { offered: { comparison: id }, text }));
+  const pairs = optionComparisonPresets.map(({ id, text }) => itemOf(words, { offered: { comparison: id }, text }));
   return [
     ...course,
     { id: 'zoo', title: zoo, number: null, detail: zooDetail, items: bugs },

@@ -10,7 +10,7 @@ import { parseExperimentJson } from '../../../experiments/experimentDefinition.t
 import type { ExperimentSettingName, ExperimentSettingValue } from '../../../experiments/experimentSettings.ts';
 import type { ModelledRaftSystem } from '../../../experiments/systems.ts';
 import type { LeaderChangeReport } from '../../../importers/why/leaderReport.ts';
-import type { CardExperimentLink } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { LessonExperimentLink } from '../../../scenarios/lesson/lessonDocument.ts';
 import { experimentFromLogs } from '../../../session/experiments/experimentFromLogs.ts';
 import { ScenarioError } from '../../../scenarios/decode/reader.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
@@ -316,7 +316,7 @@ export async function openExperimentFromLogs(report: LeaderChangeReport): Promis
   showExperiment(experimentFromLogs(report, (await loadWords('numbers')).ofLogs(report)));
 }
 
-export function openExperimentFromLesson(card: CardExperimentLink): void {
+export function openExperimentFromLesson(card: LessonExperimentLink): void {
   showExperiment(experimentFromLessonCard(card));
 }
 

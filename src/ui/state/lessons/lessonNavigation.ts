@@ -4,7 +4,7 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { challenges, courseLessons, type CourseLesson, findTheBugLessons } from '../../../scenarios/course.ts';
+import { challengeLessons, courseLessons, type CourseLesson, findTheBugLessons } from '../../../scenarios/course.ts';
 import type { LessonCondition } from '../../../scenarios/lesson/lessonDocument.ts';
 import { translateLesson } from '../../../scenarios/translation.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
@@ -170,7 +170,7 @@ export function setLessonCollapsed(folded: boolean): void {
 /** Everything in the lesson format, translated into the page's language: course lessons, challenges and find-the-bug exercises. */
 export const lessonsByKind = {
   lesson: courseLessons.map(inPageLanguage),
-  challenge: challenges.map(inPageLanguage),
+  challenge: challengeLessons.map(inPageLanguage),
   bug: findTheBugLessons.map(inPageLanguage),
 } as const;
 export type LessonKind = keyof typeof lessonsByKind;

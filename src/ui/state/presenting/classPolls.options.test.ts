@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { courseLessons } from '../../../scenarios/course.ts';
-import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { sampleOf } from '../../../testing/sweep.ts';
 import { pollOptionsOf, correctOptionIndex } from './classPolls.ts';
 
 const questions = courseLessons.flatMap(({ name, steps }) =>
-  steps.filter((step): step is PredictStep => step.kind === 'predict').map((step) => [`${name}: ${step.question}`, step] as const),
+  steps.filter((step): step is PredictionLessonStep => step.kind === 'predict').map((step) => [`${name}: ${step.question}`, step] as const),
 );
 
 it.each(sampleOf(questions, 12))('%s can be answered by hands, and by one digit', (_name, step) => {

@@ -2,7 +2,7 @@
 // the options that a class can vote for.
 
 import { useStore } from 'zustand';
-import type { PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { correctAnswerOf, type LessonAnswer, isSameAnswer } from '../../../session/lessons/lessonAnswers.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { PersistentMap } from '../persistentStore.ts';
@@ -88,16 +88,16 @@ function put(question: string, make: (before: readonly ShowOfHands[]) => readonl
 /** An option in a poll. Null stands for "something else". */
 export type PollOption = LessonAnswer | null;
 
-const known = new WeakMap<PredictStep, readonly PollOption[]>();
+const known = new WeakMap<PredictionLessonStep, readonly PollOption[]>();
 
 /** Returns the poll options for a question, in an order that doesn't reveal the correct one. */
-export function pollOptionsOf(step: PredictStep): readonly PollOption[] {
+export function pollOptionsOf(step: PredictionLessonStep): readonly PollOption[] {
   const choices = known.get(step) ?? buildOptions(step);
   known.set(step, choices);
   return choices;
 }
 
-function buildOptions(step: PredictStep): readonly PollOption[] {
+function buildOptions(step: PredictionLessonStep): readonly PollOption[] {
   const { asks, run } = step;
   if (asks.by === 'choice') return asks.options.map((_, option) => ({ by: 'choice', option }));
   if (asks.by === 'node') return [...run.setup.cluster.nodes.map(({ id }) => id), null].map((node) => ({ by: 'node', node }));
@@ -113,7 +113,7 @@ function byNumbers(a: LessonAnswer, b: LessonAnswer): number {
 }
 
 /** Returns the index of the correct answer among the step's poll options. */
-export function correctOptionIndex(step: PredictStep): number {
+export function correctOptionIndex(step: PredictionLessonStep): number {
   const right = correctAnswerOf(step);
   return pollOptionsOf(step).findIndex((choice) => choice !== null && isSameAnswer(choice, right));
 }

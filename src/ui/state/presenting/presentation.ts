@@ -4,7 +4,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { type CourseLesson, type LecturePlan, lecturePlans } from '../../../scenarios/course.ts';
-import type { LessonStep, PredictStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { LessonStep, PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { Page } from '../../../session/contract/page.ts';
 import { isPlayingLessonOutcome, showsStory } from '../../../session/facts/story/storyMoments.ts';
 import { conditionContextOf } from '../../../session/lessons/conditions.ts';
@@ -148,7 +148,7 @@ function currentLessonStep(page: Page): ShownStep | null {
 }
 
 /** Returns true if a prediction step should show its question: it has no introduction, or the teacher has moved past it. */
-export function isQuestionShown(lesson: string, at: number, { words }: PredictStep, asked: string | null): boolean {
+export function isQuestionShown(lesson: string, at: number, { words }: PredictionLessonStep, asked: string | null): boolean {
   return words === '' || asked === pollKeyOf(lesson, at);
 }
 
