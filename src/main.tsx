@@ -7,7 +7,7 @@ import type { PlaygroundDriver } from './session/driving/drivingContract.ts';
 import { isEmbedded } from './session/page/storage/deviceStorage.ts';
 import { openLastRun } from './session/page/storage/lastRun.ts';
 import { createPageWithRun } from './session/page/browserPage.ts';
-import type { Page } from './session/contract/page.ts';
+import type { PageController } from './session/contract/page.ts';
 import { frameLoop } from './session/page/frameLoop.ts';
 import { App } from './ui/app/App.tsx';
 import { ErrorPanel } from './ui/app/ErrorBoundary.tsx';
@@ -30,7 +30,7 @@ void start(rootElement);
  * Defines `window.playground`, a promise of the API through which tests and other programs control the page. Its code is loaded
  * on first access.
  */
-function exposeDriver(page: Page): void {
+function exposeDriver(page: PageController): void {
   let driver: Promise<PlaygroundDriver> | null = null;
   const playground = { get: () => (driver ??= import('./ui/app/driving/driver.ts').then(({ createDriver: driverOf }) => driverOf(page))) };
   Object.defineProperties(window, { playground });

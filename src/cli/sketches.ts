@@ -13,7 +13,7 @@ import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
 import { createInlineWorld } from '../session/engine/inlineWorld.ts';
 import { NodeChangeTracker, currentNodeStates } from '../session/engine/nodeChanges.ts';
-import type { NodeChange } from '../session/contract/dryRun.ts';
+import type { NodeRoleChange } from '../session/contract/dryRun.ts';
 import { type RunPreview, type ThumbnailPath, type ThumbnailArea, drawThumbnail, thumbnailSize } from '../session/facts/thumbnail.ts';
 import { TimelineBuilder } from '../session/facts/timeline/timelineBuilder.ts';
 import { estimateStoryMinutes } from '../session/facts/story/playbackSpeed.ts';
@@ -32,7 +32,7 @@ function createRecordedWorld(
   commands: readonly RecordedCommand[] = [],
 ): { world: ScenarioRunEnvironment; sketch: (place: ThumbnailArea) => ThumbnailPath[] } {
   const events: TraceEvent[] = [];
-  const changes: NodeChange[] = [];
+  const changes: NodeRoleChange[] = [];
   const world = createInlineWorld(setup, { commands });
   const { simulation } = world;
   changes.push(...currentNodeStates(simulation));

@@ -8,7 +8,7 @@ import { runWith } from '../cli/parser/command.testkit.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
-import type { Page } from '../session/contract/page.ts';
+import type { PageController } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import { createPlaygroundPage } from '../session/page/playgroundPage.ts';
 import { FakeBrowser, FakeEngineWorker } from '../session/page/fakeBrowser.testkit.ts';
@@ -26,7 +26,7 @@ const sandboxThread: SandboxThreadFactory = (_role, { onMessage }) => {
 };
 
 /** Creates a page that runs on this thread with a one-node run open, and a driver for it. */
-export async function createPageWithDriver(): Promise<{ readonly page: Page; readonly driver: PlaygroundDriver }> {
+export async function createPageWithDriver(): Promise<{ readonly page: PageController; readonly driver: PlaygroundDriver }> {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('location', { search: '' });
   vi.stubGlobal('navigator', { languages: ['en'] });

@@ -5,7 +5,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
 import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
-import type { Page } from '../session/contract/page.ts';
+import type { PageController } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { ScenarioDocument, ScenarioState, StepDocument } from '../trace/scenario.ts';
 import {
@@ -20,7 +20,7 @@ import {
 } from './driverFixtures.ts';
 import { sampleOf } from './sweep.ts';
 
-let page: Page;
+let page: PageController;
 let driver: PlaygroundDriver;
 beforeEach(async () => {
   ({ page, driver } = await createPageWithDriver());

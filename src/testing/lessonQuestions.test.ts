@@ -11,7 +11,7 @@ import { buildNodeView } from '../session/facts/stageFacts.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
 import { createPlaygroundPage } from '../session/page/playgroundPage.ts';
 import { FakeBrowser } from '../session/page/fakeBrowser.testkit.ts';
-import type { Page } from '../session/contract/page.ts';
+import type { PageController } from '../session/contract/page.ts';
 import { findCommitBlocker } from '../session/facts/entryCopies.ts';
 import { findDoomedEntryBlocks } from '../session/facts/logFacts.ts';
 import { summarizeDictTable, buildDictTable } from '../session/facts/dictTable.ts';
@@ -26,7 +26,7 @@ import { CONCLUSION_PATTERN } from './conclusions.ts';
 import { sampleOf } from './sweep.ts';
 
 /** All that the page says of the moment on show, apart from the lesson. */
-function saidOn({ first, store }: Page): string[] {
+function saidOn({ first, store }: PageController): string[] {
   const state = first.store.getState();
   const { frame, setup } = state;
   const { title, detail } = buildClusterStatusHeadline(headlineFacts(frame, setup.cluster.options), latestViolation(frame), true);
@@ -48,7 +48,7 @@ const questions = [...courseLessons, ...challengeLessons].flatMap((lesson) =>
   lesson.steps.flatMap((step, at) => (step.kind === 'predict' ? [[`${lesson.name}: ${step.question}`, lesson, step, at] as const] : [])),
 );
 
-let page: Page;
+let page: PageController;
 
 beforeEach(() => {
   page = createPlaygroundPage(new FakeBrowser());

@@ -2,8 +2,8 @@
 
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';
-import type { LongWorkStatus } from '../../session/contract/pageState.ts';
-import type { FailureReason } from '../../session/contract/refusalReason.ts';
+import type { SlowRequestProgress } from '../../session/contract/pageState.ts';
+import type { RefusalOrErrorMessage } from '../../session/contract/refusalReason.ts';
 import type { DocumentTitleFacts } from '../../session/facts/clusterFacts.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
@@ -226,7 +226,7 @@ export const engineStatusWords = {
 
 // Titles of long-running engine operations, shown with their progress.
 
-const workTitles: Readonly<Partial<Record<LongWorkStatus['op'], string>>> = {
+const workTitles: Readonly<Partial<Record<SlowRequestProgress['op'], string>>> = {
   scenario: 'Opening the scenario',
   seekTime: 'Going to that moment',
   seekEvent: 'Going to that moment',
@@ -245,7 +245,7 @@ export function formatWorkProgress({ step, events, time }: WorkProgress): string
 /** Labels of the progress indicator for long-running engine operations. */
 export const progressIndicatorWords = {
   label: 'Under way',
-  title: (op: LongWorkStatus['op']) => workTitles[op] ?? 'Working',
+  title: (op: SlowRequestProgress['op']) => workTitles[op] ?? 'Working',
   percent: (share: number) => `${Math.floor(share * 100)} %`,
   progress: formatWorkProgress,
   /** The progress announcement for screen readers, repeated from time to time. */
@@ -309,9 +309,9 @@ export const formValidationWords = {
 export const fileOpeningWords = {
   pasted: 'Pasted text',
   tooLarge: (name: string, bytes: number) => `${name}: expected a scenario of at most 5 MB, found ${Math.round(bytes / 1e6)} MB.`,
-  notOpened: (name: string, why: FailureReason) => `${name} couldn’t be opened: ${formatFailureReason(why)}`,
+  notOpened: (name: string, why: RefusalOrErrorMessage) => `${name} couldn’t be opened: ${formatFailureReason(why)}`,
   notHanded: 'The files from the command line can’t be opened. Start raft-playground with them again.',
-  notExported: (why: FailureReason) => `The run couldn’t be exported: ${formatFailureReason(why)}`,
+  notExported: (why: RefusalOrErrorMessage) => `The run couldn’t be exported: ${formatFailureReason(why)}`,
   cancelled: 'Cancelled. Nothing was written.',
   copied: {
     scenario: 'The scenario is on the clipboard.',
@@ -328,7 +328,7 @@ export const scheduleExportWords = {
   /** Returns the title from which the exported file's name is made. */
   fileTitle: (title: string | null, seed: number, event: EventId | null) =>
     `${title ?? `run seed ${seed}`} ${event === null ? 'by hand' : `event ${event}`}`,
-  failed: (why: FailureReason) => `The schedule couldn’t be written: ${formatFailureReason(why)}`,
+  failed: (why: RefusalOrErrorMessage) => `The schedule couldn’t be written: ${formatFailureReason(why)}`,
 };
 
 // Labels of the calm layout, which shows only the stage and a short narration, with buttons that reveal the other panels.

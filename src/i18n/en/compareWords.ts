@@ -1,7 +1,7 @@
 /** Defines the messages for comparing two clusters side by side: the setup dialog, the panel, and the table of metrics. */
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { ComparedMetric, SetupDifferences, MetricId, MetricValue } from '../../session/facts/comparedMetrics.ts';
-import type { RefusalReason } from '../../session/contract/refusalReason.ts';
+import type { EngineRefusalReason } from '../../session/contract/refusalReason.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { appWords } from './appWords.ts';
 import { describeRunCommand } from './commandWords.ts';
@@ -31,7 +31,7 @@ export const clusterComparisonWords = {
     change: 'Change…',
     onlyInA: 'Only in A',
     command: (command: RunCommand) => describeRunCommand(command),
-    refused: (time: number, reason: RefusalReason) => `at ${formatMsAsSeconds(time)} s. ${plainText(describeCommandRefusal(reason))}`,
+    refused: (time: number, reason: EngineRefusalReason) => `at ${formatMsAsSeconds(time)} s. ${plainText(describeCommandRefusal(reason))}`,
     before: (count: number) => `and ${count} before.`,
   },
   subject: listDifferences,

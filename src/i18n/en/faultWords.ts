@@ -1,7 +1,7 @@
 // Defines the messages about things that go wrong in a run: injected faults, known bugs, and the status of the invariants.
 
 import type { NodeId } from '../../raft/types.ts';
-import type { AutopilotPace } from '../../session/contract/pageState.ts';
+import type { AutopilotFaultRate } from '../../session/contract/pageState.ts';
 import type { InvariantsSummary } from '../../session/facts/invariantsPill.ts';
 import type { PartitionShapeError, PartitionShape } from '../../session/facts/partitionShapes.ts';
 import { pluralize } from './nouns.ts';
@@ -22,8 +22,8 @@ export const faultInjectionWords = {
       calm: 'Autopilot: calm',
       lively: 'Autopilot: lively',
       wild: 'Autopilot: wild',
-    } satisfies Record<AutopilotPace | 'off', string>,
-    on: (pace: AutopilotPace) =>
+    } satisfies Record<AutopilotFaultRate | 'off', string>,
+    on: (pace: AutopilotFaultRate) =>
       `The autopilot is on (${pace}): it writes values, crashes nodes and cuts links on its own, and repairs them again.`,
     stop: 'Stop it',
   },

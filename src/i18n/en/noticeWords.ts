@@ -1,6 +1,12 @@
 /** Defines the text of notifications, the short messages that report the result of an action, and the labels of their buttons. */
 import type { NodeId } from '../../raft/types.ts';
-import type { StorageNoticeFact, NoticeFact, NoticeButtonLabel, SavedRunName, CursorPosition } from '../../session/contract/notice.ts';
+import type {
+  RunStorageNoticeFact,
+  UserNoticeFact,
+  NoticeButtonLabel,
+  SavedRunName,
+  RunCursorPosition,
+} from '../../session/contract/notice.ts';
 import { plainText } from '../text.ts';
 import { describeRunCommand } from './commandWords.ts';
 import { membershipActionWords } from './actionWords.ts';
@@ -24,7 +30,7 @@ export const noticeWords = {
   failed: formatFailureReason,
 };
 
-function noticeText(fact: NoticeFact): string {
+function noticeText(fact: UserNoticeFact): string {
   switch (fact.kind) {
     case 'opened':
       return `Opened ${fact.name === null ? 'the scenario' : `“${fact.name}”`}: ${fact.events} events. Play it, or go through it with the arrow keys.`;
@@ -97,7 +103,7 @@ function noticeText(fact: NoticeFact): string {
 
 type ComparisonKind = 'onlyInA' | 'crashesFollowerInB' | 'twinNotStarted' | 'twinLost' | 'twinSilent';
 
-function comparisonNotice(fact: Extract<NoticeFact, { kind: ComparisonKind }>): string {
+function comparisonNotice(fact: Extract<UserNoticeFact, { kind: ComparisonKind }>): string {
   switch (fact.kind) {
     case 'onlyInA':
       return `Only A did it: ${describeRunCommand(fact.command)}. In B: ${plainText(describeCommandRefusal(fact.reason))}`;
@@ -148,11 +154,11 @@ function runName({ name, title, copy }: SavedRunName): string {
   return copy === 1 ? called : `${called} (${copy})`;
 }
 
-function runPlace(at: CursorPosition): string {
+function runPlace(at: RunCursorPosition): string {
   return 'time' in at ? formatTimelinePosition('time', at.time) : formatTimelinePosition('events', at.event);
 }
 
-function storageNotice(fact: StorageNoticeFact): string {
+function storageNotice(fact: RunStorageNoticeFact): string {
   switch (fact.kind) {
     case 'whereYouWere': {
       const futures = fact.branches === 1 ? '' : ` ${fact.branches === 2 ? 'Both' : `All ${fact.branches}`} futures are here.`;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { RequestFailureReason } from '../../raft/failureReasons.ts';
-import type { RefusalReason } from '../../session/contract/refusalReason.ts';
+import type { EngineRefusalReason } from '../../session/contract/refusalReason.ts';
 import { plainText } from '../text.ts';
 import { describeCommandRefusal, describeRequestFailure, describeRequestRefusal } from './refusals.ts';
 
-test.each<[RefusalReason, string]>([
+test.each<[EngineRefusalReason, string]>([
   [{ kind: 'unknownNode', node: 'S9', known: ['S1', 'S2', 'S3'] }, 'There is no node S9 here; the nodes are S1, S2, S3.'],
   [{ kind: 'isAlready', node: 'S1', status: 'down' }, 'S1 is down already.'],
   [{ kind: 'isNot', node: 'S1', status: 'down' }, 'S1 is not down.'],

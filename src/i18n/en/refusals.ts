@@ -3,7 +3,7 @@
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
-import type { FailureReason, RefusalReason, RequestRefusal } from '../../session/contract/refusalReason.ts';
+import type { RefusalOrErrorMessage, EngineRefusalReason, ClientRequestRefusal } from '../../session/contract/refusalReason.ts';
 import type { SettingName } from '../../trace/command.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
 import { plainText, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
@@ -45,7 +45,7 @@ const noneAhead: Record<StepUnit, string> = {
   violation: 'No property is violated',
 };
 
-const sentences: SentenceBuildersByKind<RefusalReason> = {
+const sentences: SentenceBuildersByKind<EngineRefusalReason> = {
   unknownNode: (of) => say`There is no node ${of.node} here; the nodes are ${nodeCommaList(of.known)}.`,
   isAlready: (of) => say`${node(of.node)} is ${of.status} already.`,
   isNot: (of) => say`${node(of.node)} is not ${of.status}.`,
@@ -112,18 +112,18 @@ const sentences: SentenceBuildersByKind<RefusalReason> = {
  * Explains why a node refuses a request, citing the rule's source: `S1 refuses (P6, T4.1): S1 has another change under way; one
  * at a time.`
  */
-export function describeRequestRefusal({ node: id, reason, section }: RequestRefusal): RichText {
+export function describeRequestRefusal({ node: id, reason, section }: ClientRequestRefusal): RichText {
   const why = reason === null ? 'it doesn’t say why' : describeRequestFailure(reason);
   return say`${node(id)} refuses${section === null ? '' : ` (${section})`}: ${why}.`;
 }
 
 /** Explains in full sentences why a command or operation was refused. */
-export function describeCommandRefusal(of: RefusalReason): RichText {
+export function describeCommandRefusal(of: EngineRefusalReason): RichText {
   return buildSentenceForKind(sentences, of);
 }
 
 /** Formats the reason for a failure, for use after a colon. A reason that is already a string is returned unchanged. */
-export function formatFailureReason(why: FailureReason): string {
+export function formatFailureReason(why: RefusalOrErrorMessage): string {
   return typeof why === 'string' ? why : plainText(describeCommandRefusal(why));
 }
 

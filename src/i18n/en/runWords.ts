@@ -1,7 +1,7 @@
 // Defines the messages of the dialogs that configure a cluster: a new run, its Raft options, and its members.
 
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
-import type { FailureReason } from '../../session/contract/refusalReason.ts';
+import type { RefusalOrErrorMessage } from '../../session/contract/refusalReason.ts';
 import type { ActiveConfiguration } from '../../session/facts/members/memberFacts.ts';
 import type { ConfigChangeEffects, ConfigChangePlan } from '../../session/facts/members/configChangePlan.ts';
 import type { OptionDescriptor } from '../../session/facts/optionTable.ts';
@@ -27,7 +27,7 @@ export const newRunWords = {
   start: 'Start',
   notValid: 'Some fields aren’t valid yet.',
   broken: (fields: number) => (fields === 1 ? 'One field needs a look.' : `${fields} fields need a look.`),
-  notStarted: (why: FailureReason) => `The new run didn’t start: ${formatFailureReason(why)}`,
+  notStarted: (why: RefusalOrErrorMessage) => `The new run didn’t start: ${formatFailureReason(why)}`,
   timing: 'Timing',
   timingPreset: 'Timing preset',
   network: 'Network',

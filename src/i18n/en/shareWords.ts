@@ -2,7 +2,7 @@
 
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';
-import type { BranchInfo } from '../../session/contract/frame.ts';
+import type { RunBranchInfo } from '../../session/contract/frame.ts';
 import type { RunFingerprint, LinkErrorReason } from '../../session/links/linkContents.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { plainText, say, type SentenceBuildersByKind, buildSentenceForKind } from '../text.ts';
@@ -58,7 +58,7 @@ export const shareWords = {
   always: 'A link always holds the run',
   run: (seed: number, nodes: number, acts: number) => `seed ${seed}, ${countWithNoun(nodes, 'node')}, ${countWithNoun(acts, 'command')}`,
   offered: (title: string) => `“${title}”, which comes with the page`,
-  branches: (branches: readonly BranchInfo[], shown: number) =>
+  branches: (branches: readonly RunBranchInfo[], shown: number) =>
     branches.map((branch) => `${playbackWords.branch(branch)}${branch.id === shown ? ' (open)' : ''}`).join(' · '),
   /** `time` is null if the run has no clock and counts events instead. */
   moment: (event: EventId, time: VirtualMs | null) => {

@@ -3,7 +3,7 @@ import { note } from '../../raft/notes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { testEnvelope, requestVote, traceEvent } from '../../trace/event.testkit.ts';
-import type { NodeChange } from '../../session/contract/dryRun.ts';
+import type { NodeRoleChange } from '../../session/contract/dryRun.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
 import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts';
 import { makeNodeFrame } from '../../session/facts/frame.testkit.ts';
@@ -38,7 +38,13 @@ const events: readonly TraceEvent[] = [
   }),
   traceEvent({ id: 5, kind: 'command', time: 400, node: 'S1', command: { type: 'crash', node: 'S1' } }),
 ];
-const change = (event: number, node: string, role: NodeChange['role'], term: number, status: NodeChange['status'] = 'up'): NodeChange => ({
+const change = (
+  event: number,
+  node: string,
+  role: NodeRoleChange['role'],
+  term: number,
+  status: NodeRoleChange['status'] = 'up',
+): NodeRoleChange => ({
   event,
   node,
   status,

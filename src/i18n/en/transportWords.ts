@@ -1,7 +1,7 @@
 /** Defines the labels of the playback controls: play, step, speed, the clock and branches. */
 import { formatMsAsSeconds, roundToSignificantDigits } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';
-import type { BranchInfo } from '../../session/contract/frame.ts';
+import type { RunBranchInfo } from '../../session/contract/frame.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
 import { describeRunCommand } from './commandWords.ts';
 
@@ -69,7 +69,7 @@ export const playbackWords = {
   fastest: 'as fast as it can',
 };
 
-type BranchName = Pick<BranchInfo, 'id' | 'begunBy'>;
+type BranchName = Pick<RunBranchInfo, 'id' | 'begunBy'>;
 
 /**
  * Names a branch after the command that started it, such as `crash S1`. The original branch is `main`, and a branch created by an
@@ -84,7 +84,7 @@ function branchName({ id, begunBy }: BranchName): string {
  * Describes a branch for the menu: `main, until 12.480 s`, or `crash S1 at 11.200 s, until 13.000 s`. `repeat` numbers branches
  * that would otherwise have the same text.
  */
-function branchLine(branch: Pick<BranchInfo, 'id' | 'begunBy' | 'partedAt' | 'endTime'>, repeat: number): string {
+function branchLine(branch: Pick<RunBranchInfo, 'id' | 'begunBy' | 'partedAt' | 'endTime'>, repeat: number): string {
   const parted = branch.id === 0 ? '' : ` at ${formatMsAsSeconds(branch.partedAt)} s`;
   return `${branchName(branch)}${parted}, until ${formatMsAsSeconds(branch.endTime)} s${repeat === 1 ? '' : ` (${repeat})`}`;
 }

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '../../trace/client.ts';
-import { applyOperationsDelta, newestOperations, emptyOperationsFrame, MAX_FRAME_OPERATIONS, diffOperations } from './clientOperations.ts';
+import {
+  applyClientOperationsDelta,
+  newestClientOperations,
+  emptyClientOperations,
+  MAX_RECENT_CLIENT_OPERATIONS,
+  diffClientOperations,
+} from './clientOperations.ts';
 
 const operation = (number: number, attempts = 1): ClientOperation => ({
   client: 'c1',
@@ -13,40 +19,40 @@ const operation = (number: number, attempts = 1): ClientOperation => ({
   requests: [],
   attempts,
 });
-const all = Array.from({ length: MAX_FRAME_OPERATIONS + 3 }, (_, i) => operation(i + 1));
+const all = Array.from({ length: MAX_RECENT_CLIENT_OPERATIONS + 3 }, (_, i) => operation(i + 1));
 
 describe('operations that are told to the page', () => {
   it('are the newest, with their place among all', () => {
-    const held = newestOperations(all);
-    expect([held.first, held.list.length]).toEqual([3, MAX_FRAME_OPERATIONS]);
-    expect(held.list.at(-1)?.number).toBe(MAX_FRAME_OPERATIONS + 3);
+    const held = newestClientOperations(all);
+    expect([held.first, held.list.length]).toEqual([3, MAX_RECENT_CLIENT_OPERATIONS]);
+    expect(held.list.at(-1)?.number).toBe(MAX_RECENT_CLIENT_OPERATIONS + 3);
   });
 
   it('are told once: afterwards only what changed, and what is new', () => {
-    const before = newestOperations(all.slice(0, 5));
+    const before = newestClientOperations(all.slice(0, 5));
     const again = all.slice(0, 6);
     again[4] = operation(5, 2);
-    const delta = diffOperations(before, newestOperations(again));
+    const delta = diffClientOperations(before, newestClientOperations(again));
     expect(delta.changed.map(([place]) => place)).toEqual([4, 5]);
-    expect(applyOperationsDelta(before, delta).list).toEqual(again);
+    expect(applyClientOperationsDelta(before, delta).list).toEqual(again);
   });
 
   it('move on with the run: the oldest are dropped without being told again', () => {
-    const before = newestOperations(all.slice(0, MAX_FRAME_OPERATIONS));
-    const after = newestOperations(all);
-    const delta = diffOperations(before, after);
+    const before = newestClientOperations(all.slice(0, MAX_RECENT_CLIENT_OPERATIONS));
+    const after = newestClientOperations(all);
+    const delta = diffClientOperations(before, after);
     expect(delta.changed).toHaveLength(3);
-    expect(applyOperationsDelta(before, delta)).toEqual(after);
+    expect(applyClientOperationsDelta(before, delta)).toEqual(after);
   });
 
   it('go back with the cursor', () => {
-    const before = newestOperations(all);
-    const after = newestOperations(all.slice(0, 2));
-    expect(applyOperationsDelta(before, diffOperations(before, after))).toEqual(after);
-    expect(applyOperationsDelta(before, diffOperations(before, emptyOperationsFrame))).toEqual(emptyOperationsFrame);
+    const before = newestClientOperations(all);
+    const after = newestClientOperations(all.slice(0, 2));
+    expect(applyClientOperationsDelta(before, diffClientOperations(before, after))).toEqual(after);
+    expect(applyClientOperationsDelta(before, diffClientOperations(before, emptyClientOperations))).toEqual(emptyClientOperations);
   });
 
   it('are missed when they were never told', () => {
-    expect(() => applyOperationsDelta(emptyOperationsFrame, { first: 0, count: 1, changed: [] })).toThrow('operation 0');
+    expect(() => applyClientOperationsDelta(emptyClientOperations, { first: 0, count: 1, changed: [] })).toThrow('operation 0');
   });
 });

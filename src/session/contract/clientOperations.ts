@@ -6,19 +6,19 @@ import type { RequestId } from '../../raft/types.ts';
 import type { ClientActor, ClientOperation } from '../../trace/client.ts';
 
 /** The number of client operations that a frame holds: about a minute's worth with a few busy clients. */
-export const MAX_FRAME_OPERATIONS = 400;
+export const MAX_RECENT_CLIENT_OPERATIONS = 400;
 
 /** The newest client operations up to the cursor, in the order in which they started. */
-export interface OperationsFrame {
+export interface RecentClientOperations {
   /** The zero-based position of `list[0]` among all operations of the run. */
   readonly first: number;
   readonly list: readonly ClientOperation[];
 }
 
-export const emptyOperationsFrame: OperationsFrame = { first: 0, list: [] };
+export const emptyClientOperations: RecentClientOperations = { first: 0, list: [] };
 
 /** The difference between two `OperationsFrame`s. `first` and `count` give the range of the new one. */
-export interface OperationsDelta {
+export interface ClientOperationsDelta {
   readonly first: number;
   readonly count: number;
   /** New and changed operations, each with its position in the run. The receiver already has all others. */
@@ -32,13 +32,13 @@ export function toClientFrame(client: ClientActor): ClientActor {
 }
 
 /** Returns the last `MAX_FRAME_OPERATIONS` operations. The objects are not copied, so unchanged ones keep their identity. */
-export function newestOperations(all: readonly ClientOperation[]): OperationsFrame {
-  const first = Math.max(0, all.length - MAX_FRAME_OPERATIONS);
+export function newestClientOperations(all: readonly ClientOperation[]): RecentClientOperations {
+  const first = Math.max(0, all.length - MAX_RECENT_CLIENT_OPERATIONS);
   return { first, list: all.slice(first) };
 }
 
 /** Computes the delta that turns `before` into `after`. Operations are compared by identity. */
-export function diffOperations(before: OperationsFrame, after: OperationsFrame): OperationsDelta {
+export function diffClientOperations(before: RecentClientOperations, after: RecentClientOperations): ClientOperationsDelta {
   const { first, list } = after;
   const changed = list.flatMap((operation, i) =>
     before.list[first + i - before.first] === operation ? [] : [[first + i, operation] as const],
@@ -50,7 +50,10 @@ export function diffOperations(before: OperationsFrame, after: OperationsFrame):
  * Applies a delta from `diffOperations` to the operations that the page holds.
  * @throws if `held` lacks an operation that the delta treats as unchanged
  */
-export function applyOperationsDelta(held: OperationsFrame, { first, count, changed }: OperationsDelta): OperationsFrame {
+export function applyClientOperationsDelta(
+  held: RecentClientOperations,
+  { first, count, changed }: ClientOperationsDelta,
+): RecentClientOperations {
   const changedByPosition = new Map(changed);
   const list = Array.from({ length: count }, (_, i) => {
     const operation = changedByPosition.get(first + i) ?? held.list[first + i - held.first];
@@ -61,6 +64,6 @@ export function applyOperationsDelta(held: OperationsFrame, { first, count, chan
 }
 
 /** Returns the ids of the requests that automatic clients sent for the operations in this frame. */
-export function automaticRequestIds({ list }: OperationsFrame): ReadonlySet<RequestId> {
+export function autoClientRequestIds({ list }: RecentClientOperations): ReadonlySet<RequestId> {
   return new Set(list.flatMap(({ requests }) => requests));
 }

@@ -9,15 +9,15 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { CommandResult } from './engineProtocol.ts';
-import type { RefusedCommand, SetupChange } from './comparison.ts';
-import type { DryRunResult, NodeChange } from './dryRun.ts';
+import type { CommandResultIds } from './engineProtocol.ts';
+import type { SecondClusterRefusedCommand, ComparisonSetupChange } from './comparison.ts';
+import type { DryRunResult, NodeRoleChange } from './dryRun.ts';
 import type { Frame } from './frame.ts';
 import type { RunStory } from './runStory.ts';
-import type { HandlerRunQuery, HandlerRun } from './pageCode.ts';
+import type { HandlerTraceQuery, HandlerExecutionTrace } from './pageCode.ts';
 
 /** The item that the user has selected. All views of a cluster share one selection. */
-export type Selection =
+export type ClusterSelection =
   | { readonly kind: 'node'; readonly node: NodeId }
   | { readonly kind: 'message'; readonly message: MessageId }
   | { readonly kind: 'entry'; readonly node: NodeId; readonly index: LogIndex }
@@ -25,10 +25,10 @@ export type Selection =
   | { readonly kind: 'link'; readonly a: NodeId; readonly b: NodeId };
 
 /** Describes how the second cluster of a comparison is derived from the first. */
-export interface ClusterDerivation {
-  readonly change: SetupChange;
+export interface SecondClusterDerivation {
+  readonly change: ComparisonSetupChange;
   /** Commands of the first cluster that this cluster could not carry out, oldest first. */
-  readonly refused: readonly RefusedCommand[];
+  readonly refused: readonly SecondClusterRefusedCommand[];
 }
 
 /** The state of one cluster that the UI renders: its setup, the current frame, nearby events and the selection. */
@@ -46,14 +46,14 @@ export interface ClusterState {
   readonly frame: Frame;
   readonly events: readonly TraceEvent[];
   /** Each node's status, role and term before the first of `events`, followed by every later change in order. */
-  readonly changes: readonly NodeChange[];
-  readonly selection: Selection | null;
+  readonly changes: readonly NodeRoleChange[];
+  readonly selection: ClusterSelection | null;
   /** Null for the page's first cluster, which is not derived from another. */
-  readonly derived: ClusterDerivation | null;
+  readonly derived: SecondClusterDerivation | null;
 }
 
 /** One simulated cluster as UI components use it: a store to read, and methods that act on its run or query its engine. */
-export interface Cluster {
+export interface ClusterHandle {
   /** Only the cluster writes to this store. UI features read it with selectors. */
   readonly store: StoreApi<ClusterState>;
 
@@ -61,7 +61,7 @@ export interface Cluster {
    * Records and carries out a command at the displayed moment. If that moment is in the past, this starts a new branch. Resolves
    * once the result is displayed, with null if the command did not become part of the run (the page has then shown the reason).
    */
-  command(command: RunCommand): Promise<CommandResult | null>;
+  command(command: RunCommand): Promise<CommandResultIds | null>;
   /** Moves the cursor to just after `event`. With `time`, the clock also advances to that time, but not beyond the next event. */
   seekEvent(event: EventId, time?: VirtualMs): void;
   /**
@@ -75,7 +75,7 @@ export interface Cluster {
    * Returns the lines of user code that ran in an event, or that created a message. Null if none ran. Rejects if the engine
    * cannot answer.
    */
-  handlerRun(of: HandlerRunQuery): Promise<HandlerRun | null>;
+  handlerRun(of: HandlerTraceQuery): Promise<HandlerExecutionTrace | null>;
   /** Exports the run so far as a scenario document. Rejects with a user-facing message if that is impossible or was cancelled. */
   exportScenario(): Promise<string>;
   /**
@@ -85,5 +85,5 @@ export interface Cluster {
    */
   exportSchedule(event: EventId | null): Promise<string>;
   /** Sets the selection, or clears it with null. The page has at most one selected item across both clusters. */
-  select(selection: Selection | null): void;
+  select(selection: ClusterSelection | null): void;
 }

@@ -5,10 +5,10 @@ import type { RaftOptions } from '../../raft/types.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { RefusalReason } from './refusalReason.ts';
+import type { EngineRefusalReason } from './refusalReason.ts';
 
 /** The settings in which the second cluster of a comparison differs from the first, usually a single Raft option. */
-export interface SetupChange {
+export interface ComparisonSetupChange {
   readonly options?: Partial<RaftOptions>;
   readonly bugs?: readonly string[];
   /** If set, every node runs the built-in Raft instead of the user's code. */
@@ -16,7 +16,7 @@ export interface SetupChange {
 }
 
 /** Returns a copy of `setup` with `change` applied. The seed, nodes, network and disks stay the same. */
-export function applySetupChange(setup: RunSetup, change: SetupChange): RunSetup {
+export function applySetupChange(setup: RunSetup, change: ComparisonSetupChange): RunSetup {
   const { cluster } = setup;
   return {
     ...setup,
@@ -30,7 +30,7 @@ export function applySetupChange(setup: RunSetup, change: SetupChange): RunSetup
 }
 
 /** A run as far as it has been simulated, including the part after the cursor. */
-export interface PlayedRun {
+export interface RunSimulatedSoFar {
   readonly setup: RunSetup;
   readonly title: string | null;
   readonly commands: readonly RecordedCommand[];
@@ -44,12 +44,12 @@ export interface PlayedRun {
 }
 
 /** A command from the first cluster of a comparison that the second cluster could not carry out. */
-export interface RefusedCommand {
+export interface SecondClusterRefusedCommand {
   /** The command's zero-based position in the first cluster's run. */
   readonly index: number;
   readonly time: VirtualMs;
   readonly command: RunCommand;
-  readonly reason: RefusalReason;
+  readonly reason: EngineRefusalReason;
 }
 
 /** Counters accumulated from the start of a run up to some moment. Times are in virtual ms. */
@@ -82,14 +82,14 @@ export const emptyRunMetrics: RunMetrics = {
  * of the virtual time, the number of commands applied, and the number of events at this same time since the last command (null
  * means all that were due).
  */
-export interface Moment {
+export interface PortableRunMoment {
   readonly time: VirtualMs;
   readonly commands: number;
   readonly events: number | null;
 }
 
-export const startMoment: Moment = { time: 0, commands: 0, events: null };
+export const runStartMoment: PortableRunMoment = { time: 0, commands: 0, events: null };
 
-export function isSameMoment(a: Moment, b: Moment): boolean {
+export function isSameMoment(a: PortableRunMoment, b: PortableRunMoment): boolean {
   return a.time === b.time && a.commands === b.commands && a.events === b.events;
 }

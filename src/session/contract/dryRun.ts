@@ -9,7 +9,7 @@ import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 
 /** A node's status, role and term. For a node that is down, `term` is the term on its disk. */
-export interface NodeSummary {
+export interface NodeRoleSummary {
   readonly node: NodeId;
   readonly status: ObservedNode['status'];
   readonly role: Role;
@@ -17,18 +17,18 @@ export interface NodeSummary {
 }
 
 /** A node's status, role and term from event `event` onwards. */
-export interface NodeChange extends NodeSummary {
+export interface NodeRoleChange extends NodeRoleSummary {
   /** True for a stale leader, which can no longer commit (see facts/whoLeads.ts). */
   readonly old: boolean;
   readonly event: EventId;
 }
 
-export function summarizeNode({ id, status, node, disk }: ObservedNode): NodeSummary {
+export function summarizeNodeRole({ id, status, node, disk }: ObservedNode): NodeRoleSummary {
   return { node: id, status, role: node?.role ?? 'follower', term: node?.currentTerm ?? disk.currentTerm };
 }
 
 /** The node fields that a dry run reports before and after the step, so that the user can see what would change. */
-export interface DryRunNodeState extends NodeSummary {
+export interface DryRunNodeState extends NodeRoleSummary {
   readonly votedFor: NodeId | null;
   readonly lastIndex: LogIndex;
   readonly commitIndex: LogIndex;

@@ -21,16 +21,16 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { ResolvedStory } from '../../trace/scenario.ts';
 import type { TraceChecksums } from '../../trace/traceChecksums.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { Moment, PlayedRun, RefusedCommand } from './comparison.ts';
+import type { PortableRunMoment, RunSimulatedSoFar, SecondClusterRefusedCommand } from './comparison.ts';
 import type { DryRunResult } from './dryRun.ts';
-import type { BranchInfo, Frame } from './frame.ts';
+import type { RunBranchInfo, Frame } from './frame.ts';
 import type { RunStory } from './runStory.ts';
-import type { InspectionQuery, InspectionResult } from './inspection.ts';
-import type { NoticeFact } from './notice.ts';
-import type { OperationsDelta } from './clientOperations.ts';
-import type { BranchPlan, HandlerRunQuery, HandlerRun } from './pageCode.ts';
-import type { RefusalReason } from './refusalReason.ts';
-import type { EventsDelta, NodeDelta } from './runUpdates.ts';
+import type { EngineQuery, EngineQueryResult } from './inspection.ts';
+import type { UserNoticeFact } from './notice.ts';
+import type { ClientOperationsDelta } from './clientOperations.ts';
+import type { BranchReplayPlan, HandlerTraceQuery, HandlerExecutionTrace } from './pageCode.ts';
+import type { EngineRefusalReason } from './refusalReason.ts';
+import type { EventWindowDelta, NodeDelta } from './runUpdates.ts';
 
 /** A request from the page to the engine. The engine answers each request once, in order. */
 export type EngineRequest =
@@ -56,9 +56,9 @@ export type EngineRequest =
   | { readonly op: 'part'; readonly time?: VirtualMs }
   | { readonly op: 'branch'; readonly branch: number }
   /** Opens the second run of a comparison: the commands of `run` under a different `setup`. */
-  | { readonly op: 'twin'; readonly run: PlayedRun; readonly setup: RunSetup }
+  | { readonly op: 'twin'; readonly run: RunSimulatedSoFar; readonly setup: RunSetup }
   /** Moves the second run of a comparison to a moment of the first. */
-  | { readonly op: 'follow'; readonly moment: Moment }
+  | { readonly op: 'follow'; readonly moment: PortableRunMoment }
   /** Opens a run that the page has saved, for example after the previous engine died. */
   | { readonly op: 'reopen'; readonly run: SavedRun }
   /**
@@ -69,8 +69,8 @@ export type EngineRequest =
       readonly op: 'remake';
       readonly run: SavedRun;
       readonly setup: RunSetup;
-      readonly plans: readonly BranchPlan[] | null;
-      readonly moment: Moment;
+      readonly plans: readonly BranchReplayPlan[] | null;
+      readonly moment: PortableRunMoment;
       readonly endInInstant: number | null;
     }
   /** Sent after a `lost` reply, so that the engine records the lost node processes in the run. */
@@ -84,14 +84,14 @@ export type EngineRequest =
   /** Dry-runs each input against the displayed state, at virtual time `time`. */
   | { readonly op: 'foresee'; readonly what: readonly HypotheticalInput[]; readonly time: VirtualMs }
   /** Returns the trace of the user code that ran in an event, or that created a message. */
-  | { readonly op: 'handlerRun'; readonly of: HandlerRunQuery }
+  | { readonly op: 'handlerRun'; readonly of: HandlerTraceQuery }
   /** Computes how an event would have turned out with a known bug switched on. */
   | { readonly op: 'eventWith'; readonly event: EventId; readonly bug: string }
   /** A read-only query from a program that drives the page, such as a Playwright test. */
-  | { readonly op: 'inspect'; readonly question: InspectionQuery };
+  | { readonly op: 'inspect'; readonly question: EngineQuery };
 
 /** The engine requests that are answered with an `EngineUpdate`, as opposed to read-only queries. */
-export type UpdateRequest = Exclude<
+export type EngineUpdateRequest = Exclude<
   EngineRequest,
   { op: 'export' | 'schedule' | 'played' | 'foresee' | 'eventWith' | 'handlerRun' | 'inspect' }
 >;
@@ -103,13 +103,13 @@ export interface IssuedCommand {
 }
 
 /** Identifies the event that a command produced and, if the command sent a request to a node, that request. */
-export interface CommandResult {
+export interface CommandResultIds {
   readonly event: EventId;
   readonly request: RequestId | null;
 }
 
 /** A request to the engine, with the number that its replies will carry. */
-export interface EngineCall {
+export interface NumberedEngineRequest {
   readonly call: number;
   readonly request: EngineRequest;
 }
@@ -142,7 +142,7 @@ export interface SavedRun {
   readonly events: EventId;
 }
 
-export interface SavedBranch extends BranchInfo {
+export interface SavedBranch extends RunBranchInfo {
   readonly commands: readonly RecordedCommand[];
   /** Hashes of the branch's events when it was saved, used to detect that a later version replays it differently. Absent if unknown. */
   readonly marks?: TraceChecksums;
@@ -158,9 +158,9 @@ export interface EngineUpdate {
   readonly frame: Partial<Omit<Frame, 'nodes' | 'operations'>>;
   /** One delta per node, in cluster order. Null for an unchanged node. */
   readonly nodes: readonly (NodeDelta | null)[];
-  readonly events: EventsDelta | null;
+  readonly events: EventWindowDelta | null;
   /** Changes to the operations of the automatic clients. */
-  readonly operations?: OperationsDelta;
+  readonly operations?: ClientOperationsDelta;
   /** Present if a different run, or the same run with a different setup, is displayed from this update on. */
   readonly setup?: RunSetup;
   /** Set by the page, never by the engine: despite the new `setup`, the user sees this as the same run (only its code changed). */
@@ -171,19 +171,19 @@ export interface EngineUpdate {
   /** Notices for the user, such as a failed `expect` step of a scenario. */
   readonly remarks?: readonly EngineNotice[];
   /** The result of each issued command, in order. Null for a command that did not become part of the run. */
-  readonly results?: readonly (CommandResult | null)[];
+  readonly results?: readonly (CommandResultIds | null)[];
   /** The issued commands that could not be carried out, with the reasons. */
   readonly refusals?: readonly IssuedCommandRefusal[];
   /** For the second run of a comparison: the first run's commands that could not be carried out in it. */
-  readonly refused?: readonly RefusedCommand[];
+  readonly refused?: readonly SecondClusterRefusedCommand[];
   /** Changes to the recorded commands of the current branch. */
   readonly commands?: CommandsDelta;
   /** Hashes of the current branch's events so far. */
   readonly marks?: TraceChecksums;
   /** Node processes that died for a reason outside the simulation, such as the browser closing a worker. */
-  readonly lost?: readonly LostNodeProcess[];
+  readonly lost?: readonly DeadNodeWorker[];
   /** Present after a `remake` request: the plan and the resulting commands of each branch. */
-  readonly remade?: { readonly plans: readonly BranchPlan[] } & SavedRunCommands;
+  readonly remade?: { readonly plans: readonly BranchReplayPlan[] } & SavedRunCommands;
   /** Present if a command in the past started a new branch: the previous branch, and the point at which it was left. */
   readonly left?: { readonly branch: number; readonly afterEvents: EventId; readonly at: VirtualMs };
 }
@@ -212,7 +212,7 @@ export type EncodedUpdate = Omit<EngineUpdate, 'frame' | 'nodes' | 'events'> & {
 export interface IssuedCommandRefusal {
   /** The command's position in the request. */
   readonly at: number;
-  readonly reason: RefusalReason;
+  readonly reason: EngineRefusalReason;
 }
 
 /** A change to a list of recorded commands: keep the first `kept` commands, then append `then`. */
@@ -222,7 +222,7 @@ export interface CommandsDelta {
 }
 
 /** A node's worker that died for a reason outside the simulation. */
-export interface LostNodeProcess {
+export interface DeadNodeWorker {
   readonly node: NodeId;
   readonly reason: string;
   /** True if the node was running, in which case the loss is recorded as a crash. False if it was about to start and never did. */
@@ -231,14 +231,14 @@ export interface LostNodeProcess {
 
 export interface EngineNotice {
   readonly tone: 'info' | 'good' | 'bad';
-  readonly fact: NoticeFact;
+  readonly fact: UserNoticeFact;
 }
 
 /** A message from the engine to the page. Most are replies to the call numbered `call`. */
 export type EngineReply =
   | { readonly call: number; readonly update: EncodedUpdate }
   | { readonly call: number; readonly exported: string }
-  | { readonly call: number; readonly played: PlayedRun }
+  | { readonly call: number; readonly played: RunSimulatedSoFar }
   /** A progress report, sent periodically during a slow call. The final reply is still to come. */
   | { readonly call: number; readonly progress: WorkProgress }
   /** The call was cancelled, and nothing has changed. */
@@ -248,10 +248,10 @@ export type EngineReply =
   /** The event as it would be with the bug. Null if the bug makes no difference. */
   | { readonly call: number; readonly other: TraceEvent | null }
   /** The trace of the user code. Null if none ran. */
-  | { readonly call: number; readonly ran: HandlerRun | null }
-  | { readonly call: number; readonly inspected: InspectionResult }
+  | { readonly call: number; readonly ran: HandlerExecutionTrace | null }
+  | { readonly call: number; readonly inspected: EngineQueryResult }
   /** The request was refused, and nothing has changed. */
-  | { readonly call: number; readonly refused: RefusalReason }
+  | { readonly call: number; readonly refused: EngineRefusalReason }
   /** The engine hit an internal error. */
   | { readonly call: number; readonly failed: string }
   /** The reply to a ping. Any other reply also shows that the engine is alive. */
@@ -266,7 +266,7 @@ export type DecodedEngineReply =
 
 /** The transport between page and engine: a Web Worker in the browser, or direct function calls in tests. */
 export interface EngineChannel {
-  send(message: EngineCall | EngineCancel | EnginePing): void;
+  send(message: NumberedEngineRequest | EngineCancel | EnginePing): void;
   onReply(listener: (answer: EngineReply) => void): void;
   onDeath(listener: (reason: string) => void): void;
   /** Terminates the engine's worker and the workers that it started, even if they are busy. */

@@ -9,8 +9,8 @@ import type { Envelope, ObservedNode, RequestRecord } from '../../trace/event.ts
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RuleFirings } from '../../trace/noteRanking.ts';
 import type { Violation } from '../../trace/verdict.ts';
-import type { RunMetrics, Moment } from './comparison.ts';
-import type { OperationsFrame } from './clientOperations.ts';
+import type { RunMetrics, PortableRunMoment } from './comparison.ts';
+import type { RecentClientOperations } from './clientOperations.ts';
 
 /**
  * An immutable snapshot of one node for the UI. An unchanged node is the same object from frame to frame. A node that is down has
@@ -43,7 +43,7 @@ export interface NodeFrame {
    */
   readonly configIndex: LogIndex;
   /** The snapshot that replaces the entries up to `snapshotIndex`, or null if there is none (paper §7). */
-  readonly snapshot: SnapshotFrame | null;
+  readonly snapshot: NodeSnapshotFrame | null;
   /** Whether the snapshot is on disk. Until it is, a crash restores the entries that it replaces. */
   readonly snapshotDurable: boolean;
   /** A snapshot that the node is receiving in chunks (paper §7). */
@@ -92,7 +92,7 @@ export interface NodeFrame {
 }
 
 /** Describes one branch of a run. A command issued in the past starts a new branch, and the old future remains as another branch. */
-export interface BranchInfo {
+export interface RunBranchInfo {
   readonly id: number;
   /** The time at which this branch forked from its parent; 0 for the first branch. */
   readonly partedAt: VirtualMs;
@@ -150,7 +150,7 @@ export interface Frame {
   /** The automatic clients in the order in which they started, including those that have stopped. */
   readonly clients: readonly ClientActor[];
   /** The newest operations of the automatic clients. */
-  readonly operations: OperationsFrame;
+  readonly operations: RecentClientOperations;
   readonly invariants: readonly InvariantStatus[];
   /** The real invariant statuses, even while `hidesConclusions` empties `invariants`. For logic only; never display them. */
   readonly unmaskedInvariants?: readonly InvariantStatus[];
@@ -181,8 +181,8 @@ export interface Frame {
   /** Since when no node has led a majority and no command has interfered with the cluster. Absent or null if there is a leader. */
   readonly leaderlessSince?: VirtualMs | null;
   /** The cursor in a form that also applies to another run with the same commands. */
-  readonly moment: Moment;
-  readonly branches: readonly BranchInfo[];
+  readonly moment: PortableRunMoment;
+  readonly branches: readonly RunBranchInfo[];
   readonly branch: number;
 }
 
@@ -192,7 +192,7 @@ export interface Frame {
  * The size and configuration of a node's snapshot. `bytes` counts the characters of its serialised text (paper §7, dissertation
  * chapter 5).
  */
-export interface SnapshotFrame {
+export interface NodeSnapshotFrame {
   readonly bytes: number;
   readonly keys: number;
   readonly sessions: number;

@@ -12,7 +12,7 @@ import type { EventId } from '../../trace/ids.ts';
 import type { Json, ScenarioState } from '../../trace/scenario.ts';
 
 /** Maps the name of each engine query to its argument (`given`) and its result (`answer`). */
-export interface InspectionTable {
+export interface EngineQueryTable {
   /** Computes what a scenario step would do at the displayed moment. */
   readonly plan: { readonly given: Exclude<ScenarioAction, { kind: 'expect' }>; readonly answer: ScenarioStepPlan };
   /** Lists the differences between the current state and a scenario's `expect` step. */
@@ -21,16 +21,16 @@ export interface InspectionTable {
     readonly answer: readonly ExpectationMismatch[];
   };
   /** Collects the evidence for a verdict on the run. The argument is the text of the scenario that the run was opened from, if any. */
-  readonly audit: { readonly given: string | null; readonly answer: RunAudit };
+  readonly audit: { readonly given: string | null; readonly answer: RunPropertyEvidence };
   /** Looks up a client request by id or, given null, the oldest pending request. */
   readonly request: { readonly given: RequestId | null; readonly answer: RequestRecord | null };
-  readonly faults: { readonly given: null; readonly answer: FaultsOutsideFrame };
+  readonly faults: { readonly given: null; readonly answer: HiddenClusterFaults };
 }
 
-export type InspectionQuery = {
-  [Of in keyof InspectionTable]: { readonly of: Of; readonly given: InspectionTable[Of]['given'] };
-}[keyof InspectionTable];
-export type InspectionResult = InspectionTable[keyof InspectionTable]['answer'];
+export type EngineQuery = {
+  [Of in keyof EngineQueryTable]: { readonly of: Of; readonly given: EngineQueryTable[Of]['given'] };
+}[keyof EngineQueryTable];
+export type EngineQueryResult = EngineQueryTable[keyof EngineQueryTable]['answer'];
 
 /** The commands that one scenario step would issue at the displayed moment. */
 export interface ScenarioStepPlan {
@@ -42,7 +42,7 @@ export interface ScenarioStepPlan {
 }
 
 /** The evidence needed to decide whether Raft's properties hold in a run up to the displayed moment. */
-export interface RunAudit extends Pick<ScenarioState, 'violations' | 'linearizable'> {
+export interface RunPropertyEvidence extends Pick<ScenarioState, 'violations' | 'linearizable'> {
   readonly stops: readonly NodeException[];
   /** The number of recorded commands after the displayed moment. */
   readonly commandsAhead: number;
@@ -59,7 +59,7 @@ export interface RunAudit extends Pick<ScenarioState, 'violations' | 'linearizab
 }
 
 /** Conditions that can keep a cluster from making progress but are not visible in a `Frame`. */
-export interface FaultsOutsideFrame {
+export interface HiddenClusterFaults {
   /** Nodes that are currently down because they threw an error. */
   readonly stops: readonly NodeException[];
   readonly isDiskManual: boolean;

@@ -6,23 +6,23 @@ import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { TraceDivergence } from '../../trace/traceChecksums.ts';
-import type { BranchInfo } from './frame.ts';
-import type { FailureReason, MemberActionBlocker, RefusalReason, RequestRefusal } from './refusalReason.ts';
+import type { RunBranchInfo } from './frame.ts';
+import type { RefusalOrErrorMessage, MemberActionBlocker, EngineRefusalReason, ClientRequestRefusal } from './refusalReason.ts';
 
 /** The content of a notice, before it is put into words. A `reason` that is a string is an error message. */
-export type NoticeFact =
+export type UserNoticeFact =
   /** A scenario was opened. `name` is the name in its document. */
   | { readonly kind: 'opened'; readonly name: string | null; readonly events: EventId }
   /** An `expect` step of the scenario found a different value. */
   | { readonly kind: 'mismatch'; readonly step: number; readonly path: string; readonly expected: string; readonly got: string }
   | { readonly kind: 'stepFailed'; readonly step: number; readonly reason: StepFailureReason }
   | { readonly kind: 'stepBroke'; readonly step: number; readonly node: NodeId; readonly reason: string }
-  | { readonly kind: 'documentRefused'; readonly document: string; readonly reason: RefusalReason }
+  | { readonly kind: 'documentRefused'; readonly document: string; readonly reason: EngineRefusalReason }
   /** A command or request was refused. `refusedByA` means by the first cluster of a comparison. */
-  | { readonly kind: 'refused' | 'refusedByA'; readonly reason: RefusalReason }
-  | { readonly kind: 'onlyInA'; readonly command: RunCommand; readonly reason: RefusalReason }
+  | { readonly kind: 'refused' | 'refusedByA'; readonly reason: EngineRefusalReason }
+  | { readonly kind: 'onlyInA'; readonly command: RunCommand; readonly reason: EngineRefusalReason }
   /** After a rebuild with different code, `count` commands could not be replayed. `command` is the first of them. */
-  | { readonly kind: 'leftOut'; readonly command: RunCommand; readonly reason: RefusalReason; readonly count: number }
+  | { readonly kind: 'leftOut'; readonly command: RunCommand; readonly reason: EngineRefusalReason; readonly count: number }
   | { readonly kind: 'noLeaderToCrash'; readonly inB: boolean }
   /** In a comparison, the crashed node is not the second cluster's leader. `leader` is that cluster's leader. */
   | { readonly kind: 'crashesFollowerInB'; readonly crashed: NodeId; readonly leader: NodeId | null }
@@ -30,23 +30,23 @@ export type NoticeFact =
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'undone' | 'redone'; readonly commands: readonly RunCommand[] }
   | { readonly kind: 'nothingToUndo' | 'nothingToRedo' }
-  | StorageNoticeFact
+  | RunStorageNoticeFact
   /** The autopilot cannot run because the run is in manual mode. */
   | { readonly kind: 'autopilotNeedsTime' }
   /** The open homework task does not allow the command. */
   | { readonly kind: 'forbiddenByTask' }
   | { readonly kind: 'freshEngine' }
   | { readonly kind: 'processLost' | 'processNotStarted'; readonly node: NodeId; readonly reason: string }
-  | { readonly kind: 'twinNotStarted' | 'twinLost'; readonly reason: FailureReason }
+  | { readonly kind: 'twinNotStarted' | 'twinLost'; readonly reason: RefusalOrErrorMessage }
   | { readonly kind: 'twinSilent'; readonly seconds: number }
   /** These nodes are not part of any configuration. */
   | { readonly kind: 'outside'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'notNow'; readonly node: NodeId; readonly reason: MemberActionBlocker }
   /** The page has switched to another branch. */
-  | ({ readonly kind: 'onBranch' } & Pick<BranchInfo, 'id' | 'begunBy'>)
+  | ({ readonly kind: 'onBranch' } & Pick<RunBranchInfo, 'id' | 'begunBy'>)
   | { readonly kind: 'outcomeUnknown'; readonly node: NodeId; readonly reason: RequestFailureReason | null }
   /** A node refused a client's request. */
-  | ({ readonly kind: 'requestRefused' } & RequestRefusal)
+  | ({ readonly kind: 'requestRefused' } & ClientRequestRefusal)
   | { readonly kind: 'noClientActs' }
   /** A newer version of the site is available. */
   | { readonly kind: 'newerVersion' };
@@ -68,15 +68,15 @@ export interface SavedRunName {
 }
 
 /** A position in a run for display: a virtual time, or an event number in manual mode. */
-export type CursorPosition = { readonly time: VirtualMs } | { readonly event: EventId };
+export type RunCursorPosition = { readonly time: VirtualMs } | { readonly event: EventId };
 
 /** The notices about saving runs in the browser and restoring them. */
-export type StorageNoticeFact =
+export type RunStorageNoticeFact =
   /** The page has restored the run that was open on the last visit. */
-  | { readonly kind: 'whereYouWere'; readonly at: CursorPosition; readonly branches: number }
+  | { readonly kind: 'whereYouWere'; readonly at: RunCursorPosition; readonly branches: number }
   /** Undo has reopened a run that another run had replaced. */
   | { readonly kind: 'backIn'; readonly title: string | null }
-  | { readonly kind: 'keptNotOpened'; readonly reason: FailureReason }
+  | { readonly kind: 'keptNotOpened'; readonly reason: RefusalOrErrorMessage }
   /** The saved run replays differently from how it ran in the version that saved it. */
   | ({ readonly kind: 'playsDifferently' } & TraceDivergence)
   /** Runs cannot be saved, because browser storage is unavailable (`noPlace`) or full. */

@@ -8,11 +8,11 @@ import type { VirtualMs } from '../../trace/ids.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { SavedRun } from './engineProtocol.ts';
-import type { Cluster } from './cluster.ts';
-import type { SetupChange } from './comparison.ts';
+import type { ClusterHandle } from './cluster.ts';
+import type { ComparisonSetupChange } from './comparison.ts';
 import type { UserCodeControls } from './pageCode.ts';
-import type { FailureReason } from './refusalReason.ts';
-import type { AutopilotPace, Notice, NoticeAction, PageState, StageTool, ThemeChoice } from './pageState.ts';
+import type { RefusalOrErrorMessage } from './refusalReason.ts';
+import type { AutopilotFaultRate, Notice, NoticeAction, PageState, StagePointerTool, ThemeChoice } from './pageState.ts';
 
 /** The displayed virtual time. It advances smoothly between the engine's updates, so that animations can follow it. */
 export interface PlaybackClock {
@@ -37,13 +37,13 @@ export interface RunSwitchListener {
 }
 
 /** Controls everything that is not specific to one cluster: playback, opening runs, comparisons, tools and notices. */
-export interface Page {
+export interface PageController {
   /** Only the page writes to this store. UI features read it with selectors. */
   readonly store: StoreApi<PageState>;
   /** The clock that all clusters share. */
   readonly clock: PlaybackClock;
   /** The main cluster, which always exists. During a comparison, `PageState.second` holds another one derived from it. */
-  readonly first: Cluster;
+  readonly first: ClusterHandle;
 
   play(): void;
   pause(): void;
@@ -89,12 +89,12 @@ export interface Page {
    * Opens a saved run, paused at its saved position. Resolves to null on success, or to the reason for failure, in which case
    * nothing has changed.
    */
-  openSavedRun(run: SavedRun): Promise<FailureReason | null>;
+  openSavedRun(run: SavedRun): Promise<RefusalOrErrorMessage | null>;
   /**
    * Reopens the current run from its start with `change` applied. The new run has the same seed and the same commands at the same
    * moments, and is simulated as far as the old one was.
    */
-  rerun(change: SetupChange, title: string | null): Promise<boolean>;
+  rerun(change: ComparisonSetupChange, title: string | null): Promise<boolean>;
   /** Returns the controls for runs with user code. Their module is loaded on first use. */
   code(): Promise<UserCodeControls>;
   /** Cancels the long-running request in `PageState.work`, leaving the previous state in place. */
@@ -109,13 +109,13 @@ export interface Page {
    * Starts a comparison: a second cluster with the same seed and commands, but with `change` applied. Later commands go to both
    * clusters. Resolves to false and shows the reason if the second cluster failed to start.
    */
-  compare(change: SetupChange): Promise<boolean>;
+  compare(change: ComparisonSetupChange): Promise<boolean>;
   /** Closes the second cluster and leaves the first unchanged. */
   endComparison(): void;
 
   /** Starts playback with automatic fault injection at this pace. Null switches it off, as does opening another run. */
-  setAutopilot(pace: AutopilotPace | null): void;
-  setTool(tool: StageTool): void;
+  setAutopilot(pace: AutopilotFaultRate | null): void;
+  setTool(tool: StagePointerTool): void;
   setTheme(theme: ThemeChoice): void;
   notify(tone: Notice['tone'], message: Notice['message'], action?: NoticeAction): void;
   dismissNotice(id: number): void;

@@ -4,8 +4,8 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ClusterCode } from '../../trace/run.ts';
-import type { Moment } from './comparison.ts';
-import type { RefusalReason } from './refusalReason.ts';
+import type { PortableRunMoment } from './comparison.ts';
+import type { EngineRefusalReason } from './refusalReason.ts';
 
 /** A run or a command that is on hold until the user allows the code in it to be executed. */
 export interface CodeAwaitingConsent {
@@ -26,13 +26,13 @@ export interface CodeAwaitingConsent {
  * - `stopped`: the code hung and was terminated. The caller must report this.
  * - `failed`: any other failure, which the page has already reported.
  */
-export type RemakeOutcome = 'done' | 'overtaken' | 'stopped' | 'failed';
+export type RemakeWithCodeOutcome = 'done' | 'overtaken' | 'stopped' | 'failed';
 
 /** Selects an execution of user code, either by its event or by a message that it created. */
-export type HandlerRunQuery = { readonly event: EventId } | { readonly message: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'> };
+export type HandlerTraceQuery = { readonly event: EventId } | { readonly message: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'> };
 
 /** One execution of a handler in the user's code, with the lines that ran. */
-export interface HandlerRun {
+export interface HandlerExecutionTrace {
   readonly event: EventId;
   readonly trace: CodeTrace;
   /** The previous and next events in which the same handler ran on the same node. Null if there is none. */
@@ -46,11 +46,11 @@ export interface UserCodeControls {
    * Rebuilds the displayed run with `code`, or with the built-in Raft if it is null. The seed, commands, cursor position,
    * selection and playback state are preserved. Undo, browser history and storage treat the result as the same run.
    */
-  remake(code: ClusterCode | null): Promise<RemakeOutcome>;
+  remake(code: ClusterCode | null): Promise<RemakeWithCodeOutcome>;
 }
 
 /** A recorded command with enough context to issue its equivalent when the run is rebuilt with different code. */
-export interface PlannedCommand {
+export interface CommandReplayPlan {
   readonly time: VirtualMs;
   /** The number of events at this same time since the previous command, as in `Moment.events`. */
   readonly events: number | null;
@@ -63,12 +63,12 @@ export interface PlannedCommand {
    * Why the latest rebuild omitted this command, or null if it was included. `ofOldCode` marks a code change or an error crash,
    * which applied only to the previous code.
    */
-  readonly leftOut: RefusalReason | { readonly kind: 'ofOldCode' } | null;
+  readonly leftOut: EngineRefusalReason | { readonly kind: 'ofOldCode' } | null;
 }
 
 /** The commands of one branch, prepared for replay with different code. */
-export interface BranchPlan {
-  readonly commands: readonly PlannedCommand[];
+export interface BranchReplayPlan {
+  readonly commands: readonly CommandReplayPlan[];
   /** The moment at which the branch forks from its parent. */
-  readonly parts: Moment;
+  readonly parts: PortableRunMoment;
 }

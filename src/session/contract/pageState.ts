@@ -2,19 +2,19 @@
 
 import { defaultNetwork } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { Cluster } from './cluster.ts';
-import { emptyRunMetrics, startMoment } from './comparison.ts';
+import type { ClusterHandle } from './cluster.ts';
+import { emptyRunMetrics, runStartMoment } from './comparison.ts';
 import type { EngineRequest } from './engineProtocol.ts';
 import type { Frame } from './frame.ts';
-import type { NoticeFact, NoticeButtonLabel } from './notice.ts';
-import { emptyOperationsFrame } from './clientOperations.ts';
+import type { UserNoticeFact, NoticeButtonLabel } from './notice.ts';
+import { emptyClientOperations } from './clientOperations.ts';
 import type { CodeAwaitingConsent } from './pageCode.ts';
 
 /** The selected tool, which decides what clicking and dragging do on the cluster diagram (the stage). */
-export type StageTool = 'select' | 'slice' | 'client';
+export type StagePointerTool = 'select' | 'slice' | 'client';
 
 /** How often the autopilot injects random faults. */
-export type AutopilotPace = 'calm' | 'lively' | 'wild';
+export type AutopilotFaultRate = 'calm' | 'lively' | 'wild';
 
 export type ThemeChoice = 'system' | 'light' | 'dark';
 
@@ -23,7 +23,7 @@ export interface Notice {
   readonly id: number;
   readonly tone: 'info' | 'good' | 'bad';
   /** The content: data for the i18n layer to put into words, or a finished sentence. */
-  readonly message: NoticeFact | string;
+  readonly message: UserNoticeFact | string;
   /** The label of the notice's button, which undoes or repairs something, or null for no button. See `Page.runNoticeAction`. */
   readonly action: NoticeButtonLabel | string | null;
 }
@@ -35,12 +35,12 @@ export interface NoticeAction {
 }
 
 /** Describes an engine that has died or stopped responding. The page keeps showing the last frame meanwhile. */
-export type EngineFault =
+export type EngineOutage =
   /** `silent` means that a reply is outstanding and the engine has sent nothing for `seconds`. */
   { readonly is: 'silent'; readonly seconds: number } | { readonly is: 'died'; readonly reason: string };
 
 /** An engine request that is taking long enough for the page to show its progress and offer to cancel it. */
-export interface LongWorkStatus {
+export interface SlowRequestProgress {
   /** The kind of request. */
   readonly op: EngineRequest['op'];
   readonly progress: WorkProgress;
@@ -53,21 +53,21 @@ export interface PageState {
   readonly phase: 'boot' | 'ready' | 'failed';
   readonly failure: string | null;
   /** The engine's fault, or null if the engine is healthy. */
-  readonly trouble: EngineFault | null;
+  readonly trouble: EngineOutage | null;
   /** The second cluster of a comparison, or null if there is no comparison. */
-  readonly second: Cluster | null;
+  readonly second: ClusterHandle | null;
   readonly playing: boolean;
   /** The playback speed in virtual seconds per real second, from 1/1000 to 100. Infinity means as fast as possible. */
   readonly speed: number;
   /** The actual speed, if playback cannot keep up with `speed`. Otherwise null. */
   readonly reachedSpeed: number | null;
   /** The pace of automatic fault injection, or null if it is off. */
-  readonly autopilot: AutopilotPace | null;
-  readonly tool: StageTool;
+  readonly autopilot: AutopilotFaultRate | null;
+  readonly tool: StagePointerTool;
   readonly theme: ThemeChoice;
   readonly notices: readonly Notice[];
   /** The long-running engine request, if any. `Page.cancelWork` cancels it. */
-  readonly work: LongWorkStatus | null;
+  readonly work: SlowRequestProgress | null;
   /** The number of unanswered engine requests (seek, step, command, new run). The page is marked idle only when this is 0. */
   readonly pending: number;
   /** Code that is waiting for the user's permission to run. This can also be set in phase `boot`. */
@@ -112,12 +112,12 @@ export const emptyFrame: Frame = {
   fsyncMs: [0, 0],
   requests: [],
   clients: [],
-  operations: emptyOperationsFrame,
+  operations: emptyClientOperations,
   invariants: [],
   expectedViolations: [],
   metrics: emptyRunMetrics,
   firings: {},
-  moment: startMoment,
+  moment: runStartMoment,
   branches: [],
   branch: 0,
   committedEver: null,

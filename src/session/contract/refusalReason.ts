@@ -7,7 +7,7 @@ import type { StepUnit } from '../../trace/stepUnit.ts';
 import type { CommandRefusal, RunLimit } from '../../trace/command.ts';
 
 /** Why the engine or the page refused a request. A refused request changes nothing. */
-export type RefusalReason =
+export type EngineRefusalReason =
   | CommandRefusal
   | RunLimit
   /** A scenario document is invalid, or an exported one would be. `defect` is the parser's error message. */
@@ -33,7 +33,7 @@ export type RefusalReason =
   | { readonly kind: 'messageGone'; readonly message: MessageId };
 
 /** Why an operation failed: a structured refusal, or the message of an error. */
-export type FailureReason = RefusalReason | string;
+export type RefusalOrErrorMessage = EngineRefusalReason | string;
 
 /** Why a membership change, leadership transfer or snapshot is currently unavailable for a node. */
 export type MemberActionBlocker =
@@ -50,7 +50,7 @@ export type MemberActionBlocker =
   | 'noOtherVoter';
 
 /** Describes a client request that a node refused. */
-export interface RequestRefusal {
+export interface ClientRequestRefusal {
   readonly node: NodeId;
   readonly reason: RequestFailureReason | null;
   /** The section of the Raft paper or dissertation that has the deciding rule. Null if the page no longer has the deciding event. */

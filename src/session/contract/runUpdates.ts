@@ -5,7 +5,7 @@ import type { ClientSession } from '../../raft/state.ts';
 import type { ClientId, DictValue, Entry } from '../../raft/types.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
-import type { NodeChange } from './dryRun.ts';
+import type { NodeRoleChange } from './dryRun.ts';
 import type { NodeFrame } from './frame.ts';
 
 // Node deltas. They must be small enough to be posted sixty times a second.
@@ -93,10 +93,10 @@ function smallFieldsJson(frame: NodeFrame): string {
 
 // A contiguous range of a run's events, with the nodes' states throughout that range.
 
-export interface RunSegment {
+export interface RunEventSegment {
   readonly events: readonly TraceEvent[];
   /** Each node's status, role and term before the first event, followed by every later change in order. */
-  readonly changes: readonly NodeChange[];
+  readonly changes: readonly NodeRoleChange[];
 }
 
 /** The page drops its oldest events when their total `eventMemoryWeight` exceeds this limit. A typical event weighs 1. */
@@ -124,13 +124,13 @@ function payloadWeight(envelope: Envelope | null): number {
  * A change to the page's window of events: keep the events with ids from `keepFrom` to `keepTo` and their node changes, then
  * append the new ones. If `keepTo` is null, nothing is kept.
  */
-export interface EventsDelta extends RunSegment {
+export interface EventWindowDelta extends RunEventSegment {
   readonly keepFrom: EventId;
   readonly keepTo: EventId | null;
 }
 
 /** Applies a delta from the engine to the page's window of events, and returns the new window. */
-export function applyEventsDelta(held: RunSegment, { keepFrom, keepTo, events, changes }: EventsDelta): RunSegment {
+export function applyEventWindowDelta(held: RunEventSegment, { keepFrom, keepTo, events, changes }: EventWindowDelta): RunEventSegment {
   if (keepTo === null) return { events, changes };
   const first = held.events[0]?.id ?? keepTo + 1;
   const kept = held.events.slice(Math.max(0, keepFrom - first), Math.max(0, keepTo - first + 1));
@@ -138,12 +138,12 @@ export function applyEventsDelta(held: RunSegment, { keepFrom, keepTo, events, c
     changes.length === 0 && (held.changes.at(-1)?.event ?? 0) <= keepTo
       ? held.changes
       : [...held.changes.filter(({ event }) => event <= keepTo), ...changes];
-  return { events: [...kept, ...events], changes: keepFrom > first ? trimNodeChanges(known, keepFrom) : known };
+  return { events: [...kept, ...events], changes: keepFrom > first ? trimNodeRoleChanges(known, keepFrom) : known };
 }
 
 /** Trims `changes` for a window that starts at event `first`. Of the earlier changes, only the last one of each node remains. */
-export function trimNodeChanges(changes: readonly NodeChange[], first: EventId): readonly NodeChange[] {
-  const before = new Map<string, NodeChange>();
+export function trimNodeRoleChanges(changes: readonly NodeRoleChange[], first: EventId): readonly NodeRoleChange[] {
+  const before = new Map<string, NodeRoleChange>();
   let at = 0;
   for (let change = changes[0]; change !== undefined && change.event < first; change = changes[(at += 1)]) before.set(change.node, change);
   return before.size === at ? changes : [...before.values(), ...changes.slice(at)];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Envelope } from '../../trace/event.ts';
-import { translateCommand } from './translateCommand.ts';
+import { translateCommandBetweenRuns } from './translateCommand.ts';
 
 const vote = (id: number, to: string, term: number): Envelope => ({
   id,
@@ -14,29 +14,31 @@ const vote = (id: number, to: string, term: number): Envelope => ({
 
 describe('a command about a message', () => {
   it('means the message of the same kind on the same link, whatever its number', () => {
-    const carried = translateCommand({ type: 'drop', message: 7 }, [vote(7, 'S2', 1)], [vote(3, 'S3', 1), vote(4, 'S2', 1)]);
+    const carried = translateCommandBetweenRuns({ type: 'drop', message: 7 }, [vote(7, 'S2', 1)], [vote(3, 'S3', 1), vote(4, 'S2', 1)]);
     expect(carried).toEqual({ command: { type: 'drop', message: 4 } });
   });
 
   it('means the one in the same place among several', () => {
     const here = [vote(1, 'S2', 1), vote(2, 'S2', 1)];
     const there = [vote(11, 'S2', 1), vote(12, 'S2', 1)];
-    expect(translateCommand({ type: 'deliver', message: 2 }, here, there)).toEqual({ command: { type: 'deliver', message: 12 } });
+    expect(translateCommandBetweenRuns({ type: 'deliver', message: 2 }, here, there)).toEqual({
+      command: { type: 'deliver', message: 12 },
+    });
   });
 
   it('means the oldest where there are fewer', () => {
     const here = [vote(1, 'S2', 1), vote(2, 'S2', 1)];
-    expect(translateCommand({ type: 'deliver', message: 2 }, here, [vote(11, 'S2', 1)])).toEqual({
+    expect(translateCommandBetweenRuns({ type: 'deliver', message: 2 }, here, [vote(11, 'S2', 1)])).toEqual({
       command: { type: 'deliver', message: 11 },
     });
   });
 
   it('has no use where no such message is under way: another term is another message', () => {
-    const carried = translateCommand({ type: 'hold', message: 7 }, [vote(7, 'S2', 1)], [vote(7, 'S2', 2)]);
+    const carried = translateCommandBetweenRuns({ type: 'hold', message: 7 }, [vote(7, 'S2', 1)], [vote(7, 'S2', 2)]);
     expect(carried).toEqual({ refused: { kind: 'noSuchMessage', type: 'RequestVoteReply', term: 1, from: 'S1', to: 'S2' } });
   });
 
   it('is the same command when it is about anything else', () => {
-    expect(translateCommand({ type: 'crash', node: 'S1' }, [], [])).toEqual({ command: { type: 'crash', node: 'S1' } });
+    expect(translateCommandBetweenRuns({ type: 'crash', node: 'S1' }, [], [])).toEqual({ command: { type: 'crash', node: 'S1' } });
   });
 });

@@ -5,21 +5,21 @@
 import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/ids.ts';
-import type { RefusalReason } from './refusalReason.ts';
+import type { EngineRefusalReason } from './refusalReason.ts';
 
 /** The command as the other run needs it, or the reason why it has no equivalent there. */
-export type TranslatedCommand = { readonly command: RunCommand } | { readonly refused: RefusalReason };
+export type CommandForOtherRun = { readonly command: RunCommand } | { readonly refused: EngineRefusalReason };
 
 /**
  * Translates `command` from a run with `sourceInFlight` on its network to a run with `targetInFlight`. Commands that target no
  * message are returned unchanged. If several messages are equivalent, the one at the same position among them is chosen, or else
  * the oldest.
  */
-export function translateCommand(
+export function translateCommandBetweenRuns(
   command: RunCommand,
   sourceInFlight: readonly Envelope[],
   targetInFlight: readonly Envelope[],
-): TranslatedCommand {
+): CommandForOtherRun {
   if (!('message' in command)) return { command };
   const original = sourceInFlight.find(({ id }) => id === command.message);
   if (original === undefined) return { refused: { kind: 'messageGone', message: command.message } };

@@ -5,7 +5,7 @@
 import type { NodeId, ReadMode, Term } from '../../raft/types.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ScenarioNodeState, ScenarioDocument, ScenarioState, StepDocument } from '../../trace/scenario.ts';
-import type { HandlerRun } from '../contract/pageCode.ts';
+import type { HandlerExecutionTrace } from '../contract/pageCode.ts';
 
 /** A node's state as the automation API reports it, using the field names of the scenario format. */
 export interface DriverNodeState extends Omit<ScenarioNodeState, 'sessions'> {
@@ -102,7 +102,7 @@ export interface PlaygroundDriver {
   /** Rebuilds the run with this source as its user code (null for the built-in Raft), and stays at the displayed moment. */
   changeCode(text: string | null): Promise<ClusterNow>;
   /** Returns the lines of user code that ran in an event, or null if none did. */
-  handlerRun(event: EventId): Promise<HandlerRun | null>;
+  handlerRun(event: EventId): Promise<HandlerExecutionTrace | null>;
   /** Returns the run up to the displayed moment as the fragment of a share link. */
   link(): Promise<string>;
   /** Returns the run up to the displayed moment as a scenario document. */

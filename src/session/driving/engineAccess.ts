@@ -4,8 +4,8 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
-import type { InspectionQuery, InspectionTable } from '../contract/inspection.ts';
-import type { Page } from '../contract/page.ts';
+import type { EngineQuery, EngineQueryTable } from '../contract/inspection.ts';
+import type { PageController } from '../contract/page.ts';
 import { whileBusy } from '../page/busy.ts';
 import { FirstCluster } from '../page/firstCluster.ts';
 
@@ -13,23 +13,23 @@ import { FirstCluster } from '../page/firstCluster.ts';
  * Sends a read-only query to the first cluster's engine. The page counts as busy until the result arrives.
  * @throws `RefusedError`, `CancelledError` or `EngineFailure`
  */
-export function inspectEngine<Of extends keyof InspectionTable>(
-  page: Page,
+export function inspectEngine<Of extends keyof EngineQueryTable>(
+  page: PageController,
   of: Of,
-  given: InspectionTable[Of]['given'],
-): Promise<InspectionTable[Of]['answer']> {
-  return whileBusy(page.store, () => firstClusterOf(page).engine.inspect({ of, given } as InspectionQuery));
+  given: EngineQueryTable[Of]['given'],
+): Promise<EngineQueryTable[Of]['answer']> {
+  return whileBusy(page.store, () => firstClusterOf(page).engine.inspect({ of, given } as EngineQuery));
 }
 
 /**
  * If the cursor is in the past, starts a branch there without the recorded future. In manual mode, `time` then advances the
  * virtual clock to that time.
  */
-export async function branchAtCursor(page: Page, time?: VirtualMs): Promise<void> {
+export async function branchAtCursor(page: PageController, time?: VirtualMs): Promise<void> {
   await whileBusy(page.store, () => firstClusterOf(page).sendRequest({ op: 'part', ...(time !== undefined && { time }) }));
 }
 
-function firstClusterOf({ first }: Page): FirstCluster {
+function firstClusterOf({ first }: PageController): FirstCluster {
   assert(first instanceof FirstCluster, 'the first cluster has the engine');
   return first;
 }

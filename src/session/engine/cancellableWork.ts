@@ -8,7 +8,7 @@
 
 import type { Resumable } from '../../base/resumable.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { RefusalReason } from '../contract/refusalReason.ts';
+import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 
 /** The number of events that long work simulates between two chances to pause. An event takes a few microseconds. */
 export const EVENTS_PER_YIELD = 64;
@@ -119,9 +119,9 @@ export class CancellableWork {
 /** Thrown inside the engine when a request can't be carried out. The run is left unchanged, and `reason` is sent to the page. */
 export class RequestRefusedError extends Error {
   override readonly name = 'RequestRefusedError';
-  readonly reason: RefusalReason;
+  readonly reason: EngineRefusalReason;
 
-  constructor(reason: RefusalReason) {
+  constructor(reason: EngineRefusalReason) {
     super(reason.kind);
     this.reason = reason;
   }

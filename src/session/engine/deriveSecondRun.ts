@@ -3,9 +3,9 @@ import { startInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { CommandResult } from '../contract/engineProtocol.ts';
-import type { PlayedRun, RefusedCommand } from '../contract/comparison.ts';
-import { translateCommand } from '../contract/translateCommand.ts';
+import type { CommandResultIds } from '../contract/engineProtocol.ts';
+import type { RunSimulatedSoFar, SecondClusterRefusedCommand } from '../contract/comparison.ts';
+import { translateCommandBetweenRuns } from '../contract/translateCommand.ts';
 import type { CancellableWork } from './cancellableWork.ts';
 import { nextCommandResult } from './prepareRun.ts';
 import { currentMoment, type SteppableRun, advanceToMoment } from './moments.ts';
@@ -16,9 +16,9 @@ import { MetricsCounter } from './metricsCounter.ts';
 export interface DerivedRun {
   readonly commands: readonly RecordedCommand[];
   /** For each command of the first run, its result in the second run. Null if the second run refused the command. */
-  readonly results: readonly (CommandResult | null)[];
+  readonly results: readonly (CommandResultIds | null)[];
   /** Commands of the first run that the second run refused. They are not part of `commands`. */
-  readonly refused: readonly RefusedCommand[];
+  readonly refused: readonly SecondClusterRefusedCommand[];
   /** Number of events in the second run at the time when the first run ends. */
   readonly endEvents: EventId;
 }
@@ -27,17 +27,17 @@ export interface DerivedRun {
  * Replays `run` in lockstep with a second run that uses `setup`, and applies each command to both at the same moment. Message ids
  * differ between the runs, so a command about a message is translated to the matching message of the second run.
  */
-export async function deriveSecondRun(run: PlayedRun, setup: RunSetup, work: CancellableWork): Promise<DerivedRun> {
+export async function deriveSecondRun(run: RunSimulatedSoFar, setup: RunSetup, work: CancellableWork): Promise<DerivedRun> {
   const first = createSteppableRun(run.setup, work);
   const second = createSteppableRun(setup, work);
-  const refused: RefusedCommand[] = [];
-  const results: (CommandResult | null)[] = [];
+  const refused: SecondClusterRefusedCommand[] = [];
+  const results: (CommandResultIds | null)[] = [];
   for (const [index, { time, afterEvents, command }] of run.commands.entries()) {
     while (first.simulation.eventCount < afterEvents && (await first.runOne(Infinity)));
     if (first.simulation.now < time) await first.runOne(time);
     const moment = { ...currentMoment(first), commands: second.simulation.commandsDone };
     await advanceToMoment(second, moment, []);
-    const translated = translateCommand(command, first.simulation.inFlight(), second.simulation.inFlight());
+    const translated = translateCommandBetweenRuns(command, first.simulation.inFlight(), second.simulation.inFlight());
     const reason = 'refused' in translated ? translated.refused : second.simulation.checkCommand(translated.command);
     results.push(reason === null ? nextCommandResult(second.simulation, command) : null);
     if (reason !== null) refused.push({ index, time, command, reason });

@@ -27,7 +27,7 @@ import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import { type DryRunResult, type CrashImpact, summarizeNode, type DryRunElection, type DryRunNodeState } from '../contract/dryRun.ts';
+import { type DryRunResult, type CrashImpact, summarizeNodeRole, type DryRunElection, type DryRunNodeState } from '../contract/dryRun.ts';
 import { computeLeadership } from '../facts/whoLeads.ts';
 import { leadershipInputOf } from './leadershipInput.ts';
 import type { BranchHistory } from './history.ts';
@@ -72,7 +72,7 @@ function dryRunNodeStateOf(simulation: Simulation, id: NodeId): DryRunNodeState 
   );
   const { node, disk } = place;
   return {
-    ...summarizeNode(place),
+    ...summarizeNodeRole(place),
     votedFor: node === null ? disk.votedFor : node.votedFor,
     lastIndex: lastIndex(node === null ? disk.log : node.log),
     commitIndex: node?.commitIndex ?? disk.log.snapshotIndex,

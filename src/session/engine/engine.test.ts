@@ -5,7 +5,7 @@ import { type RejectionFacts, rejectionFacts } from '../../scenarios/decode/reje
 import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { IssuedCommand } from '../contract/engineProtocol.ts';
-import type { RefusalReason } from '../contract/refusalReason.ts';
+import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import { RequestRefusedError } from './cancellableWork.ts';
 import { openScenario, exportScenarioText } from './scenarioDocuments.ts';
 import { TestPage, threeNodeSetup } from './page.testkit.ts';
@@ -186,7 +186,7 @@ describe('commands that are given together', () => {
   ] as const) {
     it(`make the run that they make one by one, ${when}, and each has its own refusal`, async () => {
       const one = new TestPage();
-      const reasons: (RefusalReason | undefined)[] = [];
+      const reasons: (EngineRefusalReason | undefined)[] = [];
       for (const each of [one, page]) {
         await each.open();
         await each.play(900);

@@ -23,16 +23,16 @@ import type { StepUnit } from '../../trace/stepUnit.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { Moment, PlayedRun } from '../contract/comparison.ts';
+import type { PortableRunMoment, RunSimulatedSoFar } from '../contract/comparison.ts';
 import type {
-  CommandResult,
+  CommandResultIds,
   EngineNotice,
   EngineUpdate,
   IssuedCommand,
   SavedRun,
   IssuedCommandRefusal,
 } from '../contract/engineProtocol.ts';
-import type { RefusalReason } from '../contract/refusalReason.ts';
+import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import { findNextEvent, findPreviousEvent } from './eventSearch.ts';
 import type { BranchHistory } from './history.ts';
 import { CancellableWork, RequestRefusedError } from './cancellableWork.ts';
@@ -187,7 +187,7 @@ export class Engine {
    * the same as if each command had been sent separately.
    */
   async applyCommands(given: readonly IssuedCommand[]): Promise<EngineUpdate> {
-    const results: (CommandResult | null)[] = [];
+    const results: (CommandResultIds | null)[] = [];
     const refusals: IssuedCommandRefusal[] = [];
     let left: EngineUpdate['left'];
     for (const [at, { command, time }] of given.entries()) {
@@ -211,7 +211,7 @@ export class Engine {
   }
 
   /** Applies one command at virtual time `time`. Returns its result, or the reason why it is refused. */
-  async #applyCommand(command: RunCommand, time: VirtualMs): Promise<CommandResult | RefusalReason> {
+  async #applyCommand(command: RunCommand, time: VirtualMs): Promise<CommandResultIds | EngineRefusalReason> {
     const { simulation: shown } = this.#current;
     const later = time > shown.now;
     // Check a command for a later time on a copy, so that a refusal leaves the real run unchanged.
@@ -259,7 +259,7 @@ export class Engine {
    * Returns the current branch as far as it has been played, including events after the cursor. A comparison derives its second
    * run from this.
    */
-  playedRun(): PlayedRun {
+  playedRun(): RunSimulatedSoFar {
     const { commands, endTime, endEvents, eventsInLastInstant: endInInstant } = this.#run.history;
     return { setup: assertDefined(this.#setup, 'a run'), title: this.#title, commands, endTime, endEvents, endInInstant };
   }
@@ -268,11 +268,11 @@ export class Engine {
    * Moves the cursor to the moment that corresponds to `moment` in another run with the same commands, playing beyond the
    * recorded events if necessary. This keeps the two sides of a comparison in sync.
    */
-  followMoment(moment: Moment): Promise<EngineUpdate> {
+  followMoment(moment: PortableRunMoment): Promise<EngineUpdate> {
     return this.#catchLostNodes(() => this.#followMoment(moment));
   }
 
-  async #followMoment(moment: Moment): Promise<EngineUpdate> {
+  async #followMoment(moment: PortableRunMoment): Promise<EngineUpdate> {
     if (moment.time > this.#run.history.endTime) await this.#nodes.resume();
     const ahead = isMomentAhead(this.#current, moment);
     if (ahead && this.#run.replay === null && moment.events === null && moment.commands === this.#current.simulation.commandsDone) {
@@ -356,7 +356,7 @@ function simulationAt(simulation: Simulation, time: VirtualMs, commands: readonl
  * Returns why `command` is refused: either the simulation can't apply it now, or a scenario document couldn't express it. Null if
  * it is acceptable.
  */
-async function findRefusal(simulation: Simulation, command: RunCommand): Promise<RefusalReason | null> {
+async function findRefusal(simulation: Simulation, command: RunCommand): Promise<EngineRefusalReason | null> {
   const refused = simulation.checkCommand(command);
   if (refused !== null) return refused;
   const { whyCommandNotExportable: whyUntellable } = await import('../../scenarios/exportable.ts');

@@ -9,18 +9,18 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { TraceChecksums } from '../../trace/traceChecksums.ts';
 import type { CommandsDelta, EngineUpdate } from '../contract/engineProtocol.ts';
-import type { BranchInfo, Frame, InvariantStatus, NodeFrame } from '../contract/frame.ts';
+import type { RunBranchInfo, Frame, InvariantStatus, NodeFrame } from '../contract/frame.ts';
 import {
   toClientFrame,
-  newestOperations,
-  emptyOperationsFrame,
-  diffOperations,
-  type OperationsDelta,
-  type OperationsFrame,
+  newestClientOperations,
+  emptyClientOperations,
+  diffClientOperations,
+  type ClientOperationsDelta,
+  type RecentClientOperations,
 } from '../contract/clientOperations.ts';
 import {
-  trimNodeChanges,
-  type EventsDelta,
+  trimNodeRoleChanges,
+  type EventWindowDelta,
   diffNodeFrames,
   type NodeDelta,
   eventMemoryWeight,
@@ -69,7 +69,7 @@ class EventWindow {
    * Returns the change that gives the page the events around `cursor`, or null if it already has them. `replayed` holds the
    * events of the current replay, which need not be simulated again.
    */
-  moveTo(history: BranchHistory, cursor: EventId, replayed: ReplayedEvents | null): EventsDelta | null {
+  moveTo(history: BranchHistory, cursor: EventId, replayed: ReplayedEvents | null): EventWindowDelta | null {
     const { endEvents } = history;
     if (this.#weights === null || !this.#covers(cursor, endEvents)) return this.#rebuild(history, cursor, replayed);
     const before = this.#last;
@@ -82,7 +82,7 @@ class EventWindow {
   }
 
   /** Trims newly loaded events to the window's bounds. */
-  #delta({ keepTo, events, changes }: Omit<EventsDelta, 'keepFrom'>): EventsDelta {
+  #delta({ keepTo, events, changes }: Omit<EventWindowDelta, 'keepFrom'>): EventWindowDelta {
     const isHeld = (event: EventId): boolean => event >= this.#first && event <= this.#last;
     return {
       keepFrom: this.#first,
@@ -106,7 +106,7 @@ class EventWindow {
     return before && joined && cursor >= this.#first - 1;
   }
 
-  #rebuild(history: BranchHistory, cursor: EventId, replayed: ReplayedEvents | null): EventsDelta {
+  #rebuild(history: BranchHistory, cursor: EventId, replayed: ReplayedEvents | null): EventWindowDelta {
     const first = Math.max(1, cursor - EVENTS_BEFORE_CURSOR);
     const { events, changes } = loadEventRange(history, first, Math.min(history.endEvents, cursor + EVENTS_AFTER_CURSOR), replayed);
     this.#first = first;
@@ -114,7 +114,7 @@ class EventWindow {
     this.#weight = 0;
     this.#add(events, cursor);
     this.#dropOldest(cursor);
-    return this.#delta({ keepTo: null, events, changes: trimNodeChanges(changes, this.#first) });
+    return this.#delta({ keepTo: null, events, changes: trimNodeRoleChanges(changes, this.#first) });
   }
 
   /** Appends all events up to `cursor`, and later ones until those fill a quarter of the weight limit. */
@@ -160,7 +160,7 @@ export class FrameBuilder {
   #conditionsChanged = true;
   #requestsChanged = true;
   #clientsChanged = true;
-  #operations: OperationsFrame = emptyOperationsFrame;
+  #operations: RecentClientOperations = emptyClientOperations;
   /** The commands that the page already has. Null if it has none for this branch. */
   #commands: readonly RecordedCommand[] | null = null;
   #marks: TraceChecksums | null = null;
@@ -178,7 +178,7 @@ export class FrameBuilder {
     if (keepEvents) return;
     this.#nodes = [];
     this.#window = new EventWindow();
-    this.#operations = emptyOperationsFrame;
+    this.#operations = emptyClientOperations;
     this.#commands = null;
     this.#marks = null;
   }
@@ -265,13 +265,13 @@ export class FrameBuilder {
   }
 
   /** Writes the clients into `frame` and returns the change in their operations. Null if nothing changed. */
-  #operationsDelta({ simulation }: MonitoredSimulation, frame: Partial<Mutable<Pick<Frame, 'clients'>>>): OperationsDelta | null {
+  #operationsDelta({ simulation }: MonitoredSimulation, frame: Partial<Mutable<Pick<Frame, 'clients'>>>): ClientOperationsDelta | null {
     if (!this.#clientsChanged) return null;
     this.#clientsChanged = false;
     frame.clients = simulation.clients.map(toClientFrame);
     const before = this.#operations;
-    this.#operations = newestOperations(simulation.operations);
-    return diffOperations(before, this.#operations);
+    this.#operations = newestClientOperations(simulation.operations);
+    return diffClientOperations(before, this.#operations);
   }
 
   #nodeDeltas({ simulation }: MonitoredSimulation): (NodeDelta | null)[] {
@@ -287,7 +287,7 @@ export class FrameBuilder {
   }
 }
 
-function branchInfo(history: BranchHistory): BranchInfo {
+function branchInfo(history: BranchHistory): RunBranchInfo {
   const { id, partedAt, partedAfter, endTime, endEvents, begunBy } = history;
   return { id, partedAt, partedAfter, endTime, endEvents, begunBy };
 }

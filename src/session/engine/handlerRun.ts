@@ -14,7 +14,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { HandlerRunQuery, HandlerRun } from '../contract/pageCode.ts';
+import type { HandlerTraceQuery, HandlerExecutionTrace } from '../contract/pageCode.ts';
 import type { Engine } from './engine.ts';
 import type { UserCodeRequestHandler } from './requestHandler.ts';
 import type { BranchHistory } from './history.ts';
@@ -36,7 +36,7 @@ const MAX_SEARCH_EVENTS = 10_000;
 /** How many events to look back for the step that created a message, which may have waited for a disk write before it was sent. */
 const MAX_DISK_WAIT_EVENTS = 1000;
 
-function* traceHandler(history: BranchHistory, of: HandlerRunQuery): Resumable<WorkProgress, HandlerRun | null> {
+function* traceHandler(history: BranchHistory, of: HandlerTraceQuery): Resumable<WorkProgress, HandlerExecutionTrace | null> {
   const event = 'event' in of ? of.event : yield* findCreatingEvent(history, of.message);
   if (event < 1 || event > history.endEvents) return null;
   const found: { step?: { memory: RaftNode; input: NodeInput }; later?: EventId } = {};

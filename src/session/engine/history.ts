@@ -9,8 +9,8 @@ import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { TraceChecksummer } from '../../trace/traceChecksums.ts';
-import type { NodeChange } from '../contract/dryRun.ts';
-import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
+import type { NodeRoleChange } from '../contract/dryRun.ts';
+import { trimNodeRoleChanges, type RunEventSegment } from '../contract/runUpdates.ts';
 import type { MetricsCounter } from './metricsCounter.ts';
 import { ChunkPool, countItems, compactState } from './compactState.ts';
 
@@ -64,7 +64,7 @@ export class BranchHistory {
   /** The most recent events, contiguous and ending at `endEvents`. */
   #recent: TraceEvent[] = [];
   /** Each node's status, role and term before the recent events, followed by the changes that those events made. */
-  #changes: readonly NodeChange[] = [];
+  #changes: readonly NodeRoleChange[] = [];
   /** Hashes of this branch's events as they first happened, used to detect a replay that turns out differently. */
   marker = new TraceChecksummer();
 
@@ -105,12 +105,12 @@ export class BranchHistory {
   }
 
   /** Sets each node's status, role and term before the first event. */
-  setInitialNodes(changes: readonly NodeChange[]): void {
+  setInitialNodes(changes: readonly NodeRoleChange[]): void {
     this.#changes = changes;
   }
 
   /** Records a new event and the node changes that it caused. Does nothing for a replayed event that is already recorded. */
-  addEvent(event: TraceEvent, changes: readonly NodeChange[]): void {
+  addEvent(event: TraceEvent, changes: readonly NodeRoleChange[]): void {
     if (event.id <= this.endEvents) return;
     this.endEvents = event.id;
     this.endTime = Math.max(this.endTime, event.time);
@@ -119,7 +119,7 @@ export class BranchHistory {
     if (changes.length > 0) this.#changes = [...this.#changes, ...changes];
     if (this.#recent.length <= MAX_RECENT_EVENTS) return;
     this.#recent = this.#recent.slice(MAX_RECENT_EVENTS / 2);
-    this.#changes = trimNodeChanges(this.#changes, this.#recent[0]?.id ?? 0);
+    this.#changes = trimNodeRoleChanges(this.#changes, this.#recent[0]?.id ?? 0);
   }
 
   /** Returns whether a checkpoint is due after `eventCount` events. */
@@ -171,10 +171,10 @@ export class BranchHistory {
   }
 
   /** Returns the events with ids `from` to `to` inclusive, or null if some of them are no longer in memory. */
-  recentSegment(from: EventId, to: EventId): RunSegment | null {
+  recentSegment(from: EventId, to: EventId): RunEventSegment | null {
     const first = this.#recent[0]?.id ?? this.endEvents + 1;
     if (from < first) return null;
-    const changes = trimNodeChanges(this.#changes, from).filter(({ event }) => event <= to);
+    const changes = trimNodeRoleChanges(this.#changes, from).filter(({ event }) => event <= to);
     return { events: this.#recent.slice(from - first, to - first + 1), changes };
   }
 }

@@ -13,11 +13,11 @@ import { scenarioStateOf } from '../../scenarios/scenarioState.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type {
-  FaultsOutsideFrame,
-  InspectionQuery,
-  InspectionResult,
-  InspectionTable,
-  RunAudit,
+  HiddenClusterFaults,
+  EngineQuery,
+  EngineQueryResult,
+  EngineQueryTable,
+  RunPropertyEvidence,
   ScenarioStepPlan,
 } from '../contract/inspection.ts';
 import type { Engine } from './engine.ts';
@@ -30,9 +30,9 @@ type ResumableWork<T> = Resumable<WorkProgress, T>;
 /** Answers one query about the engine's run, without changing the run. */
 export async function inspectRun(
   engine: Engine,
-  { of, given }: InspectionQuery,
+  { of, given }: EngineQuery,
   loadWording: () => Promise<FailureReasonFormatter>,
-): Promise<InspectionResult> {
+): Promise<EngineQueryResult> {
   switch (of) {
     case 'plan':
       return engine.work.runToEnd(planStep(engine, given));
@@ -47,7 +47,7 @@ export async function inspectRun(
   }
 }
 
-function findHiddenFaults({ simulation }: Engine): FaultsOutsideFrame {
+function findHiddenFaults({ simulation }: Engine): HiddenClusterFaults {
   return {
     stops: simulation.observed.flatMap(({ id, error, slip }) =>
       error === null ? [] : [{ node: id, reason: error, ...(slip && { slip }) }],
@@ -60,7 +60,7 @@ function findHiddenFaults({ simulation }: Engine): FaultsOutsideFrame {
  * Runs a scenario step on a copy, and returns the commands that it amounts to. The copy omits the commands after the cursor,
  * because a step in the past starts a new branch.
  */
-function* planStep({ simulation: shown, history }: Engine, step: InspectionTable['plan']['given']): ResumableWork<ScenarioStepPlan> {
+function* planStep({ simulation: shown, history }: Engine, step: EngineQueryTable['plan']['given']): ResumableWork<ScenarioStepPlan> {
   const host = InlineHost.of(shown.setup.cluster);
   const simulation = restoreInlineRun(shown.checkpoint(), host, history.commands.slice(0, shown.commandsDone));
   const moves = runStepResumable(step, { simulation, runOne: (until) => runOneEvent(simulation, host, until) });
@@ -71,7 +71,7 @@ function* planStep({ simulation: shown, history }: Engine, step: InspectionTable
 
 function* checkExpectation(
   engine: Engine,
-  { partial, refusals }: InspectionTable['expect']['given'],
+  { partial, refusals }: EngineQueryTable['expect']['given'],
   wording: FailureReasonFormatter,
 ): ResumableWork<ExpectationMismatch[]> {
   const world = copyFromStart(engine);
@@ -79,7 +79,7 @@ function* checkExpectation(
   return findExpectationMismatches(partial, { ...scenarioStateOf(world, refusals, wording), time: engine.simulation.now });
 }
 
-function* auditRun(engine: Engine, document: string | null, wording: FailureReasonFormatter): ResumableWork<RunAudit> {
+function* auditRun(engine: Engine, document: string | null, wording: FailureReasonFormatter): ResumableWork<RunPropertyEvidence> {
   const { simulation: shown, history } = engine;
   const world = copyFromStart(engine);
   const stops: (NodeException & { readonly event: EventId })[] = [];
@@ -103,7 +103,7 @@ function* auditRun(engine: Engine, document: string | null, wording: FailureReas
  * Runs the scenario document with the current run's setup, whose user code may have changed since it was opened. Null if the
  * resulting trace differs from the current run's, since the reports then don't apply.
  */
-function* auditScenario(engine: Engine, document: string, wording: FailureReasonFormatter): ResumableWork<RunAudit['scenario']> {
+function* auditScenario(engine: Engine, document: string, wording: FailureReasonFormatter): ResumableWork<RunPropertyEvidence['scenario']> {
   const scenario = { ...decodeScenario(document), setup: engine.simulation.setup };
   const world = createInlineWorld(scenario.setup);
   const stepEnds: EventId[] = [];

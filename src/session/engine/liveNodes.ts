@@ -6,8 +6,8 @@ import { catchRunLimit } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
-import type { LostNodeProcess } from '../contract/engineProtocol.ts';
-import type { RefusalReason } from '../contract/refusalReason.ts';
+import type { DeadNodeWorker } from '../contract/engineProtocol.ts';
+import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import { type Replay, monitorSimulation, type MonitoredSimulation } from './replay.ts';
 import type { ShownRun } from './shownRun.ts';
 
@@ -20,7 +20,7 @@ export class LiveNodes {
   readonly #shown: ShownRun;
   #host: NodeHost | null = null;
   /** Processes that have died since the last update, to be reported in the next one. */
-  lost: LostNodeProcess[] = [];
+  lost: DeadNodeWorker[] = [];
 
   constructor(makeHost: (bugs: readonly string[]) => NodeHost, shown: ShownRun) {
     this.#makeHost = makeHost;
@@ -83,14 +83,14 @@ export class LiveNodes {
    * Advances by one event: by replaying it if it is already recorded, otherwise on the live nodes. Returns the reason if no event
    * could happen, and null on success.
    */
-  async stepOne(): Promise<RefusalReason | null> {
+  async stepOne(): Promise<EngineRefusalReason | null> {
     const { eventCount } = this.#shown.world.simulation;
     if (eventCount < this.#shown.history.endEvents) {
       await this.#shown.seek(eventCount + 1, 0);
       return null;
     }
     const { simulation } = await this.resume();
-    return catchRunLimit<RefusalReason | null>(async () => {
+    return catchRunLimit<EngineRefusalReason | null>(async () => {
       const happened = await runOneEventAsync(simulation, this.host, Infinity);
       return happened ? null : { kind: 'atRest' };
     });
@@ -100,8 +100,8 @@ export class LiveNodes {
    * Plays the live nodes until virtual time `until`, or until `shouldStop` returns true. Returns the simulation limit that
    * stopped the run, or null.
    */
-  drive(simulation: Simulation, until: VirtualMs, shouldStop: () => boolean): Promise<RefusalReason | null> {
-    return catchRunLimit<RefusalReason | null>(async () => {
+  drive(simulation: Simulation, until: VirtualMs, shouldStop: () => boolean): Promise<EngineRefusalReason | null> {
+    return catchRunLimit<EngineRefusalReason | null>(async () => {
       await runUntilTimeAsync(simulation, this.host, until, shouldStop);
       return null;
     });

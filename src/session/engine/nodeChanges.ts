@@ -3,14 +3,14 @@ import type { NodeId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
-import { type NodeChange, summarizeNode } from '../contract/dryRun.ts';
+import { type NodeRoleChange, summarizeNodeRole } from '../contract/dryRun.ts';
 import { computeLeadership } from '../facts/whoLeads.ts';
 import { leadershipInputOf } from './leadershipInput.ts';
 
-const NO_CHANGES: readonly NodeChange[] = [];
+const NO_CHANGES: readonly NodeRoleChange[] = [];
 
 /** Returns every node's current status, role and term, as the baseline for later changes. */
-export function currentNodeStates(simulation: Simulation): NodeChange[] {
+export function currentNodeStates(simulation: Simulation): NodeRoleChange[] {
   const old = oldLeaders(simulation);
   return simulation.observed.map((node) => toNodeChange(node, old, simulation.eventCount));
 }
@@ -19,7 +19,7 @@ export function currentNodeStates(simulation: Simulation): NodeChange[] {
 export class NodeChangeTracker {
   readonly #simulation: Simulation;
   /** The last reported state of each node, in cluster order, which never changes. */
-  readonly #lastStates: NodeChange[];
+  readonly #lastStates: NodeRoleChange[];
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation;
@@ -27,14 +27,14 @@ export class NodeChangeTracker {
   }
 
   /** Returns the node changes caused by the event that has just happened. */
-  changesAfter({ id, node, kind, command, notes }: TraceEvent): readonly NodeChange[] {
+  changesAfter({ id, node, kind, command, notes }: TraceEvent): readonly NodeRoleChange[] {
     const { observed } = this.#simulation;
     // Most events change nothing, so return early without allocating.
     const isNonWriteCommand = kind === 'command' && command?.type !== 'propose';
     const mayChange = isNonWriteCommand || notes.some(({ what }) => what === 'configInForce' || what === 'configReverted');
     if (!mayChange && !this.#hasChanged(observed, node)) return NO_CHANGES;
     const old = oldLeaders(this.#simulation);
-    const changes: NodeChange[] = [];
+    const changes: NodeRoleChange[] = [];
     for (const [at, observedNode] of observed.entries()) {
       const before = this.#lastStates[at];
       const now = toNodeChange(observedNode, old, id);
@@ -67,8 +67,8 @@ export class NodeChangeTracker {
   }
 }
 
-function toNodeChange(observedNode: ObservedNode, old: ReadonlySet<NodeId>, event: EventId): NodeChange {
-  return { ...summarizeNode(observedNode), old: old.has(observedNode.id), event };
+function toNodeChange(observedNode: ObservedNode, old: ReadonlySet<NodeId>, event: EventId): NodeRoleChange {
+  return { ...summarizeNodeRole(observedNode), old: old.has(observedNode.id), event };
 }
 
 function oldLeaders(simulation: Simulation): ReadonlySet<NodeId> {

@@ -11,7 +11,7 @@ import { beginStep } from '../../raft/step.ts';
 import type { ActiveConfig, Entry, LogIndex, Snapshot } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode } from '../../trace/event.ts';
-import type { ConfigChangeFrame, IncomingSnapshotFrame, NodeFrame, SnapshotFrame, LeaderTransferFrame } from '../contract/frame.ts';
+import type { ConfigChangeFrame, IncomingSnapshotFrame, NodeFrame, NodeSnapshotFrame, LeaderTransferFrame } from '../contract/frame.ts';
 
 /**
  * Builds the display state of a node, reusing the unchanged parts of its previous frame `before`. A node that is down shows the
@@ -146,9 +146,9 @@ function sameMap<K, V>(before: ReadonlyMap<K, V> | undefined, now: ReadonlyMap<K
 type Memory = ObservedNode['node'];
 
 /** Snapshots are immutable, so each is decoded only once. */
-const snapshotFrameCache = new WeakMap<Snapshot, SnapshotFrame>();
+const snapshotFrameCache = new WeakMap<Snapshot, NodeSnapshotFrame>();
 
-function snapshotFrame(snapshot: Snapshot | null): SnapshotFrame | null {
+function snapshotFrame(snapshot: Snapshot | null): NodeSnapshotFrame | null {
   if (snapshot === null) return null;
   const known = snapshotFrameCache.get(snapshot);
   if (known !== undefined) return known;

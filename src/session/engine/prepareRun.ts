@@ -8,13 +8,13 @@ import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { isRequestCommand } from '../../trace/request.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { CommandResult } from '../contract/engineProtocol.ts';
+import type { CommandResultIds } from '../contract/engineProtocol.ts';
 import { BranchHistory } from './history.ts';
 import { currentNodeStates } from './nodeChanges.ts';
 import { takeCheckpoint, replayResumably, monitorSimulation, type MonitoredSimulation } from './replay.ts';
 
 /** Returns the event id and request id that `command` will get if it is applied now. A command's event is always the very next one. */
-export function nextCommandResult(simulation: Simulation, command: RunCommand): CommandResult {
+export function nextCommandResult(simulation: Simulation, command: RunCommand): CommandResultIds {
   return { event: simulation.eventCount + 1, request: isRequestCommand(command) ? simulation.requests.length + 1 : null };
 }
 

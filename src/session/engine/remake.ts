@@ -15,10 +15,10 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { EngineRequest, EngineUpdate, SavedBranch } from '../contract/engineProtocol.ts';
-import { translateCommand } from '../contract/translateCommand.ts';
-import type { Moment } from '../contract/comparison.ts';
-import type { BranchPlan, PlannedCommand } from '../contract/pageCode.ts';
-import type { RefusalReason } from '../contract/refusalReason.ts';
+import { translateCommandBetweenRuns } from '../contract/translateCommand.ts';
+import type { PortableRunMoment } from '../contract/comparison.ts';
+import type { BranchReplayPlan, CommandReplayPlan } from '../contract/pageCode.ts';
+import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import { claimedLeadership } from '../facts/whoLeads.ts';
 import { createSteppableRun } from './deriveSecondRun.ts';
 import type { Engine } from './engine.ts';
@@ -60,17 +60,21 @@ export async function remakeWithNewCode(engine: Engine, request: RemakeRequest):
 }
 
 /** Replays a branch with its old code up to its last command, and records what each command meant. */
-async function planBranch(setup: RunSetup, { commands, partedAfter, partedAt }: SavedBranch, work: CancellableWork): Promise<BranchPlan> {
+async function planBranch(
+  setup: RunSetup,
+  { commands, partedAfter, partedAt }: SavedBranch,
+  work: CancellableWork,
+): Promise<BranchReplayPlan> {
   const steppable = createSteppableRun(setup, work);
   const { simulation } = steppable;
-  const goTo = async (events: number, time: number): Promise<Moment> => {
+  const goTo = async (events: number, time: number): Promise<PortableRunMoment> => {
     while (simulation.eventCount < events && (await steppable.runOne(Infinity)));
     if (simulation.now < time) await steppable.runOne(time);
     return currentMoment(steppable);
   };
-  const planned: PlannedCommand[] = [];
-  let branchPoint: Moment | null = null;
-  const goToBranchPoint = async (): Promise<Moment> => ({ ...(await goTo(partedAfter, partedAt)), commands: planned.length });
+  const planned: CommandReplayPlan[] = [];
+  let branchPoint: PortableRunMoment | null = null;
+  const goToBranchPoint = async (): Promise<PortableRunMoment> => ({ ...(await goTo(partedAfter, partedAt)), commands: planned.length });
   for (const { time, afterEvents, command } of commands) {
     if (afterEvents >= partedAfter) branchPoint ??= await goToBranchPoint();
     const { events } = await goTo(afterEvents, time);
@@ -84,7 +88,7 @@ async function planBranch(setup: RunSetup, { commands, partedAfter, partedAt }: 
   return { commands: planned, parts: branchPoint ?? (await goToBranchPoint()) };
 }
 
-function similarMessagesInFlight(simulation: Simulation, id: number): PlannedCommand['among'] {
+function similarMessagesInFlight(simulation: Simulation, id: number): CommandReplayPlan['among'] {
   const inFlight = simulation.inFlight();
   const meant = inFlight.find((envelope) => envelope.id === id)?.message;
   return inFlight.filter(({ message }) => message.from === meant?.from && message.to === meant.to && message.type === meant.type);
@@ -112,14 +116,14 @@ function targetNodeOf(command: RunCommand): unknown {
 interface RemadeBranch {
   readonly history: BranchHistory;
   /** The plan, with the commands that this remake left out marked as such. */
-  readonly plan: BranchPlan;
+  readonly plan: BranchReplayPlan;
   /** The number of events at the moment that will be shown. */
   readonly cursor: number;
 }
 
 interface TargetMoments {
   /** The moment to show, or null if this branch isn't shown. Its command count refers to the run being shown, not to the plan. */
-  readonly cursor: Moment | null;
+  readonly cursor: PortableRunMoment | null;
   readonly inLastInstant: number | null;
 }
 
@@ -127,7 +131,7 @@ interface TargetMoments {
 async function remakeBranch(
   setup: RunSetup,
   branch: SavedBranch,
-  plan: BranchPlan,
+  plan: BranchReplayPlan,
   targets: TargetMoments,
   work: CancellableWork,
 ): Promise<RemadeBranch> {
@@ -143,7 +147,7 @@ async function remakeBranch(
     tally,
     runOne: (until) => (work.isPauseDue() ? pausing(until) : runOneEvent(simulation, host, until)),
   };
-  const goTo = async ({ time, events }: Pick<Moment, 'time' | 'events'>): Promise<number> => {
+  const goTo = async ({ time, events }: Pick<PortableRunMoment, 'time' | 'events'>): Promise<number> => {
     // Code that keeps sending messages to itself reaches a simulation limit, and the run ends there.
     await catchRunLimit(() => advanceToMoment(steppable, { time, events, commands: simulation.commandsDone }, []));
     return simulation.eventCount;
@@ -156,7 +160,7 @@ async function remakeBranch(
     for (const { at, found } of stops) if (at.commands === commands) found(await goTo(at));
   };
   const retargeter = new CommandRetargeter(simulation, setup);
-  const planned: PlannedCommand[] = [];
+  const planned: CommandReplayPlan[] = [];
   for (const each of plan.commands) {
     await passStops(planned.length);
     await goTo(each);
@@ -176,7 +180,7 @@ async function remakeBranch(
  * Converts the command count of `moment` into an index into the plan. Commands that the previous remake left out count as passed
  * if their time has been reached.
  */
-function momentInPlan(moment: Moment, { commands }: BranchPlan): Moment {
+function momentInPlan(moment: PortableRunMoment, { commands }: BranchReplayPlan): PortableRunMoment {
   let given = 0;
   const next = commands.findIndex(({ leftOut, time }) => (leftOut === null ? (given += 1) > moment.commands : time > moment.time));
   return { ...moment, commands: next === -1 ? commands.length : next };
@@ -198,15 +202,16 @@ class CommandRetargeter {
     this.#userCodeNodes = cluster.code?.nodes ?? [];
   }
 
-  retarget({ command, isForLeader, among }: PlannedCommand): RunCommand | NonNullable<PlannedCommand['leftOut']> {
+  retarget({ command, isForLeader, among }: CommandReplayPlan): RunCommand | NonNullable<CommandReplayPlan['leftOut']> {
     // The new code applies to the whole run, so drop changes of code, and also crashes recorded because a worker died under the old code.
     if (command.type === 'code' || (command.type === 'crash' && command.reason !== undefined)) return { kind: 'ofOldCode' };
-    const translated = translateCommand(
+    const translated = translateCommandBetweenRuns(
       this.#withNewTarget(command, isForLeader),
       among,
       among.length === 0 ? [] : this.#simulation.inFlight(),
     );
-    const refused: RefusalReason | null = 'refused' in translated ? translated.refused : this.#simulation.checkCommand(translated.command);
+    const refused: EngineRefusalReason | null =
+      'refused' in translated ? translated.refused : this.#simulation.checkCommand(translated.command);
     return refused ?? (translated as { readonly command: RunCommand }).command;
   }
 

@@ -7,12 +7,18 @@ import { Simulation } from '../../simulation/simulation.ts';
 import { fullOnly } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
-import { type NodeChange, summarizeNode } from '../contract/dryRun.ts';
-import { applyEventsDelta, trimNodeChanges, eventMemoryWeight, MAX_EVENT_WINDOW_WEIGHT, type RunSegment } from '../contract/runUpdates.ts';
+import { type NodeRoleChange, summarizeNodeRole } from '../contract/dryRun.ts';
+import {
+  applyEventWindowDelta,
+  trimNodeRoleChanges,
+  eventMemoryWeight,
+  MAX_EVENT_WINDOW_WEIGHT,
+  type RunEventSegment,
+} from '../contract/runUpdates.ts';
 import { TestPage, threeNodeSetup } from './page.testkit.ts';
 
 /** How each node stands after event `event`, by the page's changes. */
-function stands({ changes }: RunSegment, event: number): Record<string, unknown> {
+function stands({ changes }: RunEventSegment, event: number): Record<string, unknown> {
   return Object.fromEntries(
     changes.filter((change) => change.event <= event).map(({ node, role, term, status }) => [node, { role, term, status }]),
   );
@@ -73,7 +79,7 @@ describe('a window of events', () => {
 });
 
 describe('the page’s segment', () => {
-  const change = (event: number, node: string, term: number): NodeChange => ({
+  const change = (event: number, node: string, term: number): NodeRoleChange => ({
     event,
     node,
     term,
@@ -81,13 +87,13 @@ describe('the page’s segment', () => {
     role: 'follower',
     old: false,
   });
-  const held: RunSegment = {
+  const held: RunEventSegment = {
     events: [1, 2, 3, 4].map((id) => traceEvent({ id })),
     changes: [change(0, 'S1', 0), change(0, 'S2', 0), change(2, 'S1', 1), change(4, 'S2', 2)],
   };
 
   it('drops what a branch makes undone, and goes on', () => {
-    const { events, changes } = applyEventsDelta(held, {
+    const { events, changes } = applyEventWindowDelta(held, {
       keepFrom: 1,
       keepTo: 3,
       events: [traceEvent({ id: 4, time: 9 })],
@@ -108,16 +114,18 @@ describe('the page’s segment', () => {
   });
 
   it('keeps its changes the same where none is new', () => {
-    expect(applyEventsDelta(held, { keepFrom: 1, keepTo: 4, events: [traceEvent({ id: 5 })], changes: [] }).changes).toBe(held.changes);
+    expect(applyEventWindowDelta(held, { keepFrom: 1, keepTo: 4, events: [traceEvent({ id: 5 })], changes: [] }).changes).toBe(
+      held.changes,
+    );
   });
 
   it('that begins later begins as the nodes stood then', () => {
-    expect(trimNodeChanges(held.changes, 3).map(({ node, term }) => [node, term])).toEqual([
+    expect(trimNodeRoleChanges(held.changes, 3).map(({ node, term }) => [node, term])).toEqual([
       ['S1', 1],
       ['S2', 0],
       ['S2', 2],
     ]);
-    expect(trimNodeChanges(held.changes, 1)).toBe(held.changes);
+    expect(trimNodeRoleChanges(held.changes, 1)).toBe(held.changes);
   });
 });
 
@@ -127,7 +135,7 @@ it('a node that is down stands with the term of its disk', async () => {
   await page.command({ type: 'crash', node: id }, 3000);
   expect(page.state.changes.at(-1)).toMatchObject({ node: id, status: 'down', term: currentTerm });
   expect(
-    summarizeNode({
+    summarizeNodeRole({
       id,
       status: 'down',
       error: null,

@@ -12,8 +12,8 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { TraceChecksummer } from '../../trace/traceChecksums.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { NodeChange } from '../contract/dryRun.ts';
-import { trimNodeChanges, type RunSegment } from '../contract/runUpdates.ts';
+import type { NodeRoleChange } from '../contract/dryRun.ts';
+import { trimNodeRoleChanges, type RunEventSegment } from '../contract/runUpdates.ts';
 import { MetricsCounter } from './metricsCounter.ts';
 import type { Checkpoint, BranchHistory } from './history.ts';
 import { NodeChangeTracker, currentNodeStates } from './nodeChanges.ts';
@@ -46,14 +46,14 @@ export interface ReplayedEvents {
   readonly simulation: Simulation;
   readonly events: TraceEvent[];
   /** Each node's state at the checkpoint, followed by the changes since then. */
-  readonly changes: NodeChange[];
+  readonly changes: NodeRoleChange[];
 }
 
 /**
  * Returns the events with ids `from` to `to` inclusive, as far as the run has been played. Takes them from the history's recent
  * events or from `replayed` where possible, and simulates only the rest.
  */
-export function loadEventRange(history: BranchHistory, from: EventId, to: EventId, replayed: ReplayedEvents | null): RunSegment {
+export function loadEventRange(history: BranchHistory, from: EventId, to: EventId, replayed: ReplayedEvents | null): RunEventSegment {
   const last = Math.min(to, history.endEvents);
   const recent = history.recentSegment(from, last);
   if (recent !== null) return recent;
@@ -65,12 +65,12 @@ export function loadEventRange(history: BranchHistory, from: EventId, to: EventI
   }
   const start = Math.max(from, first);
   const head = from < first ? loadEventRange(history, from, first - 1, null) : null;
-  const body = { events: replayed.events.slice(start - first, last - first + 1), changes: trimNodeChanges(replayed.changes, start) };
+  const body = { events: replayed.events.slice(start - first, last - first + 1), changes: trimNodeRoleChanges(replayed.changes, start) };
   const tail =
     last > end
       ? (history.recentSegment(end + 1, last) ?? simulateEventRange(history, replayed.simulation.checkpoint(), end + 1, last))
       : null;
-  return [body, tail].reduce<RunSegment>((all, next) => joinSegments(all, next), head ?? { events: [], changes: [] });
+  return [body, tail].reduce<RunEventSegment>((all, next) => joinSegments(all, next), head ?? { events: [], changes: [] });
 }
 
 /** Recomputes a branch's trace hashes up to its end, starting from the last checkpoint that has them. */
@@ -81,7 +81,7 @@ export function rebuildTraceMarker(history: BranchHistory): TraceChecksummer {
   return onward;
 }
 
-function joinSegments(all: RunSegment, next: RunSegment | null): RunSegment {
+function joinSegments(all: RunEventSegment, next: RunEventSegment | null): RunEventSegment {
   const start = next?.events[0]?.id;
   if (next === null || start === undefined) return all;
   const changes = all.events.length === 0 ? next.changes : [...all.changes, ...next.changes.filter(({ event }) => event >= start)];
@@ -89,7 +89,7 @@ function joinSegments(all: RunSegment, next: RunSegment | null): RunSegment {
 }
 
 /** Simulates from `state`, which must precede event `from`, and returns the events `from` to `to`. */
-function simulateEventRange(history: BranchHistory, state: SimulationState, from: EventId, to: EventId): RunSegment {
+function simulateEventRange(history: BranchHistory, state: SimulationState, from: EventId, to: EventId): RunEventSegment {
   const host = InlineHost.of(state.setup.cluster);
   const simulation = restoreInlineRun(state, host, history.commands);
   const events: TraceEvent[] = [];
@@ -100,7 +100,7 @@ function simulateEventRange(history: BranchHistory, state: SimulationState, from
     if (event.id >= from) events.push(event);
   });
   runToEventCount(simulation, host, to);
-  return { events, changes: trimNodeChanges(changes, from) };
+  return { events, changes: trimNodeRoleChanges(changes, from) };
 }
 
 /** A simulation together with the checker and the metrics counter that process its events. */

@@ -5,7 +5,13 @@ import { assert, formatErrorWithStack, unreachable } from '../../base/assert.ts'
 import type { FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { EngineReply, EngineCall, EngineUpdate, DecodedEngineReply, UpdateRequest } from '../contract/engineProtocol.ts';
+import type {
+  EngineReply,
+  NumberedEngineRequest,
+  EngineUpdate,
+  DecodedEngineReply,
+  EngineUpdateRequest,
+} from '../contract/engineProtocol.ts';
 import { EngineUpdateCodec } from '../contract/updateCodec.ts';
 import type { Engine } from './engine.ts';
 import { WorkCancelledError, RequestRefusedError } from './cancellableWork.ts';
@@ -17,7 +23,7 @@ export type WordingLoader = () => Promise<FailureReasonFormatter>;
  * Handles the requests that only a sandboxed engine supports, and returns null for all others. It is passed in so that the
  * regular engine doesn't have to bundle that code.
  */
-export type UserCodeRequestHandler = (call: EngineCall) => Promise<DecodedEngineReply> | null;
+export type UserCodeRequestHandler = (call: NumberedEngineRequest) => Promise<DecodedEngineReply> | null;
 
 /**
  * Returns a function that handles the page's calls one at a time, in order of arrival. While a long call is running, its progress
@@ -28,7 +34,7 @@ export function createRequestHandler(
   sendProgress: (answer: EngineReply) => void,
   loadWording: WordingLoader,
   handleUserCode?: UserCodeRequestHandler,
-): (call: EngineCall) => Promise<EngineReply> {
+): (call: NumberedEngineRequest) => Promise<EngineReply> {
   let previousCall: Promise<unknown> = Promise.resolve();
   const known = new EngineUpdateCodec();
   return (call) => {
@@ -43,7 +49,7 @@ export function createRequestHandler(
 
 async function runCall(
   engine: Engine,
-  { call }: EngineCall,
+  { call }: NumberedEngineRequest,
   sendProgress: (answer: EngineReply) => void,
   work: () => Promise<DecodedEngineReply>,
 ): Promise<DecodedEngineReply> {
@@ -60,7 +66,11 @@ async function runCall(
   }
 }
 
-async function dispatchRequest(engine: Engine, { call, request }: EngineCall, loadWording: WordingLoader): Promise<DecodedEngineReply> {
+async function dispatchRequest(
+  engine: Engine,
+  { call, request }: NumberedEngineRequest,
+  loadWording: WordingLoader,
+): Promise<DecodedEngineReply> {
   if (request.op === 'export') return { call, exported: (await loadScenarioDocuments()).exportScenarioText(engine, request.told) };
   if (request.op === 'schedule') return { call, exported: await (await loadScenarioDocuments()).exportScheduleText(engine, request.event) };
   if (request.op === 'played') return { call, played: engine.playedRun() };
@@ -79,7 +89,7 @@ async function dispatchRequest(engine: Engine, { call, request }: EngineCall, lo
 
 async function dispatchUpdateRequest(
   engine: Engine,
-  request: Exclude<UpdateRequest, { op: 'remake' }>,
+  request: Exclude<EngineUpdateRequest, { op: 'remake' }>,
   loadWording: WordingLoader,
 ): Promise<EngineUpdate> {
   switch (request.op) {
@@ -116,7 +126,7 @@ async function dispatchUpdateRequest(
   }
 }
 
-async function openSecondRun(engine: Engine, { run, setup }: Extract<UpdateRequest, { op: 'twin' }>): Promise<EngineUpdate> {
+async function openSecondRun(engine: Engine, { run, setup }: Extract<EngineUpdateRequest, { op: 'twin' }>): Promise<EngineUpdate> {
   const { commands, results, refused, endEvents } = await (await loadSecondRun()).deriveSecondRun(run, setup, engine.work);
   const update = await engine.open({ setup, title: run.title, commands, until: { time: run.endTime, events: endEvents } });
   return { ...update, results, refused };

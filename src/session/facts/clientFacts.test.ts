@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import { type ClientActor, type ClientOperation, type ClientStep, defaultClient } from '../../trace/client.ts';
 import type { RequestState, RequestRecord, TraceEvent } from '../../trace/event.ts';
-import { automaticRequestIds } from '../contract/clientOperations.ts';
+import { autoClientRequestIds } from '../contract/clientOperations.ts';
 import { buildClientViews } from './clientFacts.ts';
 import { makeFrame } from './frame.testkit.ts';
 
@@ -148,5 +148,5 @@ describe('a client on the stage', () => {
 
 it('knows which requests are of acting clients', () => {
   const operations = { first: 0, list: [operation({ requests: [2, 4] }), operation({ requests: [5] })] };
-  expect([...automaticRequestIds(operations)]).toEqual([2, 4, 5]);
+  expect([...autoClientRequestIds(operations)]).toEqual([2, 4, 5]);
 });

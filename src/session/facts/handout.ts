@@ -2,12 +2,12 @@
 import type { Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { applyDiskWrite, createInitialDisk } from '../../simulation/disk.ts';
 import type { EventId } from '../../trace/ids.ts';
-import type { NodeChange } from '../contract/dryRun.ts';
+import type { NodeRoleChange } from '../contract/dryRun.ts';
 import { initialTermColorSlots, assignTermColor } from './termColorSlots.ts';
 import type { TimelineSource } from './timeline/timelineData.ts';
 
 /** One node's state and on-disk log, as printed on the handout. */
-export interface PrintedLog extends Omit<NodeChange, 'event'> {
+export interface PrintedLog extends Omit<NodeRoleChange, 'event'> {
   /** The last index covered by the node's snapshot, or 0 if it has none. */
   readonly compacted: LogIndex;
   readonly entries: readonly (Pick<Entry, 'index' | 'term'> & { readonly committed: boolean })[];
@@ -35,7 +35,7 @@ export function printedLogsAt(
     const write = events[cause - 1]?.persist[at];
     if (write !== undefined) applyDiskWrite(disk, write);
   }
-  const stateOf = (id: NodeId): Omit<NodeChange, 'event'> =>
+  const stateOf = (id: NodeId): Omit<NodeRoleChange, 'event'> =>
     changes.findLast(({ node, event }) => node === id && event <= until) ?? {
       node: id,
       status: 'up',

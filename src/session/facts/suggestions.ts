@@ -1,9 +1,9 @@
 /** Chooses the suggestions that the default layout shows at the current moment: up to three actions to try, and one "why?" question. */
 import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { Selection } from '../contract/cluster.ts';
+import type { ClusterSelection } from '../contract/cluster.ts';
 import type { Frame } from '../contract/frame.ts';
-import { automaticRequestIds } from '../contract/clientOperations.ts';
+import { autoClientRequestIds } from '../contract/clientOperations.ts';
 import { leadershipInFrame, currentLeader } from './clusterFacts.ts';
 import { lastWriteStatus } from './headline/leaderFacts.ts';
 import { candidatesAboveTerm, canWinElection } from './headline/electionFacts.ts';
@@ -40,7 +40,7 @@ export function suggestActions(frame: Frame): SuggestedAction[] {
  * the logs.
  */
 function nextWrite({ requests, operations }: Frame): readonly [key: string, value: string] {
-  const automatic = automaticRequestIds(operations);
+  const automatic = autoClientRequestIds(operations);
   const writes = requests.flatMap((request) =>
     !automatic.has(request.id) && request.op === 'propose' && request.command !== null && 'set' in request.command
       ? [request.command.set]
@@ -55,7 +55,7 @@ function nextWrite({ requests, operations }: Frame): readonly [key: string, valu
 export interface SuggestedQuestion {
   /** The question's key, as returned by `questionKeyOf`. */
   readonly kind: 'thinksItLeads' | 'notElected' | 'waits' | 'committed' | 'leads' | 'down';
-  readonly about: Extract<Selection, { readonly kind: 'node' | 'entry' }>;
+  readonly about: Extract<ClusterSelection, { readonly kind: 'node' | 'entry' }>;
   /** True if the question is about a candidate that cannot win. */
   readonly hopeless?: boolean;
   readonly write?: { readonly key: string; readonly value: string };

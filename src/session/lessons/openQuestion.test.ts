@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import { headlineFacts } from '../facts/headline/headlineFacts.ts';
-import type { Page } from '../contract/page.ts';
+import type { PageController } from '../contract/page.ts';
 import { createPlaygroundPage } from '../page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../page/fakeBrowser.testkit.ts';
 import { findCommitBlocker } from '../facts/entryCopies.ts';
@@ -18,7 +18,7 @@ import { conditionContextOf } from './conditions.ts';
 const FRAME_MS = 50;
 
 let bench: FakeBrowser;
-let page: Page;
+let page: PageController;
 const state = () => page.first.store.getState();
 
 beforeEach(() => {

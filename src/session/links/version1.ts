@@ -29,8 +29,8 @@ import { EVENTS_MAX } from '../../trace/inputLimits.ts';
 import type { EventId, MessageId } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { Json } from '../../trace/scenario.ts';
-import type { Selection } from '../contract/cluster.ts';
-import type { SetupChange } from '../contract/comparison.ts';
+import type { ClusterSelection } from '../contract/cluster.ts';
+import type { ComparisonSetupChange } from '../contract/comparison.ts';
 import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../contract/pageState.ts';
 import type { RunFingerprint, LinkContents, LinkViewSettings } from './linkContents.ts';
@@ -115,7 +115,7 @@ export function readTuple(place: JsonValueWithPath, what: string, maxLength: num
 // The view settings: `[speed, panel, selection, comparison]`.
 
 const MAX_PANEL_ID_LENGTH = 40;
-const SELECTIONS = listUnionMembers<Selection['kind']>({ node: true, message: true, entry: true, event: true, link: true });
+const SELECTIONS = listUnionMembers<ClusterSelection['kind']>({ node: true, message: true, entry: true, event: true, link: true });
 
 function writeView({ speed, panel, selection, compared }: LinkViewSettings): readonly unknown[] {
   return trimTrailingDefaults([writeSpeed(speed), panel, selection === null ? null : writeSelection(selection), compared], null);
@@ -144,7 +144,7 @@ function readSpeed(place: JsonValueWithPath): number | null {
   return written < 0 ? -1 / written : written;
 }
 
-function readChange(place: JsonValueWithPath): SetupChange {
+function readChange(place: JsonValueWithPath): ComparisonSetupChange {
   const fields = readObjectFields(place, ['options', 'bugs', 'core']);
   return {
     ...(fields.has('options') ? { options: readRaftOptionOverrides(fields.at('options')) } : {}),
@@ -154,7 +154,7 @@ function readChange(place: JsonValueWithPath): SetupChange {
 }
 
 /** Encodes a selection as, for example, `["event", 12]` or `["entry", "S1", 3]`. */
-function writeSelection(selection: Selection): readonly unknown[] {
+function writeSelection(selection: ClusterSelection): readonly unknown[] {
   switch (selection.kind) {
     case 'node':
       return ['node', selection.node];
@@ -169,7 +169,7 @@ function writeSelection(selection: Selection): readonly unknown[] {
   }
 }
 
-function readSelection(place: JsonValueWithPath, ids: readonly NodeId[]): Selection {
+function readSelection(place: JsonValueWithPath, ids: readonly NodeId[]): ClusterSelection {
   const { at } = readTuple(place, 'what is selected', 3);
   const node = (index: number): NodeId => readKnownNodeId(at(index, 'selection'), ids);
   const number = (index: number, high = MAX_DOCUMENT_NUMBER): number => readInteger(at(index, 'selection'), 'a number', { low: 1, high });

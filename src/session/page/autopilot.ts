@@ -6,12 +6,12 @@ import { createPrng, nextIntBelow, nextFloat, type Prng } from '../../base/prng.
 import type { RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { Frame } from '../contract/frame.ts';
-import type { AutopilotPace } from '../contract/pageState.ts';
+import type { AutopilotFaultRate } from '../contract/pageState.ts';
 import { currentLeader, votesNeeded } from '../facts/clusterFacts.ts';
 import { partitionShapes, planPartition } from '../facts/partitionShapes.ts';
 
 /** For each pace, the mean time between two autopilot actions, in election timeouts. */
-export const autopilotIntervals: Readonly<Record<AutopilotPace, number>> = { calm: 10, lively: 4, wild: 1.5 };
+export const autopilotIntervals: Readonly<Record<AutopilotFaultRate, number>> = { calm: 10, lively: 4, wild: 1.5 };
 
 /** A possible action and its relative probability. */
 type WeightedAction = readonly [weight: number, make: () => readonly RunCommand[]];
@@ -70,7 +70,7 @@ export class Autopilot {
   #count = 0;
 
   /** @param electionTimeoutMs the cluster's longest election timeout, which is the unit of the pace */
-  constructor(seed: number, pace: AutopilotPace, electionTimeoutMs: number) {
+  constructor(seed: number, pace: AutopilotFaultRate, electionTimeoutMs: number) {
     this.#prng = createPrng(seed);
     this.#meanMs = autopilotIntervals[pace] * electionTimeoutMs;
   }

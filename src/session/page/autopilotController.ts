@@ -1,18 +1,18 @@
 /** Switches the autopilot, which injects random faults, on and off. The autopilot itself (autopilot.ts) is loaded on demand. */
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { Frame } from '../contract/frame.ts';
-import type { Page } from '../contract/page.ts';
-import type { AutopilotPace } from '../contract/pageState.ts';
+import type { PageController } from '../contract/page.ts';
+import type { AutopilotFaultRate } from '../contract/pageState.ts';
 import type { Autopilot } from './autopilot.ts';
 
 /** Connects the autopilot to the first cluster: passes it every frame during playback, and issues the commands that it returns. */
 export class AutopilotController {
-  readonly #page: Page;
+  readonly #page: PageController;
   #autopilot: Autopilot | null = null;
   /** The last frame passed to the autopilot. Store changes that keep the frame, such as a new selection, are ignored. */
   #lastFrame: Frame | null = null;
 
-  constructor(page: Page) {
+  constructor(page: PageController) {
     this.#page = page;
     page.first.store.subscribe(({ frame }) => {
       if (this.#autopilot === null || frame === this.#lastFrame || !page.store.getState().playing) return;
@@ -25,7 +25,7 @@ export class AutopilotController {
    * Sets the autopilot's pace, or switches it off for null. Its seed depends on the event count, so switching it on again later
    * gives different faults.
    */
-  setPace(pace: AutopilotPace | null): void {
+  setPace(pace: AutopilotFaultRate | null): void {
     const { setup, frame } = this.#page.first.store.getState();
     this.#autopilot = null;
     this.#page.store.setState({ autopilot: pace });
@@ -33,7 +33,7 @@ export class AutopilotController {
   }
 
   /** Loads the autopilot's module on demand, and starts it unless the pace has changed meanwhile. */
-  async #start(pace: AutopilotPace, seed: number, longestTimeoutMs: VirtualMs): Promise<void> {
+  async #start(pace: AutopilotFaultRate, seed: number, longestTimeoutMs: VirtualMs): Promise<void> {
     const { Autopilot } = await import('./autopilot.ts');
     if (this.#page.store.getState().autopilot === pace) this.#autopilot = new Autopilot(seed, pace, longestTimeoutMs);
   }

@@ -2,7 +2,7 @@
 
 import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
 import type { EngineReply, EngineChannel } from '../contract/engineProtocol.ts';
-import type { Page } from '../contract/page.ts';
+import type { PageController } from '../contract/page.ts';
 import { acquireEngineThread } from './channel/engineThread.ts';
 import { frameLoop } from './frameLoop.ts';
 import { whenBrowserIdle, DEFERRED_LOAD_MS } from './idle.ts';
@@ -10,7 +10,7 @@ import { openInitialRun, type InitialRunSource } from './initialRun.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 
 /** Creates a page with a running engine worker and no run yet. */
-export function createBrowserPage(): Page {
+export function createBrowserPage(): PageController {
   return createPlaygroundPage({
     engine: connectToNewWorker,
     frames: frameLoop,
@@ -25,7 +25,7 @@ export function createBrowserPage(): Page {
 }
 
 /** Creates a page and opens its initial run, taken from the first of `sources` that has one. Autosave starts once that run is open. */
-export function createPageWithRun(sources: readonly InitialRunSource[]): Page {
+export function createPageWithRun(sources: readonly InitialRunSource[]): PageController {
   const page = createBrowserPage();
   void openInitialRun(page, sources).then(async () => {
     // Start autosaving when the browser is idle, so that it doesn't delay the first paint.

@@ -1,17 +1,17 @@
 /** Batches the commands that the user issues while the engine is busy, so that they produce a single update. */
-import type { CommandResult, IssuedCommand } from '../contract/engineProtocol.ts';
+import type { CommandResultIds, IssuedCommand } from '../contract/engineProtocol.ts';
 
 /** The callbacks through which the command queue sends its batches and reports that it is busy. */
 export interface CommandQueueDelegate {
   /** Sends commands to the engine in order and returns their results, or an empty list on failure. Never rejects. */
-  send(given: readonly IssuedCommand[]): Promise<readonly (CommandResult | null)[]>;
+  send(given: readonly IssuedCommand[]): Promise<readonly (CommandResultIds | null)[]>;
   /** Called with 1 when the queue becomes busy, and with -1 once all commands are answered. */
   busy(change: 1 | -1): void;
 }
 
 interface QueuedCommand {
   readonly given: IssuedCommand;
-  readonly answer: (result: CommandResult | null) => void;
+  readonly answer: (result: CommandResultIds | null) => void;
 }
 
 /**
@@ -28,7 +28,7 @@ export class CommandQueue {
   }
 
   /** Queues a command. It is sent together with the others that are issued in the same task, or while an earlier batch is in flight. */
-  add(given: IssuedCommand): Promise<CommandResult | null> {
+  add(given: IssuedCommand): Promise<CommandResultIds | null> {
     return new Promise((answer) => {
       this.#waiting.push({ given, answer });
       if (this.#waiting.length > 1 || this.#batchesInFlight > 0) return;

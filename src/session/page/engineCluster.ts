@@ -8,16 +8,16 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
-import type { Cluster, ClusterState, Selection } from '../contract/cluster.ts';
-import type { CommandResult, EngineUpdate } from '../contract/engineProtocol.ts';
+import type { ClusterHandle, ClusterState, ClusterSelection } from '../contract/cluster.ts';
+import type { CommandResultIds, EngineUpdate } from '../contract/engineProtocol.ts';
 import type { DryRunResult } from '../contract/dryRun.ts';
 import type { Frame } from '../contract/frame.ts';
 import type { RunStory } from '../contract/runStory.ts';
-import { applyOperationsDelta } from '../contract/clientOperations.ts';
-import type { Page } from '../contract/page.ts';
-import type { HandlerRunQuery, HandlerRun } from '../contract/pageCode.ts';
+import { applyClientOperationsDelta } from '../contract/clientOperations.ts';
+import type { PageController } from '../contract/page.ts';
+import type { HandlerTraceQuery, HandlerExecutionTrace } from '../contract/pageCode.ts';
 import { emptyFrame } from '../contract/pageState.ts';
-import { applyEventsDelta, applyNodeDelta, type RunSegment } from '../contract/runUpdates.ts';
+import { applyEventWindowDelta, applyNodeDelta, type RunEventSegment } from '../contract/runUpdates.ts';
 import {
   isLessonQuestionOpen,
   isLessonAnswerHidden,
@@ -29,17 +29,17 @@ import { whileBusy } from './busy.ts';
 import type { EngineClient } from './channel/engineClient.ts';
 
 /** Base class for a `Cluster` whose state comes from an engine. */
-export abstract class EngineCluster implements Cluster {
+export abstract class EngineCluster implements ClusterHandle {
   readonly store: StoreApi<ClusterState>;
-  protected readonly page: Page;
+  protected readonly page: PageController;
 
-  constructor(page: Page, state: ClusterState) {
+  constructor(page: PageController, state: ClusterState) {
     this.page = page;
     this.store = createStore<ClusterState>(() => state);
   }
 
   protected abstract get engine(): EngineClient;
-  abstract command(command: RunCommand): Promise<CommandResult | null>;
+  abstract command(command: RunCommand): Promise<CommandResultIds | null>;
   abstract seekEvent(event: EventId, time?: VirtualMs): void;
 
   dryRun(what: readonly HypotheticalInput[]): Promise<readonly (DryRunResult | null)[]> {
@@ -53,7 +53,7 @@ export abstract class EngineCluster implements Cluster {
     return whileBusy(this.page.store, () => this.engine.eventWithBug(event, bug));
   }
 
-  handlerRun(of: HandlerRunQuery): Promise<HandlerRun | null> {
+  handlerRun(of: HandlerTraceQuery): Promise<HandlerExecutionTrace | null> {
     return whileBusy(this.page.store, () => this.engine.handlerRun(of));
   }
 
@@ -65,7 +65,7 @@ export abstract class EngineCluster implements Cluster {
     return this.engine.exportSchedule(event);
   }
 
-  select(selection: Selection | null): void {
+  select(selection: ClusterSelection | null): void {
     for (const other of [this.page.first, this.page.store.getState().second]) {
       if (other !== this && other !== null) other.store.setState({ selection: null });
     }
@@ -100,7 +100,7 @@ export abstract class EngineCluster implements Cluster {
 }
 
 /** The part of a cluster's state that engine updates can change. */
-type UpdatableClusterState = RunSegment & {
+type UpdatableClusterState = RunEventSegment & {
   readonly setup: RunSetup;
   readonly openedAs?: RunSetup;
   readonly title: string | null;
@@ -121,7 +121,7 @@ export function mergeEngineUpdate(state: UpdatableClusterState, update: EngineUp
         return known;
       })
     : before.nodes;
-  const operations = update.operations === undefined ? before.operations : applyOperationsDelta(before.operations, update.operations);
+  const operations = update.operations === undefined ? before.operations : applyClientOperationsDelta(before.operations, update.operations);
   const verdicts = update.frame.invariants ?? before.unmaskedInvariants ?? before.invariants;
   const { bugs, code } = (update.setup ?? state.setup).cluster;
   const frame = { ...before, bugs, hasCode: code && true, ...update.frame, invariants: verdicts, nodes, operations };
@@ -131,7 +131,7 @@ export function mergeEngineUpdate(state: UpdatableClusterState, update: EngineUp
       ? hideVerdicts(frame, isLessonQuestionOpen({ story, frame }))
       : { ...frame, hidesConclusions: false, unmaskedInvariants: verdicts },
     ...(story === state.story ? {} : { story }),
-    ...(update.events === null ? {} : applyEventsDelta(state, update.events)),
+    ...(update.events === null ? {} : applyEventWindowDelta(state, update.events)),
     ...(update.setup === undefined ? {} : { setup: update.setup }),
     ...(update.setup && !update.isSameRun && { openedAs: update.setup }),
     ...(update.title === undefined ? {} : { title: update.title }),

@@ -1,6 +1,6 @@
 /** Test doubles for what a page needs from the browser (engine workers, animation frames and a timer), all running on one thread. */
 import { reasonKindOnlyFormatter, type FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
-import type { EngineReply, EngineCall, EngineCancel, EngineChannel, EnginePing } from '../contract/engineProtocol.ts';
+import type { EngineReply, NumberedEngineRequest, EngineCancel, EngineChannel, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
 import { createRequestHandler } from '../engine/requestHandler.ts';
 import { createUserCodeHandler } from '../engine/handlerRun.ts';
@@ -36,7 +36,7 @@ function nextEventLoopTurn(): Promise<void> {
  * simulate a busy, stuck or dead worker.
  */
 export class FakeEngineWorker implements EngineChannel {
-  readonly calls: EngineCall[] = [];
+  readonly calls: NumberedEngineRequest[] = [];
   closed = false;
   #dead = false;
   /** How far each reading advances the engine's clock, in ms, so that time budgets run out. */
@@ -63,7 +63,7 @@ export class FakeEngineWorker implements EngineChannel {
   #replyListener: (answer: EngineReply) => void = () => undefined;
   #deathListener: (reason: string) => void = () => undefined;
 
-  send(call: EngineCall | EngineCancel | EnginePing): void {
+  send(call: NumberedEngineRequest | EngineCancel | EnginePing): void {
     if ('ping' in call) {
       if (!this.stuck && !this.#dead) this.#replyListener({ alive: true });
       return;
@@ -131,7 +131,7 @@ export class FakeBrowser implements PageDependencies {
     return this.lines.slice(1);
   }
 
-  get calls(): readonly EngineCall[] {
+  get calls(): readonly NumberedEngineRequest[] {
     return this.line.calls;
   }
 

@@ -1,15 +1,15 @@
 // Implements the one-click fault that crashes the current leader.
 
-import type { Cluster } from '../contract/cluster.ts';
-import type { Page } from '../contract/page.ts';
+import type { ClusterHandle } from '../contract/cluster.ts';
+import type { PageController } from '../contract/page.ts';
 import { currentLeader } from '../facts/clusterFacts.ts';
 
 /**
  * Crashes the leader with the highest term in `cluster`. Notifies the user if there is none, or if that node isn't the leader in
  * the second cluster of a comparison.
  */
-export function crashLeader(page: Page, cluster: Cluster): void {
-  const leaderOf = (of: Cluster): string | null => currentLeader(of.store.getState().frame)?.id ?? null;
+export function crashLeader(page: PageController, cluster: ClusterHandle): void {
+  const leaderOf = (of: ClusterHandle): string | null => currentLeader(of.store.getState().frame)?.id ?? null;
   const { second } = page.store.getState();
   const crashed = leaderOf(cluster);
   if (crashed === null) {

@@ -4,7 +4,7 @@
  */
 
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Page } from '../contract/page.ts';
+import type { PageController } from '../contract/page.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { currentLeader } from '../facts/clusterFacts.ts';
 import { MAX_SILENT_BEATS } from './channel/engineClient.ts';
@@ -12,7 +12,7 @@ import { createPlaygroundPage } from './playgroundPage.ts';
 import { FakeBrowser, waitForEngines, type FakeEngineWorker } from './fakeBrowser.testkit.ts';
 
 let bench: FakeBrowser;
-let page: Page;
+let page: PageController;
 const state = () => ({ ...page.store.getState(), ...page.first.store.getState() });
 const newest = (): FakeEngineWorker => bench.lines.at(-1) as FakeEngineWorker;
 const says = () => state().notices.at(-1)?.message;

@@ -6,16 +6,16 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import type {
-  CommandResult,
+  CommandResultIds,
   EngineChannel,
   EngineUpdate,
   IssuedCommand,
   SavedRun,
-  LostNodeProcess,
-  UpdateRequest,
+  DeadNodeWorker,
+  EngineUpdateRequest,
 } from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';
-import type { Page } from '../contract/page.ts';
+import type { PageController } from '../contract/page.ts';
 import { changePendingCount } from './busy.ts';
 import {
   CancelledError,
@@ -37,9 +37,9 @@ export interface FirstClusterDelegate {
   readonly thread: UserCodeRunsDelegate['thread'];
   readonly onLongCall: EngineListener['onLongCall'];
   /** Sends a request to the engine and shows the result, or notifies the user if it is refused. */
-  show(request: UpdateRequest): void;
+  show(request: EngineUpdateRequest): void;
   /** Pauses and moves the cursor. If several seeks are waiting, only the newest is performed. */
-  seek(request: UpdateRequest): void;
+  seek(request: EngineUpdateRequest): void;
   /** Notifies the user of `error` if it is a refusal or a cancellation. */
   reportError(error: unknown): void;
   /** Sets the playback clock to `time` immediately. */
@@ -47,7 +47,7 @@ export interface FirstClusterDelegate {
   /** Called just before another run replaces the current one. */
   beforeRunReplaced(): void;
   /** Called once the result of `request` is shown, so that a second cluster can follow. `before` is the previous frame. */
-  afterUpdate(request: UpdateRequest, before: Frame, update: EngineUpdate): Promise<void>;
+  afterUpdate(request: EngineUpdateRequest, before: Frame, update: EngineUpdate): Promise<void>;
 }
 
 /** The page's main cluster. It sends requests and commands to its engine and shows the updates that come back. */
@@ -58,7 +58,7 @@ export class FirstCluster extends EngineCluster {
   /** Null until the first run with user code. While its module is loading this is a promise, and requests wait for it. */
   #code: UserCodeRuns | Promise<UserCodeRuns> | null = null;
 
-  constructor(page: Page, state: ClusterState, delegate: FirstClusterDelegate) {
+  constructor(page: PageController, state: ClusterState, delegate: FirstClusterDelegate) {
     super(page, state);
     this.#delegate = delegate;
     this.#supervisor = new EngineSupervisor(page.store, delegate.startEngine, delegate.onLongCall, () => delegate.show({ op: 'tend' }));
@@ -74,7 +74,7 @@ export class FirstCluster extends EngineCluster {
     return this.#supervisor.engine;
   }
 
-  command(command: RunCommand): Promise<CommandResult | null> {
+  command(command: RunCommand): Promise<CommandResultIds | null> {
     // Buttons and menus are disabled already, but keys, gestures and the command palette end up here.
     if (this.store.getState().story?.task?.forbidden?.includes(command.type) === true) {
       this.page.notify('info', { kind: 'forbiddenByTask' });
@@ -97,7 +97,7 @@ export class FirstCluster extends EngineCluster {
    * doesn't follow.
    * @throws RefusedError, CancelledError, EngineFailure or EngineClosedError
    */
-  async sendRequest(request: UpdateRequest, withoutSecond = false): Promise<EngineUpdate> {
+  async sendRequest(request: EngineUpdateRequest, withoutSecond = false): Promise<EngineUpdate> {
     try {
       const update = await this.#routeRequest(request);
       const before = this.store.getState().frame;
@@ -114,7 +114,7 @@ export class FirstCluster extends EngineCluster {
     }
   }
 
-  #routeRequest(request: UpdateRequest): Promise<EngineUpdate> {
+  #routeRequest(request: EngineUpdateRequest): Promise<EngineUpdate> {
     const { engine } = this;
     const code = this.#code;
     if (code === null && !mayHaveCode(request)) return engine.update(request);
@@ -183,7 +183,7 @@ export class FirstCluster extends EngineCluster {
   }
 
   /** Sends a batch of commands to the engine. If all of them are refused, the playback clock is left where it is. */
-  async #sendCommands(given: readonly IssuedCommand[]): Promise<readonly (CommandResult | null)[]> {
+  async #sendCommands(given: readonly IssuedCommand[]): Promise<readonly (CommandResultIds | null)[]> {
     try {
       const { results = [], refusals = [] } = await this.sendRequest({ op: 'commands', given });
       if (refusals.length < given.length) this.#delegate.setClock(this.store.getState().frame.time);
@@ -207,12 +207,12 @@ export class FirstCluster extends EngineCluster {
  * Cheaply guesses whether a request contains user code. A false positive only costs loading a module. After a false negative the
  * regular engine, which can't run code, refuses the run.
  */
-function mayHaveCode(request: UpdateRequest): boolean {
+function mayHaveCode(request: EngineUpdateRequest): boolean {
   return /"code\\?"|\\u006/.test(JSON.stringify(request));
 }
 
 /** Shows notices for the remarks, refused commands, dead node workers and new branch that an update reports. */
-function showUpdateNotices(page: Page, { remarks = [], refusals = [], lost = [], left }: EngineUpdate): void {
+function showUpdateNotices(page: PageController, { remarks = [], refusals = [], lost = [], left }: EngineUpdate): void {
   for (const { tone, fact } of remarks) page.notify(tone, fact);
   const kind = page.store.getState().second === null ? 'refused' : 'refusedByA';
   for (const { reason } of refusals) page.notify('bad', { kind, reason });
@@ -232,7 +232,7 @@ function showUpdateNotices(page: Page, { remarks = [], refusals = [], lost = [],
   );
 }
 
-function showLostProcessNotice(page: Page, { node, reason, wasUp }: LostNodeProcess): void {
+function showLostProcessNotice(page: PageController, { node, reason, wasUp }: DeadNodeWorker): void {
   if (!wasUp) {
     // Pause, because playing on would only try to start the process again.
     page.pause();

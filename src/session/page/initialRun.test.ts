@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
-import type { Page } from '../contract/page.ts';
+import type { PageController } from '../contract/page.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { FakeBrowser } from './fakeBrowser.testkit.ts';
 import { firstVisitSetup, openInitialRun, type InitialRunSource } from './initialRun.ts';
@@ -10,7 +10,7 @@ const run: InitialRunSource = async (page) => {
   await page.newRun(threeNodeSetup);
   return true;
 };
-let page: Page;
+let page: PageController;
 const opened = () => page.first.store.getState().setup;
 
 beforeEach(() => {

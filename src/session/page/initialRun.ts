@@ -2,7 +2,7 @@
 
 import { freshCluster, type RunSetup } from '../../trace/run.ts';
 import type { ClusterState } from '../contract/cluster.ts';
-import type { Page } from '../contract/page.ts';
+import type { PageController } from '../contract/page.ts';
 import { emptyFrame } from '../contract/pageState.ts';
 
 /**
@@ -10,10 +10,10 @@ import { emptyFrame } from '../contract/pageState.ts';
  * has no run, or if the run can't be opened and the user has been told why. A source without a run must find that out without
  * waiting for anything.
  */
-export type InitialRunSource = (page: Page) => Promise<boolean>;
+export type InitialRunSource = (page: PageController) => Promise<boolean>;
 
 /** Opens the page's initial run from the first of `sources` that has one, falling back to the run for first visits. */
-export async function openInitialRun(page: Page, sources: readonly InitialRunSource[]): Promise<void> {
+export async function openInitialRun(page: PageController, sources: readonly InitialRunSource[]): Promise<void> {
   for (const source of sources) {
     // Ignore errors from a source: the page must end up with some run.
     const isOpen = await source(page).catch(() => false);

@@ -4,13 +4,13 @@ import { type KnownBugScenario, knownBugScenarios } from '../../scenarios/scenar
 import { sampleOf } from '../../testing/sweep.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { canPlay, currentLeader } from '../facts/clusterFacts.ts';
-import type { Page } from '../contract/page.ts';
+import type { PageController } from '../contract/page.ts';
 import { crashLeader } from './faultActions.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from './fakeBrowser.testkit.ts';
 
 let bench: FakeBrowser;
-let page: Page;
+let page: PageController;
 const frame = () => page.first.store.getState().frame;
 
 /** A run without a clock that ends with its eighth event or later. */

@@ -1,13 +1,13 @@
 // Tests the playback clock on screens with different refresh rates: how often it draws, and that the rate doesn't affect the run.
 
 import { expect, it } from 'vitest';
-import type { Page } from '../contract/page.ts';
+import type { PageController } from '../contract/page.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { FakeBrowser } from './fakeBrowser.testkit.ts';
 
 interface Screen {
-  readonly page: Page;
+  readonly page: PageController;
   readonly bench: FakeBrowser;
   readonly watch: (realMs: number) => Promise<void>;
 }
@@ -26,7 +26,7 @@ async function playing(hertz: number, speed: number): Promise<Screen> {
 }
 
 /** The times that a view of this pace is given. */
-function view(page: Page, pace: number): number[] {
+function view(page: PageController, pace: number): number[] {
   const told: number[] = [];
   page.clock.subscribe(
     (now) => told.push(now),

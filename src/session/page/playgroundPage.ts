@@ -7,16 +7,16 @@ import type { NodeId } from '../../raft/types.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { EngineChannel, SavedRun, UpdateRequest } from '../contract/engineProtocol.ts';
-import type { Moment, SetupChange } from '../contract/comparison.ts';
+import type { EngineChannel, SavedRun, EngineUpdateRequest } from '../contract/engineProtocol.ts';
+import type { PortableRunMoment, ComparisonSetupChange } from '../contract/comparison.ts';
 import type { UserCodeControls } from '../contract/pageCode.ts';
-import type { FailureReason } from '../contract/refusalReason.ts';
+import type { RefusalOrErrorMessage } from '../contract/refusalReason.ts';
 import { canPlay } from '../facts/clusterFacts.ts';
 import { nextStoryStop } from '../facts/story/storyMoments.ts';
 import { defaultPlaybackSpeed } from '../facts/story/playbackSpeed.ts';
-import type { Page, RunSwitchListener } from '../contract/page.ts';
+import type { PageController, RunSwitchListener } from '../contract/page.ts';
 import {
-  type AutopilotPace,
+  type AutopilotFaultRate,
   initialPageState,
   type Notice,
   type NoticeAction,
@@ -53,11 +53,11 @@ export interface PageDependencies {
 }
 
 /** Creates a page with the given dependencies and no run yet. */
-export function createPlaygroundPage(dependencies: PageDependencies): Page {
+export function createPlaygroundPage(dependencies: PageDependencies): PageController {
   return new PlaygroundPage(dependencies);
 }
 
-class PlaygroundPage implements Page {
+class PlaygroundPage implements PageController {
   readonly store: StoreApi<PageState> = createStore<PageState>(() => initialPageState);
   readonly clock: Playback;
   readonly first: FirstCluster;
@@ -69,7 +69,7 @@ class PlaygroundPage implements Page {
   readonly #longCalls = new LongCallTracker(this.store);
   readonly #reruns = new RerunTracker();
   /** While a seek is in progress, only the most recently requested one waits for its turn. */
-  readonly #seeks = new LatestOnlyQueue<UpdateRequest, boolean>((request) => this.#sendAndShow(request));
+  readonly #seeks = new LatestOnlyQueue<EngineUpdateRequest, boolean>((request) => this.#sendAndShow(request));
   /** The most recent `advance` request to the engine. */
   #advancing: Promise<unknown> = Promise.resolve();
 
@@ -250,7 +250,7 @@ class PlaygroundPage implements Page {
     this.#watchers.push(watcher);
   }
 
-  async openSavedRun(run: SavedRun): Promise<FailureReason | null> {
+  async openSavedRun(run: SavedRun): Promise<RefusalOrErrorMessage | null> {
     this.pause();
     if (this.first.isUnresponsive) await this.restartEngine();
     try {
@@ -263,7 +263,7 @@ class PlaygroundPage implements Page {
     return null;
   }
 
-  async rerun(change: SetupChange, title: string | null): Promise<boolean> {
+  async rerun(change: ComparisonSetupChange, title: string | null): Promise<boolean> {
     this.pause();
     if (this.first.isUnresponsive) await this.restartEngine();
     const { story } = this.first.store.getState();
@@ -299,7 +299,7 @@ class PlaygroundPage implements Page {
     this.notify('good', { kind: 'freshEngine' });
   }
 
-  async compare(change: SetupChange): Promise<boolean> {
+  async compare(change: ComparisonSetupChange): Promise<boolean> {
     const { playing } = this.store.getState();
     this.endComparison();
     this.pause();
@@ -310,7 +310,7 @@ class PlaygroundPage implements Page {
         this.pause();
         void this.#runAndReport(work);
       },
-      goTo: (moment: Moment) => this.first.sendRequest({ op: 'follow', moment }, true),
+      goTo: (moment: PortableRunMoment) => this.first.sendRequest({ op: 'follow', moment }, true),
     };
     return whileBusy(this.store, async () => {
       try {
@@ -329,7 +329,7 @@ class PlaygroundPage implements Page {
     this.#comparison.end();
   }
 
-  setAutopilot(pace: AutopilotPace | null): void {
+  setAutopilot(pace: AutopilotFaultRate | null): void {
     if (pace !== null && this.first.store.getState().setup.network.mode === 'manual') {
       this.notify('info', { kind: 'autopilotNeedsTime' });
       return;
@@ -377,7 +377,7 @@ class PlaygroundPage implements Page {
     for (const watcher of this.#watchers) watcher.opened?.();
   }
 
-  #seek(request: UpdateRequest): void {
+  #seek(request: EngineUpdateRequest): void {
     this.pause();
     this.#seeks.submit(request);
   }
@@ -386,7 +386,7 @@ class PlaygroundPage implements Page {
    * Sends a request and shows the result. If it is refused, notifies the user, naming `document` if one is given. Returns whether
    * it succeeded.
    */
-  #sendAndShow(request: UpdateRequest, document: string | null = null): Promise<boolean> {
+  #sendAndShow(request: EngineUpdateRequest, document: string | null = null): Promise<boolean> {
     return this.#runAndReport(() => this.first.sendRequest(request), document);
   }
 

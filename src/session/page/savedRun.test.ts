@@ -4,14 +4,14 @@ import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.t
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { currentLeader } from '../facts/clusterFacts.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
-import type { Page } from '../contract/page.ts';
+import type { PageController } from '../contract/page.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from './fakeBrowser.testkit.ts';
 
-let page: Page;
+let page: PageController;
 
 /** What a page shows, and the hash of the whole trace up to there. */
-function shown({ first, clock }: Page) {
+function shown({ first, clock }: PageController) {
   const { frame, events, title, story, setup } = first.store.getState();
   const hash = createTraceHash();
   for (const event of events) hashEvent(hash, event);
@@ -19,7 +19,7 @@ function shown({ first, clock }: Page) {
 }
 
 /** As it comes out of a store. */
-function stored(of: Page): SavedRun {
+function stored(of: PageController): SavedRun {
   return structuredClone(of.toSavedRun()) as SavedRun;
 }
 

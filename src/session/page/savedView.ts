@@ -1,17 +1,17 @@
 /** Captures and restores a run together with its view settings: the selection, the playback speed and the comparison. */
-import type { Selection } from '../contract/cluster.ts';
-import type { SetupChange } from '../contract/comparison.ts';
+import type { ClusterSelection } from '../contract/cluster.ts';
+import type { ComparisonSetupChange } from '../contract/comparison.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
-import type { Page } from '../contract/page.ts';
-import type { FailureReason } from '../contract/refusalReason.ts';
+import type { PageController } from '../contract/page.ts';
+import type { RefusalOrErrorMessage } from '../contract/refusalReason.ts';
 
 /** The view settings that are saved with a run and restored when it is reopened. */
 export interface SavedView {
-  readonly selection: Selection | null;
+  readonly selection: ClusterSelection | null;
   /** The playback speed. Null stands for unlimited speed, because JSON can't represent Infinity. */
   readonly speed: number | null;
   /** How the second cluster of a comparison differs from the first. Null if there is no comparison. */
-  readonly compared: SetupChange | null;
+  readonly compared: ComparisonSetupChange | null;
 }
 
 /** A run together with its view settings, so that undo, the Back button or the list of saved runs can restore it as the user left it. */
@@ -21,7 +21,7 @@ export interface RunWithView {
 }
 
 /** Captures the current run and its view settings. Null if no run is open yet. */
-export function captureRunWithView(page: Page): RunWithView | null {
+export function captureRunWithView(page: PageController): RunWithView | null {
   const run = page.toSavedRun();
   return run === null ? null : { run, view: captureView(page) };
 }
@@ -30,14 +30,14 @@ export function captureRunWithView(page: Page): RunWithView | null {
  * Opens a run and restores its view settings. Returns null on success, or else the reason for the failure, in which case the page
  * is unchanged.
  */
-export async function openRunWithView(page: Page, { run, view }: RunWithView): Promise<FailureReason | null> {
+export async function openRunWithView(page: PageController, { run, view }: RunWithView): Promise<RefusalOrErrorMessage | null> {
   const failure = await page.openSavedRun(run);
   if (failure === null) await restoreView(page, view);
   return failure;
 }
 
 /** Captures the page's current selection, speed and comparison. */
-export function captureView({ store, first }: Page): SavedView {
+export function captureView({ store, first }: PageController): SavedView {
   const { speed, second } = store.getState();
   return {
     selection: first.store.getState().selection,
@@ -47,7 +47,7 @@ export function captureView({ store, first }: Page): SavedView {
 }
 
 /** Applies a saved speed, comparison and selection to the page. */
-export async function restoreView(page: Page, { selection, speed, compared }: SavedView): Promise<void> {
+export async function restoreView(page: PageController, { selection, speed, compared }: SavedView): Promise<void> {
   page.setSpeed(speed ?? Infinity);
   if (compared !== null) await page.compare(compared);
   if (selection !== null) page.first.select(selection);

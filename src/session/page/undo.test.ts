@@ -1,11 +1,11 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { RunCommand } from '../../trace/command.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
-import type { Page } from '../contract/page.ts';
+import type { PageController } from '../contract/page.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from './fakeBrowser.testkit.ts';
 
-let page: Page;
+let page: PageController;
 const frame = () => page.first.store.getState().frame;
 const down = () =>
   frame()

@@ -8,7 +8,7 @@
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
-import type { Page, RunSwitchListener } from '../contract/page.ts';
+import type { PageController, RunSwitchListener } from '../contract/page.ts';
 import { type RunWithView, openRunWithView, captureRunWithView } from './savedView.ts';
 
 interface UndoneAction {
@@ -22,7 +22,7 @@ const MAX_PREVIOUS_RUNS = 10;
 
 /** The page's undo and redo stacks, for commands within a run and for switches between runs. */
 export class UndoManager implements RunSwitchListener {
-  readonly #page: Page;
+  readonly #page: PageController;
   /** The undone actions, most recently undone last. */
   #undone: UndoneAction[] = [];
   /** Runs that undo can reopen (`#previousRuns`) and that redo can reopen (`#nextRuns`). In both lists the nearest comes last. */
@@ -32,7 +32,7 @@ export class UndoManager implements RunSwitchListener {
   #reopenedCommandCount = 0;
   #isReopening = false;
 
-  constructor(page: Page) {
+  constructor(page: PageController) {
     this.#page = page;
   }
 

@@ -3,8 +3,8 @@
  * but it filters the replies, which user code could have forged, and gives up on an engine that hangs.
  */
 import type { EngineReply, EngineChannel, EngineRequest, EncodedUpdate } from '../contract/engineProtocol.ts';
-import type { NoticeFact } from '../contract/notice.ts';
-import type { RefusalReason } from '../contract/refusalReason.ts';
+import type { UserNoticeFact } from '../contract/notice.ts';
+import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import type { RunStory } from '../contract/runStory.ts';
 import type { SandboxThreadFactory, SandboxFailure } from './sandboxThread.ts';
 
@@ -28,9 +28,10 @@ export function openSandboxChannel(
 ): SandboxChannel {
   const pending = new Map<number, EngineRequest>();
   let listener: (answer: EngineReply) => void = () => undefined;
-  let refused: RefusalReason | null = null;
+  let refused: EngineRefusalReason | null = null;
   const die = (death: SandboxFailure): void => {
-    const reason: RefusalReason = death.is === 'stuck' ? { kind: 'codeStuck' } : { kind: 'sandboxFailed', error: firstLine(death.error) };
+    const reason: EngineRefusalReason =
+      death.is === 'stuck' ? { kind: 'codeStuck' } : { kind: 'sandboxFailed', error: firstLine(death.error) };
     refused = reason;
     thread.terminate();
     const [oldestRequest] = pending.values();
@@ -78,7 +79,7 @@ function firstLine(text: string): string {
 }
 
 /** The kinds of notice that a sandboxed engine may send. All others may only come from the page itself. */
-const allowedNoticeKinds: readonly NoticeFact['kind'][] = ['opened', 'mismatch', 'stepFailed', 'stepBroke', 'playsDifferently'];
+const allowedNoticeKinds: readonly UserNoticeFact['kind'][] = ['opened', 'mismatch', 'stepFailed', 'stepBroke', 'playsDifferently'];
 
 /**
  * Strips from a sandboxed engine's update whatever it has no right to say. An update may describe what happens in the run. It may

@@ -4,7 +4,7 @@
  */
 import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import type { PageState } from '../../session/contract/pageState.ts';
 import { documentTitleFacts } from '../../session/facts/clusterFacts.ts';
 import { mergeTermColorSlots } from '../../session/facts/termColorSlots.ts';
@@ -125,7 +125,7 @@ function CodeConsentPrompt() {
  * Renders the whole application in one language. A render error shows a message, never a blank page. `children` replaces the
  * usual layouts, as in an embedded page.
  */
-export function App({ page, words, children }: { page: Page; words: FirstWords; children?: ReactNode }) {
+export function App({ page, words, children }: { page: PageController; words: FirstWords; children?: ReactNode }) {
   return (
     <WordsProvider words={words}>
       <ErrorBoundary>

@@ -2,7 +2,7 @@
 
 import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Cluster } from '../../session/contract/cluster.ts';
+import type { ClusterHandle } from '../../session/contract/cluster.ts';
 import { Button } from '../components/Button.tsx';
 import { SegmentedControl } from '../components/Controls.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
@@ -40,7 +40,7 @@ function CompareTransport() {
 }
 
 interface CompareProps {
-  readonly second: Cluster;
+  readonly second: ClusterHandle;
   readonly layout: Exclude<LayoutName, 'mobile'>;
   readonly panels: readonly Panel[];
 }
@@ -112,7 +112,7 @@ function ClusterSide({ side, title, panels }: { side: 'A' | 'B'; title: string; 
 }
 
 /** Lets a phone user switch between the two clusters and the panels that compare them. */
-export function ComparisonSideSwitch({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
+export function ComparisonSideSwitch({ second, panels }: { second: ClusterHandle; panels: readonly Panel[] }) {
   const words = useWords();
   const side = useUiState((state) => state.compareSide);
   const { a, b } = useComparisonLabels(second);

@@ -3,7 +3,7 @@
 import { AnimatePresence } from 'framer-motion';
 import { Check, CircleAlert, Info, X } from 'lucide-react';
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
-import type { Notice, LongWorkStatus } from '../../session/contract/pageState.ts';
+import type { Notice, SlowRequestProgress } from '../../session/contract/pageState.ts';
 import { type StyleAnimation, useEnterExitAnimation } from '../components/Animated.tsx';
 import { findAnchorButton } from '../components/AnchoredPopover.tsx';
 import { Button, Kbd } from '../components/Button.tsx';
@@ -127,7 +127,7 @@ export function WorkProgressBar() {
   return work === null ? null : <ProgressStrip {...work} />;
 }
 
-function ProgressStrip({ op, progress, cancelling }: LongWorkStatus) {
+function ProgressStrip({ op, progress, cancelling }: SlowRequestProgress) {
   const page = usePage();
   useEffect(() => {
     // Listen in the capture phase, so that Escape cancels the work and doesn't close a dialog beneath it.

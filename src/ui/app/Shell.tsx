@@ -3,7 +3,7 @@
 
 import { CircleAlert } from 'lucide-react';
 import { Activity, type ComponentType, type DragEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
-import type { EngineFault as Trouble } from '../../session/contract/pageState.ts';
+import type { EngineOutage as Trouble } from '../../session/contract/pageState.ts';
 import { Button } from '../components/Button.tsx';
 import { LoadingFallback, LazyBoundary, lazyComponent, MountWhenIdle } from '../components/lazyComponent.tsx';
 import { type RunFileActions, useRunFiles } from '../features/run/useRunFiles.ts';

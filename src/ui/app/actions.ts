@@ -3,8 +3,8 @@
 
 import { Code, Columns2, FolderOpen, GraduationCap, type LucideIcon, Plus, Share } from 'lucide-react';
 import type { NodeId } from '../../raft/types.ts';
-import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { ClusterHandle, ClusterState } from '../../session/contract/cluster.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import type { MemberActionBlocker } from '../../session/contract/refusalReason.ts';
 import { type MemberAction, memberActionsOf, leaderTransferTargets } from '../../session/facts/members/memberFacts.ts';
 import { showsLesson, showsStory } from '../../session/facts/story/storyMoments.ts';
@@ -35,9 +35,9 @@ function selectedNode({ selection, events }: Pick<ClusterState, 'selection' | 'e
 
 /** The objects and callbacks that an action can use. */
 export interface ActionContext {
-  readonly page: Page;
+  readonly page: PageController;
   /** The cluster that actions apply to. */
-  readonly cluster: Cluster;
+  readonly cluster: ClusterHandle;
   readonly words: FirstWords;
   readonly openDialog: (name: DialogName) => void;
   readonly files: RunFileActions;
@@ -97,7 +97,7 @@ function withNode(
   else then(node);
 }
 
-function statusOf(cluster: Cluster, node: NodeId): 'up' | 'paused' | 'down' {
+function statusOf(cluster: ClusterHandle, node: NodeId): 'up' | 'paused' | 'down' {
   return cluster.store.getState().frame.nodes.find((each) => each.id === node)?.status ?? 'down';
 }
 
@@ -113,14 +113,14 @@ function selectByNumber({ page, cluster, words }: ActionContext, key: string): v
   else cluster.select({ kind: 'node', node: node.id });
 }
 
-function handleEscape(page: Page, cluster: Cluster): void {
+function handleEscape(page: PageController, cluster: ClusterHandle): void {
   if (uiStore.getState().overlayPage !== null) showOverlayPage(null);
   else if (page.store.getState().tool !== 'select') page.setTool('select');
   else if (cluster.store.getState().selection !== null) cluster.select(null);
   else collapseStatusLine(cluster.store.getState());
 }
 
-function stepSpeed(page: Page, direction: -1 | 1): void {
+function stepSpeed(page: PageController, direction: -1 | 1): void {
   page.setSpeed(nextSpeed(page.store.getState().speed, direction));
 }
 

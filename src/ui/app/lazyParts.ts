@@ -4,7 +4,7 @@
  */
 import { lazyComponent } from '../components/lazyComponent.tsx';
 import { loadOverlays } from '../components/Menu.tsx';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
 import { preloadWords } from '../state/language.tsx';
 import { preloadLayouts } from './lazyLayouts.ts';
@@ -34,7 +34,7 @@ export function preloadParts(words: FirstWords): void {
 }
 
 /** In production builds, caches the site for offline use and offers newer versions when they appear. */
-export function startUpdateChecks(page: Page): void {
+export function startUpdateChecks(page: PageController): void {
   if (import.meta.env.PROD) import('../state/siteUpdates.ts').then((versions) => versions.watchForUpdates(page)).catch(() => undefined);
 }
 
@@ -42,7 +42,7 @@ export function startUpdateChecks(page: Page): void {
  * Starts the services that follow the open run: syncing the URL and browser history, warning if it can't be saved, and recording
  * which rules the user has seen.
  */
-export function startRunTracking(page: Page): void {
+export function startRunTracking(page: PageController): void {
   import('../state/address/runHistory.ts').then(({ RunHistory }) => new RunHistory(page)).catch(() => undefined);
   import('../state/unsavedWarning.ts').then(({ warnIfUnsaved: warnUnkept }) => warnUnkept(page)).catch(() => undefined);
   // No rule can have fired before the first event, so delay the download until then.

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { createSearch } from '../../base/search.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { englishWords } from '../../i18n/en/en.ts';
 import { libraryPaletteItems } from './paletteLibraryItems.ts';
 
 test('every synonym leads to a run, a lesson or an action that exists', () => {
-  const named = libraryPaletteItems({ page: {} as Page, asked: englishWords }, englishWords).map(({ label, also }) => ({
+  const named = libraryPaletteItems({ page: {} as PageController, asked: englishWords }, englishWords).map(({ label, also }) => ({
     texts: [label, also?.[0] ?? ''],
   }));
   const all = [...named, ...Object.values(englishWords.actions.names).map((name) => ({ texts: [name] }))];

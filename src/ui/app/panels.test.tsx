@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { FakeBrowser } from '../../session/page/fakeBrowser.testkit.ts';
 import { englishWords } from '../../i18n/en/en.ts';
@@ -24,7 +24,7 @@ vi.mock('react', async (original) => {
   return { ...react, useSyncExternalStore };
 });
 
-let page: Page;
+let page: PageController;
 
 it('links and the browser know panels by their ids, which stay', () => {
   const first = [

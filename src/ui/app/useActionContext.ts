@@ -1,8 +1,8 @@
 // Builds the context that the actions in actions.ts run with, and finds the event that the *Why?* action explains.
 
 import { useMemo } from 'react';
-import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { ClusterHandle, ClusterState } from '../../session/contract/cluster.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { afterFrame } from '../../session/page/frameLoop.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
@@ -18,7 +18,7 @@ function focusIn(region: string, selector: string): void {
 }
 
 /** Returns the cluster that actions apply to: the second one if it has a selection, or else the first. */
-function selectedCluster({ first, store }: Page): Cluster {
+function selectedCluster({ first, store }: PageController): ClusterHandle {
   const { second } = store.getState();
   return second !== null && second.store.getState().selection !== null ? second : first;
 }

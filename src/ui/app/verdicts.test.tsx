@@ -12,7 +12,7 @@ import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import type { EngineCall } from '../../session/contract/engineProtocol.ts';
+import type { NumberedEngineRequest } from '../../session/contract/engineProtocol.ts';
 import type { InvariantStatus } from '../../session/contract/frame.ts';
 import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
 import { parseCodeBatch, type CodeAnswerRow } from '../../session/homework/codeBatch.ts';
@@ -70,7 +70,7 @@ allowUserCode(createUserCodeProgram);
 const thread: SandboxThreadFactory = (_role, { onMessage }) => {
   const line = new FakeEngineWorker();
   line.onReply(onMessage);
-  return { send: (call) => line.send(call as EngineCall), terminate: () => line.close() };
+  return { send: (call) => line.send(call as NumberedEngineRequest), terminate: () => line.close() };
 };
 const page = createPlaygroundPage(Object.assign(new FakeBrowser(), { thread }));
 

@@ -3,15 +3,15 @@
 import { createContext, type ReactNode, useContext } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { ClusterHandle, ClusterState } from '../../session/contract/cluster.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import type { PageState } from '../../session/contract/pageState.ts';
 
-const PageContext = createContext<Page | null>(null);
-const ClusterContext = createContext<Cluster | null>(null);
+const PageContext = createContext<PageController | null>(null);
+const ClusterContext = createContext<ClusterHandle | null>(null);
 
 /** Provides the page to its children. They display the page's first cluster, unless a ClusterProvider overrides it. */
-export function PageProvider({ page, children }: { page: Page; children: ReactNode }) {
+export function PageProvider({ page, children }: { page: PageController; children: ReactNode }) {
   return (
     <PageContext value={page}>
       <ClusterContext value={page.first}>{children}</ClusterContext>
@@ -20,19 +20,19 @@ export function PageProvider({ page, children }: { page: Page; children: ReactNo
 }
 
 /** Makes its children display `cluster`. */
-export function ClusterProvider({ cluster, children }: { cluster: Cluster; children: ReactNode }) {
+export function ClusterProvider({ cluster, children }: { cluster: ClusterHandle; children: ReactNode }) {
   return <ClusterContext value={cluster}>{children}</ClusterContext>;
 }
 
 /** Returns the page, which is the same object for the lifetime of the application. */
-export function usePage(): Page {
+export function usePage(): PageController {
   const page = useContext(PageContext);
   if (page === null) throw new Error('usePage is called outside of a PageProvider');
   return page;
 }
 
 /** Returns the cluster of the nearest provider. */
-export function useCluster(): Cluster {
+export function useCluster(): ClusterHandle {
   const cluster = useContext(ClusterContext);
   if (cluster === null) throw new Error('useCluster is called outside of a PageProvider');
   return cluster;
@@ -54,6 +54,6 @@ export function useClusterState<T>(selector: (state: ClusterState) => T, compare
 }
 
 /** Selects a value from the store of the given cluster, and compares it one level deep. */
-export function useStateOfCluster<T>(cluster: Cluster, selector: (state: ClusterState) => T): T {
+export function useStateOfCluster<T>(cluster: ClusterHandle, selector: (state: ClusterState) => T): T {
   return useStore(cluster.store, useShallow(selector));
 }

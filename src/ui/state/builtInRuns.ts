@@ -2,8 +2,8 @@
 // when the first one is opened. Also reruns the current run without its bugs.
 
 import type { OptionComparisonPreset } from '../../scenarios/comparisons.ts';
-import type { Cluster } from '../../session/contract/cluster.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { ClusterHandle } from '../../session/contract/cluster.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import type { FirstWords, CoreUiWords } from '../../i18n/catalogue.ts';
 import { pageTranslation } from './language.tsx';
 import { beginBookmark } from './storyNavigation.ts';
@@ -26,7 +26,7 @@ export function parseBuiltInRunKey(key: string): BuiltInRunId | null {
 }
 
 /** Opens a built-in run, paused at its start or, with `resume`, at its bookmark. Returns false and shows a notice if it can't be opened. */
-export async function openBuiltInRun(page: Page, words: FirstWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
+export async function openBuiltInRun(page: PageController, words: FirstWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
   const [{ name, text: english, options }, { translateStory: translatedStory }] = await Promise.all([
     loadBuiltInRun(runId),
     import('../../scenarios/translation.ts'),
@@ -63,7 +63,7 @@ async function loadBuiltInRun(runId: BuiltInRunId): Promise<BuiltInRun> {
 }
 
 /** Plays the same seed and commands again with all bugs disabled, and shows a notice with a button that re-enables them. */
-export async function rerunWithoutBugs(page: Page, cluster: Cluster, words: CoreUiWords['zoo']): Promise<void> {
+export async function rerunWithoutBugs(page: PageController, cluster: ClusterHandle, words: CoreUiWords['zoo']): Promise<void> {
   const { setup, title } = cluster.store.getState();
   const { bugs } = setup.cluster;
   const opened = await page.rerun({ bugs: [] }, title === null ? null : words.titleWithout(title));
@@ -76,7 +76,7 @@ export async function rerunWithoutBugs(page: Page, cluster: Cluster, words: Core
 }
 
 /** Plays the run from the start as a comparison, with its bugs on the left and without them on the right. */
-export async function compareWithoutBugs(page: Page): Promise<void> {
+export async function compareWithoutBugs(page: PageController): Promise<void> {
   page.seekStart();
   if (await page.compare({ bugs: [] })) page.play();
 }

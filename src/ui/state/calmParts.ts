@@ -5,7 +5,7 @@ import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { layoutStore, setLayoutPreferences } from './layoutStore.ts';
 
 /**
@@ -53,7 +53,7 @@ export function autoOpenCalmPart(part: RememberedPart): void {
 }
 
 /** Resets the visibility of the logs whenever another run is opened. Returns a function that unsubscribes. */
-export function resetLogsOnNewRun({ first: { store } }: Page): () => void {
+export function resetLogsOnNewRun({ first: { store } }: PageController): () => void {
   if (!isCalmPartShown('logs')) resetLogsVisibility(store.getState());
   return store.subscribe((now, before) => {
     if (now.setup !== before.setup) resetLogsVisibility(now);

@@ -1,5 +1,5 @@
 /** Opens the files that were named on the `raft-playground` command line. The page fetches them from that command's local server. */
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { initialHistoryEntry } from './address/historyEntry.ts';
 import { importLogFiles } from './importedLogs/importLogFiles.ts';
 
@@ -7,7 +7,7 @@ import { importLogFiles } from './importedLogs/importLogFiles.ts';
  * Fetches the files and passes them to `open`. After a reload, the restored run takes precedence and only log files are read
  * again, since they may have grown.
  */
-export async function openCliFiles(page: Page, open: (files: readonly File[]) => void): Promise<void> {
+export async function openCliFiles(page: PageController, open: (files: readonly File[]) => void): Promise<void> {
   if (new URLSearchParams(location.search).get('handed') === 'watched') return followWatchedFile(page);
   const files = await fetchCliFiles();
   if (initialHistoryEntry !== null) await importLogFiles(files);
@@ -18,7 +18,7 @@ export async function openCliFiles(page: Page, open: (files: readonly File[]) =>
  * Follows the file of `test --watch`, which the server sends whenever it is saved. The browser reconnects by itself if the
  * connection drops.
  */
-async function followWatchedFile(page: Page): Promise<void> {
+async function followWatchedFile(page: PageController): Promise<void> {
   const { showWatchedFile: followFile } = await import('./editor/openEditor.ts');
   return new Promise((_, failed) => {
     const source = new EventSource('./handed/watched');

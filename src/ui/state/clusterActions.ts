@@ -2,16 +2,16 @@
 // to the user in notices.
 
 import type { ClientId, NodeId } from '../../raft/types.ts';
-import type { Cluster } from '../../session/contract/cluster.ts';
-import type { CommandResult } from '../../session/contract/engineProtocol.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { ClusterHandle } from '../../session/contract/cluster.ts';
+import type { CommandResultIds } from '../../session/contract/engineProtocol.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { memberChangeCommand, clusterConfig, membershipStatus, nextNodeName } from '../../session/facts/members/memberFacts.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import { openDialog, selectClientOperation, showTab, uiStore } from './uiStore.ts';
 
 /** Stops all automatic clients, or shows a notice if none is running. */
-export function stopClients(page: Page, cluster: Cluster): void {
+export function stopClients(page: PageController, cluster: ClusterHandle): void {
   const acting = cluster.store.getState().frame.clients.filter(({ phase }) => phase !== 'stopped');
   if (acting.length === 0) page.notify('info', { kind: 'noClientActs' });
   for (const { id } of acting) void cluster.command({ type: 'stopClient', client: id });
@@ -21,7 +21,7 @@ export function stopClients(page: Page, cluster: Cluster): void {
  * Opens the Clients panel at the current operation of client `id`, or at the user's manual requests if `id` is null. On a phone
  * that panel is below the timeline.
  */
-export function showClientHistory(cluster: Cluster, id: ClientId | null): void {
+export function showClientHistory(cluster: ClusterHandle, id: ClientId | null): void {
   const { clients, operations } = cluster.store.getState().frame;
   const at = clients.find((client) => client.id === id)?.operation ?? null;
   const operation = at === null ? undefined : operations.list[at - operations.first];
@@ -31,7 +31,7 @@ export function showClientHistory(cluster: Cluster, id: ClientId | null): void {
 }
 
 /** Resolves to the command's request once it is no longer pending, or to null if the user rewinds to before the command. */
-export function waitForReply(cluster: Cluster, { event, request }: CommandResult): Promise<RequestRecord | null> {
+export function waitForReply(cluster: ClusterHandle, { event, request }: CommandResultIds): Promise<RequestRecord | null> {
   return new Promise((answer) => {
     const look = (): void => {
       const { frame } = cluster.store.getState();
@@ -49,7 +49,7 @@ export function waitForReply(cluster: Cluster, { event, request }: CommandResult
  * Sends a command. For a membership change or leadership transfer, also waits for the reply and shows a notice if it is refused
  * or its outcome is unknown.
  */
-export async function sendCommandAndNotify(page: Page, cluster: Cluster, command: RunCommand): Promise<void> {
+export async function sendCommandAndNotify(page: PageController, cluster: ClusterHandle, command: RunCommand): Promise<void> {
   const result = await cluster.command(command);
   if (result === null || (command.type !== 'change' && command.type !== 'transfer')) return;
   const answer = await waitForReply(cluster, result);
@@ -63,7 +63,7 @@ export async function sendCommandAndNotify(page: Page, cluster: Cluster, command
  * Starts a node with the next unused name, and offers to make it a member. The node stays outside the configuration until a
  * membership change adds it.
  */
-export async function addNode(page: Page, cluster: Cluster): Promise<void> {
+export async function addNode(page: PageController, cluster: ClusterHandle): Promise<void> {
   const id = nextNodeName(cluster.store.getState().frame.nodes);
   uiStore.setState({ startingNode: id });
   const result = await cluster.command({ type: 'addNode', node: id });
@@ -75,7 +75,7 @@ export async function addNode(page: Page, cluster: Cluster): Promise<void> {
  * Shows one notice for all nodes outside the configuration, with a button to add them. The notice is dismissed as soon as that
  * set of nodes changes.
  */
-function suggestMembership(page: Page, cluster: Cluster): void {
+function suggestMembership(page: PageController, cluster: ClusterHandle): void {
   const outside = nonMembersOf(cluster);
   const [first, ...more] = outside;
   if (first === undefined) return;
@@ -96,13 +96,13 @@ function suggestMembership(page: Page, cluster: Cluster): void {
   const stops = [page.store.subscribe(look), cluster.store.subscribe(look)];
 }
 
-function nonMembersOf(cluster: Cluster): NodeId[] {
+function nonMembersOf(cluster: ClusterHandle): NodeId[] {
   const { frame } = cluster.store.getState();
   const { config } = clusterConfig(frame);
   return frame.nodes.map(({ id }) => id).filter((id) => membershipStatus(config, id) === 'outside');
 }
 
-function makeLearner(page: Page, cluster: Cluster, id: NodeId): void {
+function makeLearner(page: PageController, cluster: ClusterHandle, id: NodeId): void {
   const change = memberChangeCommand(cluster.store.getState().frame, id, 'learner');
   if (typeof change === 'string') page.notify('info', { kind: 'notNow', node: id, reason: change });
   else void sendCommandAndNotify(page, cluster, change);

@@ -5,7 +5,7 @@ import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { Selection } from '../../session/contract/cluster.ts';
+import type { ClusterSelection } from '../../session/contract/cluster.ts';
 import type { Frame } from '../../session/contract/frame.ts';
 import { entryAt, currentLeader } from '../../session/facts/clusterFacts.ts';
 import type { RevealedRule, RemovedEntry } from '../../session/lessons/lessonAnswers.ts';
@@ -33,7 +33,7 @@ interface HighlightHandlers {
 }
 
 /** Returns the handlers to put on a piece of text. `find` returns what the text refers to at that moment, or null if it isn't visible. */
-export function useHighlightOnHover(find: () => Selection | null): HighlightHandlers {
+export function useHighlightOnHover(find: () => ClusterSelection | null): HighlightHandlers {
   const latest = useRef(find);
   useEffect(() => {
     latest.current = find;
@@ -54,14 +54,14 @@ export function useHighlightOnHover(find: () => Selection | null): HighlightHand
  * Marks the elements of `what` with `data-pointed`, for which CSS draws a ring; this needs no React render. Null clears the
  * highlight, and undefined leaves it unchanged.
  */
-function highlight(what: Selection | null | undefined): void {
+function highlight(what: ClusterSelection | null | undefined): void {
   if (what === undefined) return;
   for (const mark of document.querySelectorAll('[data-pointed]')) mark.removeAttribute('data-pointed');
   const marks = what === null ? null : selectorOf(what);
   if (marks !== null) for (const mark of document.querySelectorAll(marks)) mark.setAttribute('data-pointed', '');
 }
 
-function selectorOf(what: Selection): string | null {
+function selectorOf(what: ClusterSelection): string | null {
   switch (what.kind) {
     case 'node':
       return `[data-focus=node][data-node="${CSS.escape(what.node)}"]`;
@@ -90,7 +90,7 @@ export function useSelectMention(): (named: Exclude<RichTextLinkTarget, { term: 
 }
 
 /** Returns the selection for something that a sentence mentions. Null for an entry that no node has. */
-export function selectionForMention(frame: Frame, named: Exclude<RichTextLinkTarget, { term: number }>): Selection | null {
+export function selectionForMention(frame: Frame, named: Exclude<RichTextLinkTarget, { term: number }>): ClusterSelection | null {
   if ('node' in named) return { kind: 'node', node: named.node };
   if ('message' in named) return { kind: 'message', message: named.message };
   if ('event' in named) return { kind: 'event', event: named.event };

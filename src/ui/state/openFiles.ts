@@ -2,7 +2,7 @@
 // and other systems' logs.
 
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { readFileText } from '../../session/importedLogs/decodeBytes.ts';
 import { findSubmissions } from '../../session/homework/submissions.ts';
 import { isPng, extractRunFromImage } from '../../session/links/runInImage.ts';
@@ -25,7 +25,7 @@ const MAX_NAME_LENGTH = 60;
  * Opens `file` if it is a saved run, or shows why it can't be opened. Returns false, having done nothing, if it is another kind
  * of file.
  */
-async function tryOpenSavedRun(page: Page, file: File): Promise<boolean> {
+async function tryOpenSavedRun(page: PageController, file: File): Promise<boolean> {
   if (!SAVED_RUN_PREFIX.test(await readFileText(file.slice(0, 200)))) return false;
   const saved = parseSavedRun(await readFileText(file));
   const failure = 'run' in saved ? await openRunWithView(page, saved) : saved;
@@ -44,7 +44,7 @@ const IMAGE_SNIFF_BYTES = 1000;
 const MAX_IMAGE_BYTES = 20_000_000;
 
 /** Opens the run in `file` if it is an image, or says that the image has none. Returns false, having done nothing, if it isn't an image. */
-async function tryOpenImage(page: Page, file: File): Promise<boolean> {
+async function tryOpenImage(page: PageController, file: File): Promise<boolean> {
   if (!(await isImage(file))) return false;
   await whileBusy(page.store, async () => {
     const run = extractRunFromImage(new Uint8Array(await file.slice(0, MAX_IMAGE_BYTES).arrayBuffer()));
@@ -86,7 +86,7 @@ const MAX_EXPERIMENT_BYTES = 200_000;
  * Opens `file` if it defines an experiment, or shows what is wrong with it. Returns false, having done nothing, if it is another
  * kind of file.
  */
-async function tryOpenExperiment(page: Page, file: File): Promise<boolean> {
+async function tryOpenExperiment(page: PageController, file: File): Promise<boolean> {
   const text = file.size > MAX_EXPERIMENT_BYTES ? '' : await readFileText(file);
   // A scenario has none of these keys, and an experiment with a typo in one of them still has another.
   if (!/^\s*(?:(?:```|~~~).*\s*)?\{/.test(text) || !/"(?:measure|vary|leavesOut)"\s*:/.test(text) || /"cluster"\s*:/.test(text))
@@ -102,7 +102,7 @@ export { readFileText } from '../../session/importedLogs/decodeBytes.ts';
  * Opens a single code file; or the first file if it is an image, a saved run, an experiment or homework answers; or else all
  * files as logs. Returns false, having done nothing, if none of these fits.
  */
-export async function openNonScenarioFiles(page: Page, files: readonly File[]): Promise<boolean> {
+export async function openNonScenarioFiles(page: PageController, files: readonly File[]): Promise<boolean> {
   const [first] = files;
   if (first !== undefined && files.length === 1 && /\.[cm]?[jt]s$/i.test(first.name))
     return (await import('./editor/openEditor.ts')).openCodeFile(page, first).then(() => true);

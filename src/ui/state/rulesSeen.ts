@@ -5,7 +5,7 @@
 import { useStore } from 'zustand';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import type { RuleFirings } from '../../trace/noteRanking.ts';
 import { PersistentStore } from './persistentStore.ts';
 
@@ -31,7 +31,7 @@ export function useRulesSeen(): RulesSeen {
 }
 
 /** Starts recording the rules that have fired in the displayed run. */
-export function recordRulesSeen({ first }: Page): void {
+export function recordRulesSeen({ first }: PageController): void {
   const take = (firings: RuleFirings): void => {
     const known = seen.store.getState();
     const fresh = Object.keys(firings).filter((rule) => isRule(rule) && !known.has(rule));

@@ -4,13 +4,13 @@
  */
 import { isLoopbackHost } from '../../base/loopback.ts';
 import { removeOfflineCopy, registerServiceWorker, offlineStatusStore, reloadWithNewVersion } from '../../session/offline/offlineStatus.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { whenBrowserIdle } from '../../session/page/idle.ts';
 
 /** The longest wait for the browser to become idle. */
 const IDLE_TIMEOUT_MS = 2000;
 
-export async function watchForUpdates(page: Page): Promise<void> {
+export async function watchForUpdates(page: PageController): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
   if (isLoopbackHost(location.hostname)) return removeOfflineCopy();
   if (savesData()) return;
@@ -43,7 +43,7 @@ export async function watchForUpdates(page: Page): Promise<void> {
 }
 
 /** Pauses the run and reloads into the newer version. The run is restored as after any reload. */
-export function switchToNewerVersion(page: Page): void {
+export function switchToNewerVersion(page: PageController): void {
   page.pause();
   void reloadWithNewVersion();
 }

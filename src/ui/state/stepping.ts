@@ -3,7 +3,7 @@
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { isFreePlay } from '../../session/facts/story/storyMoments.ts';
 import { type StepUnit, stepUnits } from '../../trace/stepUnit.ts';
 import { autoOpenCalmPart } from './calmParts.ts';
@@ -27,13 +27,13 @@ export function shiftStepUnit(direction: -1 | 1): void {
   if (grain !== undefined) setStepUnit(grain);
 }
 
-export function stepForward(page: Page): void {
+export function stepForward(page: PageController): void {
   const { grain } = stepStore.getState();
   if (grain === 'event') page.stepForward();
   else void page.stepTo(grain);
 }
 
-export function stepBack(page: Page): void {
+export function stepBack(page: PageController): void {
   const state = page.first.store.getState();
   if (isFreePlay(state) && state.frame.eventCount > 0) autoOpenCalmPart('timeline');
   const { grain } = stepStore.getState();

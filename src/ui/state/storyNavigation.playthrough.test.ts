@@ -5,9 +5,9 @@ import { assertDefined } from '../../base/assert.ts';
 import { optionComparisonPresets } from '../../scenarios/comparisons.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
-import type { SetupChange } from '../../session/contract/comparison.ts';
+import type { ComparisonSetupChange } from '../../session/contract/comparison.ts';
 import type { RunStory } from '../../session/contract/runStory.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { storyPosition } from '../../session/facts/story/storyFacts.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../../session/page/fakeBrowser.testkit.ts';
@@ -15,7 +15,7 @@ import { sampleOf } from '../../testing/sweep.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { goToStoryMoment, isAtLastStoryStop, goToNextChapter, goToPreviousChapter, storyRailStore } from './storyNavigation.ts';
 
-const stories: readonly { id: string; text: string; options?: SetupChange['options'] }[] = [
+const stories: readonly { id: string; text: string; options?: ComparisonSetupChange['options'] }[] = [
   ...libraryScenarios.map((each) => ({ ...each, id: `scenario=${each.id}` })),
   ...knownBugScenarios.map((each) => ({ ...each, id: `bug=${each.id}` })),
   ...optionComparisonPresets.map((each) => ({ ...each, id: `comparison=${each.id}` })),
@@ -30,7 +30,7 @@ afterEach(() => {
   storyRailStore.setState({ ending: null });
 });
 
-async function openStory(id: string, reducedMotion: boolean): Promise<{ bench: FakeBrowser; page: Page; story: RunStory }> {
+async function openStory(id: string, reducedMotion: boolean): Promise<{ bench: FakeBrowser; page: PageController; story: RunStory }> {
   vi.stubGlobal('matchMedia', () => ({ matches: reducedMotion }));
   const { text, options } = assertDefined(
     stories.find((each) => each.id === id),
@@ -44,13 +44,13 @@ async function openStory(id: string, reducedMotion: boolean): Promise<{ bench: F
   return { bench, page, story: assertDefined(page.first.store.getState().story, 'a story') };
 }
 
-function momentOf(page: Page): StoryMoment {
+function momentOf(page: PageController): StoryMoment {
   const { eventCount, time } = page.first.store.getState().frame;
   return { event: eventCount, time };
 }
 
 /** Presses *Next*, and draws frames until playback stops. */
-async function pressNext(bench: FakeBrowser, page: Page): Promise<void> {
+async function pressNext(bench: FakeBrowser, page: PageController): Promise<void> {
   goToNextChapter(page);
   await waitForEngines();
   for (let frames = 0; frames < 5000 && page.store.getState().playing; frames += 1) await bench.frame(100);

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
 import type { RunStory } from '../../session/contract/runStory.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { canPlay } from '../../session/facts/clusterFacts.ts';
 import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition } from '../../session/facts/story/storyFacts.ts';
 import { hasReachedMoment, isOnStoryBranch, nextStoryStop, showsHomework } from '../../session/facts/story/storyMoments.ts';
@@ -27,7 +27,7 @@ export function setStoryCollapsed(folded: boolean): void {
 }
 
 /** Seeks to a moment of the story. If the user has branched off, switches back to the story's branch first. */
-export function goToStoryMoment(page: Page, { event, time }: StoryMoment): void {
+export function goToStoryMoment(page: PageController, { event, time }: StoryMoment): void {
   storyRailStore.setState({ ending: null });
   if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);
   page.first.seekEvent(event, time);
@@ -47,14 +47,14 @@ export function isStoryFinished(state: ClusterState): boolean {
 }
 
 /** Toggles playback, or restarts the story if it has finished. */
-export function togglePlayOrRestart(page: Page): void {
+export function togglePlayOrRestart(page: PageController): void {
   const { second, playing } = page.store.getState();
   if (second === null && !playing && isStoryFinished(page.first.store.getState())) restartStory(page);
   else page.toggle();
 }
 
 /** Skips to the end if the outcome of a lesson's question is playing. Returns whether it did. */
-export function skipToOutcome(page: Page): boolean {
+export function skipToOutcome(page: PageController): boolean {
   const { story, frame } = page.first.store.getState();
   // Include the end event itself, because just after *Again* the frame is still there.
   const inOutcome = story?.lesson?.outcome === true && isOnStoryBranch(story, frame) && frame.eventCount <= story.end.event;
@@ -64,7 +64,7 @@ export function skipToOutcome(page: Page): boolean {
 }
 
 /** Restarts the story. If its run was changed, reopens the original scenario. */
-export function restartStory(page: Page): void {
+export function restartStory(page: PageController): void {
   const { story } = page.first.store.getState();
   if (story?.changed === true) void page.openScenario(story.document, story.name ?? '');
   else goToStoryMoment(page, { event: 0, time: 0 });
@@ -74,7 +74,7 @@ export function restartStory(page: Page): void {
  * Plays to the end of the next chapter. Jumps there instead if playback is already running or the user prefers reduced motion.
  * After the last chapter, opens the ending.
  */
-export function goToNextChapter(page: Page): void {
+export function goToNextChapter(page: PageController): void {
   const state = page.first.store.getState();
   const { story, frame } = state;
   if (story === null) return;
@@ -88,7 +88,7 @@ export function goToNextChapter(page: Page): void {
 }
 
 /** Goes from the ending back to the last chapter, or else to the end of the previous chapter. */
-export function goToPreviousChapter(page: Page): void {
+export function goToPreviousChapter(page: PageController): void {
   const { story, frame } = page.first.store.getState();
   if (story === null) return;
   const place = storyPosition(story, frame);
@@ -181,7 +181,7 @@ export function openBuiltInStoryKey({ story }: Pick<ClusterState, 'story'>): str
 }
 
 /** Updates the bookmark of the open built-in story as the user moves through it. Returns a function that unsubscribes. */
-export function trackBookmarks(page: Page): () => void {
+export function trackBookmarks(page: PageController): () => void {
   return page.first.store.subscribe((state, before) => {
     if (open === null || state.story?.document !== open.document || state.frame === before.frame) return;
     const known = bookmarks.store.getState()[open.key];

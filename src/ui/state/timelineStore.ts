@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { RuleId } from '../../raft/ruleDescriptions.ts';
 import type { FollowerProgress } from '../../raft/state.ts';
-import type { Cluster, ClusterState } from '../../session/contract/cluster.ts';
+import type { ClusterHandle, ClusterState } from '../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts';
 import type { Timeline } from '../../session/facts/timeline/timelineData.ts';
@@ -162,12 +162,12 @@ function fingerprintOf(node: NodeFrame): string {
 }
 
 /** Each cluster has one timeline builder, which all views share and which is updated on demand. */
-const builders = new WeakMap<Cluster, TimelineBuilder>();
+const builders = new WeakMap<ClusterHandle, TimelineBuilder>();
 /** Caches the spoiler-free copy of each timeline until its revision changes. */
 const spoilerFreeTimelines = new WeakMap<Timeline, Timeline>();
 
 /** Returns the cluster's up-to-date timeline. The call is cheap if nothing has changed. */
-export function timelineOf(cluster: Cluster): Timeline {
+export function timelineOf(cluster: ClusterHandle): Timeline {
   let builder = builders.get(cluster);
   if (builder === undefined) builders.set(cluster, (builder = new TimelineBuilder()));
   const state = cluster.store.getState();

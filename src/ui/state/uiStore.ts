@@ -3,7 +3,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClientId } from '../../raft/types.ts';
-import type { Cluster, Selection } from '../../session/contract/cluster.ts';
+import type { ClusterHandle, ClusterSelection } from '../../session/contract/cluster.ts';
 import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
 import { initialHistoryEntry, type OverlayPageName } from './address/historyEntry.ts';
 import { autoOpenCalmPart, isCalmPartShown, showCalmPart } from './calmParts.ts';
@@ -44,7 +44,7 @@ interface UiState {
   /** The node whose worker is starting. The stage already reserves a place for it. */
   readonly startingNode: string | null;
   /** The question that the user picked about a selection. It applies until the selection changes. */
-  readonly chosenQuestion: { readonly about: Selection | null; readonly question: string } | null;
+  readonly chosenQuestion: { readonly about: ClusterSelection | null; readonly question: string } | null;
   /** A failure found outside the displayed run. It replaces the properties badge. */
   readonly alarm: { readonly label: string; readonly title: string; readonly open: () => void } | null;
 }
@@ -99,7 +99,7 @@ export function currentSidePanel(): string | null {
 }
 
 /** Selects `about`, and opens the inspector's answer to `question`. */
-export function selectAndAskWhy(cluster: Cluster, about: Selection, question: string): void {
+export function selectAndAskWhy(cluster: ClusterHandle, about: ClusterSelection, question: string): void {
   cluster.select(about);
   uiStore.setState({ chosenQuestion: { about: cluster.store.getState().selection, question } });
   // The answers to these questions refer to the leader's view of the logs: copy counts and nextIndex.

@@ -3,10 +3,10 @@
  * way to keep it.
  */
 import { getAutosaver } from '../../session/page/storage/autosave.ts';
-import type { Page } from '../../session/contract/page.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { openDialog } from './uiStore.ts';
 
-export function warnIfUnsaved(page: Page): void {
+export function warnIfUnsaved(page: PageController): void {
   const { store } = getAutosaver(page).runs;
   const warn = (): void => {
     const { refused: why, currentRunId } = store.getState();

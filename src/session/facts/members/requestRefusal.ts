@@ -4,10 +4,10 @@
  */
 import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
-import type { RequestRefusal } from '../../contract/refusalReason.ts';
+import type { ClientRequestRefusal } from '../../contract/refusalReason.ts';
 
 /** Describes a refused request, searching `events` (oldest first) for the rule that refused it. */
-export function describeRequestRefusal(request: RequestRecord, events: readonly TraceEvent[]): RequestRefusal {
+export function describeRequestRefusal(request: RequestRecord, events: readonly TraceEvent[]): ClientRequestRefusal {
   return { node: request.to, reason: request.reason, section: sectionOf(request, events) };
 }
 

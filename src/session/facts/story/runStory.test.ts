@@ -2,14 +2,14 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { libraryScenarios } from '../../../scenarios/library.ts';
 import { knownBugScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { createPlaygroundPage } from '../../page/playgroundPage.ts';
-import type { Page } from '../../contract/page.ts';
+import type { PageController } from '../../contract/page.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import { FakeBrowser, waitForEngines } from '../../page/fakeBrowser.testkit.ts';
 import { storyPosition } from './storyFacts.ts';
 import { defaultPlaybackSpeed } from './playbackSpeed.ts';
 
 let bench: FakeBrowser;
-let page: Page;
+let page: PageController;
 const state = () => ({ ...page.first.store.getState(), ...page.store.getState() });
 const at = () => ({ event: state().frame.eventCount, time: state().frame.time });
 

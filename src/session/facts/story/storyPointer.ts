@@ -1,8 +1,8 @@
 /** Converts a story's reference to a node, log entry or link into a `Selection`, so that the page can highlight it. */
 import type { StoryPointer } from '../../../trace/scenario.ts';
-import type { Selection } from '../../contract/cluster.ts';
+import type { ClusterSelection } from '../../contract/cluster.ts';
 
-export function pointerToSelection(pointer: StoryPointer): Selection {
+export function pointerToSelection(pointer: StoryPointer): ClusterSelection {
   if ('node' in pointer) return { kind: 'node', node: pointer.node };
   if ('entry' in pointer) return { kind: 'entry', ...pointer.entry };
   return { kind: 'link', a: pointer.link[0], b: pointer.link[1] };

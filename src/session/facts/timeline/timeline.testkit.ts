@@ -5,13 +5,13 @@ import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type ClusterSetup, defaultDisk, defaultNetwork, freshCluster } from '../../../trace/run.ts';
 import { traceEvent } from '../../../trace/event.testkit.ts';
-import type { NodeChange, NodeSummary } from '../../contract/dryRun.ts';
+import type { NodeRoleChange, NodeRoleSummary } from '../../contract/dryRun.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
 import type { Timeline, TimelineSource } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
 
 /** The fields of a node's state that an event changes. */
-type NodeStateOverride = Partial<NodeSummary & Pick<NodeChange, 'old'>>;
+type NodeStateOverride = Partial<NodeRoleSummary & Pick<NodeRoleChange, 'old'>>;
 type EventSpec = Partial<TraceEvent> & { readonly stands?: NodeStateOverride };
 
 const stateAfterEvent = new WeakMap<TraceEvent, NodeStateOverride>();
@@ -26,9 +26,9 @@ export function makeEvents(events: readonly EventSpec[], first = 1): TraceEvent[
 }
 
 /** Builds the node changes as the engine would report them: each node's state before the first event, followed by every change. */
-function changesOf(events: readonly TraceEvent[], cluster: ClusterSetup, before: Record<NodeId, NodeStateOverride>): NodeChange[] {
+function changesOf(events: readonly TraceEvent[], cluster: ClusterSetup, before: Record<NodeId, NodeStateOverride>): NodeRoleChange[] {
   const start = (events[0]?.id ?? 1) - 1;
-  const now = new Map<NodeId, NodeSummary & Pick<NodeChange, 'old'>>(
+  const now = new Map<NodeId, NodeRoleSummary & Pick<NodeRoleChange, 'old'>>(
     cluster.nodes.map(({ id, up, term }) => [
       id,
       {
@@ -41,7 +41,7 @@ function changesOf(events: readonly TraceEvent[], cluster: ClusterSetup, before:
       },
     ]),
   );
-  const changes: NodeChange[] = [...now.values()].map((stands) => ({ ...stands, event: start }));
+  const changes: NodeRoleChange[] = [...now.values()].map((stands) => ({ ...stands, event: start }));
   for (const event of events) {
     const stands = stateAfterEvent.get(event);
     const was = event.node === null ? undefined : now.get(event.node);

@@ -13,7 +13,7 @@ import type { CommandType } from '../../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { senderTerm } from '../../../trace/senderTerm.ts';
 import type { MessageId } from '../../../trace/ids.ts';
-import type { NodeChange, NodeSummary } from '../../contract/dryRun.ts';
+import type { NodeRoleChange, NodeRoleSummary } from '../../contract/dryRun.ts';
 import {
   axisOf,
   type CommitMark,
@@ -76,7 +76,7 @@ class RepeatedCommandFilter {
   }
 
   /** Returns whether `event` is the first occurrence of its command. `status` is the node's status before the event. */
-  isFirst({ node, command }: TraceEvent, status: NodeSummary['status'] | null): boolean {
+  isFirst({ node, command }: TraceEvent, status: NodeRoleSummary['status'] | null): boolean {
     if (node === null || command === null) return true;
     if (!['propose', 'read', 'change', 'transfer'].includes(command.type)) return true;
     const waiting = this.#waiting.get(node) ?? 0;
@@ -148,7 +148,7 @@ class IncrementalTimeline implements Timeline {
   readonly #messages: MessageList;
   readonly #laneOf: ReadonlyMap<NodeId, number>;
   /** The current state of each lane's node. Null for a node that has not been added yet. */
-  readonly #nodeStates: (NodeChange | null)[];
+  readonly #nodeStates: (NodeRoleChange | null)[];
   readonly #commandFilter = new RepeatedCommandFilter();
   #firstId = 0;
   #ledTerm: Term = 0;
@@ -193,7 +193,7 @@ class IncrementalTimeline implements Timeline {
     for (let i = from; i < events.length; i += 1) {
       const event = events[i];
       if (event === undefined) continue;
-      const changed: NodeChange[] = [];
+      const changed: NodeRoleChange[] = [];
       for (let change = changes[next]; change?.event === event.id; change = changes[(next += 1)]) changed.push(change);
       this.#addEvent(event, changed);
     }
@@ -201,7 +201,7 @@ class IncrementalTimeline implements Timeline {
     return from < events.length;
   }
 
-  #addEvent(event: TraceEvent, changed: readonly NodeChange[]): void {
+  #addEvent(event: TraceEvent, changed: readonly NodeRoleChange[]): void {
     const at = axisPositionOf(this.axis, event);
     this.#last = event;
     this.lastEvent = at;
@@ -217,7 +217,7 @@ class IncrementalTimeline implements Timeline {
     if (change !== null) this.status.push({ kind: change, lane, at, event: event.id });
   }
 
-  #change(change: NodeChange, at: number): void {
+  #change(change: NodeRoleChange, at: number): void {
     const lane = this.#laneOf.get(change.node);
     if (lane === undefined) return;
     this.#nodeStates[lane] = change;
@@ -261,7 +261,7 @@ class IncrementalTimeline implements Timeline {
     return leader;
   }
 
-  #open(lane: number, state: NodeChange | null, at: number): void {
+  #open(lane: number, state: NodeRoleChange | null, at: number): void {
     if (state === null || state.status === 'down') return;
     const { role, term, old } = state;
     this.segments[lane]?.push({ lane, role, term, paused: state.status === 'paused', from: at, to: null, old });

@@ -2,7 +2,7 @@
 
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, MessageId } from '../../../trace/ids.ts';
-import type { Selection } from '../../contract/cluster.ts';
+import type { ClusterSelection } from '../../contract/cluster.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';
 import { axisPositionOf, type Timeline, type TimelineMessage } from './timelineData.ts';
 
@@ -48,7 +48,7 @@ export function drawnMessageFraction(message: TimelineMessage): number {
 }
 
 /** Builds the causal path of the selected message or event. It is empty for other selections, and for anything outside the event window. */
-export function buildCausePath(timeline: Timeline, events: EventWindow, selection: Selection | null): CausePath {
+export function buildCausePath(timeline: Timeline, events: EventWindow, selection: ClusterSelection | null): CausePath {
   if (selection?.kind === 'message') {
     const message = timeline.messages.find(({ envelope }) => envelope.id === selection.message);
     return message === undefined ? EMPTY_PATH : pathOfMessage(timeline, events, message);

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultDisk, defaultNetwork, freshCluster, freshNode } from '../../../trace/run.ts';
 import { appendEntries, appendEntriesReply, testEnvelope, noOpEntries, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
-import type { NodeChange } from '../../contract/dryRun.ts';
+import type { NodeRoleChange } from '../../contract/dryRun.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
 import { initialElectionTimers } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
@@ -85,7 +85,7 @@ describe('lanes', () => {
       { node: 'S2', time: 400 },
     ]);
     const made = makeTimelineSource(events);
-    const changed = (event: number, old: boolean): NodeChange => ({ node: 'S1', status: 'up', role: 'leader', term: 1, old, event });
+    const changed = (event: number, old: boolean): NodeRoleChange => ({ node: 'S1', status: 'up', role: 'leader', term: 1, old, event });
     const changes = [...made.changes, changed(3, true), changed(4, false)];
     const timeline = new TimelineBuilder().update({ ...made, changes });
     expect(formatLane(timeline, 0)).toEqual([

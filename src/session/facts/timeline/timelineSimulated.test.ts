@@ -11,8 +11,8 @@ import { defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.
 import type { NodeFrame } from '../../contract/frame.ts';
 import { leadershipInputOf } from '../../engine/leadershipInput.ts';
 import { NodeChangeTracker, currentNodeStates } from '../../engine/nodeChanges.ts';
-import type { NodeChange } from '../../contract/dryRun.ts';
-import { trimNodeChanges } from '../../contract/runUpdates.ts';
+import type { NodeRoleChange } from '../../contract/dryRun.ts';
+import { trimNodeRoleChanges } from '../../contract/runUpdates.ts';
 import { computeLeadership } from '../whoLeads.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
 import type { Timeline } from './timelineData.ts';
@@ -29,7 +29,7 @@ const setup = (seed: number): RunSetup => ({
 });
 
 /** Twelve seconds with a fault every 120 ms; what every node was after every event. */
-function wildRun(seed: number): { events: TraceEvent[]; changes: NodeChange[]; seen: Seen[] } {
+function wildRun(seed: number): { events: TraceEvent[]; changes: NodeRoleChange[]; seen: Seen[] } {
   const { simulation, host } = startInlineRun(setup(seed));
   const events: TraceEvent[] = [];
   const seen: Seen[] = [];
@@ -124,7 +124,12 @@ describe.each([1, 2, 3])('run %i', (seed) => {
       const cursor = first + 20;
       const window = events.slice(first);
       const frame = makeFrame(framesOf(seen[cursor - 1] ?? []), { eventCount: cursor });
-      const timeline = new TimelineBuilder().update({ events: window, changes: trimNodeChanges(changes, first + 1), frame, setup: run });
+      const timeline = new TimelineBuilder().update({
+        events: window,
+        changes: trimNodeRoleChanges(changes, first + 1),
+        frame,
+        setup: run,
+      });
       const before = seen[first - 1] ?? [];
       timeline.segments.forEach((segments, lane) => {
         const start = segments.find(({ from }) => from === timeline.start);

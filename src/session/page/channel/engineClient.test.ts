@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { LongWorkStatus } from '../../contract/pageState.ts';
+import type { SlowRequestProgress } from '../../contract/pageState.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser } from '../fakeBrowser.testkit.ts';
@@ -60,7 +60,7 @@ it('what takes long is on show until it is called off, which changes nothing but
   page.stepForward();
   await bench.frame();
   const before = page.first.store.getState();
-  const seen: (LongWorkStatus | null)[] = [];
+  const seen: (SlowRequestProgress | null)[] = [];
   page.store.subscribe(({ work }, { work: last }) => {
     if (work === last) return;
     seen.push(work);

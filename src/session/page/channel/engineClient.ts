@@ -6,27 +6,27 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { ResolvedStory } from '../../../trace/scenario.ts';
 import type { WorkProgress } from '../../../trace/workProgress.ts';
-import type { PlayedRun } from '../../contract/comparison.ts';
-import type { EngineChannel, EngineRequest, EngineUpdate, DecodedEngineReply, UpdateRequest } from '../../contract/engineProtocol.ts';
+import type { RunSimulatedSoFar } from '../../contract/comparison.ts';
+import type { EngineChannel, EngineRequest, EngineUpdate, DecodedEngineReply, EngineUpdateRequest } from '../../contract/engineProtocol.ts';
 import { EngineUpdateCodec } from '../../contract/updateCodec.ts';
 import type { DryRunResult } from '../../contract/dryRun.ts';
-import type { InspectionQuery, InspectionResult } from '../../contract/inspection.ts';
-import type { HandlerRunQuery, HandlerRun } from '../../contract/pageCode.ts';
-import type { FailureReason, RefusalReason } from '../../contract/refusalReason.ts';
+import type { EngineQuery, EngineQueryResult } from '../../contract/inspection.ts';
+import type { HandlerTraceQuery, HandlerExecutionTrace } from '../../contract/pageCode.ts';
+import type { RefusalOrErrorMessage, EngineRefusalReason } from '../../contract/refusalReason.ts';
 
 /** Thrown on the page when a request is refused. The run is unchanged. */
 export class RefusedError extends Error {
   override readonly name = 'RefusedError';
-  readonly reason: RefusalReason;
+  readonly reason: EngineRefusalReason;
 
-  constructor(reason: RefusalReason) {
+  constructor(reason: EngineRefusalReason) {
     super(reason.kind);
     this.reason = reason;
   }
 }
 
 /** Converts any thrown value into a reason that can be shown to the user. */
-export function errorToFailure(error: unknown): FailureReason {
+export function errorToFailure(error: unknown): RefusalOrErrorMessage {
   if (error instanceof RefusedError) return error.reason;
   return error instanceof Error ? error.message : String(error);
 }
@@ -79,7 +79,7 @@ export interface EngineClient {
    * Sends a request that changes the run or the cursor, and resolves to the resulting update.
    * @throws RefusedError, CancelledError or EngineFailure
    */
-  update(request: UpdateRequest): Promise<EngineUpdate>;
+  update(request: EngineUpdateRequest): Promise<EngineUpdate>;
   /** Returns the run up to the cursor, with the given narration, as the text of a scenario document. */
   exportScenario(narration: ResolvedStory | null): Promise<string>;
   /**
@@ -88,15 +88,15 @@ export interface EngineClient {
    */
   exportSchedule(event: EventId | null): Promise<string>;
   /** Returns the current branch, including what is recorded after the cursor. */
-  playedRun(): Promise<PlayedRun>;
+  playedRun(): Promise<RunSimulatedSoFar>;
   /** Dry-runs each input on the state at the cursor, at virtual time `time`. An entry is null if that input is impossible there. */
   dryRun(what: readonly HypotheticalInput[], time: VirtualMs): Promise<readonly (DryRunResult | null)[]>;
   /** Returns what `event` would have been with the known bug `bug` switched on. Null if the bug makes no difference. */
   eventWithBug(event: EventId, bug: string): Promise<TraceEvent | null>;
   /** Returns the lines of user code that ran in an event, or that created a message. Null if none ran. */
-  handlerRun(of: HandlerRunQuery): Promise<HandlerRun | null>;
+  handlerRun(of: HandlerTraceQuery): Promise<HandlerExecutionTrace | null>;
   /** Sends a query from a test or another program that controls the page. */
-  inspect(question: InspectionQuery): Promise<InspectionResult>;
+  inspect(question: EngineQuery): Promise<EngineQueryResult>;
   /** Counts one beat of the page's watchdog timer (`WATCHDOG_BEAT_MS`). `inTime` is false if the beat came late or the page is hidden. */
   beat(inTime: boolean): void;
   /** Clears the silent state, and doubles the time before the engine is reported as silent again. */

@@ -9,7 +9,7 @@ import { createUserCodeProgram } from '../../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
-import type { EngineReply, EngineCall, EngineRequest } from '../../contract/engineProtocol.ts';
+import type { EngineReply, NumberedEngineRequest, EngineRequest } from '../../contract/engineProtocol.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { SandboxThreadFactory } from '../../sandbox/sandboxThread.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
@@ -52,9 +52,9 @@ class CodeBench extends FakeBrowser {
       }
     });
     const send = (message: unknown): void => {
-      const { request } = message as Partial<EngineCall>;
+      const { request } = message as Partial<NumberedEngineRequest>;
       if (request !== undefined && this.sticks(request)) queueMicrotask(() => onDeath({ is: 'stuck' }));
-      else line.send(message as EngineCall);
+      else line.send(message as NumberedEngineRequest);
     };
     return { send, terminate: () => line.close() };
   };

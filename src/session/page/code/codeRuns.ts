@@ -19,10 +19,10 @@ import type {
   EngineUpdate,
   SavedRunCommands,
   SavedRun,
-  UpdateRequest,
+  EngineUpdateRequest,
 } from '../../contract/engineProtocol.ts';
-import type { Page } from '../../contract/page.ts';
-import type { CodeAwaitingConsent, UserCodeControls, RemakeOutcome } from '../../contract/pageCode.ts';
+import type { PageController } from '../../contract/page.ts';
+import type { CodeAwaitingConsent, UserCodeControls, RemakeWithCodeOutcome } from '../../contract/pageCode.ts';
 import { type SandboxChannel, openSandboxChannel } from '../../sandbox/sandboxChannel.ts';
 import { startSandboxThread, type SandboxThreadFactory, type SandboxFailure } from '../../sandbox/sandboxThread.ts';
 import { whileBusy } from '../busy.ts';
@@ -42,7 +42,7 @@ interface SupervisedEngine {
 
 /** The callbacks and objects that `UserCodeRuns` needs from the first cluster. */
 export interface UserCodeRunsDelegate {
-  readonly page: Page;
+  readonly page: PageController;
   readonly supervisor: SupervisedEngine;
   /** Starts a regular engine, outside the sandbox. */
   readonly startRegularEngine: () => EngineChannel;
@@ -51,7 +51,7 @@ export interface UserCodeRunsDelegate {
   /** Sends the queued commands to the engine. */
   flush(): void;
   /** Shows an update of the current run, without telling the page's run watchers that another run was opened. */
-  show(update: EngineUpdate, request: UpdateRequest): Promise<void>;
+  show(update: EngineUpdate, request: EngineUpdateRequest): Promise<void>;
 }
 
 /** Queries that the page sends automatically and repeatedly, without a user action. */
@@ -99,7 +99,7 @@ export class UserCodeRuns implements UserCodeControls {
    * Sends a request like `EngineClient.update`, after obtaining consent and switching engines if the request needs that.
    * @throws RefusedError, CancelledError, EngineFailure or EngineClosedError
    */
-  update(request: UpdateRequest): Promise<EngineUpdate> {
+  update(request: EngineUpdateRequest): Promise<EngineUpdate> {
     const codes = distinctCodeIn(request);
     const opens = ['open', 'scenario', 'twin', 'reopen'].includes(request.op);
     if (!opens && codes.length === 0) return this.#afterPendingSwitch(() => this.#delegate.supervisor.engine.update(request));
@@ -116,7 +116,7 @@ export class UserCodeRuns implements UserCodeControls {
     return done;
   }
 
-  remake(code: ClusterCode | null): Promise<RemakeOutcome> {
+  remake(code: ClusterCode | null): Promise<RemakeWithCodeOutcome> {
     const { page } = this.#delegate;
     const generation = (this.#generation += 1);
     this.#newest?.cancel('remake');
@@ -128,7 +128,7 @@ export class UserCodeRuns implements UserCodeControls {
         () => 'stopped',
       );
     }
-    const work = async (): Promise<RemakeOutcome> => {
+    const work = async (): Promise<RemakeWithCodeOutcome> => {
       try {
         return await this.#remake(code, () => generation === this.#generation);
       } catch (error) {
@@ -143,7 +143,7 @@ export class UserCodeRuns implements UserCodeControls {
     return whileBusy(page.store, () => this.#exclusively(work));
   }
 
-  async #remake(code: ClusterCode | null, isWanted: () => boolean): Promise<RemakeOutcome> {
+  async #remake(code: ClusterCode | null, isWanted: () => boolean): Promise<RemakeWithCodeOutcome> {
     const { page, supervisor } = this.#delegate;
     if (!isWanted()) return 'overtaken';
     if (page.toSavedRun() === null) return 'failed';
@@ -163,7 +163,7 @@ export class UserCodeRuns implements UserCodeControls {
     return 'done';
   }
 
-  #open(request: UpdateRequest, hasCode: boolean): Promise<EngineUpdate> {
+  #open(request: EngineUpdateRequest, hasCode: boolean): Promise<EngineUpdate> {
     this.#generation += 1;
     this.#newest?.cancel('remake');
     return this.#afterPendingSwitch(async () => {
@@ -178,7 +178,7 @@ export class UserCodeRuns implements UserCodeControls {
   }
 
   /** Sends commands that contain user code. A run without user code refuses them. */
-  #sendCodeCommands(request: UpdateRequest): Promise<EngineUpdate> {
+  #sendCodeCommands(request: EngineUpdateRequest): Promise<EngineUpdate> {
     this.#blockedQueries.clear();
     return this.#afterPendingSwitch(() => this.#delegate.supervisor.engine.update(request));
   }
@@ -192,14 +192,14 @@ export class UserCodeRuns implements UserCodeControls {
   }
 
   /** Shows an update as the same run. An update carries the commands of one branch only, so those of the others are recorded from `all`. */
-  #showAsSameRun(update: EngineUpdate, request: UpdateRequest, all: SavedRunCommands | undefined): Promise<void> {
+  #showAsSameRun(update: EngineUpdate, request: EngineUpdateRequest, all: SavedRunCommands | undefined): Promise<void> {
     const shown = this.#delegate.show({ ...update, isSameRun: true }, request);
     if (all !== undefined) this.#delegate.supervisor.recordBranches(all);
     return shown;
   }
 
   /** Sends `request` to a new engine. If it succeeds, that engine replaces the current one. If it fails, nothing changes. */
-  async #moveToNewEngine(request: UpdateRequest, sandboxed: boolean): Promise<EngineUpdate> {
+  async #moveToNewEngine(request: EngineUpdateRequest, sandboxed: boolean): Promise<EngineUpdate> {
     const { supervisor, startRegularEngine } = this.#delegate;
     const line = sandboxed ? this.#startInSandbox() : null;
     const engine: EngineClient = supervisor.createClient(line ?? startRegularEngine());
@@ -280,12 +280,12 @@ export class UserCodeRuns implements UserCodeControls {
 }
 
 /** Returns all user code that `request` would run, without duplicates. */
-function distinctCodeIn(request: UpdateRequest): ClusterCode[] {
+function distinctCodeIn(request: EngineUpdateRequest): ClusterCode[] {
   const all = codeInRequest(request);
   return all.filter(({ text }, at) => all.findIndex((other) => other.text === text) === at);
 }
 
-function codeInRequest(request: UpdateRequest): ClusterCode[] {
+function codeInRequest(request: EngineUpdateRequest): ClusterCode[] {
   if (request.op === 'open') return codeInRun(request.setup, []);
   if (request.op === 'commands') return codeInRun(null, request.given);
   if (request.op === 'twin') return [...codeInRun(request.setup, []), ...codeInRun(request.run.setup, request.run.commands)];

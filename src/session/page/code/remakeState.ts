@@ -7,23 +7,23 @@
  */
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { ClusterCode } from '../../../trace/run.ts';
-import type { ClusterState, Selection } from '../../contract/cluster.ts';
-import type { EngineUpdate, SavedRun, UpdateRequest } from '../../contract/engineProtocol.ts';
-import type { NoticeFact } from '../../contract/notice.ts';
-import type { Page } from '../../contract/page.ts';
-import type { BranchPlan } from '../../contract/pageCode.ts';
+import type { ClusterState, ClusterSelection } from '../../contract/cluster.ts';
+import type { EngineUpdate, SavedRun, EngineUpdateRequest } from '../../contract/engineProtocol.ts';
+import type { UserNoticeFact } from '../../contract/notice.ts';
+import type { PageController } from '../../contract/page.ts';
+import type { BranchReplayPlan } from '../../contract/pageCode.ts';
 
 /** The state carried from one remake of a run to the next: the plan of the user's commands, and their selection. */
 export class RemakeState {
-  readonly #page: Page;
+  readonly #page: PageController;
   /** The plans of the last remake, and the commands that resulted as JSON. Different commands mean that the user has acted since. */
-  #last: { readonly plans: readonly BranchPlan[]; readonly commands: string } | null = null;
+  #last: { readonly plans: readonly BranchReplayPlan[]; readonly commands: string } | null = null;
   /** The event or message that the user selected, and its counterpart in the current run. */
-  #selected: { readonly thing: SelectedItem; readonly shown: Selection | null } | null = null;
+  #selected: { readonly thing: SelectedItem; readonly shown: ClusterSelection | null } | null = null;
   /** The commands that were last reported as left out, as JSON. */
   #reportedLeftOut = '';
 
-  constructor(page: Page) {
+  constructor(page: PageController) {
     this.#page = page;
   }
 
@@ -34,7 +34,7 @@ export class RemakeState {
   }
 
   /** Builds the engine request that remakes `run` with `code`, or with the built-in Raft if `code` is null. */
-  buildRequest(run: SavedRun, code: ClusterCode | null, endInInstant: number | null): UpdateRequest {
+  buildRequest(run: SavedRun, code: ClusterCode | null, endInInstant: number | null): EngineUpdateRequest {
     const { code: _old, ...cluster } = run.setup.cluster;
     const { moment } = this.#page.first.store.getState().frame;
     return {
@@ -69,7 +69,7 @@ export class RemakeState {
    * Shows a single notice about the commands that were left out, and removes it once they all apply again. Also dismisses errors
    * caused by the previous code.
    */
-  #reportLeftOut(plan: BranchPlan | undefined): void {
+  #reportLeftOut(plan: BranchReplayPlan | undefined): void {
     const leftOutCommands = (plan?.commands ?? []).flatMap(({ command, leftOut: reason }) =>
       reason === null || reason.kind === 'ofOldCode' ? [] : [{ command, reason }],
     );
@@ -84,7 +84,7 @@ export class RemakeState {
   }
 }
 
-function isAboutOldCode(fact: NoticeFact): boolean {
+function isAboutOldCode(fact: UserNoticeFact): boolean {
   return fact.kind === 'processLost' || (fact.kind === 'refused' && ['codeStuck', 'sandboxFailed', 'notMade'].includes(fact.reason.kind));
 }
 
@@ -108,7 +108,7 @@ function selectedItemIn(state: ClusterState): SelectedItem | null {
 }
 
 /** Finds the event or message of the same kind that is closest in time to `item`. Null if the run has nothing similar. */
-function findCounterpart(state: ClusterState, item: SelectedItem): Selection | null {
+function findCounterpart(state: ClusterState, item: SelectedItem): ClusterSelection | null {
   if ('event' in item) {
     const event = findNearestSimilar(state.events, item.event, eventKey, ({ time }) => time);
     return event === null ? null : { kind: 'event', event };

@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
-import type { Page } from '../../contract/page.ts';
+import type { PageController } from '../../contract/page.ts';
 import { currentLeader } from '../../facts/clusterFacts.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../fakeBrowser.testkit.ts';
 
 let bench: FakeBrowser;
-let page: Page;
+let page: PageController;
 const a = () => ({ ...page.store.getState(), ...page.first.store.getState() });
 const second = () => {
   const cluster = page.store.getState().second;

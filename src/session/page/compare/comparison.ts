@@ -2,23 +2,23 @@
 
 import { WATCHDOG_TICK_INTERVAL_MS } from '../../../hosts/worker/watchdogTimer.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
-import type { SetupChange } from '../../contract/comparison.ts';
+import type { ComparisonSetupChange } from '../../contract/comparison.ts';
 import type { EngineChannel } from '../../contract/engineProtocol.ts';
-import type { Page } from '../../contract/page.ts';
-import type { FailureReason } from '../../contract/refusalReason.ts';
+import type { PageController } from '../../contract/page.ts';
+import type { RefusalOrErrorMessage } from '../../contract/refusalReason.ts';
 import { createEngineClient, type EngineClient, type EngineListener } from '../channel/engineClient.ts';
 import type { SecondClusterDelegate, SecondCluster } from './secondCluster.ts';
 
 /** Owns the page's second cluster and its engine while two clusters are being compared. */
 export class Comparison {
-  readonly #page: Page;
+  readonly #page: PageController;
   readonly #start: () => EngineChannel;
   readonly #onLongCall: EngineListener['onLongCall'];
   /** Null if there is no comparison, and while the second cluster is still starting. */
   #second: SecondCluster | null = null;
   #engine: EngineClient | null = null;
 
-  constructor(page: Page, start: () => EngineChannel, onLongCall: EngineListener['onLongCall']) {
+  constructor(page: PageController, start: () => EngineChannel, onLongCall: EngineListener['onLongCall']) {
     this.#page = page;
     this.#start = start;
     this.#onLongCall = onLongCall;
@@ -42,7 +42,7 @@ export class Comparison {
    * Starts the second cluster with `change` applied, and brings it to the first cluster's current moment.
    * @throws RefusedError, EngineFailure or EngineClosedError
    */
-  async open(delegate: Omit<SecondClusterDelegate, 'lost'>, change: SetupChange): Promise<void> {
+  async open(delegate: Omit<SecondClusterDelegate, 'lost'>, change: ComparisonSetupChange): Promise<void> {
     const { first, store } = this.#page;
     // Loaded on demand, when the user first starts a comparison.
     const { openSecondCluster } = await import('./secondCluster.ts');
@@ -72,7 +72,7 @@ export class Comparison {
     this.#engine?.beat(inTime);
   }
 
-  #handleFailure = (reason: FailureReason): void => {
+  #handleFailure = (reason: RefusalOrErrorMessage): void => {
     if (this.#second === null) return;
     this.#page.notify('bad', { kind: 'twinLost', reason });
     this.end();
@@ -84,7 +84,7 @@ export class Comparison {
  * comparison ends. `crashLostNodes` and `onDeath` do nothing until the second cluster has started.
  */
 function createSecondEngineListener(
-  page: Page,
+  page: PageController,
   onLongCall: EngineListener['onLongCall'],
   crashLostNodes: () => void,
   onDeath: (reason: string) => void,

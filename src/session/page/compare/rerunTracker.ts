@@ -1,13 +1,13 @@
 /** Tracks reruns, in which the first cluster's run is simulated again with a changed setup. */
-import { applySetupChange, type PlayedRun, type SetupChange } from '../../contract/comparison.ts';
-import type { UpdateRequest } from '../../contract/engineProtocol.ts';
+import { applySetupChange, type RunSimulatedSoFar, type ComparisonSetupChange } from '../../contract/comparison.ts';
+import type { EngineUpdateRequest } from '../../contract/engineProtocol.ts';
 
 /**
  * Builds the requests that rerun a run with a changed setup. A rerun drops the commands that no longer apply, so successive
  * reruns all start from the original run. Reverting a change thus brings those commands back.
  */
 export class RerunTracker {
-  #original: PlayedRun | null = null;
+  #original: RunSimulatedSoFar | null = null;
   /** The number of commands in the last rerun. A different number means that the user has acted since. */
   #commandCount = 0;
 
@@ -15,7 +15,7 @@ export class RerunTracker {
    * Returns the request that reruns `played` with `change` applied to its setup. It takes the commands from the original run,
    * unless the user has acted since the last rerun.
    */
-  buildRequest(played: PlayedRun, change: SetupChange, title: string | null): UpdateRequest {
+  buildRequest(played: RunSimulatedSoFar, change: ComparisonSetupChange, title: string | null): EngineUpdateRequest {
     const untouched = this.#original !== null && played.commands.length === this.#commandCount;
     const run = untouched && this.#original !== null ? this.#original : played;
     this.#original = run;
@@ -23,7 +23,7 @@ export class RerunTracker {
   }
 
   /** Records the run that resulted from the last request. */
-  recordResult(rerun: PlayedRun): void {
+  recordResult(rerun: RunSimulatedSoFar): void {
     this.#commandCount = rerun.commands.length;
   }
 

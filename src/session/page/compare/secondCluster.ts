@@ -10,47 +10,47 @@ import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import {
   applySetupChange,
-  type Moment,
-  type PlayedRun,
-  type RefusedCommand,
+  type PortableRunMoment,
+  type RunSimulatedSoFar,
+  type SecondClusterRefusedCommand,
   isSameMoment,
-  type SetupChange,
-  startMoment,
+  type ComparisonSetupChange,
+  runStartMoment,
 } from '../../contract/comparison.ts';
-import type { CommandResult, EngineUpdate, IssuedCommand, UpdateRequest } from '../../contract/engineProtocol.ts';
+import type { CommandResultIds, EngineUpdate, IssuedCommand, EngineUpdateRequest } from '../../contract/engineProtocol.ts';
 import type { Frame } from '../../contract/frame.ts';
-import { translateCommand } from '../../contract/translateCommand.ts';
-import type { Page } from '../../contract/page.ts';
+import { translateCommandBetweenRuns } from '../../contract/translateCommand.ts';
+import type { PageController } from '../../contract/page.ts';
 import { emptyFrame } from '../../contract/pageState.ts';
-import type { FailureReason } from '../../contract/refusalReason.ts';
+import type { RefusalOrErrorMessage } from '../../contract/refusalReason.ts';
 import { type EngineClient, errorToFailure } from '../channel/engineClient.ts';
 import { EngineCluster } from '../engineCluster.ts';
 
 /** The callbacks that the second cluster needs from the first cluster and the page. */
 export interface SecondClusterDelegate {
-  readonly page: Page;
-  played(): Promise<PlayedRun>;
+  readonly page: PageController;
+  played(): Promise<RunSimulatedSoFar>;
   /** Pauses playback and runs `work`, which moves the cursor. */
   show(work: () => Promise<void>): void;
   /** Moves the first cluster to `moment` without making the second cluster follow. */
-  goTo(moment: Moment): Promise<unknown>;
+  goTo(moment: PortableRunMoment): Promise<unknown>;
   /** Reports that the second cluster has failed, which ends the comparison. */
-  lost(reason: FailureReason): void;
+  lost(reason: RefusalOrErrorMessage): void;
 }
 
 /** The cluster that is shown beside the first one in a comparison, with the same commands and a changed setup. */
 export class SecondCluster extends EngineCluster {
   protected readonly engine: EngineClient;
   readonly #delegate: SecondClusterDelegate;
-  readonly #change: SetupChange;
+  readonly #change: ComparisonSetupChange;
   /** Maps a command's result in the first run to its result in this run. */
-  readonly #results = new WeakMap<CommandResult, CommandResult>();
+  readonly #results = new WeakMap<CommandResultIds, CommandResultIds>();
   /** The first cluster's moment to which this cluster was last synchronised. */
-  #syncedMoment: Moment = startMoment;
+  #syncedMoment: PortableRunMoment = runStartMoment;
   /** Serialises operations, since the page may start the next one before the previous one has finished. */
   #queue: Promise<void> = Promise.resolve();
 
-  constructor(delegate: SecondClusterDelegate, engine: EngineClient, change: SetupChange) {
+  constructor(delegate: SecondClusterDelegate, engine: EngineClient, change: ComparisonSetupChange) {
     super(delegate.page, {
       ...delegate.page.first.store.getState(),
       frame: emptyFrame,
@@ -73,7 +73,7 @@ export class SecondCluster extends EngineCluster {
   }
 
   /** Brings this cluster up to date after the first cluster has completed `request`. `before` is the first cluster's previous frame. */
-  syncAfter(request: UpdateRequest, before: Frame, { results = [], left, lost }: EngineUpdate): Promise<void> {
+  syncAfter(request: EngineUpdateRequest, before: Frame, { results = [], left, lost }: EngineUpdate): Promise<void> {
     const { commands } = this.page.first.store.getState().frame.moment;
     const follow = (): Promise<void> => {
       if (['branch', 'part', 'remake'].includes(request.op) || left !== undefined || lost !== undefined) return this.#derive(results);
@@ -119,17 +119,17 @@ export class SecondCluster extends EngineCluster {
   }
 
   /** The commands that only the first cluster could apply. */
-  get #refused(): readonly RefusedCommand[] {
+  get #refused(): readonly SecondClusterRefusedCommand[] {
     return this.store.getState().derived?.refused ?? [];
   }
 
-  set #refused(refused: readonly RefusedCommand[]) {
+  set #refused(refused: readonly SecondClusterRefusedCommand[]) {
     this.store.setState({ derived: { change: this.#change, refused } });
   }
 
-  async command(command: RunCommand): Promise<CommandResult | null> {
+  async command(command: RunCommand): Promise<CommandResultIds | null> {
     const { first } = this.page;
-    const translated = translateCommand(command, this.store.getState().frame.inFlight, first.store.getState().frame.inFlight);
+    const translated = translateCommandBetweenRuns(command, this.store.getState().frame.inFlight, first.store.getState().frame.inFlight);
     if ('command' in translated) {
       const result = await first.command(translated.command);
       return result === null ? null : (this.#results.get(result) ?? null);
@@ -148,7 +148,7 @@ export class SecondCluster extends EngineCluster {
   }
 
   /** Derives this run anew from the first cluster's. `firstResults` holds the results of the first run's newest commands. */
-  async #derive(firstResults: readonly (CommandResult | null)[]): Promise<void> {
+  async #derive(firstResults: readonly (CommandResultIds | null)[]): Promise<void> {
     const run = await this.#delegate.played();
     const setup = applySetupChange(run.setup, this.#change);
     const update = await this.engine.update({ op: 'twin', run, setup });
@@ -156,7 +156,7 @@ export class SecondCluster extends EngineCluster {
     this.#refused = update.refused ?? [];
     const done = firstResults.filter((result) => result !== null);
     this.#mapResults(done, update.results?.slice(-done.length) ?? []);
-    this.#syncedMoment = startMoment;
+    this.#syncedMoment = runStartMoment;
     await this.#catchUp();
   }
 
@@ -166,16 +166,16 @@ export class SecondCluster extends EngineCluster {
    */
   async #applyCommands(
     all: readonly IssuedCommand[],
-    firstResults: readonly (CommandResult | null)[],
+    firstResults: readonly (CommandResultIds | null)[],
     commands: number,
     before: Frame,
   ): Promise<void> {
     const given = all.filter((_, at) => firstResults[at] !== null);
     const first = commands - given.length;
     const here = this.store.getState().frame.inFlight;
-    const translated = given.map(({ command }) => translateCommand(command, before.inFlight, here));
+    const translated = given.map(({ command }) => translateCommandBetweenRuns(command, before.inFlight, here));
     const reasons = translated.map((each) => ('refused' in each ? each.refused : null));
-    const results: (CommandResult | null)[] = given.map(() => null);
+    const results: (CommandResultIds | null)[] = given.map(() => null);
     const toSend = given.flatMap(({ time }, at) => {
       const each = translated[at];
       return each !== undefined && 'command' in each ? [{ at, command: each.command, time }] : [];
@@ -196,18 +196,18 @@ export class SecondCluster extends EngineCluster {
     });
     if (refused.length > 0) this.#refused = [...this.#refused, ...refused];
     for (const { command, reason } of refused) this.page.notify('info', { kind: 'onlyInA', command, reason });
-    this.#syncedMoment = startMoment;
+    this.#syncedMoment = runStartMoment;
     await this.#catchUp();
   }
 
-  #mapResults(firstResults: readonly CommandResult[], here: readonly (CommandResult | null)[]): void {
+  #mapResults(firstResults: readonly CommandResultIds[], here: readonly (CommandResultIds | null)[]): void {
     for (const [at, result] of firstResults.entries()) {
       const own = here[at] ?? null;
       if (own !== null) this.#results.set(result, own);
     }
   }
 
-  async #moveAndSyncFirst(request: UpdateRequest): Promise<void> {
+  async #moveAndSyncFirst(request: EngineUpdateRequest): Promise<void> {
     this.#handleUpdate(await this.engine.update(request));
     await this.#delegate.goTo({ time: this.store.getState().frame.time, commands: this.#commandCountInFirst(), events: null });
     this.#syncedMoment = this.page.first.store.getState().frame.moment;
@@ -254,7 +254,7 @@ export class SecondCluster extends EngineCluster {
 export async function openSecondCluster(
   delegate: SecondClusterDelegate,
   engine: EngineClient,
-  change: SetupChange,
+  change: ComparisonSetupChange,
 ): Promise<SecondCluster> {
   const second = new SecondCluster(delegate, engine, change);
   try {

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { assertDefined } from '../../../base/assert.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
-import type { Page } from '../../contract/page.ts';
+import type { PageController } from '../../contract/page.ts';
 import { firstVisitSetup } from '../initialRun.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../fakeBrowser.testkit.ts';
@@ -87,7 +87,7 @@ class Browser {
 
 let browser: Browser;
 const names = () => [...browser.rows.values()].map(({ title, copy }) => `${title ?? ''}${copy}`);
-const shown = ({ first, clock }: Page) => ({
+const shown = ({ first, clock }: PageController) => ({
   frame: first.store.getState().frame,
   selection: first.store.getState().selection,
   now: clock.now(),
@@ -99,7 +99,7 @@ async function pass(ms: number): Promise<void> {
   await waitForEngines();
 }
 
-async function act(page: Page): Promise<void> {
+async function act(page: PageController): Promise<void> {
   page.stepForward();
   await waitForEngines();
   await page.first.command({ type: 'crash', node: 'S1' });

@@ -7,8 +7,8 @@
  * abort a database write during unload, so an unconfirmed save is also written to `sessionStorage` and repeated after the reload.
  */
 import { RUN_VERSION } from '../../../trace/run.ts';
-import type { Page } from '../../contract/page.ts';
-import type { FailureReason } from '../../contract/refusalReason.ts';
+import type { PageController } from '../../contract/page.ts';
+import type { RefusalOrErrorMessage } from '../../contract/refusalReason.ts';
 import { drawThumbnail, thumbnailSize } from '../../facts/thumbnail.ts';
 import { cursorAxisPosition, recordedEndPosition } from '../../facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';
@@ -61,7 +61,7 @@ interface Save {
 export class Autosaver {
   /** All saved runs, including this page's. */
   readonly runs: SavedRuns;
-  readonly #page: Page;
+  readonly #page: PageController;
   readonly #dependencies: AutosaverDependencies;
   readonly #thumbnails = new ThumbnailBuilder();
   /** The row to which the current run is saved. Null while that row is being looked up. */
@@ -72,7 +72,7 @@ export class Autosaver {
   /** The latest save, until the database has finished with it. */
   #unconfirmed: Save | null = null;
 
-  constructor(page: Page, dependencies: AutosaverDependencies) {
+  constructor(page: PageController, dependencies: AutosaverDependencies) {
     this.#page = page;
     this.#dependencies = dependencies;
     this.runs = new SavedRuns(dependencies, (runs, undo) =>
@@ -122,7 +122,7 @@ export class Autosaver {
    * Opens a saved run as it was left. Returns null on success, 'gone' if the run is no longer saved, or else the reason for the
    * failure.
    */
-  async open(id: string): Promise<FailureReason | null> {
+  async open(id: string): Promise<RefusalOrErrorMessage | null> {
     const saved = await this.runs.read(id);
     if (saved === null) return 'gone';
     return 'run' in saved ? openRunWithView(this.#page, saved) : saved;
@@ -249,10 +249,10 @@ export class Autosaver {
   }
 }
 
-const autosavers = new WeakMap<Page, Autosaver>();
+const autosavers = new WeakMap<PageController, Autosaver>();
 
 /** Returns the page's autosaver, which is created and started by the first call. */
-export function getAutosaver(page: Page): Autosaver {
+export function getAutosaver(page: PageController): Autosaver {
   let autosaver = autosavers.get(page);
   if (autosaver === undefined) {
     const onHide = (hide: () => void): void => {
@@ -280,7 +280,7 @@ class ThumbnailBuilder {
   /** Reused, so that each thumbnail only has to process the new events. */
   readonly #builder = new TimelineBuilder();
 
-  build({ first, clock }: Page): RunThumbnail {
+  build({ first, clock }: PageController): RunThumbnail {
     const shown = first.store.getState();
     const timeline = this.#builder.update(shown);
     const end = recordedEndPosition(shown);

@@ -23,22 +23,22 @@ import type { Chapter, Json, NextRun, StoryLevel, StoryMoment, StoryPointer } fr
 import type { TraceChecksums } from '../../../trace/traceChecksums.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { SavedBranch, SavedRun } from '../../contract/engineProtocol.ts';
-import type { Selection } from '../../contract/cluster.ts';
-import type { SetupChange } from '../../contract/comparison.ts';
-import type { RefusalReason } from '../../contract/refusalReason.ts';
+import type { ClusterSelection } from '../../contract/cluster.ts';
+import type { ComparisonSetupChange } from '../../contract/comparison.ts';
+import type { EngineRefusalReason } from '../../contract/refusalReason.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../contract/pageState.ts';
 import type { LessonRunInfo, RunStory, HomeworkRunInfo } from '../../contract/runStory.ts';
 import type { SavedView, RunWithView } from '../savedView.ts';
 import { SAVE_FORMAT_VERSION } from './savedRunRow.ts';
 
 const NON_NEGATIVE_RANGE = { low: 0, high: Number.MAX_SAFE_INTEGER };
-const SELECTION_KINDS: readonly string[] = ['node', 'message', 'entry', 'event', 'link'] satisfies Selection['kind'][];
+const SELECTION_KINDS: readonly string[] = ['node', 'message', 'entry', 'event', 'link'] satisfies ClusterSelection['kind'][];
 
 /** Matches the start of a saved run's text. This tells it apart from a scenario document, which has no `run` key. */
 export const SAVED_RUN_PREFIX = /^\{("version":\d+,)?"run":/;
 
 /** Parses a saved run and its view settings. Returns the reason instead if the text is malformed or from a newer version. */
-export function parseSavedRun(text: string): RunWithView | RefusalReason {
+export function parseSavedRun(text: string): RunWithView | EngineRefusalReason {
   try {
     const root = readObjectFields({ path: 'kept', value: JSON.parse(text) as Json }, null);
     // The first version wrote no version number.
@@ -179,11 +179,11 @@ function readView(place: JsonValueWithPath): SavedView {
   return {
     selection: readNullable(at('selection'), (selection) => {
       const kind = text(readObjectFields(selection, null).at('kind'));
-      return SELECTION_KINDS.includes(kind) ? (selection.value as unknown as Selection) : null;
+      return SELECTION_KINDS.includes(kind) ? (selection.value as unknown as ClusterSelection) : null;
     }),
     speed: readNullable(at('speed'), speed),
     // Not validated further: the second cluster refuses to start with unknown settings, and the page says why.
-    compared: readNullable(at('compared'), (change) => (readObjectFields(change, null), change.value as SetupChange)),
+    compared: readNullable(at('compared'), (change) => (readObjectFields(change, null), change.value as ComparisonSetupChange)),
   };
 }
 

@@ -4,7 +4,7 @@
 import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
-import type { SavedRunName, CursorPosition } from '../../contract/notice.ts';
+import type { SavedRunName, RunCursorPosition } from '../../contract/notice.ts';
 import { thumbnailLayers, type ThumbnailPath } from '../../facts/thumbnail.ts';
 import { firstVisitSetup } from '../initialRun.ts';
 
@@ -44,7 +44,7 @@ export interface SavedRunSummary {
   /** The number of events played in the branch that was being shown. */
   readonly events: EventId;
   /** The cursor position. */
-  readonly at: CursorPosition;
+  readonly at: RunCursorPosition;
   /** True if the cursor is at the end of what was played. */
   readonly atEnd: boolean;
   /** True if two clusters were being compared. */
@@ -76,7 +76,7 @@ export function summarizeSavedRun({ setup, branches, branch, events, time }: Sav
 }
 
 /** Returns the cursor position to display: the virtual time, or the event number in manual mode, where time stands still. */
-export function cursorPositionOf({ network }: SavedRun['setup'], event: EventId, time: VirtualMs): CursorPosition {
+export function cursorPositionOf({ network }: SavedRun['setup'], event: EventId, time: VirtualMs): RunCursorPosition {
   return network.mode === 'manual' ? { event } : { time };
 }
 
@@ -213,7 +213,7 @@ function parseSummary(value: unknown): SavedRunSummary | null {
   return isValid && place !== null ? { nodes, branches, events, at: place, atEnd, compared } : null;
 }
 
-function parsePosition(value: unknown): CursorPosition | null {
+function parsePosition(value: unknown): RunCursorPosition | null {
   const { time, event } = fieldsOf<{ time: number; event: number }>(value);
   if (isNumber(time)) return { time };
   return isNumber(event) ? { event } : null;

@@ -1,7 +1,7 @@
 // Manages the runs that are saved in this browser, which all tabs share: listing, reading, editing, removing and evicting them.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { RefusalReason } from '../../contract/refusalReason.ts';
+import type { EngineRefusalReason } from '../../contract/refusalReason.ts';
 import type { RunWithView } from '../savedView.ts';
 import {
   SAVE_FORMAT_VERSION,
@@ -74,7 +74,7 @@ export class SavedRuns {
   }
 
   /** Loads and parses a saved run. Returns the reason if it can't be parsed, or null if it is no longer saved. */
-  async read(id: string): Promise<RunWithView | RefusalReason | null> {
+  async read(id: string): Promise<RunWithView | EngineRefusalReason | null> {
     const text = await this.#storage.text(id).catch(() => null);
     return text === null ? null : (await import('./parseSavedRun.ts')).parseSavedRun(text);
   }

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { createInlineWorld } from '../../../session/engine/inlineWorld.ts';
 import { NodeChangeTracker, currentNodeStates } from '../../../session/engine/nodeChanges.ts';
-import type { NodeChange } from '../../../session/contract/dryRun.ts';
+import type { NodeRoleChange } from '../../../session/contract/dryRun.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
 import { summarizeTimeline } from '../../../session/facts/timeline/timelineDescriptions.ts';
@@ -41,7 +41,7 @@ function untrue(run: ReplayableRun): string[] {
     if (JSON.stringify(is) !== JSON.stringify(expected))
       found.push(`event ${event}: ${what} says ${JSON.stringify(is)}, not ${JSON.stringify(expected)}`);
   };
-  const changes: NodeChange[] = [];
+  const changes: NodeRoleChange[] = [];
   const moments: Told[] = [];
   let watch: NodeChangeTracker | null = null;
   let last = '';
@@ -87,7 +87,7 @@ function untrue(run: ReplayableRun): string[] {
 function pastUntrue(
   { setup }: ReplayableRun,
   events: readonly TraceEvent[],
-  changes: readonly NodeChange[],
+  changes: readonly NodeRoleChange[],
   moments: readonly Told[],
 ): string[] {
   const found: string[] = [];

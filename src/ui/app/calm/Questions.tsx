@@ -2,7 +2,7 @@
 
 import { ArrowLeft, ChevronDown, ChevronUp, Link, Pencil, Power, Split, X, Zap } from 'lucide-react';
 import { memo, useEffect, useRef, useState } from 'react';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
@@ -52,7 +52,7 @@ export const SuggestedQuestions = memo(function Questions() {
 });
 
 /** Closes the request form, which would otherwise hide the explanation of the selection. */
-function closeRequestForm(page: Page): void {
+function closeRequestForm(page: PageController): void {
   if (page.store.getState().tool === 'client') page.setTool('select');
 }
 

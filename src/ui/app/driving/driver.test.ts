@@ -1,11 +1,11 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { PlaygroundDriver } from '../../../session/driving/drivingContract.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
 import { FakeBrowser } from '../../../session/page/fakeBrowser.testkit.ts';
 import { createDriver } from './driver.ts';
 
-let page: Page;
+let page: PageController;
 let driver: PlaygroundDriver;
 
 beforeEach(async () => {

@@ -2,7 +2,7 @@
 
 import { quoteForMessage } from '../../../base/quote.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import type { ClusterNow, NewCluster, PlaygroundDriver, RunSource } from '../../../session/driving/drivingContract.ts';
 import { RefusedError } from '../../../session/page/channel/engineClient.ts';
 import { SCENARIO_VERSION, type ScenarioDocument } from '../../../trace/scenario.ts';
@@ -16,7 +16,7 @@ import { StepPlayer } from './stepPlayer.ts';
 import { checkProperties, playToEnd } from './verdicts.ts';
 import { sendRequestAndWait, waitForAgreement, waitForAnswers, waitForCondition, waitForLeader } from './waits.ts';
 
-export function createDriver(page: Page): PlaygroundDriver {
+export function createDriver(page: PageController): PlaygroundDriver {
   let steps = new StepPlayer(page);
   /** Runs `work` once the page is idle, and turns a refusal by the engine into an Error with a readable message. */
   const call = async <T>(work: () => T | Promise<T>): Promise<T> => {
@@ -62,7 +62,7 @@ export function createDriver(page: Page): PlaygroundDriver {
   };
 }
 
-async function replaceCode(page: Page, text: string | null): Promise<boolean> {
+async function replaceCode(page: PageController, text: string | null): Promise<boolean> {
   const { code } = page.first.store.getState().setup.cluster;
   const end = await (await page.code()).remake(text === null ? null : { ...code, text });
   if (end === 'stopped') page.notify('bad', { kind: 'refused', reason: { kind: 'codeStuck' } });
@@ -71,7 +71,7 @@ async function replaceCode(page: Page, text: string | null): Promise<boolean> {
 
 const DEFAULT_NODE_COUNT = 5;
 
-function openSource(page: Page, source: RunSource): Promise<boolean> {
+function openSource(page: PageController, source: RunSource): Promise<boolean> {
   if ('link' in source) return openUrlHash(page, source.link.slice(Math.max(0, source.link.indexOf('#'))));
   const document = 'scenario' in source ? source.scenario : newCluster(source);
   const text = typeof document === 'string' ? document : JSON.stringify(document);

@@ -1,12 +1,12 @@
 /** Converts the page's current frame into the plain cluster state that the test driver returns to its callers. */
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow, DriverNodeState } from '../../../session/driving/drivingContract.ts';
 import { leadershipInFrame, displayedTerm } from '../../../session/facts/clusterFacts.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 
-export function currentFrame(page: Page): Frame {
+export function currentFrame(page: PageController): Frame {
   return page.first.store.getState().frame;
 }
 

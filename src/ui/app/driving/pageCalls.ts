@@ -3,7 +3,7 @@
  * consent prompts, and skips rendering during long sequences of steps.
  */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { frameLoop } from '../../../session/page/frameLoop.ts';
 import { loadWords } from '../../state/language.tsx';
@@ -11,7 +11,7 @@ import { isIdle } from '../App.tsx';
 import { noticeText } from '../noticeText.ts';
 
 /** Resolves when the page has finished starting and has no pending work. It doesn't wait for playback to stop. */
-export function waitUntilIdle({ store }: Page): Promise<void> {
+export function waitUntilIdle({ store }: PageController): Promise<void> {
   const hasNoPendingWork = (): boolean => isIdle({ ...store.getState(), playing: false });
   return new Promise((resolve) => {
     if (hasNoPendingWork()) return resolve();
@@ -28,7 +28,7 @@ export function waitUntilIdle({ store }: Page): Promise<void> {
  * meanwhile, or `otherwise` if there was none.
  */
 export async function runOrThrowNotice(
-  page: Page,
+  page: PageController,
   act: () => Promise<unknown>,
   otherwise = 'The page refused, and gave no reason.',
 ): Promise<void> {
@@ -42,7 +42,7 @@ export async function runOrThrowNotice(
 }
 
 /** Runs `act` and answers any prompt for consent to run user code: accepts it if `runs` is true, and declines it otherwise. */
-export async function withCodeConsent<T>({ store }: Page, runs: boolean, act: () => Promise<T>): Promise<T> {
+export async function withCodeConsent<T>({ store }: PageController, runs: boolean, act: () => Promise<T>): Promise<T> {
   const stop = store.subscribe(({ codeAwaitingConsent }) => (runs ? codeAwaitingConsent?.run() : codeAwaitingConsent?.drop()));
   try {
     return await act();
@@ -52,7 +52,7 @@ export async function withCodeConsent<T>({ store }: Page, runs: boolean, act: ()
 }
 
 /** Runs `work` and renders only its final state. Rendering one step costs more than simulating a hundred. */
-export function withoutRendering<T>(page: Page, work: () => Promise<T>): Promise<T> {
+export function withoutRendering<T>(page: PageController, work: () => Promise<T>): Promise<T> {
   return whileBusy(page.store, async () => {
     frameLoop.hold(1);
     try {

@@ -8,9 +8,9 @@
 import { assertDefined } from '../../../base/assert.ts';
 import { readScenarioStep } from '../../../scenarios/decode/readStep.ts';
 import type { ScenarioAction } from '../../../scenarios/decodedScenario.ts';
-import type { CommandResult } from '../../../session/contract/engineProtocol.ts';
-import type { InspectionTable } from '../../../session/contract/inspection.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { CommandResultIds } from '../../../session/contract/engineProtocol.ts';
+import type { EngineQueryTable } from '../../../session/contract/inspection.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { inspectEngine, branchAtCursor } from '../../../session/driving/engineAccess.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
@@ -27,12 +27,12 @@ export interface PlayedSteps extends Pick<ScenarioState, 'refusals'> {
 }
 
 export class StepPlayer {
-  readonly #page: Page;
+  readonly #page: PageController;
   #played: PlayedSteps = { count: 0, refusals: [] };
   /** The event of the latest step, if that step was a single command. Null otherwise. */
   #commandEvent: EventId | null = null;
 
-  constructor(page: Page) {
+  constructor(page: PageController) {
     this.#page = page;
   }
 
@@ -45,7 +45,7 @@ export class StepPlayer {
    * Plays one step. Returns the command's result if the step is a single command, or else null. Throws wherever a scenario file
    * would fail, or would report that the step had nothing to do.
    */
-  async play(document: StepDocument): Promise<CommandResult | null> {
+  async play(document: StepDocument): Promise<CommandResultIds | null> {
     const { nodes, network, time } = currentFrame(this.#page);
     const { at, ...step } = readScenarioStep(
       { path: 'step', value: document as Json },
@@ -58,7 +58,7 @@ export class StepPlayer {
     return result;
   }
 
-  async #perform(step: ScenarioAction): Promise<CommandResult | null> {
+  async #perform(step: ScenarioAction): Promise<CommandResultIds | null> {
     const page = this.#page;
     switch (step.kind) {
       case 'command':
@@ -80,10 +80,10 @@ export class StepPlayer {
     }
   }
 
-  async #command(command: RunCommand): Promise<CommandResult | null> {
+  async #command(command: RunCommand): Promise<CommandResultIds | null> {
     const page = this.#page;
-    let result: CommandResult | null = null;
-    const give = async (): Promise<CommandResult | null> => (result = await page.first.command(command));
+    let result: CommandResultIds | null = null;
+    const give = async (): Promise<CommandResultIds | null> => (result = await page.first.command(command));
     await runOrThrowNotice(page, () => withCodeConsent(page, true, give)).catch((error: Error) => this.#refuse(error.message));
     return result;
   }
@@ -113,7 +113,7 @@ export class StepPlayer {
     if (until !== null) await runOrThrowNotice(page, () => page.playTo(until));
   }
 
-  async #planAndPlay(step: InspectionTable['plan']['given']): Promise<void> {
+  async #planAndPlay(step: EngineQueryTable['plan']['given']): Promise<void> {
     const page = this.#page;
     const { commands, endEvent, report } = await inspectEngine(page, 'plan', step);
     if (report?.kind === 'idle') this.#refuse(englishScenarioReasonFormatter.idle(report.reason));

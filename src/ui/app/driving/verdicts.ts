@@ -5,8 +5,8 @@
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import { parseJson } from '../../../scenarios/decode/json.ts';
 import { setupToScenarioFields } from '../../../scenarios/export/writeRun.ts';
-import type { RunAudit } from '../../../session/contract/inspection.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { RunPropertyEvidence } from '../../../session/contract/inspection.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import type { PropertyCheck } from '../../../session/driving/drivingContract.ts';
 import { inspectEngine } from '../../../session/driving/engineAccess.ts';
 import {
@@ -26,7 +26,7 @@ import type { PlayedSteps } from './stepPlayer.ts';
  * Plays the run to its end, and throws if a scenario step fails. Returns the scenario's played steps, or null if the run didn't
  * come from a scenario.
  */
-export async function playToEnd(page: Page): Promise<PlayedSteps | null> {
+export async function playToEnd(page: PageController): Promise<PlayedSteps | null> {
   const { story, setup, frame } = page.first.store.getState();
   const document = currentScenarioSource(page);
   let { scenario } = await inspectEngine(page, 'audit', document);
@@ -52,7 +52,7 @@ export async function playToEnd(page: Page): Promise<PlayedSteps | null> {
   return { count: scenario.steps, refusals };
 }
 
-export async function checkProperties(page: Page): Promise<PropertyCheck> {
+export async function checkProperties(page: PageController): Promise<PropertyCheck> {
   const audit = await inspectEngine(page, 'audit', currentScenarioSource(page));
   const { violations, linearizable, stops, scenario } = audit;
   if (violations.length > 0) {
@@ -73,7 +73,7 @@ export async function checkProperties(page: Page): Promise<PropertyCheck> {
  * Describes the part of the run that hasn't been played, or returns null if nothing relevant is left. Recorded events may lie
  * ahead if they contain no commands and were checked without a failure.
  */
-function describeUnplayed({ scenario, commandsAhead, failsAt }: RunAudit): string | null {
+function describeUnplayed({ scenario, commandsAhead, failsAt }: RunPropertyEvidence): string | null {
   if (scenario !== null && scenario.nextStep !== null)
     return `${formatScenarioStepPosition(scenario.nextStep, scenario.steps)} of its scenario is unplayed`;
   if (commandsAhead > 0) return `${commandsAhead} of its recorded commands ${commandsAhead === 1 ? 'is' : 'are'} unplayed`;
@@ -84,7 +84,7 @@ function describeUnplayed({ scenario, commandsAhead, failsAt }: RunAudit): strin
  * Returns the lines that the `scenario` command prints for failed steps. A failed `expect` also names its event, so that it can
  * be found on the page.
  */
-function failureLines({ steps, reports }: NonNullable<RunAudit['scenario']>): string[] {
+function failureLines({ steps, reports }: NonNullable<RunPropertyEvidence['scenario']>): string[] {
   return reports
     .filter(({ kind }) => kind !== 'idle')
     .flatMap((report) =>
@@ -94,7 +94,7 @@ function failureLines({ steps, reports }: NonNullable<RunAudit['scenario']>): st
 }
 
 /** Returns the open scenario's source, or null if there is none. Lessons and homework have a story but no document. */
-function currentScenarioSource(page: Page): string | null {
+function currentScenarioSource(page: PageController): string | null {
   const document = page.first.store.getState().story?.document ?? '';
   return document === '' ? null : document;
 }

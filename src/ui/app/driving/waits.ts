@@ -6,9 +6,9 @@ import { assertDefined } from '../../../base/assert.ts';
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import type { NodeId, RequestId } from '../../../raft/types.ts';
 import { describeJsonValue, readKnownNodeId } from '../../../scenarios/decode/reader.ts';
-import type { CommandResult } from '../../../session/contract/engineProtocol.ts';
+import type { CommandResultIds } from '../../../session/contract/engineProtocol.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow } from '../../../session/driving/drivingContract.ts';
 import { inspectEngine } from '../../../session/driving/engineAccess.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
@@ -32,7 +32,7 @@ interface WaitGoal {
 }
 
 export function waitForCondition(
-  page: Page,
+  page: PageController,
   condition: (now: ClusterNow) => boolean | Promise<boolean>,
   name: string,
   within?: VirtualMs,
@@ -45,13 +45,13 @@ export function waitForCondition(
   );
 }
 
-export async function waitForLeader(page: Page, within?: VirtualMs): Promise<NodeId> {
+export async function waitForLeader(page: PageController, within?: VirtualMs): Promise<NodeId> {
   const isReached = (frame: Frame): boolean => workingLeader(frame) !== null;
   await waitFor(page, { name: 'a leader that can commit', isReached, missing: (frame) => [explainNoLeader(frame)] }, within);
   return assertDefined(workingLeader(currentFrame(page)), 'a leader').id;
 }
 
-export function waitForAgreement(page: Page, nodes: readonly NodeId[], within?: VirtualMs): Promise<void> {
+export function waitForAgreement(page: PageController, nodes: readonly NodeId[], within?: VirtualMs): Promise<void> {
   const ids = currentFrame(page).nodes.map(({ id }) => id);
   for (const node of nodes) readKnownNodeId({ path: 'agreement', value: node }, ids);
   const goal: WaitGoal = {
@@ -62,7 +62,7 @@ export function waitForAgreement(page: Page, nodes: readonly NodeId[], within?: 
   return waitFor(page, goal, within);
 }
 
-export async function waitForAnswers(page: Page, within?: VirtualMs): Promise<Answer> {
+export async function waitForAnswers(page: PageController, within?: VirtualMs): Promise<Answer> {
   /** A frame holds only the latest requests, so ask the engine about older ones. */
   const pending = async ({ requests }: Frame): Promise<RequestRecord[]> => {
     const shown = requests.filter(({ status }) => status === 'pending');
@@ -85,10 +85,10 @@ export async function waitForAnswers(page: Page, within?: VirtualMs): Promise<An
  * wait for a leader. If it is given, the result may have the status "pending"; otherwise a missing reply throws.
  */
 export async function sendRequestAndWait(
-  page: Page,
+  page: PageController,
   node: NodeId | undefined,
   within: VirtualMs | undefined,
-  send: (to: NodeId) => Promise<CommandResult | null>,
+  send: (to: NodeId) => Promise<CommandResultIds | null>,
 ): Promise<Answer> {
   const deadline = within === undefined ? null : currentFrame(page).time + validateTimeout(within);
   const id: RequestId = assertDefined((await send(node ?? (await waitForLeader(page, within))))?.request, 'a request');
@@ -109,7 +109,7 @@ export async function sendRequestAndWait(
   return toDriverAnswer(await record(currentFrame(page)));
 }
 
-async function waitFor(page: Page, goal: WaitGoal, within = DEFAULT_TIMEOUT_MS): Promise<void> {
+async function waitFor(page: PageController, goal: WaitGoal, within = DEFAULT_TIMEOUT_MS): Promise<void> {
   page.pause();
   await waitUntilIdle(page);
   const end = await playUntil(page, goal, currentFrame(page).time + validateTimeout(within));
@@ -123,7 +123,7 @@ async function waitFor(page: Page, goal: WaitGoal, within = DEFAULT_TIMEOUT_MS):
 
 /** Plays one event at a time until the goal is reached. Otherwise stops at the last event that isn't later than `deadline`. */
 async function playUntil(
-  page: Page,
+  page: PageController,
   { isReached }: Pick<WaitGoal, 'isReached'>,
   deadline: VirtualMs,
 ): Promise<'reached' | 'atRest' | 'late'> {

@@ -2,7 +2,7 @@
 
 import { lazy, type MouseEvent, Suspense, type SyntheticEvent, use, useMemo, useRef } from 'react';
 import type { Root } from 'react-dom/client';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { createBrowserPage } from '../../../session/page/browserPage.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { LoadingFallback, LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
@@ -51,7 +51,7 @@ function OpenLink() {
   );
 }
 
-function fullPageUrl(page: Page): string {
+function fullPageUrl(page: PageController): string {
   const whole = location.origin + location.pathname;
   return page.toSavedRun() === null
     ? whole
@@ -268,7 +268,7 @@ function whenVisible(): Promise<void> {
 }
 
 /** Opens the run named in the URL, or the default run if the URL has no hash. Returns null on success, or else an error message. */
-async function openRun(page: Page): Promise<string | null> {
+async function openRun(page: PageController): Promise<string | null> {
   const { hash } = location;
   if (hash.length <= 1) {
     await page.newRun(firstVisitSetup);

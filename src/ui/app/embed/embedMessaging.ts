@@ -13,7 +13,7 @@ import {
   throwUnexpectedValue,
 } from '../../../scenarios/decode/reader.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../../session/contract/pageState.ts';
 import { violationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
 import { canPlay } from '../../../session/facts/clusterFacts.ts';
@@ -45,7 +45,7 @@ export function postToHost(host: HostWindow, message: EmbedMessage): void {
  * Carries out commands from `host` and ignores all other senders. Commands wait until `opening` resolves. If it resolves to an
  * error, or a command is invalid, the host gets an `error` message.
  */
-export function listenToHost(host: HostWindow, page: Page, opening: Promise<string | null>): void {
+export function listenToHost(host: HostWindow, page: PageController, opening: Promise<string | null>): void {
   const answer = async (message: unknown): Promise<void> => {
     const openError = await opening;
     if (openError !== null) throw new Error(openError);
@@ -66,7 +66,7 @@ export function listenToHost(host: HostWindow, page: Page, opening: Promise<stri
 }
 
 /** Sends the host a `ready` message, then a `moment` message whenever the state changes, and `end` when the run finishes. */
-export function reportStateToHost(host: HostWindow, page: Page, words: FirstWords): void {
+export function reportStateToHost(host: HostWindow, page: PageController, words: FirstWords): void {
   const chapters = chaptersOf(page).map(({ letter, chapter }) => ({ letter, name: chapter.name }));
   postToHost(host, { type: 'ready', title: page.first.store.getState().title, chapters });
   let last = '';
@@ -86,7 +86,7 @@ export function reportStateToHost(host: HostWindow, page: Page, words: FirstWord
   reportMoment();
 }
 
-function executeCommand(page: Page, command: EmbedCommand): void {
+function executeCommand(page: PageController, command: EmbedCommand): void {
   switch (command.type) {
     case 'play':
       if (!page.store.getState().playing) togglePlayOrRestart(page);
@@ -108,12 +108,12 @@ function executeCommand(page: Page, command: EmbedCommand): void {
   }
 }
 
-function chaptersOf({ first }: Page): Extract<StoryRow, { kind: 'chapter' }>[] {
+function chaptersOf({ first }: PageController): Extract<StoryRow, { kind: 'chapter' }>[] {
   const { story } = first.store.getState();
   return story === null ? [] : storyRows(story).filter((row) => row.kind === 'chapter');
 }
 
-function momentOf({ first, store, clock }: Page, words: FirstWords): Extract<EmbedMessage, { type: 'moment' }> {
+function momentOf({ first, store, clock }: PageController, words: FirstWords): Extract<EmbedMessage, { type: 'moment' }> {
   const { frame, setup, story } = first.store.getState();
   const { playing } = store.getState();
   const place = story === null ? null : storyPosition(story, frame);

@@ -4,7 +4,7 @@
 import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react';
 import { lazy, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
-import type { Cluster } from '../../../session/contract/cluster.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { showsLesson, showsStory } from '../../../session/facts/story/storyMoments.ts';
 import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
@@ -51,7 +51,7 @@ function PresentedStage({ panels }: { panels: readonly Panel[] }) {
 }
 
 /** Renders both clusters of a comparison, each with its own headline. */
-function PresentedSides({ second, panels }: { second: Cluster; panels: readonly Panel[] }) {
+function PresentedSides({ second, panels }: { second: ClusterHandle; panels: readonly Panel[] }) {
   const sides = useComparisonLabels(second);
   return (
     <>

@@ -1,13 +1,13 @@
 import { beforeEach, expect, it } from 'vitest';
 import { threeNodeSetup } from '../../../session/engine/page.testkit.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../../../session/page/fakeBrowser.testkit.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { sendWithRedirects } from './useClient.ts';
 
 let bench: FakeBrowser;
-let page: Page;
+let page: PageController;
 const frame = () => page.first.store.getState().frame;
 const asked = { op: 'propose', command: { set: ['x', '7'] } } as const;
 const leader = () => currentLeader(frame())?.id ?? 'nobody';

@@ -2,9 +2,9 @@
 
 import { useCallback, useMemo, useRef, useState } from 'react';
 import type { ClientId, ClientRequest, DictCommand, NodeId } from '../../../raft/types.ts';
-import type { Cluster } from '../../../session/contract/cluster.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { type OperationsFrame, automaticRequestIds } from '../../../session/contract/clientOperations.ts';
+import { type RecentClientOperations, autoClientRequestIds } from '../../../session/contract/clientOperations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { toRequestCommand } from '../../../trace/request.ts';
 import { autoOpenCalmPart } from '../../state/calmParts.ts';
@@ -37,8 +37,8 @@ export function useClient(): ClientBarState {
   return { requests: manualRequests, followRedirect, setFollowRedirect, send };
 }
 
-function withoutAutoClientRequests(requests: readonly RequestRecord[], operations: OperationsFrame): readonly RequestRecord[] {
-  const acting = automaticRequestIds(operations);
+function withoutAutoClientRequests(requests: readonly RequestRecord[], operations: RecentClientOperations): readonly RequestRecord[] {
+  const acting = autoClientRequestIds(operations);
   return acting.size === 0 ? requests : requests.filter(({ id }) => !acting.has(id));
 }
 
@@ -49,7 +49,12 @@ const MAX_REDIRECTS = 4;
  * Sends a request to node `to`. If the node refuses and names a leader, resends the request there, provided that `shouldFollow`
  * returns true (paper §8). Follows at most `MAX_REDIRECTS` redirects.
  */
-export async function sendWithRedirects(cluster: Cluster, to: NodeId, asked: ClientRequest, shouldFollow: () => boolean): Promise<void> {
+export async function sendWithRedirects(
+  cluster: ClusterHandle,
+  to: NodeId,
+  asked: ClientRequest,
+  shouldFollow: () => boolean,
+): Promise<void> {
   autoOpenCalmPart('logs');
   let next: NodeId | null = to;
   for (let hops = 0; next !== null && hops <= MAX_REDIRECTS; hops += 1) {

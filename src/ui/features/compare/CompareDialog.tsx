@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { optionComparisonPresets } from '../../../scenarios/comparisons.ts';
-import type { SetupChange } from '../../../session/contract/comparison.ts';
+import type { ComparisonSetupChange } from '../../../session/contract/comparison.ts';
 import { clusterOptionTable } from '../../../session/facts/optionTable.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -59,7 +59,7 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
   const differing = clusterOptionTable.filter(({ key }) => wanted[key] !== options[key]);
   const start = () => {
     onClose();
-    const change: SetupChange = {
+    const change: ComparisonSetupChange = {
       options: Object.fromEntries(differing.map(({ key }) => [key, wanted[key]])),
       bugs: enabledBugs,
     };

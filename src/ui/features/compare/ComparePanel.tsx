@@ -2,7 +2,7 @@
 
 import { SlidersHorizontal, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Cluster } from '../../../session/contract/cluster.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { compareMetrics, diffSetups, metricsCacheKey, type MetricValue } from '../../../session/facts/comparedMetrics.ts';
 import { differingOptions } from '../../../session/facts/optionTable.ts';
 import { Button } from '../../components/Button.tsx';
@@ -17,7 +17,7 @@ import styles from './ComparePanel.module.css';
 const QUIET_MS = 2000;
 
 /** Shows the metrics of both clusters so far, with differences emphasised. */
-function MetricsTable({ second }: { second: Cluster }) {
+function MetricsTable({ second }: { second: ClusterHandle }) {
   const cluster = useCluster();
   const words = useOnDemandWords().compare.figures;
   // Re-render only when a metric changes, which most frames don't do.
@@ -62,7 +62,7 @@ function Cell({ value }: { value: MetricValue }) {
  * Returns a title for the comparison and a label for each cluster, derived from the settings that differ. Must be called within
  * the first cluster's context.
  */
-export function useComparisonLabels(second: Cluster): { readonly subject: string; readonly a: string; readonly b: string } {
+export function useComparisonLabels(second: ClusterHandle): { readonly subject: string; readonly a: string; readonly b: string } {
   const words = useOnDemandWords().compare;
   const a = useClusterState((state) => state.setup);
   const b = useStateOfCluster(second, (state) => state.setup);
@@ -74,7 +74,7 @@ export function useComparisonLabels(second: Cluster): { readonly subject: string
  * Shows the settings in which the two clusters differ, and the resulting metrics. `exports` holds the buttons that save cluster B
  * as a separate run.
  */
-export function ComparePanel({ second, onChange, exports }: { second: Cluster; onChange: () => void; exports: ReactNode }) {
+export function ComparePanel({ second, onChange, exports }: { second: ClusterHandle; onChange: () => void; exports: ReactNode }) {
   const page = usePage();
   const { compare, options } = useOnDemandWords();
   const words = compare.panel;
@@ -110,7 +110,7 @@ export function ComparePanel({ second, onChange, exports }: { second: Cluster; o
 }
 
 /** Lists the commands up to the cursor that cluster A accepted but cluster B refused. */
-function RefusedCommands({ second }: { second: Cluster }) {
+function RefusedCommands({ second }: { second: ClusterHandle }) {
   const words = useOnDemandWords().compare.panel;
   const refused = useStateOfCluster(second, (state) => state.derived?.refused ?? []);
   const now = useClusterState((state) => state.frame.moment.commands);

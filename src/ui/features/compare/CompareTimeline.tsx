@@ -1,8 +1,8 @@
 // Renders the timeline of a comparison, with both runs on one axis, and its legend.
 
 import { useEffect, useRef } from 'react';
-import type { Cluster } from '../../../session/contract/cluster.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { axisOf, cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
@@ -22,7 +22,7 @@ import styles from './CompareTimeline.module.css';
  * Shows the leaders, elections and commits of both runs on one axis that the user can scrub. `gutter` is the width reserved for
  * the row names, in px.
  */
-export function CompareTimeline({ second, gutter }: { second: Cluster; gutter: number }) {
+export function CompareTimeline({ second, gutter }: { second: ClusterHandle; gutter: number }) {
   const page = usePage();
   const words = useAllWords();
   const { playhead } = useOnDemandWords().compare;
@@ -60,21 +60,21 @@ function RowName({ letter, title, top, height, width }: { letter: string; title:
   );
 }
 
-function goTo(page: Page, at: number): void {
+function goTo(page: PageController, at: number): void {
   if (axisOf(page.first.store.getState()) === 'time') page.seekTime(at);
   else page.first.seekEvent(Math.round(at));
 }
 
 /** Returns the data for drawing both rows. In a manual run, each row has its own axis, which counts events. */
 function rowsOf(
-  { first, clock }: Page,
-  second: Cluster,
+  { first, clock }: PageController,
+  second: ClusterHandle,
   box: MeasuredSize,
   gutter: number,
   windowMs: number,
 ): readonly [CompareRow, CompareRow] {
   const [upper, lower] = rowBoxes(box.width, box.height, gutter);
-  const facts = (of: Cluster) => {
+  const facts = (of: ClusterHandle) => {
     const state = of.store.getState();
     return { timeline: timelineOf(of), cursor: cursorAxisPosition(state, clock.now()), end: recordedEndPosition(state) };
   };
@@ -96,8 +96,8 @@ function rowsOf(
 }
 
 interface TimelineCanvasContext {
-  readonly page: Page;
-  readonly second: Cluster;
+  readonly page: PageController;
+  readonly second: ClusterHandle;
   readonly canvas: HTMLCanvasElement;
   readonly slider: HTMLElement;
   readonly box: MeasuredSize;

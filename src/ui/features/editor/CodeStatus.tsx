@@ -5,8 +5,8 @@
 import { Check, ChevronDown, ChevronLeft, ChevronRight, Timer, User } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Cluster } from '../../../session/contract/cluster.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { RichTextView } from '../../components/RichTextView.tsx';
@@ -25,7 +25,7 @@ import { firstViolation, findStoppingEvent } from './tracedLines.ts';
 import type { EditorMarks } from './useEditorMarks.tsx';
 
 /** Pauses playback, seeks to an event and selects it, so that the editor shows the lines that it ran. Does nothing if there is no event. */
-export function seekToStep(page: Page, cluster: Cluster, event: EventId | null | undefined): void {
+export function seekToStep(page: PageController, cluster: ClusterHandle, event: EventId | null | undefined): void {
   if (event === null || event === undefined) return;
   page.pause();
   cluster.seekEvent(event);
@@ -126,7 +126,7 @@ export function StepBar({
  * Returns the page, and re-renders once pending commands have settled. Selectors that read the run's commands need this, because
  * the commands aren't in the cluster's store and reach the page slightly later.
  */
-function usePageWithCommands(): Page {
+function usePageWithCommands(): PageController {
   usePageState(({ pending }) => pending === 0);
   return usePage();
 }

@@ -9,7 +9,7 @@
  */
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
-import type { HandlerRunQuery } from '../../../session/contract/pageCode.ts';
+import type { HandlerTraceQuery } from '../../../session/contract/pageCode.ts';
 import { eventAt, findEventBackward } from '../../../session/facts/eventWindow.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { CodeTracePoint, CodeTrace } from '../../../trace/userCodeReport.ts';
@@ -61,7 +61,7 @@ function runsCode({ kind, command, sent }: TraceEvent): boolean {
  * Builds the query for the handler run behind an event or message. A disk event runs no code but releases messages, so the query
  * is for the step that created the first of them.
  */
-export function handlerQueryOf({ events }: Pick<ClusterView, 'events'>, subject: EventId | Envelope): HandlerRunQuery {
+export function handlerQueryOf({ events }: Pick<ClusterView, 'events'>, subject: EventId | Envelope): HandlerTraceQuery {
   if (typeof subject === 'object') return { message: subject };
   const event = eventAt(events, subject);
   const [message] = event?.kind === 'disk' ? event.sent : [];

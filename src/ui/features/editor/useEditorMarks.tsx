@@ -9,7 +9,7 @@
  * beside it update after the replay. If a diagnostic note is involved, the marks update without waiting for the trace.
  */
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
-import type { HandlerRun } from '../../../session/contract/pageCode.ts';
+import type { HandlerExecutionTrace } from '../../../session/contract/pageCode.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import type { Diagnostic } from '../../../trace/userCodeReport.ts';
@@ -35,7 +35,7 @@ import {
 } from './tracedLines.ts';
 
 /** The handler run that the editor shows, with the event in which it ran. */
-export interface ShownStep extends HandlerRun {
+export interface ShownStep extends HandlerExecutionTrace {
   /** The event as it was in the traced run. Null if it is too far from the cursor to be available. */
   readonly traceEvent: TraceEvent | null;
 }

@@ -5,7 +5,7 @@
 import { Check, CircleAlert, X } from 'lucide-react';
 import { Fragment, useEffect } from 'react';
 import type { FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
@@ -37,7 +37,7 @@ const INCOMPLETE_CODE_RAILS: readonly (string | null)[] = ['course', 'rule'];
 /** The rail that was open before the counterexample rail replaced it. */
 let previousRail: string | null = null;
 
-async function openCounterexampleRail(page: Page, words: FuzzWords): Promise<void> {
+async function openCounterexampleRail(page: PageController, words: FuzzWords): Promise<void> {
   const { counterexample } = backgroundFuzzStore.getState();
   const { rail } = editorStore.getState();
   if (rail !== RAIL) previousRail = rail;

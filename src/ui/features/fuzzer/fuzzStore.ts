@@ -12,7 +12,7 @@ import {
   type FuzzTargetSpec,
 } from '../../../fuzzer/fuzzTypes.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { counterexampleToSavedRun } from '../../../session/links/counterexampleLink.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { type JobOutcome, startJob } from '../../../session/sandbox/jobs.ts';
@@ -115,7 +115,7 @@ export function cancelFuzzTest(): void {
 
 // Showing a counterexample on the stage.
 
-const watchedPages = new WeakSet<Page>();
+const watchedPages = new WeakSet<PageController>();
 /** True while this module opens a run itself. Opening any other run clears the staged counterexample. */
 let isOpeningOwnRun = false;
 
@@ -124,7 +124,7 @@ function setStaged(staged: FuzzStoreState['staged']): void {
   timelineStore.setState({ numbered: staged?.usesPaperRules === false ? staged.counterexample.moments.map(({ event }) => event) : [] });
 }
 
-async function openKeepingStaged(page: Page, open: () => Promise<boolean>): Promise<boolean> {
+async function openKeepingStaged(page: PageController, open: () => Promise<boolean>): Promise<boolean> {
   if (!watchedPages.has(page)) page.watchRuns({ beforeSwitch: () => isOpeningOwnRun || setStaged(null) });
   watchedPages.add(page);
   isOpeningOwnRun = true;
@@ -139,7 +139,7 @@ async function openKeepingStaged(page: Page, open: () => Promise<boolean>): Prom
  * Opens a counterexample's run on the stage, paused at the failure, and remembers the user's previous run. Resolves to whether it
  * was opened.
  */
-export async function showCounterexample(page: Page, counterexample: FuzzCounterexample, title: string): Promise<boolean> {
+export async function showCounterexample(page: PageController, counterexample: FuzzCounterexample, title: string): Promise<boolean> {
   const before = fuzzStore.getState().staged === null ? page.toSavedRun() : fuzzStore.getState().previousRun;
   const { code } = counterexample.run.cluster;
   if (code !== undefined) trustCode(code.text);
@@ -152,7 +152,7 @@ export async function showCounterexample(page: Page, counterexample: FuzzCounter
 }
 
 /** Replays the steps of the counterexample on the stage with the paper's rules, in place of the bug or the user's code. */
-export async function showWithPaperRules(page: Page, counterexample: FuzzCounterexample, title: string): Promise<void> {
+export async function showWithPaperRules(page: PageController, counterexample: FuzzCounterexample, title: string): Promise<void> {
   page.endComparison();
   if (!(await openKeepingStaged(page, () => page.rerun({ bugs: [], core: true }, title)))) return;
   setStaged({ counterexample, usesPaperRules: true });
@@ -172,7 +172,7 @@ export function updateStagedCounterexample(counterexample: FuzzCounterexample | 
 }
 
 /** Reopens the run that the user had before a counterexample was put on the stage. */
-export async function returnToPreviousRun(page: Page): Promise<void> {
+export async function returnToPreviousRun(page: PageController): Promise<void> {
   const { previousRun } = fuzzStore.getState();
   if (previousRun === null) return;
   page.endComparison();

@@ -2,7 +2,7 @@
 import { Check, RotateCcw } from 'lucide-react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { HomeworkRunInfo } from '../../../session/contract/runStory.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import {
   studentActionKinds,
   actionKindsOf,
@@ -152,7 +152,7 @@ interface GradedSubmission {
 }
 
 /** Encodes the current run as an answer link, with the verdict that the teacher will get from it. Null if there is no run yet. */
-function buildSubmission(page: Page, task: HomeworkTask, name: string): GradedSubmission | null {
+function buildSubmission(page: PageController, task: HomeworkTask, name: string): GradedSubmission | null {
   const run = currentHomeworkRun(page);
   if (run === null) return null;
   const link = writeAnswerLink({ task, name, run });

@@ -3,7 +3,7 @@
 
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
-import type { Selection } from '../../../session/contract/cluster.ts';
+import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { entryAt, entryStatus, isLinkCut } from '../../../session/facts/clusterFacts.ts';
 import { eventAt, findEventBackward } from '../../../session/facts/eventWindow.ts';
@@ -268,7 +268,7 @@ export function Inspector() {
   );
 }
 
-function SelectionInspector({ selection }: { selection: Selection }) {
+function SelectionInspector({ selection }: { selection: ClusterSelection }) {
   switch (selection.kind) {
     case 'node':
       return <NodeInspector id={selection.node} />;

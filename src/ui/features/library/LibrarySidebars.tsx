@@ -2,7 +2,7 @@
 
 import { Bug, ChartScatter, ChevronRight, Columns2, FileText, FolderOpen, History } from 'lucide-react';
 import { sketches } from 'virtual:sketches';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
 import { Button } from '../../components/Button.tsx';
 import { hasSavedLogs } from '../../state/importedLogs/importLogFiles.ts';
@@ -83,7 +83,7 @@ export function LibraryNav({ steps, savedRunCount, marks, currentSection, onGo, 
   );
 }
 
-async function openLogs(page: Page): Promise<void> {
+async function openLogs(page: PageController): Promise<void> {
   const { restoreImportedLogs: logsAgain } = await import('../../state/importedLogs/importLogFiles.ts');
   if (await logsAgain(page)) showOverlayPage('foreign');
 }

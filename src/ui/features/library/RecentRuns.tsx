@@ -3,7 +3,7 @@
 import { Pencil, Pin, PinOff, Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { FailureReason } from '../../../session/contract/refusalReason.ts';
+import type { RefusalOrErrorMessage } from '../../../session/contract/refusalReason.ts';
 import { type Autosaver, getAutosaver } from '../../../session/page/storage/autosave.ts';
 import { MAX_SAVED_RUNS_SIZE, type SavedRunRow, totalSizeOf, type UnreadableRow } from '../../../session/page/storage/savedRunRow.ts';
 import type { RemovedRun } from '../../../session/page/storage/savedRuns.ts';
@@ -29,7 +29,7 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedR
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();
   const [renaming, setRenaming] = useState(false);
-  const [failure, setFailure] = useState<FailureReason | null>(null);
+  const [failure, setFailure] = useState<RefusalOrErrorMessage | null>(null);
   const opener = useRef<HTMLButtonElement>(null);
   const { id, pinned, picture, facts, usedAt, size, core } = row;
   const isOpen = keeping.runs.store.getState().currentRunId === id;

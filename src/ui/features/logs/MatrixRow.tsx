@@ -2,7 +2,7 @@
 
 import { memo, useCallback } from 'react';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
-import type { Selection } from '../../../session/contract/cluster.ts';
+import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { isStaleLeader, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
 import { clusterConfig, type MembershipStatus, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
@@ -161,7 +161,7 @@ export function MatrixRow({
   sizes: MatrixSizes;
   columns: ColumnWindow;
   statuses: string;
-  selection: Selection | null;
+  selection: ClusterSelection | null;
   gate: AnimationGate;
 }) {
   const cluster = useCluster();

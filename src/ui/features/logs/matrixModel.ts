@@ -2,7 +2,7 @@
 // legend's items.
 
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
-import type { Selection } from '../../../session/contract/cluster.ts';
+import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import {
   nodesAssumingCommit,
@@ -90,7 +90,7 @@ export function encodeCopies(frame: Frame, index: LogIndex, view: CopyCountSourc
  * Returns the range of columns to highlight: that of the selected entry, or of the entries in the selected AppendEntries message
  * while it is in flight. Null for any other selection.
  */
-export function selectedColumns(frame: Frame, selection: Selection | null): readonly [from: LogIndex, to: LogIndex] | null {
+export function selectedColumns(frame: Frame, selection: ClusterSelection | null): readonly [from: LogIndex, to: LogIndex] | null {
   if (selection?.kind === 'entry') return [selection.index, selection.index];
   if (selection?.kind !== 'message') return null;
   const message = frame.inFlight.find((envelope) => envelope.id === selection.message)?.message;

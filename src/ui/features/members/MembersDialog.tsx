@@ -1,7 +1,7 @@
 /** The dialog for proposing a change of the cluster's membership. */
 import { useState } from 'react';
 import type { RaftOptions } from '../../../raft/types.ts';
-import type { RequestRefusal } from '../../../session/contract/refusalReason.ts';
+import type { ClientRequestRefusal } from '../../../session/contract/refusalReason.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import {
   clusterConfig,
@@ -43,7 +43,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
   const now = memberRolesOf(nodes, activeConfig.config);
   // Store only the user's choices. All other nodes follow the current configuration, even if it changes while the dialog is open.
   const [chosen, setChosen] = useState<MemberRoles>({});
-  const [refused, setRefused] = useState<RequestRefusal | null>(null);
+  const [refused, setRefused] = useState<ClientRequestRefusal | null>(null);
   const target = targetMembersOf(nodes, { ...now, ...chosen });
   const plan = planConfigChange(activeConfig.config, target, membership, leader?.id ?? null);
   const moved =

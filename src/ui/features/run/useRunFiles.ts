@@ -2,8 +2,8 @@
 import { useMemo } from 'react';
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import { CancelledError, errorToFailure } from '../../../session/page/channel/engineClient.ts';
-import type { Cluster } from '../../../session/contract/cluster.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
@@ -18,7 +18,7 @@ const MAX_NAME_LENGTH = 60;
 
 type FileWords = FirstWords['files'];
 
-async function openText(page: Page, words: FileWords, name: string, size: number, text: () => Promise<string>): Promise<void> {
+async function openText(page: PageController, words: FileWords, name: string, size: number, text: () => Promise<string>): Promise<void> {
   if (size > MAX_FILE_SIZE) {
     page.notify('bad', words.tooLarge(name, size));
     return;
@@ -34,7 +34,12 @@ async function openText(page: Page, words: FileWords, name: string, size: number
  * Opens files. Those that aren't scenarios, such as another system's logs, go to their own handlers; otherwise the first file is
  * opened as a scenario.
  */
-async function openFiles(page: Page, words: FileWords, given: readonly File[], entries: readonly FileSystemEntry[] = []): Promise<void> {
+async function openFiles(
+  page: PageController,
+  words: FileWords,
+  given: readonly File[],
+  entries: readonly FileSystemEntry[] = [],
+): Promise<void> {
   // If the module that recognises other file types fails to load, treat the file as a scenario. The scenario parser then reports
   // what is wrong with it.
   const others = await import('../../state/openFiles.ts').catch(() => null);
@@ -46,7 +51,7 @@ async function openFiles(page: Page, words: FileWords, given: readonly File[], e
 }
 
 /** Opens the files of a drop or paste, or else its text. Returns whether there was anything to open. */
-function openDataTransfer(page: Page, words: FileWords, dataTransfer: DataTransfer): boolean {
+function openDataTransfer(page: PageController, words: FileWords, dataTransfer: DataTransfer): boolean {
   const text = dataTransfer.getData('text/plain');
   const files = dataTransfer.files.length > 0 ? [...dataTransfer.files] : text === '' ? [] : [new File([text], words.pasted)];
   if (files.length === 0) return false;
@@ -56,7 +61,7 @@ function openDataTransfer(page: Page, words: FileWords, dataTransfer: DataTransf
   return true;
 }
 
-async function tryExportScenario(page: Page, cluster: Cluster, words: FileWords): Promise<string | null> {
+async function tryExportScenario(page: PageController, cluster: ClusterHandle, words: FileWords): Promise<string | null> {
   try {
     return await cluster.exportScenario();
   } catch (error) {
@@ -66,7 +71,7 @@ async function tryExportScenario(page: Page, cluster: Cluster, words: FileWords)
   }
 }
 
-async function download(page: Page, cluster: Cluster, words: FileWords): Promise<void> {
+async function download(page: PageController, cluster: ClusterHandle, words: FileWords): Promise<void> {
   const text = await tryExportScenario(page, cluster, words);
   if (text === null) return;
   const { title, setup } = cluster.store.getState();
@@ -74,7 +79,7 @@ async function download(page: Page, cluster: Cluster, words: FileWords): Promise
 }
 
 /** Copies the run to the clipboard, as a scenario or as an equivalent Playwright test. */
-async function copy(page: Page, cluster: Cluster, words: FileWords, form: 'scenario' | 'test'): Promise<void> {
+async function copy(page: PageController, cluster: ClusterHandle, words: FileWords, form: 'scenario' | 'test'): Promise<void> {
   const text = tryExportScenario(page, cluster, words).then((scenario) =>
     scenario === null || form === 'scenario' ? scenario : testOf(scenario),
   );

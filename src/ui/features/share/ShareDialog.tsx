@@ -3,8 +3,8 @@
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { formatWithCommas } from '../../../base/numberFormat.ts';
-import type { Selection } from '../../../session/contract/cluster.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { ClusterSelection } from '../../../session/contract/cluster.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { isLinkHash } from '../../../session/links/link.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
@@ -185,7 +185,7 @@ function Row({ name, content, cost, checked, why, onChange }: LinkPartRowProps) 
 // Describes each part of the link in a few words.
 
 function describeLinkParts(
-  page: Page,
+  page: PageController,
   { app }: FirstWords,
   words: OnDemandWords['share'],
 ): Readonly<Record<keyof ShareLinkOptions | 'run', string>> {
@@ -204,7 +204,7 @@ function describeLinkParts(
   };
 }
 
-function selectedText(selection: Selection, words: OnDemandWords['share']['selected']): string {
+function selectedText(selection: ClusterSelection, words: OnDemandWords['share']['selected']): string {
   switch (selection.kind) {
     case 'node':
       return words.node(selection.node);

@@ -9,7 +9,7 @@
 
 import { type ComponentType, type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
-import type { Selection } from '../../../session/contract/cluster.ts';
+import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { buildNodeView, type NodeView, pausedSince } from '../../../session/facts/stageFacts.ts';
 import { isFreePlay } from '../../../session/facts/story/storyMoments.ts';
@@ -247,7 +247,7 @@ function useMessageCanvas(count: number, playing: boolean): ComponentType<Messag
 }
 
 /** Returns the selected message, if any, as a list. It stays in SVG, because the canvas can't highlight or label it. */
-function selectedMessage(frame: Frame, selection: Selection | null): readonly Envelope[] {
+function selectedMessage(frame: Frame, selection: ClusterSelection | null): readonly Envelope[] {
   return selection?.kind === 'message' ? frame.inFlight.filter(({ id }) => id === selection.message) : [];
 }
 

@@ -2,7 +2,7 @@
 
 import { memo, type ReactNode, useMemo } from 'react';
 import type { Message } from '../../../raft/messages.ts';
-import type { Selection } from '../../../session/contract/cluster.ts';
+import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { LegendMark } from '../../../session/facts/messageKind.ts';
 import { hasRoomForLabels, messageLabelFacts, type NodeView } from '../../../session/facts/stageFacts.ts';
@@ -146,7 +146,7 @@ export function NodesLayer({
 }: {
   views: readonly NodeView[];
   geometry: StageGeometry;
-  selection: Selection | null;
+  selection: ClusterSelection | null;
 }) {
   const words = useWords().stage;
   const selected = selection?.kind === 'node' || selection?.kind === 'entry' ? selection.node : null;
@@ -184,7 +184,7 @@ export function MessagesLayer({
   messages: readonly Envelope[];
   tracks: LinkTracks;
   stationary: ReadonlyMap<number, number>;
-  selection: Selection | null;
+  selection: ClusterSelection | null;
   paused: boolean;
   taken: readonly Box[];
 }) {

@@ -2,7 +2,7 @@
 
 import { MousePointer2, SquareTerminal } from 'lucide-react';
 import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react';
-import type { StageTool } from '../../../session/contract/pageState.ts';
+import type { StagePointerTool } from '../../../session/contract/pageState.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import { Button } from '../../components/Button.tsx';
 import { useWords } from '../../state/language.tsx';
@@ -50,7 +50,7 @@ function SliceIcon() {
   );
 }
 
-const tools: readonly { tool: StageTool; icon: ReactNode }[] = [
+const tools: readonly { tool: StagePointerTool; icon: ReactNode }[] = [
   { tool: 'select', icon: <MousePointer2 size={15} aria-hidden /> },
   { tool: 'slice', icon: <SliceIcon /> },
   { tool: 'client', icon: <SquareTerminal size={15} aria-hidden /> },
@@ -64,7 +64,7 @@ function Toolbar({ extras }: { extras: ReactNode }) {
   const page = usePage();
   const words = useWords().stage;
   const tool = usePageState((state) => state.tool);
-  const choose = (next: StageTool) => {
+  const choose = (next: StagePointerTool) => {
     page.setTool(next);
     // On a phone, the client bar is in the Logs tab.
     if (next === 'client') showTab('phone', 'logs');

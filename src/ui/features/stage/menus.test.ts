@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Cluster } from '../../../session/contract/cluster.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import { freshCluster } from '../../../trace/run.ts';
@@ -24,16 +24,16 @@ function clickAll(entries: readonly MenuEntry[]): void {
 }
 
 const menus = {
-  nodeMenu: (cluster: Cluster) =>
+  nodeMenu: (cluster: ClusterHandle) =>
     nodes.flatMap((node) =>
-      buildNodeMenu({} as Page, cluster, node, {
+      buildNodeMenu({} as PageController, cluster, node, {
         words: englishWords,
         sendTo: () => undefined,
         openNext: (_, entries) => clickAll(entries),
       }),
     ),
-  linkMenu: (cluster: Cluster) => buildLinkMenu(cluster, englishWords.stage, { a: 'S1', b: 'S2' } as NodePair, 'ab'),
-  messageMenu: (cluster: Cluster) => buildMessageMenu(cluster, englishWords.stage, testEnvelope(appendEntries())),
+  linkMenu: (cluster: ClusterHandle) => buildLinkMenu(cluster, englishWords.stage, { a: 'S1', b: 'S2' } as NodePair, 'ab'),
+  messageMenu: (cluster: ClusterHandle) => buildMessageMenu(cluster, englishWords.stage, testEnvelope(appendEntries())),
 };
 
 describe('the menus of the stage', () => {
@@ -47,7 +47,7 @@ describe('the menus of the stage', () => {
       },
       select: () => undefined,
     };
-    clickAll(menu(cluster as unknown as Cluster));
+    clickAll(menu(cluster as unknown as ClusterHandle));
     const wanted = Object.entries(commandLocations).flatMap(([kind, place]) => (place === name ? [kind] : []));
     expect(wanted.length).toBeGreaterThan(0);
     expect(wanted.filter((kind) => !given.includes(kind))).toEqual([]);

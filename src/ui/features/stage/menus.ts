@@ -1,8 +1,8 @@
 /** Builds the entries of the context menus for nodes, messages and links on the stage. */
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import type { Cluster } from '../../../session/contract/cluster.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import type { CommandType, LinkEnd, RunCommand, Slowness } from '../../../trace/command.ts';
@@ -72,11 +72,11 @@ export interface NodeMenuContext {
 }
 
 /** Returns the fields of a menu entry that sends one command. */
-function commandAction(cluster: Cluster, command: RunCommand): Pick<MenuAction, 'gives' | 'run'> {
+function commandAction(cluster: ClusterHandle, command: RunCommand): Pick<MenuAction, 'gives' | 'run'> {
   return { gives: command.type, run: () => void cluster.command(command) };
 }
 
-export function buildNodeMenu(page: Page, cluster: Cluster, node: NodeFrame, tools: NodeMenuContext): MenuEntry[] {
+export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node: NodeFrame, tools: NodeMenuContext): MenuEntry[] {
   const { id, status, role } = node;
   const { menu, reasons } = tools.words.stage;
   const give = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'campaign' | 'heartbeat') => commandAction(cluster, { type, node: id });
@@ -124,7 +124,7 @@ export function buildNodeMenu(page: Page, cluster: Cluster, node: NodeFrame, too
  * Returns the entries for slowing a node down. The delays are scaled to the cluster's election timeout, so that each kind can
  * occasionally cost a leader its leadership.
  */
-function slownessEntries(cluster: Cluster, { id, slow }: NodeFrame, labels: CoreUiWords['stage']['menu']['slowKinds']): MenuEntry[] {
+function slownessEntries(cluster: ClusterHandle, { id, slow }: NodeFrame, labels: CoreUiWords['stage']['menu']['slowKinds']): MenuEntry[] {
   const [low, high] = cluster.store.getState().setup.cluster.options.electionTimeoutMs;
   const kinds: [string, Slowness][] = [
     [labels.none, {}],
@@ -140,7 +140,7 @@ function slownessEntries(cluster: Cluster, { id, slow }: NodeFrame, labels: Core
 }
 
 /** Returns the entries for membership, leadership transfer and snapshots. Unavailable entries are disabled with a reason. */
-function memberEntries(page: Page, cluster: Cluster, node: NodeFrame, tools: NodeMenuContext): MenuEntry[] {
+function memberEntries(page: PageController, cluster: ClusterHandle, node: NodeFrame, tools: NodeMenuContext): MenuEntry[] {
   const { frame } = cluster.store.getState();
   const {
     stage: { menu, reasons },
@@ -173,7 +173,7 @@ function memberEntries(page: Page, cluster: Cluster, node: NodeFrame, tools: Nod
 }
 
 export function buildMessageMenu(
-  cluster: Cluster,
+  cluster: ClusterHandle,
   { menu, reasons }: CoreUiWords['stage'],
   { id: message, deliverAt }: Envelope,
 ): MenuEntry[] {
@@ -189,7 +189,7 @@ export function buildMessageMenu(
 }
 
 export function buildLinkMenu(
-  cluster: Cluster,
+  cluster: ClusterHandle,
   { menu, reasons }: CoreUiWords['stage'],
   { a, b }: NodePair,
   state: CutState | null,
@@ -227,7 +227,7 @@ export function buildLinkMenu(
 }
 
 /** Returns an action that leaves exactly one direction of a link cut, whatever its state was before. */
-function cutOneDirection(cluster: Cluster, cut: LinkEnd, open: LinkEnd, openIsCut: boolean): () => void {
+function cutOneDirection(cluster: ClusterHandle, cut: LinkEnd, open: LinkEnd, openIsCut: boolean): () => void {
   return () => {
     if (openIsCut) void cluster.command({ type: 'heal', links: [open] });
     if (!isCut(cluster.store.getState().frame.cuts, cut)) void cluster.command({ type: 'cut', links: [cut] });

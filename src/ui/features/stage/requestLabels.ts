@@ -1,7 +1,7 @@
 /** Chooses which of the user's own requests are shown on the stage, and builds their labels. */
 import type { NodeId, RequestId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { automaticRequestIds } from '../../../session/contract/clientOperations.ts';
+import { autoClientRequestIds } from '../../../session/contract/clientOperations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
@@ -61,7 +61,7 @@ const RESOLVED_VISIBLE_MS = 300;
  */
 export function recentManualRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
   const { requests, time } = frame;
-  const automaticRequests = automaticRequestIds(frame.operations);
+  const automaticRequests = autoClientRequestIds(frame.operations);
   const byNode = new Map<NodeId, RequestRecord[]>();
   for (let i = requests.length - 1; i >= 0; i -= 1) {
     const request = requests[i];

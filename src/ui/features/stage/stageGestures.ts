@@ -8,7 +8,7 @@
 
 import type { MouseEvent, PointerEvent } from 'react';
 import type { ClientId, NodeId } from '../../../raft/types.ts';
-import type { StageTool } from '../../../session/contract/pageState.ts';
+import type { StagePointerTool } from '../../../session/contract/pageState.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId, VirtualMs } from '../../../trace/ids.ts';
 import { distance, type Point, type Segment } from '../../viz/geometry.ts';
@@ -33,7 +33,7 @@ export interface CutLineDrag extends Segment {
 
 /** The queries that `StageGestures` makes about the stage, and the callbacks through which it reports gestures. */
 export interface StageGestureDelegate {
-  readonly tool: StageTool;
+  readonly tool: StagePointerTool;
   /** Converts a point from window px to stage units. */
   readonly toStage: (client: Point) => Point;
   readonly now: () => VirtualMs;

@@ -3,8 +3,8 @@
  * with the panels.
  */
 import type { NodeId } from '../../../raft/types.ts';
-import type { Cluster } from '../../../session/contract/cluster.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { afterFrame, frameLoop } from '../../../session/page/frameLoop.ts';
 import { showClientHistory } from '../../state/clusterActions.ts';
 import { showTab } from '../../state/uiStore.ts';
@@ -20,8 +20,8 @@ interface MenuScene {
 }
 
 interface MenuContext {
-  readonly page: Page;
-  readonly cluster: Cluster;
+  readonly page: PageController;
+  readonly cluster: ClusterHandle;
   readonly words: NodeMenuContext['words'];
   readonly scene: MenuScene;
 }
@@ -38,8 +38,8 @@ export function openStageContextMenu({ page, cluster, words, scene }: MenuContex
 }
 
 function menuFor(
-  page: Page,
-  cluster: Cluster,
+  page: PageController,
+  cluster: ClusterHandle,
   target: StageTarget,
   { cuts }: MenuScene,
   tools: NodeMenuContext,
@@ -100,7 +100,7 @@ function menuFor(
  * Opens the client bar with this node as the recipient. The bar adopts a node that becomes selected while the client tool is
  * active, so the selection is cleared first.
  */
-function sendTo(page: Page, cluster: Cluster, node: NodeId): void {
+function sendTo(page: PageController, cluster: ClusterHandle, node: NodeId): void {
   cluster.select(null);
   page.setTool('client');
   showTab('phone', 'logs');

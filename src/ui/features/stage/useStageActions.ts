@@ -1,8 +1,8 @@
 // Turns gestures on the stage (clicks, context menus, cut lines and message drags) into selections and commands.
 
 import { type RefObject, useRef } from 'react';
-import type { Cluster } from '../../../session/contract/cluster.ts';
-import type { StageTool } from '../../../session/contract/pageState.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
+import type { StagePointerTool } from '../../../session/contract/pageState.ts';
 import type { LinkEnd, RunCommand } from '../../../trace/command.ts';
 import type { MessageId } from '../../../trace/ids.ts';
 import { showClientHistory } from '../../state/clusterActions.ts';
@@ -32,7 +32,7 @@ export interface StageScene {
   readonly onCanvas: boolean;
   /** If set, a click on a working link selects it for the inspector instead of opening its menu. The menu then needs a right-click. */
   readonly explainsLinks: boolean;
-  readonly tool: StageTool;
+  readonly tool: StagePointerTool;
   readonly openMenu: (menu: StageMenu) => void;
 }
 
@@ -104,7 +104,7 @@ export function useStageActions(scene: StageScene): StageGestureDelegate {
 }
 
 function handleClick(
-  cluster: Cluster,
+  cluster: ClusterHandle,
   target: StageTarget,
   alt: boolean,
   { cuts, tool, explainsLinks }: StageScene,
@@ -141,7 +141,7 @@ function handleClick(
   }
 }
 
-function finishMessageDrag(cluster: Cluster, drag: MessageDrag | null): void {
+function finishMessageDrag(cluster: ClusterHandle, drag: MessageDrag | null): void {
   if (drag === null) return;
   const { envelope, outcome } = drag;
   if (outcome.kind === 'drop') void cluster.command({ type: 'drop', message: envelope.id });

@@ -2,7 +2,7 @@
 
 import { X } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
@@ -19,7 +19,7 @@ import styles from './StatusLine.module.css';
 type InvitationChoice = keyof FirstWords['statusLine']['invitation']['ways'];
 const invitationChoices: readonly InvitationChoice[] = ['election', 'oldLeader', 'breakIt'];
 
-async function startWith(page: Page, words: FirstWords, way: InvitationChoice): Promise<void> {
+async function startWith(page: PageController, words: FirstWords, way: InvitationChoice): Promise<void> {
   if (way === 'oldLeader') {
     dismissInvitation();
     await openBuiltInRun(page, words, { scenario: 'old-leader-returns' });
@@ -32,7 +32,7 @@ async function startWith(page: Page, words: FirstWords, way: InvitationChoice): 
 }
 
 /** Starts a new run, unless the current one is free play in which nothing has happened yet. */
-async function ensureFreshRun(page: Page): Promise<void> {
+async function ensureFreshRun(page: PageController): Promise<void> {
   const { story, frame } = page.first.store.getState();
   if (story !== null || frame.endEvents > 0) await page.newRun(firstVisitSetup);
 }

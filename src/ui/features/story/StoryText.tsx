@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import { bugZoo, findKnownBug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { pointerToSelection } from '../../../session/facts/story/storyPointer.ts';
 import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
 import type { Chapter, NextRun, StoryMoment, StoryPointer, ParsedStory as StoryDocument } from '../../../trace/scenario.ts';
@@ -109,7 +109,7 @@ export function StoryEnding({ ending }: { ending: NonNullable<StoryDocument['end
 
 // Opens a run that the ending suggests.
 
-async function openSuggestedRun(page: Page, words: FirstWords, chosen: NextRun): Promise<void> {
+async function openSuggestedRun(page: PageController, words: FirstWords, chosen: NextRun): Promise<void> {
   if ('withoutBug' in chosen) await rerunWithoutBugs(page, page.first, words.zoo);
   else await openBuiltInRun(page, words, chosen);
 }

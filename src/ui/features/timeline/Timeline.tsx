@@ -3,7 +3,7 @@
 
 import { Minus, Plus } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef } from 'react';
-import type { Cluster } from '../../../session/contract/cluster.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { isStaleLeader } from '../../../session/facts/clusterFacts.ts';
 import { summarizeTimeline } from '../../../session/facts/timeline/timelineDescriptions.ts';
 import { cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
@@ -200,7 +200,7 @@ function ZoomButtons({ zoomBy }: { zoomBy: (factor: number) => void }) {
 const MIN_EXPORTED_FRACTION = 0.3;
 
 /** Returns the lane layout for an exported image of the timeline with the given size in px. */
-export function timelineImageLayout(cluster: Cluster, width: number, height: number): LaneLayout {
+export function timelineImageLayout(cluster: ClusterHandle, width: number, height: number): LaneLayout {
   const { story } = cluster.store.getState();
   return layoutLanes(width, height, timelineOf(cluster).lanes.length, story !== null && !story.changed && story.chapters.length > 0);
 }
@@ -212,7 +212,7 @@ export function timelineImageLayout(cluster: Cluster, width: number, height: num
 export function drawTimelineImage(
   ctx: DrawingContext,
   palette: CanvasPalette,
-  cluster: Cluster,
+  cluster: ClusterHandle,
   layout: LaneLayout,
   now: VirtualMs,
   words: CoreUiWords['timeline'],
@@ -229,7 +229,7 @@ export function drawTimelineImage(
 }
 
 /** Returns the range for an exported image. Most of the empty space after the end of the run is cut off. */
-function imageViewOf(cluster: Cluster, layout: LaneLayout, cursor: number): TimelineView {
+function imageViewOf(cluster: ClusterHandle, layout: LaneLayout, cursor: number): TimelineView {
   const end = Math.max(recordedEndPosition(cluster.store.getState()), cursor);
   const start = timelineOf(cluster).start;
   const [from, latest] = visibleTimelineRanges.get(cluster) ?? [start, Math.max(end, start + 1)];

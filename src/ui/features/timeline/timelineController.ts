@@ -7,10 +7,10 @@
  * the playhead out of view, and resumes the next time that playback starts. While the user scrubs, the playhead is drawn at the
  * pointer, because the engine answers each seek a little later.
  */
-import type { Cluster } from '../../../session/contract/cluster.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { tooltipFacts, type TooltipFacts } from '../../../session/facts/timeline/timelineDescriptions.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { axisOf, cursorAxisPosition, recordedEndPosition, axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { goToStoryMoment } from '../../state/storyNavigation.ts';
@@ -51,8 +51,8 @@ export interface TimelineElements {
 
 /** Paints one cluster's timeline and handles zooming, panning, scrubbing and clicks on it. Call `destroy` to remove its listeners. */
 export class TimelineController {
-  readonly #page: Page;
-  readonly #cluster: Cluster;
+  readonly #page: PageController;
+  readonly #cluster: ClusterHandle;
   readonly #words: CoreUiWords;
   readonly #el: TimelineElements;
   readonly #scenes: TimelineSceneBuilder;
@@ -76,7 +76,7 @@ export class TimelineController {
   #lastCursor = NaN;
   #viewStyle = '';
 
-  constructor(page: Page, cluster: Cluster, words: CoreUiWords, el: TimelineElements, layout: LaneLayout) {
+  constructor(page: PageController, cluster: ClusterHandle, words: CoreUiWords, el: TimelineElements, layout: LaneLayout) {
     this.#page = page;
     this.#cluster = cluster;
     this.#words = words;

@@ -1,7 +1,7 @@
 // Handles pointer and keyboard input on the timeline: zooming, panning, scrubbing, hovering and clicking.
 
 import { type D3ZoomEvent, select, zoom, type ZoomBehavior } from 'd3';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { layoutStore } from '../../state/layoutStore.ts';
 import { stepBack, stepForward } from '../../state/stepping.ts';
@@ -151,7 +151,7 @@ function attachScrubbing(axis: HTMLElement, surface: HTMLElement, on: TimelineGe
 
 // The keys of the playhead's slider handle. They do the same as the page's global shortcuts.
 
-const keyActions: Readonly<Record<string, (page: Page) => void>> = {
+const keyActions: Readonly<Record<string, (page: PageController) => void>> = {
   ArrowLeft: (page) => stepBack(page),
   ArrowDown: (page) => stepBack(page),
   ArrowRight: (page) => stepForward(page),
@@ -162,7 +162,9 @@ const keyActions: Readonly<Record<string, (page: Page) => void>> = {
 };
 
 /** Returns the playback action for a key pressed on the playhead's handle, or null if the key has none. */
-export function playheadKeyAction(event: Pick<KeyboardEvent, 'key' | 'altKey' | 'ctrlKey' | 'metaKey'>): ((page: Page) => void) | null {
+export function playheadKeyAction(
+  event: Pick<KeyboardEvent, 'key' | 'altKey' | 'ctrlKey' | 'metaKey'>,
+): ((page: PageController) => void) | null {
   if (event.altKey || event.ctrlKey || event.metaKey) return null;
   return keyActions[event.key] ?? null;
 }

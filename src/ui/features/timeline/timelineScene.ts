@@ -4,7 +4,7 @@
 // k = 2 and x = 100, position 50 is drawn at 2 × 50 + 100 = 200 px. Painting and hit testing use the same scene, so they agree on
 // where things are.
 
-import type { Cluster, ClusterState } from '../../../session/contract/cluster.ts';
+import type { ClusterHandle, ClusterState } from '../../../session/contract/cluster.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
 import { isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
@@ -99,7 +99,7 @@ class Memo<T> {
  * between frames.
  */
 export class TimelineSceneBuilder {
-  readonly #cluster: Cluster;
+  readonly #cluster: ClusterHandle;
   readonly #words: CoreUiWords['timeline'];
   readonly #flags = new Memo<readonly PlacedFlag[]>();
   readonly #path = new Memo<{ path: CausePath; ahead: string | null }>();
@@ -107,7 +107,7 @@ export class TimelineSceneBuilder {
   readonly #ruleEvents = new Memo<TimelineScene['ruleEvents']>();
   readonly #chapters = new Memo<readonly ChapterSpan[]>();
 
-  constructor(cluster: Cluster, words: CoreUiWords['timeline']) {
+  constructor(cluster: ClusterHandle, words: CoreUiWords['timeline']) {
     this.#cluster = cluster;
     this.#words = words;
   }

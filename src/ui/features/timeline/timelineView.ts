@@ -1,6 +1,6 @@
 /** Computes how the timeline zooms, pans and follows the playhead. */
 import { ZoomTransform } from 'd3';
-import type { Cluster } from '../../../session/contract/cluster.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { TimelineAxis } from '../../../session/facts/timeline/timelineData.ts';
 import type { LaneLayout } from '../../viz/lanePainting.ts';
 
@@ -13,7 +13,7 @@ export function createTimelineView(k: number, x: number): TimelineView {
 }
 
 /** The range of the axis that each cluster's timeline is showing, so that an exported image can show the same range. */
-export const visibleTimelineRanges = new WeakMap<Cluster, readonly [from: number, to: number]>();
+export const visibleTimelineRanges = new WeakMap<ClusterHandle, readonly [from: number, to: number]>();
 
 /** The playhead's position during playback, as a fraction of the timeline's width. */
 const PLAYHEAD_FRACTION = 0.92;

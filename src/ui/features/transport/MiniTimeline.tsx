@@ -3,8 +3,8 @@
 
 import { useEffect, useRef } from 'react';
 import type { Term } from '../../../raft/types.ts';
-import type { Cluster } from '../../../session/contract/cluster.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { ClusterHandle } from '../../../session/contract/cluster.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
 import { axisOf, cursorAxisPosition, recordedEndPosition, type Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
@@ -20,19 +20,19 @@ import styles from './MobileTransport.module.css';
 
 const PADDING = 16;
 
-function goTo(page: Page, cluster: Cluster, at: number): void {
+function goTo(page: PageController, cluster: ClusterHandle, at: number): void {
   if (axisOf(cluster.store.getState()) === 'time') page.seekTime(at);
   else cluster.seekEvent(Math.round(at));
 }
 
-function cursorNow(page: Page, cluster: Cluster): number {
+function cursorNow(page: PageController, cluster: ClusterHandle): number {
   return cursorAxisPosition(cluster.store.getState(), page.clock.now());
 }
 
 /** Paints the mini timeline whenever the time, the events or the theme change. Returns a function that stops this. */
 function attachMiniTimeline(
-  page: Page,
-  cluster: Cluster,
+  page: PageController,
+  cluster: ClusterHandle,
   canvas: HTMLCanvasElement,
   slider: HTMLElement,
   box: MeasuredSize,

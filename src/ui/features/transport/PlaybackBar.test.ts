@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { BranchInfo } from '../../../session/contract/frame.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { RunBranchInfo } from '../../../session/contract/frame.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { playbackWords } from '../../../i18n/en/transportWords.ts';
 import { branchMenuEntries } from './PlaybackBar.tsx';
 import { speedPresets, SPEED_SLIDER_MAX, SPEED_SLIDER_MIN, speedToSliderPosition, sliderPositionToSpeed } from './SpeedControl.tsx';
 
-const branch = (id: number, begunBy: BranchInfo['begunBy'], partedAt: number, endTime: number): BranchInfo => ({
+const branch = (id: number, begunBy: RunBranchInfo['begunBy'], partedAt: number, endTime: number): RunBranchInfo => ({
   id,
   begunBy,
   partedAt,
@@ -17,7 +17,7 @@ const crash = { type: 'crash', node: 'S1' } as const;
 const branches = [branch(0, null, 0, 12_480), branch(1, crash, 11_200, 13_000), branch(2, crash, 11_200, 13_000)];
 
 test('the branch that is shown is ticked, and equal ones are told apart', () => {
-  const entries = branchMenuEntries({} as Page, playbackWords, branches, 1);
+  const entries = branchMenuEntries({} as PageController, playbackWords, branches, 1);
   expect(entries.map(({ label, checked }) => [label, checked])).toEqual([
     ['main, until 12.480 s', false],
     ['crash S1 at 11.200 s, until 13.000 s', true],
@@ -37,7 +37,7 @@ test('going to a branch can be undone, back to where the cursor stood', () => {
     notify: (_tone: string, _text: string, action: { run: () => void }) => {
       undo = action.run;
     },
-  } as unknown as Page;
+  } as unknown as PageController;
   const entries = branchMenuEntries(page, playbackWords, branches, 1);
   entries[1]?.run();
   expect(calls).toEqual([]);

@@ -3,8 +3,8 @@
 import { ChevronsRight, GitBranch } from 'lucide-react';
 import { useRef } from 'react';
 import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
-import type { BranchInfo } from '../../../session/contract/frame.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { RunBranchInfo } from '../../../session/contract/frame.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
@@ -152,9 +152,9 @@ export function MobilePlaybackBar() {
  * branch and position.
  */
 export function branchMenuEntries(
-  page: Page,
+  page: PageController,
   words: CoreUiWords['transport'],
-  branches: readonly BranchInfo[],
+  branches: readonly RunBranchInfo[],
   current: number,
 ): MenuAction[] {
   const seen = new Map<string, number>();
@@ -172,7 +172,7 @@ export function branchMenuEntries(
   });
 }
 
-function switchTo(page: Page, branch: BranchInfo): void {
+function switchTo(page: PageController, branch: RunBranchInfo): void {
   const { branch: left, eventCount, time } = page.first.store.getState().frame;
   page.switchBranch(branch.id);
   page.notify(

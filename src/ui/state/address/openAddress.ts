@@ -6,7 +6,7 @@ import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import { storyRows } from '../../../session/facts/story/storyFacts.ts';
 import { type LinkContents, LinkError, fingerprintRun } from '../../../session/links/linkContents.ts';
 import { isLinkHash, linkKindOf, readRunLink } from '../../../session/links/link.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { restoreView } from '../../../session/page/savedView.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
@@ -20,7 +20,7 @@ import { parseShortAddress, currentShortAddress } from './shareLinks.ts';
  * Opens what `hash` names and returns whether that succeeded. On failure the current run stays open, and a notice explains why,
  * unless the hash names nothing at all.
  */
-export async function openUrlHash(page: Page, hash: string): Promise<boolean> {
+export async function openUrlHash(page: PageController, hash: string): Promise<boolean> {
   const kind = linkKindOf(hash);
   if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/experimentStore.ts')).openExperimentHash(page, hash);
   if (kind !== null && kind !== 'r') return (await import('../homework/openHomework.ts')).openHomeworkLink(page, hash);
@@ -34,14 +34,14 @@ export async function openUrlHash(page: Page, hash: string): Promise<boolean> {
   return 'lesson' in named.offered ? openStep(page, named.offered.lesson, named.at) : openRun(page, named.offered, named.at);
 }
 
-async function openStep(page: Page, lesson: string, at: string | null): Promise<boolean> {
+async function openStep(page: PageController, lesson: string, at: string | null): Promise<boolean> {
   const step = /^[1-9]\d?$/.test(at ?? '') ? Number(at) - 1 : undefined;
   const isOpen = await (await import('../lessons/lessonNavigation.ts')).openLesson(page, lesson, step);
   if (!isOpen) page.notify('bad', (await loadWords('asked')).share.noLesson(lesson));
   return isOpen;
 }
 
-async function openRun(page: Page, runId: BuiltInRunId, at: string | null): Promise<boolean> {
+async function openRun(page: PageController, runId: BuiltInRunId, at: string | null): Promise<boolean> {
   if (at !== null && isAlreadyOpen(page, runId)) page.pause();
   else if (!(await openBuiltInRun(page, await loadWords('first'), runId))) return false;
   const { story, frame } = page.first.store.getState();
@@ -57,7 +57,7 @@ async function openRun(page: Page, runId: BuiltInRunId, at: string | null): Prom
 }
 
 /** Returns true if this built-in run is already open and unchanged, so that seeking is enough. */
-function isAlreadyOpen(page: Page, runId: BuiltInRunId): boolean {
+function isAlreadyOpen(page: PageController, runId: BuiltInRunId): boolean {
   const shown = currentShortAddress(page)?.offered;
   return (
     shown !== undefined &&
@@ -68,7 +68,7 @@ function isAlreadyOpen(page: Page, runId: BuiltInRunId): boolean {
   );
 }
 
-async function openLink(page: Page, hash: string): Promise<boolean> {
+async function openLink(page: PageController, hash: string): Promise<boolean> {
   const { share: words } = await loadWords('asked');
   try {
     const link = readRunLink(hash);
@@ -91,14 +91,14 @@ async function openLink(page: Page, hash: string): Promise<boolean> {
  * Returns the story that a link refers to. Its built-in run must be opened first, because the ends of its chapters are found by
  * playing it.
  */
-async function storyOf(page: Page, { told }: LinkContents): Promise<RunStory | null> {
+async function storyOf(page: PageController, { told }: LinkContents): Promise<RunStory | null> {
   const runId = told === null ? null : parseBuiltInRunKey(told);
   if (runId === null || !(await openBuiltInRun(page, await loadWords('first'), runId))) return null;
   return page.first.store.getState().story;
 }
 
 /** Warns if the link plays differently than it did for its author, which can happen with another version of the Raft core. */
-function warnIfDiverged(page: Page, { made: { core, seen } }: LinkContents, words: OnDemandWords['share']): void {
+function warnIfDiverged(page: PageController, { made: { core, seen } }: LinkContents, words: OnDemandWords['share']): void {
   const { frame, events } = page.first.store.getState();
   if (seen !== null && fingerprintRun(frame, events).mark !== seen.mark)
     page.notify('info', words.playsDifferently(core, RUN_VERSION, seen));

@@ -8,7 +8,7 @@
 // entries, the last with `above: 2`, and closing the course calls `history.go(-2)`.
 
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { type RunWithView, openRunWithView, captureRunWithView } from '../../../session/page/savedView.ts';
 import { loadWords } from '../language.tsx';
@@ -23,7 +23,7 @@ const MAX_CACHED_RUNS = 20;
 
 /** Keeps the browser's history and the open run in step, in both directions. */
 export class RunHistory {
-  readonly #page: Page;
+  readonly #page: PageController;
   /** The runs that the user has left, by their id in the history. The most recent comes last. */
   readonly #cachedRuns = new Map<string, RunWithView>();
   /** The current history entry. `#hash` is its URL from the `#` on. */
@@ -43,7 +43,7 @@ export class RunHistory {
   #showsTrial = false;
   #navigation: Promise<void> = Promise.resolve();
 
-  constructor(page: Page) {
+  constructor(page: PageController) {
     this.#page = page;
     const there = parseHistoryEntry(history.state);
     const missed = there === null && location.hash !== initialHash();
@@ -189,7 +189,7 @@ export class RunHistory {
 }
 
 /** Returns the current run's short URL hash. Null if it has none, or if the Experiments page is open, which writes its own. */
-function currentHash(page: Page): string | null {
+function currentHash(page: PageController): string | null {
   return currentScreen() === 'numbers' ? null : addressBarHash(page);
 }
 

@@ -1,7 +1,7 @@
 // Builds URL hashes for the current run. An unchanged built-in run or lesson gets a short hash that names it; any other run is
 // encoded in full.
 
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { storyRows } from '../../../session/facts/story/storyFacts.ts';
 import { isPastMoment, hasReachedMoment, isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import { writeRunLink } from '../../../session/links/link.ts';
@@ -56,7 +56,7 @@ export interface ShareLinkOptions {
 }
 
 /** Returns the address of the current lesson step. Null if no lesson is open, or the user has acted in the step or played past its end. */
-function currentStepAddress(page: Page): ShortAddress | null {
+function currentStepAddress(page: PageController): ShortAddress | null {
   const { story, frame } = page.first.store.getState();
   if (story?.lesson === undefined || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
   return { offered: { lesson: story.lesson.id }, at: String(story.lesson.step + 1) };
@@ -66,7 +66,7 @@ function currentStepAddress(page: Page): ShortAddress | null {
  * Returns the short address of the exact current moment. Null unless the run is an unchanged built-in run, or is at the start of
  * an unchanged lesson step.
  */
-export function currentShortAddress(page: Page): ShortAddress | null {
+export function currentShortAddress(page: PageController): ShortAddress | null {
   const { story, frame } = page.first.store.getState();
   if (story?.lesson !== undefined) return frame.eventCount === story.lesson.begins.event ? currentStepAddress(page) : null;
   const key = openBuiltInStoryKey({ story });
@@ -81,7 +81,7 @@ export function currentShortAddress(page: Page): ShortAddress | null {
  * Returns the short hash for the address bar: the lesson step, the open editor exercise, or the built-in run with the last
  * chapter reached. Null if the run has none.
  */
-export function addressBarHash(page: Page): string | null {
+export function addressBarHash(page: PageController): string | null {
   const step = currentStepAddress(page);
   if (step !== null) return formatShortAddress(step);
   const { code } = page.first.store.getState().setup.cluster;
@@ -94,7 +94,7 @@ export function addressBarHash(page: Page): string | null {
 }
 
 /** Returns the current position as an event number, or as a time if time has passed since that event. */
-function currentPosition({ first }: Page): string {
+function currentPosition({ first }: PageController): string {
   const { frame, events } = first.store.getState();
   const last = events.findLast(({ id }) => id <= frame.eventCount);
   return last === undefined || frame.time > last.time ? timeText(frame.time) : String(frame.eventCount);
@@ -105,7 +105,7 @@ function timeText(time: VirtualMs): string {
 }
 
 /** Returns a URL hash for sharing the current run: a short one if that can express `parts`, or else the encoded run. */
-export function shareHashOf(page: Page, parts: ShareLinkOptions): string {
+export function shareHashOf(page: PageController, parts: ShareLinkOptions): string {
   const named = currentShortAddress(page);
   const { branches } = page.first.store.getState().frame;
   if (named !== null && !parts.view && (!parts.branches || branches.length === 1)) {
@@ -115,12 +115,12 @@ export function shareHashOf(page: Page, parts: ShareLinkOptions): string {
 }
 
 /** Returns a URL hash that always encodes the whole run, so that it opens the same even if the built-in runs change. */
-export function encodedRunHashOf(page: Page, parts: ShareLinkOptions): string {
+export function encodedRunHashOf(page: PageController, parts: ShareLinkOptions): string {
   return writeRunLink(linkContentsOf(page, parts));
 }
 
 /** Collects the contents of a link to the current run, with the requested parts. */
-export function linkContentsOf(page: Page, { branches, moment, view }: ShareLinkOptions): LinkContents {
+export function linkContentsOf(page: PageController, { branches, moment, view }: ShareLinkOptions): LinkContents {
   const run = page.toSavedRun();
   if (run === null) throw new Error('a run is on show');
   const { frame, events, story } = page.first.store.getState();

@@ -12,7 +12,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isCodeTrusted, openTabs, trustCode } from '../../../session/page/code/consent.ts';
 import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
@@ -72,7 +72,7 @@ export function useEditorSyncState<T>(selector: (state: EditorSyncState) => T): 
 
 /** Returns the `code` commands of the current branch, which replace the nodes' source during the run, in order. */
 export function codeChangesInRun(
-  page: Page,
+  page: PageController,
 ): { readonly text: string; readonly nodes: readonly NodeId[] | undefined; readonly after: EventId }[] {
   const run = page.toSavedRun();
   const commands = run?.branches.find(({ id }) => id === run.branch)?.commands ?? [];
@@ -82,7 +82,7 @@ export function codeChangesInRun(
 }
 
 /** Returns the source that `node` was running at `event`. Without those arguments, returns the latest source given to any node. */
-export function runningSourceOf(page: Page, node: NodeId | null = null, event: EventId = Infinity): string | undefined {
+export function runningSourceOf(page: PageController, node: NodeId | null = null, event: EventId = Infinity): string | undefined {
   const given = codeChangesInRun(page).findLast(({ nodes, after }) => after < event && (node === null || nodes?.includes(node) !== false));
   return given?.text ?? page.first.store.getState().setup.cluster.code?.text;
 }
@@ -105,13 +105,13 @@ function loadLastDocument(): { readonly text: EditorDocumentSpec; readonly rail:
 }
 
 class EditorSync {
-  readonly #page: Page;
+  readonly #page: PageController;
   /** Cancels the work on the previous source. */
   #job = new AbortController();
   /** The documents that have been open in this page, newest first. Back may return to a run of any of them. */
   #recentDocuments = [loadLastDocument()].filter((entry) => entry !== null);
 
-  constructor(page: Page) {
+  constructor(page: PageController) {
     this.#page = page;
     page.watchRuns({ beforeSwitch: () => this.#job.abort(), opened: () => this.#adopt() });
     editorStore.subscribe((now, before) => {
@@ -235,10 +235,10 @@ export async function checkInSandbox(text: string, rule: string | undefined, sig
   return end?.is === 'done' ? { text, ...end.result } : { text, runs: false, slips: [], stuck: true };
 }
 
-const syncs = new WeakMap<Page, EditorSync>();
+const syncs = new WeakMap<PageController, EditorSync>();
 
 /** Returns the page's `EditorSync`. The first call starts it, and from then on edits are applied to the page's run. */
-export function getEditorSync(page: Page): EditorSync {
+export function getEditorSync(page: PageController): EditorSync {
   const sync = syncs.get(page) ?? new EditorSync(page);
   syncs.set(page, sync);
   return sync;

@@ -2,7 +2,7 @@
 import { escapeAndTruncate } from '../../../base/quote.ts';
 import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { readFileText } from '../../../session/importedLogs/decodeBytes.ts';
 import { normalizePastedCode } from '../../../userCode/pastedCode.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
@@ -19,7 +19,7 @@ import { checkInSandbox, myRaftDocument, getEditorSync } from './editorSync.ts';
 /** The run without user code that was open before the editor, restored on leaving. */
 let runBeforeEditor: SavedRun | null = null;
 
-function hasCode(page: Page): boolean {
+function hasCode(page: PageController): boolean {
   return page.first.store.getState().setup.cluster.code !== undefined;
 }
 
@@ -27,7 +27,7 @@ function hasCode(page: Page): boolean {
  * Opens the editor with five nodes running a document. The default is the user's own Raft, which starts as a complete
  * implementation. Returns whether the run opened.
  */
-export function openEditor(page: Page, text: EditorDocumentSpec = myRaftDocument): Promise<boolean> {
+export function openEditor(page: PageController, text: EditorDocumentSpec = myRaftDocument): Promise<boolean> {
   return whileBusy(page.store, async () => {
     const { open } = editorStore.getState();
     const isOpen = hasCode(page) && open?.name === text.name && open.place === undefined;
@@ -38,7 +38,7 @@ export function openEditor(page: Page, text: EditorDocumentSpec = myRaftDocument
   });
 }
 
-async function openRun(page: Page, toOpen: EditorDocumentSpec): Promise<boolean> {
+async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promise<boolean> {
   await waitForPendingPreviews();
   if (!hasCode(page)) runBeforeEditor = page.toSavedRun();
   getEditorSync(page);
@@ -60,17 +60,17 @@ async function openRun(page: Page, toOpen: EditorDocumentSpec): Promise<boolean>
 }
 
 /** Opens the editor for `#write` (if `place` is null) or for `#write=PLACE`. */
-export async function openEditorAt(page: Page, place: string | null): Promise<boolean> {
+export async function openEditorAt(page: PageController, place: string | null): Promise<boolean> {
   return place === null ? openEditor(page) : (await import('./openExercise.ts')).openExercise(page, place);
 }
 
 /** Returns to the run that was open before the editor, or starts a new one. The user's source stays saved. */
-export async function leaveEditor(page: Page): Promise<void> {
+export async function leaveEditor(page: PageController): Promise<void> {
   if (runBeforeEditor === null || (await page.openSavedRun(runBeforeEditor)) !== null) await page.newRun(firstVisitSetup);
 }
 
 /** Copies the open document's source into the user's own Raft and opens that. Its previous source is kept as a version. */
-export async function copyToMyRaft(page: Page): Promise<void> {
+export async function copyToMyRaft(page: PageController): Promise<void> {
   getSavedSource(MY_RAFT_DOCUMENT, WHOLE_RAFT).replace(editorStore.getState().text, 'link');
   await openEditor(page);
 }
@@ -94,7 +94,7 @@ const MAX_NAME_LENGTH = 60;
  * Loads a code file into the open document, or into the user's own Raft if the editor is closed. The previous source is kept as a
  * version.
  */
-export async function openCodeFile(page: Page, file: File): Promise<void> {
+export async function openCodeFile(page: PageController, file: File): Promise<void> {
   const { files: words } = await loadWords('editor');
   const name = escapeAndTruncate(file.name, MAX_NAME_LENGTH);
   if (file.size > MAX_FILE_BYTES) return page.notify('bad', words.tooLarge(name, file.size));
@@ -113,7 +113,7 @@ export async function openCodeFile(page: Page, file: File): Promise<void> {
 }
 
 /** Shows the latest contents of a watched file. It gets a separate document, so the user's own Raft isn't overwritten. */
-export async function showWatchedFile(page: Page, file: string, read: string): Promise<void> {
+export async function showWatchedFile(page: PageController, file: string, read: string): Promise<void> {
   const text = normalizePastedCode(read);
   const name = 'watched';
   getSavedSource(name, text).replace(text, 'file');

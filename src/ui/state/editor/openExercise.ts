@@ -12,7 +12,7 @@ import {
 } from '../../../grader/course/stepSources.ts';
 import { declarationLineRanges } from '../../../grader/course/declarations.ts';
 import { wrapInRuleSignature } from '../../../grader/rules/ruleExercises.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { readCodeAnswerLink, readCodeTaskLink } from '../../../session/homework/codeHomework.ts';
 import { linkKindOf } from '../../../session/links/link.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
@@ -42,7 +42,7 @@ import {
  * Opens the exercise `id`, which is the text after `#write=` or a homework link without its `#`. Returns whether that succeeded;
  * a notice reports an invalid id or a run that can't be opened.
  */
-export function openExercise(page: Page, id: string): Promise<boolean> {
+export function openExercise(page: PageController, id: string): Promise<boolean> {
   return whileBusy(page.store, async () => {
     await waitForPendingPreviews();
     const place = findCourseExercise(id === 'rule' ? firstUnsolvedExercise(ruleExerciseIds) : id);
@@ -56,7 +56,7 @@ export function openExercise(page: Page, id: string): Promise<boolean> {
   });
 }
 
-async function openRule(page: Page, { id, exercise }: RuleExerciseRef): Promise<boolean> {
+async function openRule(page: PageController, { id, exercise }: RuleExerciseRef): Promise<boolean> {
   getEditorSync(page);
   openEditorDocument({ name: id, start: wrapInRuleSignature(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
   showEditorRail('rule');
@@ -65,7 +65,7 @@ async function openRule(page: Page, { id, exercise }: RuleExerciseRef): Promise<
   return isOpen;
 }
 
-async function openStep(page: Page, { id, step }: Extract<CourseExercise, { is: 'step' }>): Promise<boolean> {
+async function openStep(page: PageController, { id, step }: Extract<CourseExercise, { is: 'step' }>): Promise<boolean> {
   const start = starterSourceOfStep(step, savedStepSolutions());
   const before = exerciseProgressOf(id)?.start ?? start;
   const name = `step/${id}`;
@@ -75,7 +75,7 @@ async function openStep(page: Page, { id, step }: Extract<CourseExercise, { is: 
   return openWithCluster(page, { name, start, place: id }, step.functions);
 }
 
-async function openWithCluster(page: Page, toOpen: EditorDocumentSpec, writes: readonly string[]): Promise<boolean> {
+async function openWithCluster(page: PageController, toOpen: EditorDocumentSpec, writes: readonly string[]): Promise<boolean> {
   getEditorSync(page);
   const saved = openEditorDocument(toOpen);
   showEditorRail(railOfExercise(toOpen.place));
@@ -101,7 +101,7 @@ function documentNameOf(what: 'task' | 'answer', link: string): string {
   return `${what}/${hashDigest(hash)}`;
 }
 
-async function openHomework(page: Page, place: string): Promise<boolean> {
+async function openHomework(page: PageController, place: string): Promise<boolean> {
   const link = `#${place}`;
   const words = await loadWords('write');
   try {
@@ -123,7 +123,7 @@ async function openHomework(page: Page, place: string): Promise<boolean> {
 }
 
 /** Opens a student's submitted code. It doesn't run until the user consents. */
-async function openAnswer(page: Page, place: string): Promise<boolean> {
+async function openAnswer(page: PageController, place: string): Promise<boolean> {
   const { name, code, task } = readCodeAnswerLink(`#${place}`);
   const title = (await loadWords('write')).homework.answerOf(name);
   if (!(await showPreviewRun(page, createDemoCluster(title, { text: code }, 'S1', task.stage === 'snapshots'), false))) return false;

@@ -2,7 +2,7 @@
  * Opens the preview runs that the editor shows automatically: the run of a test, of a rule exercise, or of a demonstration
  * cluster. Callers can check first that they won't replace a run that the user has chosen or changed.
  */
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { emptyStory } from '../../../session/facts/story/emptyStory.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
@@ -46,7 +46,11 @@ export async function waitForPendingPreviews(): Promise<void> {
  * notice.
  * @param isOwn false if the code is someone else's and needs the user's consent to run
  */
-export async function showPreviewRun(page: Page, { title, run, event, events = event }: PreviewRun, isOwn = true): Promise<boolean> {
+export async function showPreviewRun(
+  page: PageController,
+  { title, run, event, events = event }: PreviewRun,
+  isOwn = true,
+): Promise<boolean> {
   const { version: _version, commands: all, ...setup } = run;
   const commands = all.filter(({ afterEvents }) => afterEvents < events);
   if (isOwn && setup.cluster.code !== undefined) trustCode(setup.cluster.code.text);
@@ -64,7 +68,7 @@ export async function showPreviewRun(page: Page, { title, run, event, events = e
 }
 
 /** Returns true if the stage still shows the latest preview and the user hasn't acted in it. */
-export function isPreviewUntouched(page: Page): boolean {
+export function isPreviewUntouched(page: PageController): boolean {
   const run = page.toSavedRun();
   const [branch, another] = run?.branches ?? [];
   return (
@@ -76,7 +80,7 @@ export function isPreviewUntouched(page: Page): boolean {
 }
 
 /** Returns true if the stage shows exactly this run, at this event. */
-export function isPreviewShown(page: Page, { title, run, event }: PreviewRun): boolean {
+export function isPreviewShown(page: PageController, { title, run, event }: PreviewRun): boolean {
   const now = page.toSavedRun();
   const given = run.commands.filter(({ afterEvents }) => afterEvents < event);
   const has = now?.branches[0]?.commands.filter(({ afterEvents }) => afterEvents < event);
@@ -86,7 +90,7 @@ export function isPreviewShown(page: Page, { title, run, event }: PreviewRun): b
 /** How much of a preview is played before its event: this many events, or this many virtual ms in a spec test. */
 const LEAD_IN = { events: 60, specTestMs: 80 };
 
-export async function playPreviewRun(page: Page, run: PreviewRun): Promise<void> {
+export async function playPreviewRun(page: PageController, run: PreviewRun): Promise<void> {
   if (!(await showPreviewRun(page, run))) return;
   const { time } = page.first.store.getState().frame;
   if (!isSpecTestRun(run.run)) page.first.seekEvent(Math.max(0, run.event - LEAD_IN.events));

@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { RuleExampleRun, RuleVerdict } from '../../../grader/rules/gradeRule.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { whileBusy } from '../../../session/page/busy.ts';
 import { isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
@@ -28,10 +28,10 @@ const initialState: RuleState = { place: null, verdict: null, text: null, scene:
 const ruleStore = createStore<RuleState>(() => initialState);
 
 class LiveRuleGrader {
-  readonly #page: Page;
+  readonly #page: PageController;
   #job = new AbortController();
 
-  constructor(page: Page) {
+  constructor(page: PageController) {
     this.#page = page;
     editorStore.subscribe((now, before) => {
       if (now.open?.place !== before.open?.place) {
@@ -108,10 +108,10 @@ async function stageRunOf({ run, event, events }: RuleExampleRun): Promise<Previ
   return { title: (await loadWords('write')).list.oneRule, run, event, events };
 }
 
-const graders = new WeakMap<Page, LiveRuleGrader>();
+const graders = new WeakMap<PageController, LiveRuleGrader>();
 
 /** Returns the page's rule grader. The first call starts it, and from then on the rule in the editor is graded whenever it changes. */
-export function getRuleGrader(page: Page): LiveRuleGrader {
+export function getRuleGrader(page: PageController): LiveRuleGrader {
   const grader = graders.get(page) ?? new LiveRuleGrader(page);
   graders.set(page, grader);
   return grader;

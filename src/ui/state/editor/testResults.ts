@@ -12,7 +12,7 @@ import { usesBuiltInPeers } from '../../../grader/course/courseSteps.ts';
 import { extractLearnerDeclarations } from '../../../grader/course/stepSources.ts';
 import { type CoursePart, longRunningTests } from '../../../grader/testList.ts';
 import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../../grader/testVerdict.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import {
   type CodeAnswer,
   type CodeTestResult,
@@ -141,13 +141,13 @@ async function runOfTest(verdict: TestVerdict | null): Promise<PreviewRun | null
 const RENDER_BATCH_MS = 60;
 
 class LiveTestRunner {
-  readonly #page: Page;
+  readonly #page: PageController;
   #job = new AbortController();
   /** The latest grading request, as JSON. The next field is the source for which the stage was last updated. */
   #lastRequest = '';
   #stagedSource = '';
 
-  constructor(page: Page) {
+  constructor(page: PageController) {
     this.#page = page;
     const update = (): void => this.#update();
     editorSyncStore.subscribe(update);
@@ -294,10 +294,10 @@ class LiveTestRunner {
   }
 }
 
-const runners = new WeakMap<Page, LiveTestRunner>();
+const runners = new WeakMap<PageController, LiveTestRunner>();
 
 /** Returns the page's test runner. The first call starts it, and from then on the editor's source is graded whenever it changes. */
-export function getTestRunner(page: Page): LiveTestRunner {
+export function getTestRunner(page: PageController): LiveTestRunner {
   const runner = runners.get(page) ?? new LiveTestRunner(page);
   runners.set(page, runner);
   return runner;

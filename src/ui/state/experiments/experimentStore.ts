@@ -14,7 +14,7 @@ import type { LessonExperimentLink } from '../../../scenarios/lesson/lessonDocum
 import { experimentFromLogs } from '../../../session/experiments/experimentFromLogs.ts';
 import { ScenarioError } from '../../../scenarios/decode/reader.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { emptyStory } from '../../../session/facts/story/emptyStory.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import {
@@ -81,7 +81,7 @@ export function useExperiment<T>(selector: (state: ExperimentState) => T): T {
 let runner = new ExperimentRunner(experimentStore.getState().plan);
 const runLoader = new TrialRunLoader();
 /** The page, while it shows the experiment. Null otherwise. */
-let activePage: Page | null = null;
+let activePage: PageController | null = null;
 /** The `performance.now()` up to which `tookMs` has been counted. The timer below publishes the next finished trials. */
 let lastUpdateAt = 0;
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -121,7 +121,7 @@ export function markFieldInvalid(name: ExperimentSettingName): () => void {
   return () => experimentStore.setState(({ invalid }) => ({ invalid: invalid.filter((other) => other !== name) }));
 }
 
-function activate(page: Page): void {
+function activate(page: PageController): void {
   const { input, count } = experimentStore.getState();
   addressBar.replaceHash(experimentHash(input));
   if (count === 'waiting') resumeTrials();
@@ -185,7 +185,7 @@ function showExampleTrial(): void {
 }
 
 /** Selects a trial, records it in the URL hash and opens its run. With `autoplay`, a short run also starts playing. */
-export function selectTrial(page: Page, { column, number }: TrialId, autoplay: boolean): Promise<void> {
+export function selectTrial(page: PageController, { column, number }: TrialId, autoplay: boolean): Promise<void> {
   const input = { ...experimentStore.getState().input, trial: { column, number } };
   experimentStore.setState({ input });
   addressBar.replaceHash(experimentHash(input));
@@ -197,7 +197,7 @@ const PLAYBACK_DURATION_MS = 1500;
 /** A run with more events than this is opened at its end instead of being played. */
 const MAX_AUTOPLAY_EVENTS = 2000;
 
-function showTrial(page: Page, trialId: TrialId, autoplay: boolean): Promise<void> {
+function showTrial(page: PageController, trialId: TrialId, autoplay: boolean): Promise<void> {
   const { plan } = experimentStore.getState();
   const isWanted = (): boolean => activePage !== null && experimentStore.getState().plan === plan;
   return whileBusy(page.store, async () => {
@@ -239,7 +239,7 @@ function toSavedRun({ run: { version: _version, commands, ...setup }, endTime, e
   return { setup, title, story: null, ...branches, time: endTime, events: endEvents };
 }
 
-async function openRun(page: Page, run: SavedRun): Promise<boolean> {
+async function openRun(page: PageController, run: SavedRun): Promise<boolean> {
   const failure = await page.openSavedRun(run);
   if (failure !== null && pendingOpens <= 1) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
   return failure === null;
@@ -249,7 +249,7 @@ async function openRun(page: Page, run: SavedRun): Promise<boolean> {
  * Leaves the experiments page and opens the selected trial's run as an ordinary run, at its current moment. The browser's Back
  * button returns to the experiment.
  */
-export async function openTrialOnStage(page: Page): Promise<void> {
+export async function openTrialOnStage(page: PageController): Promise<void> {
   const run = page.toSavedRun();
   if (run !== null) await openRun(page, { ...run, story: null });
 }
@@ -258,7 +258,7 @@ export async function openTrialOnStage(page: Page): Promise<void> {
  * Tells the store that the experiments page has become visible, and returns a function to call when it is hidden. Trials run only
  * while the page is visible.
  */
-export function attachExperimentPage(page: Page): () => void {
+export function attachExperimentPage(page: PageController): () => void {
   // After Back, Forward or a reload, the URL hash may name a different experiment.
   const { hash } = addressBar;
   if (!isHashOutdated && isExperimentHash(hash) && hash !== experimentHash(experimentStore.getState().input))
@@ -285,7 +285,7 @@ export function attachExperimentPage(page: Page): () => void {
 }
 
 /** Starts the experiment in a URL hash and returns true. If the hash is invalid, notifies the user and returns false. */
-async function startFromHash(page: Page, hash: string): Promise<boolean> {
+async function startFromHash(page: PageController, hash: string): Promise<boolean> {
   try {
     startExperiment(parseExperimentHash(hash));
     return true;
@@ -301,7 +301,7 @@ async function startFromHash(page: Page, hash: string): Promise<boolean> {
  * Opens the experiments page with the experiment in a URL hash. Returns true if the hash is valid and the page already has a run
  * underneath.
  */
-export async function openExperimentHash(page: Page, hash: string): Promise<boolean> {
+export async function openExperimentHash(page: PageController, hash: string): Promise<boolean> {
   if (!(await startFromHash(page, hash))) return false;
   showOverlayPage('numbers');
   return page.toSavedRun() !== null;
@@ -321,7 +321,7 @@ export function openExperimentFromLesson(card: LessonExperimentLink): void {
 }
 
 /** Opens the experiment defined in a file, or tells the user what is wrong with the file. */
-export async function openExperimentFile(page: Page, name: string, text: string): Promise<void> {
+export async function openExperimentFile(page: PageController, name: string, text: string): Promise<void> {
   try {
     const document = parseExperimentJson(text);
     // A file that holds only a JSON string would be taken for the name of a built-in experiment. Wrap it so that it is rejected.

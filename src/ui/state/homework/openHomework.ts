@@ -4,7 +4,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { type GradedBatch, gradeBatch } from '../../../session/homework/batch.ts';
 import {
   taskStartForStudent,
@@ -35,25 +35,25 @@ import { loadWords } from '../language.tsx';
  * Opens a homework link, given from its `#` on. Returns whether that succeeded; if not, a notice explains why and the current run
  * stays open.
  */
-export async function openHomeworkLink(page: Page, hash: string): Promise<boolean> {
+export async function openHomeworkLink(page: PageController, hash: string): Promise<boolean> {
   const kind = linkKindOf(hash);
   if (kind === 'w' || kind === 'c') return (await import('../editor/openExercise.ts')).openExercise(page, hash.slice(1));
   return kind === 'a' ? openHomeworkAnswer(page, hash) : openHomeworkTask(page, hash, null);
 }
 
 /** Opens a task at its start for the student `name`, which is null if they haven't entered one yet. */
-export function openHomeworkTask(page: Page, link: string, name: string | null): Promise<boolean> {
+export function openHomeworkTask(page: PageController, link: string, name: string | null): Promise<boolean> {
   return open(page, () => taskToSavedRun(readTaskLink(link), link, name));
 }
 
-export function openHomeworkAnswer(page: Page, link: string): Promise<boolean> {
+export function openHomeworkAnswer(page: PageController, link: string): Promise<boolean> {
   return open(page, () => {
     const answer = readAnswerLink(link);
     return answerToSavedRun(answer, writeTaskLink(answer.task), link);
   });
 }
 
-async function open(page: Page, make: () => SavedRun | null): Promise<boolean> {
+async function open(page: PageController, make: () => SavedRun | null): Promise<boolean> {
   const { share: words } = await loadWords('asked');
   try {
     const run = make();
@@ -68,7 +68,7 @@ async function open(page: Page, make: () => SavedRun | null): Promise<boolean> {
 }
 
 /** Returns the current run up to the playhead, without any undone actions. Null if no run is open yet. */
-export function currentHomeworkRun(page: Page): HomeworkRun | null {
+export function currentHomeworkRun(page: PageController): HomeworkRun | null {
   if (page.toSavedRun() === null) return null;
   return truncateRunAtCursor(
     linkContentsOf(page, { branches: false, moment: true, view: false }),
@@ -176,7 +176,7 @@ export function updateTaskDraft(change: Partial<TaskDraft>): void {
  * Starts a draft from the current run: from its task if it has one, or else from its current moment. An existing draft with a
  * title or goals is kept, unless `another` asks for a blank one.
  */
-export function startTaskDraft(page: Page, another = false): void {
+export function startTaskDraft(page: PageController, another = false): void {
   const { draft } = store.getState();
   const start = currentHomeworkRun(page);
   const isWritten = draft !== null && (draft.title !== '' || draft.goals.length > 0);

@@ -5,7 +5,7 @@ import { fromBase64Url, toBase64Url } from '../../../base/base64url.ts';
 import { detectArchiveKind } from '../../../importers/archiveKind.ts';
 import { detectFormat, FORMAT_DETECTION_BYTES } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/references.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { isJunkFile, unpackArchives } from '../../../session/importedLogs/archives.ts';
 import { decodeBytes, decodeFileBytes } from '../../../session/importedLogs/decodeBytes.ts';
 import type { LogRange } from '../../../session/importedLogs/fileRanges.ts';
@@ -171,7 +171,7 @@ export function addLogFiles(files: readonly File[]): void {
  * Reopens the logs that this tab had open before a reload. Returns whether any are open now. If they were too large to save, a
  * notice asks the user to choose them again.
  */
-export async function restoreImportedLogs(page: Page): Promise<boolean> {
+export async function restoreImportedLogs(page: PageController): Promise<boolean> {
   const { logs, importState } = importedLogsStore.getState();
   if (logs !== null || importState !== null) return logs !== null;
   const saved = await loadSavedLogs();

@@ -13,7 +13,7 @@ import {
   type LeaderLossStatement,
   mostSevereLeaderReport,
 } from '../../../importers/why/leaderReport.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import type { OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
 import { replayElectionsInWorker, type LogImportRequest } from '../../../session/importedLogs/logReader.ts';
 import type { LogImportData } from '../../../session/importedLogs/workerProtocol.ts';
@@ -235,7 +235,7 @@ const REPLAY_SPEED = 0.05;
  * Builds a scenario that reproduces the elections in the open logs, and opens it beside them. The previous run remains available
  * under Recent.
  */
-export async function replayLogsInSimulator(page: Page, words: ImportedLogWords): Promise<void> {
+export async function replayLogsInSimulator(page: PageController, words: ImportedLogWords): Promise<void> {
   const { logs, selectedLine } = importedLogsStore.getState();
   if (logs === null) return;
   const moment = logs.momentAt(selectedLine);

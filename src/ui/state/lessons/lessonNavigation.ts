@@ -8,7 +8,7 @@ import { challengeLessons, courseLessons, type CourseLesson, findTheBugLessons }
 import type { LessonCondition } from '../../../scenarios/lesson/lessonDocument.ts';
 import { translateLesson } from '../../../scenarios/translation.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import type { RevealedRule, LessonAnswer, RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
 import {
@@ -198,7 +198,7 @@ export function lessonAfter(id: string): CourseLesson | null {
  * Opens a lesson at step `at`. By default it resumes where the student left off, or restarts if the lesson is finished. Returns
  * false if there is no such lesson.
  */
-export async function openLesson(page: Page, id: string, at?: number): Promise<boolean> {
+export async function openLesson(page: PageController, id: string, at?: number): Promise<boolean> {
   const lesson = findLesson(id);
   if (lesson === null) return false;
   const left = lessonProgressOf(id);
@@ -209,7 +209,7 @@ export async function openLesson(page: Page, id: string, at?: number): Promise<b
 }
 
 /** Opens a step, in the state in which the student left it. */
-export async function goToLessonStep(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+export async function goToLessonStep(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   const step = lesson.steps[at];
   if (step === undefined) return;
   showSummary(null);
@@ -235,7 +235,7 @@ export async function goToLessonStep(page: Page, lesson: CourseLesson, at: numbe
 }
 
 /** Goes to the next step, or to the summary card after the last. If `done`, records the current step as completed. */
-export async function goToNextLessonStep(page: Page, lesson: CourseLesson, at: number, done: boolean): Promise<void> {
+export async function goToNextLessonStep(page: PageController, lesson: CourseLesson, at: number, done: boolean): Promise<void> {
   if (done) saveLessonProgress(lesson.id, { done: at });
   if (at + 1 < lesson.steps.length) return goToLessonStep(page, lesson, at + 1);
   page.pause();
@@ -244,7 +244,7 @@ export async function goToNextLessonStep(page: Page, lesson: CourseLesson, at: n
 }
 
 /** Closes a prediction question and plays its outcome, in the following reveal step if there is one. */
-export async function revealOutcome(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+export async function revealOutcome(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   const reveals = lesson.steps[at + 1]?.kind === 'reveal';
   updateLessonAttempt(lesson.id, at, { isRevealed: true, isExplained: false });
   if (reveals) {
@@ -256,7 +256,7 @@ export async function revealOutcome(page: Page, lesson: CourseLesson, at: number
 }
 
 /** Replays the current step's segment of the run. */
-export function replayLessonStep(page: Page): void {
+export function replayLessonStep(page: PageController): void {
   const { story } = page.first.store.getState();
   if (story?.lesson === undefined) return;
   goToStoryMoment(page, { time: 0, ...story.lesson.begins });
@@ -264,7 +264,7 @@ export function replayLessonStep(page: Page): void {
 }
 
 /** Plays the solution of a task step. */
-export async function playStepSolution(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+export async function playStepSolution(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   const step = lesson.steps[at];
   if (step?.kind !== 'do') return;
   updateLessonAttempt(lesson.id, at, { help: [...lessonAttemptOf(lesson.id, at).help, 'solve'] });
@@ -273,12 +273,12 @@ export async function playStepSolution(page: Page, lesson: CourseLesson, at: num
 }
 
 /** Restarts a step and discards the student's attempt at it. */
-export async function resetLessonStep(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+export async function resetLessonStep(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   clearLessonAttempts(lesson.id, at);
   await goToLessonStep(page, lesson, at);
 }
 
-function playSegment(page: Page): void {
+function playSegment(page: PageController): void {
   if (prefersReducedMotion()) page.seekEnd();
   else page.play();
 }
@@ -289,7 +289,7 @@ function prefersReducedMotion(): boolean {
 }
 
 /** Opens a step's segment of the run, at its start or, if `ended`, at its end. Playback stops at the segment's end. */
-async function open(page: Page, step: OpenStepOptions): Promise<void> {
+async function open(page: PageController, step: OpenStepOptions): Promise<void> {
   // Clear the selection first, or the inspector would appear between the two steps and take the focus.
   page.first.select(null);
   const failure = await page.openSavedRun(lessonStepToSavedRun(step));

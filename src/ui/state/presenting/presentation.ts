@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { type CourseLesson, type LecturePlan, lecturePlans } from '../../../scenarios/course.ts';
 import type { LessonStep, PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import type { Page } from '../../../session/contract/page.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { isPlayingLessonOutcome, showsStory } from '../../../session/facts/story/storyMoments.ts';
 import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
@@ -140,7 +140,7 @@ interface ShownStep {
 }
 
 /** Returns the current lesson step, or null if the run doesn't belong to a lesson. */
-function currentLessonStep(page: Page): ShownStep | null {
+function currentLessonStep(page: PageController): ShownStep | null {
   const mark = page.first.store.getState().story?.lesson;
   const lesson = mark === undefined ? null : findLesson(mark.id);
   const step = lesson?.steps[mark?.step ?? 0];
@@ -153,7 +153,7 @@ export function isQuestionShown(lesson: string, at: number, { words }: Predictio
 }
 
 /** Initialises a presentation. It discards earlier answers to the current lesson, so that the class gets to answer its questions. */
-export function beginPresentation(page: Page): void {
+export function beginPresentation(page: PageController): void {
   presentationStore.setState({ began: resumed?.began ?? Date.now(), asked: null, counting: null, blank: false });
   resumed = null;
   const shown = currentLessonStep(page);
@@ -164,7 +164,7 @@ export function beginPresentation(page: Page): void {
 }
 
 /** Starts presenting a lecture plan from its first lesson. */
-export async function startLecture(page: Page, plan: LecturePlan): Promise<void> {
+export async function startLecture(page: PageController, plan: LecturePlan): Promise<void> {
   await beginLesson(page, plan.parts[0]?.lesson ?? '');
   presentationStore.setState({ plan });
   showOverlayPage(null);
@@ -182,7 +182,7 @@ export function nextLessonInLecture(id: string, plan: LecturePlan | null): Cours
   return plan === null || at === -1 ? lessonAfter(id) : findLesson(plan.parts[at + 1]?.lesson ?? '');
 }
 
-async function beginLesson(page: Page, id: string): Promise<void> {
+async function beginLesson(page: PageController, id: string): Promise<void> {
   clearLessonAttempts(id, null);
   await openLesson(page, id, 0);
 }
@@ -201,7 +201,7 @@ function enqueue(act: () => Promise<void> | void): void {
  * Performs the action for a key, and returns whether the key has one. `openNotes` is called synchronously, because browsers allow
  * opening a window only during a key press.
  */
-export function handlePresenterKey(page: Page, key: string, openNotes: () => void): boolean {
+export function handlePresenterKey(page: PageController, key: string, openNotes: () => void): boolean {
   const shown = currentLessonStep(page);
   const asked = shown?.step.kind === 'predict' && isPollOpen(shown) ? shown.step : null;
   const { counting } = presentationStore.getState();
@@ -241,7 +241,7 @@ function handlePollAction(act: PresenterAction, question: string, of: number): b
 }
 
 /** Performs an action that doesn't depend on a poll, such as next, previous or blanking the screen. */
-export function performPresenterAction(page: Page, act: PresenterAction['is']): void {
+export function performPresenterAction(page: PageController, act: PresenterAction['is']): void {
   const { blank } = presentationStore.getState();
   if (act === 'blank') presentationStore.setState({ blank: !blank });
   else if (act === 'spotlight') presentationStore.setState(({ spotlight }) => ({ spotlight: !spotlight }));
@@ -273,7 +273,7 @@ export function overrideClicker(moves: ClickerHandlers): () => void {
   };
 }
 
-function next(page: Page): Promise<void> | void {
+function next(page: PageController): Promise<void> | void {
   if (clicker !== null) return clicker.next();
   const shown = currentLessonStep(page);
   if (shown !== null) return nextInLesson(page, shown);
@@ -281,7 +281,7 @@ function next(page: Page): Promise<void> | void {
   else stepForward(page);
 }
 
-function previous(page: Page): Promise<void> | void {
+function previous(page: PageController): Promise<void> | void {
   if (clicker !== null) return clicker.previous();
   const shown = currentLessonStep(page);
   if (shown !== null) return previousInLesson(page, shown);
@@ -290,7 +290,7 @@ function previous(page: Page): Promise<void> | void {
 }
 
 /** Replays the most recent lesson step or story chapter. */
-function again(page: Page): void {
+function again(page: PageController): void {
   const state = page.first.store.getState();
   if (currentLessonStep(page) !== null) {
     if (state.story?.lesson?.asks === false) replayLessonStep(page);
@@ -300,7 +300,7 @@ function again(page: Page): void {
   }
 }
 
-async function nextInLesson(page: Page, shown: ShownStep): Promise<void> {
+async function nextInLesson(page: PageController, shown: ShownStep): Promise<void> {
   const { lesson, at, step } = shown;
   if (isSummaryShown(lesson.id)) {
     const ahead = nextLessonInLecture(lesson.id, presentationStore.getState().plan);
@@ -323,7 +323,7 @@ async function nextInLesson(page: Page, shown: ShownStep): Promise<void> {
   return solved ? goToNextLessonStep(page, lesson, at, true) : playStepSolution(page, lesson, at);
 }
 
-async function previousInLesson(page: Page, { lesson, at, step }: ShownStep): Promise<void> {
+async function previousInLesson(page: PageController, { lesson, at, step }: ShownStep): Promise<void> {
   const { isRevealed, help } = lessonAttemptOf(lesson.id, at);
   if (isSummaryShown(lesson.id)) return goToLessonStep(page, lesson, at);
   if (step.kind === 'predict' && isRevealed) return askAgain(page, lesson, at);
@@ -336,14 +336,14 @@ async function previousInLesson(page: Page, { lesson, at, step }: ShownStep): Pr
   if (at > 0) await goToLessonStep(page, lesson, at - 1);
 }
 
-async function askAgain(page: Page, lesson: CourseLesson, at: number): Promise<void> {
+async function askAgain(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   updateLessonAttempt(lesson.id, at, { isRevealed: false });
   presentationStore.setState({ asked: pollKeyOf(lesson.id, at) });
   await goToLessonStep(page, lesson, at);
 }
 
 /** Starts the lecture that a URL such as `#talk=50` names by its length in minutes. Returns false and shows a notice if there is none. */
-export async function openLectureByLength(page: Page, minutes: string): Promise<boolean> {
+export async function openLectureByLength(page: PageController, minutes: string): Promise<boolean> {
   const talk = lecturePlans.find((each) => String(each.minutes) === minutes);
   if (talk === undefined) page.notify('bad', (await loadWords('first')).story.notFound(minutes));
   else await startLecture(page, talk);
