@@ -13,7 +13,7 @@ import { FirstCluster } from '../page/firstCluster.ts';
  * Sends a read-only query to the first cluster's engine. The page counts as busy until the result arrives.
  * @throws `RefusedError`, `CancelledError` or `EngineFailure`
  */
-export function inspectEngine<Of extends keyof EngineQueryTable>(
+export function queryEngine<Of extends keyof EngineQueryTable>(
   page: PageController,
   of: Of,
   given: EngineQueryTable[Of]['given'],

@@ -11,7 +11,7 @@ import type { ScenarioAction } from '../../../scenarios/decodedScenario.ts';
 import type { CommandResultIds } from '../../../session/contract/engineProtocol.ts';
 import type { EngineQueryTable } from '../../../session/contract/inspection.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { inspectEngine, branchAtCursor } from '../../../session/driving/engineAccess.ts';
+import { queryEngine, branchAtCursor } from '../../../session/driving/engineAccess.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import type { Json, ScenarioState, StepDocument } from '../../../trace/scenario.ts';
@@ -95,7 +95,7 @@ export class StepPlayer {
   }
 
   async #expect(partial: Json): Promise<void> {
-    const found = await inspectEngine(this.#page, 'expect', { partial, refusals: this.#played.refusals });
+    const found = await queryEngine(this.#page, 'expect', { partial, refusals: this.#played.refusals });
     if (found.length > 0) throw new Error(found.map(({ path, expected, got }) => `${path}: expected ${expected}, got ${got}`).join('\n'));
   }
 
@@ -115,7 +115,7 @@ export class StepPlayer {
 
   async #planAndPlay(step: EngineQueryTable['plan']['given']): Promise<void> {
     const page = this.#page;
-    const { commands, endEvent, report } = await inspectEngine(page, 'plan', step);
+    const { commands, endEvent, report } = await queryEngine(page, 'plan', step);
     if (report?.kind === 'idle') this.#refuse(englishScenarioReasonFormatter.idle(report.reason));
     if (report?.kind === 'failed') throw new Error(`The step ${plainText(describeScenarioStepFailure(report.reason))}`);
     const { eventCount, endEvents } = currentFrame(page);

@@ -8,7 +8,7 @@ import { setupToScenarioFields } from '../../../scenarios/export/writeRun.ts';
 import type { RunPropertyEvidence } from '../../../session/contract/inspection.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { PropertyCheck } from '../../../session/driving/drivingContract.ts';
-import { inspectEngine } from '../../../session/driving/engineAccess.ts';
+import { queryEngine } from '../../../session/driving/engineAccess.ts';
 import {
   MAX_REPORT_LINE_LENGTH,
   formatScenarioStepProblem,
@@ -29,14 +29,14 @@ import type { PlayedSteps } from './stepPlayer.ts';
 export async function playToEnd(page: PageController): Promise<PlayedSteps | null> {
   const { story, setup, frame } = page.first.store.getState();
   const document = currentScenarioSource(page);
-  let { scenario } = await inspectEngine(page, 'audit', document);
+  let { scenario } = await queryEngine(page, 'audit', document);
   if (document !== null && scenario === null) {
     if (story?.changed === true) {
       // The page replays the old commands with the changed code, but `settle` and `deliver` may expand to different commands now.
       // Reopen the scenario.
       const text = JSON.stringify({ ...(parseJson(document) as object), ...setupToScenarioFields(setup) });
       await runOrThrowNotice(page, () => withCodeConsent(page, true, () => page.openScenario(text, 'the run')));
-      ({ scenario } = await inspectEngine(page, 'audit', text));
+      ({ scenario } = await queryEngine(page, 'audit', text));
     } else if (frame.branch !== 0 && frame.eventCount === frame.endEvents) {
       throw new Error('A command was given before the scenario’s end, which dropped its later steps. Call playToEnd() before the command.');
     }
@@ -53,7 +53,7 @@ export async function playToEnd(page: PageController): Promise<PlayedSteps | nul
 }
 
 export async function checkProperties(page: PageController): Promise<PropertyCheck> {
-  const audit = await inspectEngine(page, 'audit', currentScenarioSource(page));
+  const audit = await queryEngine(page, 'audit', currentScenarioSource(page));
   const { violations, linearizable, stops, scenario } = audit;
   if (violations.length > 0) {
     const firstOfEach = violations.filter(({ property }, i) => violations.findIndex((each) => each.property === property) === i);

@@ -10,7 +10,7 @@ import type { CommandResultIds } from '../../../session/contract/engineProtocol.
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow } from '../../../session/driving/drivingContract.ts';
-import { inspectEngine } from '../../../session/driving/engineAccess.ts';
+import { queryEngine } from '../../../session/driving/engineAccess.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { nodesAgree, describeDisagreement } from './agreement.ts';
@@ -66,7 +66,7 @@ export async function waitForAnswers(page: PageController, within?: VirtualMs): 
   /** A frame holds only the latest requests, so ask the engine about older ones. */
   const pending = async ({ requests }: Frame): Promise<RequestRecord[]> => {
     const shown = requests.filter(({ status }) => status === 'pending');
-    const older = shown.length > 0 || (requests[0]?.id ?? 1) === 1 ? null : await inspectEngine(page, 'request', null);
+    const older = shown.length > 0 || (requests[0]?.id ?? 1) === 1 ? null : await queryEngine(page, 'request', null);
     return older === null ? shown : [older];
   };
   const goal: WaitGoal = {
@@ -93,7 +93,7 @@ export async function sendRequestAndWait(
   const deadline = within === undefined ? null : currentFrame(page).time + validateTimeout(within);
   const id: RequestId = assertDefined((await send(node ?? (await waitForLeader(page, within))))?.request, 'a request');
   const record = async ({ requests }: Frame): Promise<RequestRecord> =>
-    requests.findLast((each) => each.id === id) ?? assertDefined(await inspectEngine(page, 'request', id), 'the request');
+    requests.findLast((each) => each.id === id) ?? assertDefined(await queryEngine(page, 'request', id), 'the request');
   const goal: WaitGoal = {
     name: `the answer to ${describeRequest(await record(currentFrame(page)))}`,
     isReached: async (frame) => (await record(frame)).status !== 'pending',
@@ -116,7 +116,7 @@ async function waitFor(page: PageController, goal: WaitGoal, within = DEFAULT_TI
   if (end === 'reached') return;
   const frame = currentFrame(page);
   const { setup } = page.first.store.getState();
-  const obstacles = [...(await goal.missing(frame)), ...describeFaults(frame, setup, await inspectEngine(page, 'faults', null))];
+  const obstacles = [...(await goal.missing(frame)), ...describeFaults(frame, setup, await queryEngine(page, 'faults', null))];
   const why = end === 'atRest' ? 'nothing more happens by itself' : `it didn’t come within ${within} ms of virtual time`;
   throw new Error([`Waited for ${goal.name}, but ${why}.`, ...obstacles.map((line) => `- ${line}`), summarizeCluster(frame)].join('\n'));
 }
