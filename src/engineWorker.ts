@@ -10,7 +10,7 @@ import type { EngineReply, NumberedEngineRequest, EngineCancel, EnginePing } fro
 import { WorkerHost } from './hosts/worker/workerHost.ts';
 import type { FailureReasonFormatter } from './scenarios/decodedScenario.ts';
 import { Engine } from './session/engine/engine.ts';
-import { createRequestHandler, prefetchLazyModules } from './session/engine/requestHandler.ts';
+import { createEngineRequestHandler, prefetchLazyModules } from './session/engine/requestHandler.ts';
 
 const postToPage = (answer: EngineReply): void => {
   self.postMessage(answer);
@@ -25,7 +25,7 @@ const engine = new Engine(
 );
 const loadWording = async (): Promise<FailureReasonFormatter> =>
   (await import('./i18n/en/scenarioReasons.ts')).englishScenarioReasonFormatter;
-const handleCall = createRequestHandler(engine, postToPage, loadWording);
+const handleCall = createEngineRequestHandler(engine, postToPage, loadWording);
 
 // Turn unhandled rejections into worker errors, so that the page learns about them too.
 self.addEventListener('unhandledrejection', (event) => {

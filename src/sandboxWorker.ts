@@ -15,7 +15,7 @@ import { createUserCodeProgram } from './userCode/userCodeProgram.ts';
 import type { EngineReply, NumberedEngineRequest, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
 import { Engine } from './session/engine/engine.ts';
 import { createUserCodeHandler } from './session/engine/handlerRun.ts';
-import { createRequestHandler } from './session/engine/requestHandler.ts';
+import { createEngineRequestHandler } from './session/engine/requestHandler.ts';
 import { type JobRequest, jobTable, createJobHandler } from './session/sandbox/jobTable.ts';
 import { runCpuSpeedProbe, createSlowWorkerCheck } from './hosts/worker/probe.ts';
 import { englishScenarioReasonFormatter } from './i18n/en/scenarioReasons.ts';
@@ -81,7 +81,7 @@ function serveAsEngine(port: MessagePort): void {
     mayBeSlow: createSlowWorkerCheck(start),
   });
   const engine = new Engine((bugs) => host.reuseForRun(bugs), now, yieldToEventLoop);
-  const answer = createRequestHandler(
+  const answer = createEngineRequestHandler(
     engine,
     postToPage,
     () => Promise.resolve(englishScenarioReasonFormatter),

@@ -2,8 +2,8 @@
 import { runToCompletion } from '../../src/base/resumable.ts';
 import { decodeScenario } from '../../src/scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../src/scenarios/runner.ts';
-import { createInlineWorld } from '../../src/session/engine/inlineWorld.ts';
-import { leadershipInputOf } from '../../src/session/engine/leadershipInput.ts';
+import { createSameThreadSimulation } from '../../src/session/engine/inlineWorld.ts';
+import { leaderDetectionInputOf } from '../../src/session/engine/leadershipInput.ts';
 import { computeLeadership } from '../../src/session/facts/whoLeads.ts';
 import type { ObservedNode } from '../../src/trace/event.ts';
 import { englishScenarioReasonFormatter } from '../../src/i18n/en/scenarioReasons.ts';
@@ -53,7 +53,7 @@ export function momentKindOf({ nodes, leaders, hindered, broken }: ExpectedMomen
 
 function sampleMoments(text: string): ExpectedMoment[] {
   const scenario = decodeScenario(text);
-  const fullRun = createInlineWorld(scenario.setup);
+  const fullRun = createSameThreadSimulation(scenario.setup);
   const { run } = runToCompletion(runScenarioResumable(scenario, fullRun, englishScenarioReasonFormatter));
   const last = fullRun.simulation.eventCount;
   const events = new Set(Array.from({ length: SAMPLE_COUNT }, (_, i) => Math.max(1, Math.round((last * (i + 1)) / SAMPLE_COUNT))));
@@ -61,7 +61,7 @@ function sampleMoments(text: string): ExpectedMoment[] {
   const committed = new Map<number, number>();
   const held = new Map<string, Map<number, number>>();
   let ledTerm = 0;
-  const replay = createInlineWorld(scenario.setup, {
+  const replay = createSameThreadSimulation(scenario.setup, {
     commands: run.commands,
     listener: (_event, observed) => {
       observed.forEach(noteCommitted);
@@ -80,7 +80,7 @@ function sampleMoments(text: string): ExpectedMoment[] {
   }
   return [...events].map((event) => {
     while (replay.simulation.eventCount < event && replay.runOne(Infinity));
-    const { leader, rivals, blockedBy, old } = computeLeadership({ ...leadershipInputOf(replay.simulation), ledTerm });
+    const { leader, rivals, blockedBy, old } = computeLeadership({ ...leaderDetectionInputOf(replay.simulation), ledTerm });
     return {
       event,
       before: event < last,

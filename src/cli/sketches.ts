@@ -11,8 +11,8 @@ import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { ScenarioRunEnvironment } from '../scenarios/world.ts';
 import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
-import { createInlineWorld } from '../session/engine/inlineWorld.ts';
-import { NodeChangeTracker, currentNodeStates } from '../session/engine/nodeChanges.ts';
+import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
+import { NodeRoleChangeTracker, currentNodeRoles } from '../session/engine/nodeChanges.ts';
 import type { NodeRoleChange } from '../session/contract/dryRun.ts';
 import { type RunPreview, type ThumbnailPath, type ThumbnailArea, drawThumbnail, thumbnailSize } from '../session/facts/thumbnail.ts';
 import { TimelineBuilder } from '../session/facts/timeline/timelineBuilder.ts';
@@ -33,10 +33,10 @@ function createRecordedWorld(
 ): { world: ScenarioRunEnvironment; sketch: (place: ThumbnailArea) => ThumbnailPath[] } {
   const events: TraceEvent[] = [];
   const changes: NodeRoleChange[] = [];
-  const world = createInlineWorld(setup, { commands });
+  const world = createSameThreadSimulation(setup, { commands });
   const { simulation } = world;
-  changes.push(...currentNodeStates(simulation));
-  const watch = new NodeChangeTracker(simulation);
+  changes.push(...currentNodeRoles(simulation));
+  const watch = new NodeRoleChangeTracker(simulation);
   simulation.onEvent((event) => {
     events.push(event);
     changes.push(...watch.changesAfter(event));

@@ -10,7 +10,7 @@ import { paperRules, type Rules } from '../raft/rules.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
-import { createInlineWorld } from '../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleOf } from './sweep.ts';
@@ -29,7 +29,7 @@ function play(text: string, bugs: readonly string[]): Played {
   const cluster = { ...setup.cluster, bugs };
   const [, longest] = cluster.options.electionTimeoutMs;
   let [since, worst] = [0, 0];
-  const world = createInlineWorld(
+  const world = createSameThreadSimulation(
     { ...setup, cluster },
     {
       listener: ({ time }, observed) => {
@@ -105,7 +105,7 @@ describe('a leader doesn’t repeat one message for ever', () => {
     const { setup, ...scenario } = decodeScenario(
       JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'], options, bugs }, steps }),
     );
-    const world = createInlineWorld(setup);
+    const world = createSameThreadSimulation(setup);
     runScenario({ ...scenario, setup }, world, englishScenarioReasonFormatter);
     return world.simulation.eventCount;
   }

@@ -4,7 +4,7 @@ import { shuffledCopy } from '../base/random.ts';
 import { SimulationHarness } from '../hosts/inline/harness.ts';
 import { startInlineRun, InlineHost, restoreInlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../raft/types.ts';
-import { leadershipInputOf } from '../session/engine/leadershipInput.ts';
+import { leaderDetectionInputOf } from '../session/engine/leadershipInput.ts';
 import { computeLeadership } from '../session/facts/whoLeads.ts';
 import { defaultClient, type ClientSettings, type ClientStep } from '../trace/client.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -229,7 +229,7 @@ describe('a leader that can commit', () => {
       const { bench, lost } = withLosses(seed);
       const { simulation } = bench;
       const leads = (): string | null => {
-        const { leader, blockedBy } = computeLeadership(leadershipInputOf(simulation));
+        const { leader, blockedBy } = computeLeadership(leaderDetectionInputOf(simulation));
         return blockedBy === null && leader !== null ? `${leader.id} of ${leader.currentTerm}` : null;
       };
       const started = simulation.now;

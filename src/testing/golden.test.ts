@@ -9,7 +9,7 @@ import { ruleDescriptions } from '../raft/ruleDescriptions.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario } from '../scenarios/runner.ts';
-import { createInlineWorld } from '../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { decidingRuleOf } from '../trace/noteRanking.ts';
 import { englishWords } from '../i18n/en/en.ts';
@@ -52,7 +52,7 @@ function transcript(id: string): string {
   const entry = libraryScenarios.find((each) => each.id === id);
   const scenario = decodeScenario(entry?.text ?? '');
   const lines: string[] = [];
-  const world = createInlineWorld(scenario.setup, { listener: (event) => lines.push(line(event)) });
+  const world = createSameThreadSimulation(scenario.setup, { listener: (event) => lines.push(line(event)) });
   runScenario(scenario, world, englishScenarioReasonFormatter);
   return `${scenario.name ?? id}\n\n${lines.join('\n')}\n`;
 }

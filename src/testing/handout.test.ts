@@ -5,13 +5,13 @@ import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
-import { createInlineWorld } from '../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import { printedLogsAt } from '../session/facts/handout.ts';
 
 it('the logs on paper are those on the disks, all along a run', () => {
   for (const id of ['figure-8-overwritten', 'crash-before-fsync', 'partition-minority', 'add-node']) {
     const scenario = decodeScenario(libraryScenarios.find((each) => each.id === id)?.text ?? '');
-    const world = createInlineWorld(scenario.setup);
+    const world = createSameThreadSimulation(scenario.setup);
     const events: TraceEvent[] = [];
     const disks: string[] = [];
     world.simulation.onEvent((event, observed) => {

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { fuzzOneSeed } from '../fuzzer/fuzzRun.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario } from '../scenarios/runner.ts';
-import { createInlineWorld } from '../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
@@ -99,7 +99,7 @@ test.each<[string, ScenarioDocument]>([
   ],
 ])('%s', (_what, document) => {
   const scenario = decodeScenario(JSON.stringify(document));
-  const { ok, reports, state } = runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter);
+  const { ok, reports, state } = runScenario(scenario, createSameThreadSimulation(scenario.setup), englishScenarioReasonFormatter);
   expect([reports, state.violations, ok]).toEqual([[], [], true]);
 });
 
@@ -116,7 +116,7 @@ test('a read through the log whose leader stops leading was told to be of unknow
   ];
   const document = { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, network: { mode: 'manual' }, steps };
   const scenario = decodeScenario(JSON.stringify(document));
-  const { state } = runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter);
+  const { state } = runScenario(scenario, createSameThreadSimulation(scenario.setup), englishScenarioReasonFormatter);
   expect(state.requests).toMatchObject([{ op: 'read', status: 'refused' }]);
 });
 
@@ -128,7 +128,7 @@ test('seed 917 with HashiCorp’s timers: a learner whose timer still runs looks
 function play(document: ScenarioDocument): { failed: unknown[]; installs: number } {
   const scenario = decodeScenario(JSON.stringify(document));
   let installs = 0;
-  const world = createInlineWorld(scenario.setup, {
+  const world = createSameThreadSimulation(scenario.setup, {
     listener: ({ node, notes }) => void (installs += Number(node === 'C' && notes.some(({ what }) => what === 'snapshotInstalled'))),
   });
   return { failed: runScenario(scenario, world, englishScenarioReasonFormatter).reports.filter(({ kind }) => kind !== 'idle'), installs };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type RuleId } from '../raft/ruleDescriptions.ts';
-import { createInlineWorld } from '../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import { ruleFiredIn } from '../trace/noteRanking.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
@@ -18,7 +18,7 @@ describe('the run that is named for a rule', () => {
   it.each(Object.entries(exampleScenariosByRule) as [RuleId, RuleExampleScenarioRef][])('shows %s at work', (rule, run) => {
     const scenario = decodeScenario(textOf(run));
     let seen = false;
-    const world = createInlineWorld(scenario.setup, { listener: (event) => void (seen ||= ruleFiredIn(event, rule)) });
+    const world = createSameThreadSimulation(scenario.setup, { listener: (event) => void (seen ||= ruleFiredIn(event, rule)) });
     runScenario(scenario, world, reasonKindOnlyFormatter);
     expect(seen).toBe(true);
   });

@@ -10,7 +10,7 @@ import { runToScenarioDocument, formatScenarioJson } from '../scenarios/export/e
 import { captureRunForExport, type ExportedRun } from '../scenarios/export/exportedRun.ts';
 import { runCommandTypes } from '../scenarios/lesson/readCondition.ts';
 import { runScenario } from '../scenarios/runner.ts';
-import { createInlineWorld } from '../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { defaultClient } from '../trace/client.ts';
 import type { RunCommand } from '../trace/command.ts';
@@ -46,7 +46,7 @@ function fuzzedRun(seed: number): ExportedRun & { readonly hash: string } {
 
 function replayed(document: ScenarioDocument) {
   const scenario = decodeScenario(formatScenarioJson(document));
-  return runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter);
+  return runScenario(scenario, createSameThreadSimulation(scenario.setup), englishScenarioReasonFormatter);
 }
 
 const seeds = Array.from({ length: sweep(2, 16) }, (_, i) => i + 1);
@@ -157,7 +157,7 @@ describe('an exported run', () => {
     const code = { text: '(a, b) => a < b', rule: 'isStale', nodes: ['S1'] };
     const text = JSON.stringify({ version: 1, cluster: { ...cluster, code }, disk: { fsyncMs: [4, 4] } });
     allowUserCode(createUserCodeProgram);
-    const world = createInlineWorld(decodeScenario(text).setup);
+    const world = createSameThreadSimulation(decodeScenario(text).setup);
     for (const command of commands) {
       world.simulation.recordCommand(command);
       world.runOne(world.simulation.now);
@@ -175,7 +175,7 @@ describe('an exported run', () => {
     const text =
       '{"version":1,"seed":2,"cluster":{"nodes":["S1",{"id":"S2","log":[1,{"term":2,"set":["x","1"]}],"up":false}],"learners":["S2"]},"steps":[{"run":100},{"campaign":"S1"},{"run":50},{"propose":{"to":"S1","set":["x","1"]}},{"run":20.5}]}';
     const scenario = decodeScenario(text);
-    const world = createInlineWorld(scenario.setup);
+    const world = createSameThreadSimulation(scenario.setup);
     runScenario(scenario, world, englishScenarioReasonFormatter);
     expect(formatScenarioJson(runToScenarioDocument(captureRunForExport(world.simulation, 'mine')))).toBe(
       [

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Note } from '../raft/notes.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
-import { createInlineWorld } from '../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { NodeDocument, OptionsDocument, StepDocument } from '../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
@@ -20,7 +20,7 @@ function play(steps: readonly StepDocument[], head: Head = {}): ScenarioOutcome 
   const { nodes = ['S1', 'S2', 'S3'], ...cluster } = head;
   const scenario = decodeScenario(JSON.stringify({ version: 1, cluster: { nodes, ...cluster }, network: { mode: 'manual' }, steps }));
   const notes: Note[] = [];
-  const world = createInlineWorld(scenario.setup, { thorough: true, listener: (event) => notes.push(...event.notes) });
+  const world = createSameThreadSimulation(scenario.setup, { thorough: true, listener: (event) => notes.push(...event.notes) });
   return { ...runScenario(scenario, world, englishScenarioReasonFormatter), notes };
 }
 

@@ -4,13 +4,13 @@ import { runToScenarioDocument, formatScenarioJson } from '../scenarios/export/e
 import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
-import { createInlineWorld } from '../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleOf } from './sweep.ts';
 
 function play(text: string): ScenarioOutcome {
   const scenario = decodeScenario(text);
-  return runScenario(scenario, createInlineWorld(scenario.setup, { thorough: true }), englishScenarioReasonFormatter);
+  return runScenario(scenario, createSameThreadSimulation(scenario.setup, { thorough: true }), englishScenarioReasonFormatter);
 }
 
 it('has every scenario once', () => {
@@ -32,7 +32,7 @@ describe.each(sampleOf(libraryScenarios, 12).map((each) => [each.id, each] as co
 
   it('comes back from an export with the same trace', () => {
     const scenario = decodeScenario(text);
-    const world = createInlineWorld(scenario.setup);
+    const world = createSameThreadSimulation(scenario.setup);
     const { state } = runScenario(scenario, world, englishScenarioReasonFormatter);
     const again = play(formatScenarioJson(runToScenarioDocument(captureRunForExport(world.simulation, name))));
     expect(again).toMatchObject({ reports: [], ok: breaks.length === 0 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
-import { createInlineWorld } from '../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { StepDocument } from '../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
@@ -28,7 +28,7 @@ function play(steps: readonly StepDocument[], head: Head = {}): ScenarioOutcome 
       steps,
     }),
   );
-  return runScenario(scenario, createInlineWorld(scenario.setup, { thorough: true }), englishScenarioReasonFormatter);
+  return runScenario(scenario, createSameThreadSimulation(scenario.setup, { thorough: true }), englishScenarioReasonFormatter);
 }
 
 const elect: StepDocument[] = [{ campaign: 'S1' }, { settle: true }];

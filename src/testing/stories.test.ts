@@ -12,7 +12,7 @@ import type { Scenario } from '../scenarios/decodedScenario.ts';
 import { scenarioNodeStatesOf } from '../scenarios/scenarioState.ts';
 import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
-import { createInlineWorld } from '../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { Chapter, StoryPointer } from '../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleOf } from './sweep.ts';
@@ -22,10 +22,10 @@ type Nodes = ReturnType<typeof scenarioNodeStatesOf>;
 /** The chapters as the page has them, each with the nodes where it ends. */
 function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: Nodes }[] {
   const { setup, story } = scenario;
-  const told = createInlineWorld(setup);
+  const told = createSameThreadSimulation(setup);
   const ends = new ChapterEndTracker(told.simulation, story.chapters);
   const { run } = runToCompletion(runScenarioResumable(scenario, told, englishScenarioReasonFormatter, ends.afterStep));
-  const shown = createInlineWorld(setup, { commands: run.commands });
+  const shown = createSameThreadSimulation(setup, { commands: run.commands });
   return ends.chapters().map((chapter) => {
     while (shown.simulation.eventCount < chapter.until.event && shown.runOne(Infinity));
     return { chapter, nodes: scenarioNodeStatesOf(setup.cluster, shown.simulation.observed) };
@@ -36,10 +36,10 @@ function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: 
 function forcedElections(scenario: Scenario): { readonly node: string; readonly first: string | undefined; readonly text: string }[] {
   if (scenario.setup.network.mode === 'manual') return [];
   const { commands } = runToCompletion(
-    runScenarioResumable(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter),
+    runScenarioResumable(scenario, createSameThreadSimulation(scenario.setup), englishScenarioReasonFormatter),
   ).run;
   const chapters = play(scenario).map(({ chapter }) => chapter);
-  const { simulation, runOne } = createInlineWorld(scenario.setup, { commands });
+  const { simulation, runOne } = createSameThreadSimulation(scenario.setup, { commands });
   const timeoutOf = (id: string): number => simulation.timersOf(id).electionAt ?? Infinity;
   return commands.flatMap(({ command, afterEvents }) => {
     if (command.type !== 'campaign') return [];

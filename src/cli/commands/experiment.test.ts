@@ -10,7 +10,7 @@ import { experimentSettingNames } from '../../experiments/experimentSettings.ts'
 import { assertDefined } from '../../base/assert.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { fullOnly, sampleOf, sweep } from '../../testing/sweep.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -76,7 +76,7 @@ describe('a trial', () => {
         const played = runTrial(plan, column, number);
         const scenario = decodeScenario((await call(id, '--play', `${column + 1}:${number}`)).out);
         const events: TraceEvent[] = [];
-        const world = createInlineWorld(scenario.setup, { listener: (event) => events.push(event) });
+        const world = createSameThreadSimulation(scenario.setup, { listener: (event) => events.push(event) });
         const { state, reports } = runScenario(scenario, world, englishScenarioReasonFormatter);
         // A local read may be stale, which is what that experiment measures.
         const broken = state.violations.filter(({ property }) => id !== 'stale-reads' || !/linear/i.test(property));
@@ -128,7 +128,7 @@ describe('experiment', () => {
     const events: TraceEvent[] = [];
     const { state } = runScenario(
       scenario,
-      createInlineWorld(scenario.setup, { listener: (event) => events.push(event) }),
+      createSameThreadSimulation(scenario.setup, { listener: (event) => events.push(event) }),
       englishScenarioReasonFormatter,
     );
     expect([state.violations, state.time, events.some((event) => says(event, 'contactChecked'))]).toEqual([[], played.endTime, true]);

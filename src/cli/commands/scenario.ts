@@ -14,7 +14,7 @@ import {
   type SchedulableRun,
   buildExplicitEventSchedule,
 } from '../../scenarios/schedule/schedule.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import { bundledScenarios, formatBundledList, readFileOrBundled } from '../io/bundled.ts';
@@ -74,7 +74,7 @@ async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPT
   const { trace, full, schedule } = options;
   const { print, printError } = terminal;
   const traceFile = trace === undefined ? null : runFileOperation(trace, 'write', (path) => openTraceFileWriter(path, full));
-  const world = createInlineWorld(scenario.setup, { listener: (event) => traceFile?.add(event) });
+  const world = createSameThreadSimulation(scenario.setup, { listener: (event) => traceFile?.add(event) });
   traceFile?.begin(world.simulation, () => world.violations());
   // The trace ends with a whole line, also after Ctrl+C.
   const outcome = await runInterruptibly(runScenarioResumable(scenario, world, englishScenarioReasonFormatter), terminal).finally(() =>
@@ -133,7 +133,7 @@ function holdsCode({ setup, steps }: Scenario): boolean {
 /** Returns the number of steps written. */
 function writeSchedule(run: SchedulableRun, event: EventId | undefined, file: string): number {
   if (event !== undefined && event > run.endEvents) throw new UsageError(`There is no event ${event}: the run has ${run.endEvents}.`);
-  const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createInlineWorld(setup, { commands });
+  const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createSameThreadSimulation(setup, { commands });
   const { document } = event === undefined ? buildExplicitEventSchedule(run, makeWorld) : buildCausalSchedule(run, event, makeWorld);
   runFileOperation(file, 'write', (path) => writeFileSync(path, formatScenarioJson(document)));
   return document.steps?.length ?? 0;

@@ -7,7 +7,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import { type ScenarioOutcome, runScenarioResumable } from '../../scenarios/runner.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { scenarioProblems } from '../reports/scenarioReport.ts';
 
@@ -61,7 +61,7 @@ export function tryFuzzedScenario(text: string, { events, clock }: ScenarioFuzzL
   if (scenario === null) return done('refused');
   if (events === 0) return done('read');
   try {
-    const world = createInlineWorld(scenario.setup);
+    const world = createSameThreadSimulation(scenario.setup);
     const work = runScenarioResumable(scenario, world, englishScenarioReasonFormatter);
     for (;;) {
       const next = work.next();

@@ -4,7 +4,7 @@ import { fuzzOneSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import { shrinkFuzzFailure, formatCounterexampleScenario } from './counterexample.ts';
 
 const bugs = ['votes-blindly'];
@@ -19,7 +19,7 @@ function firstFailure(): FuzzRunResult {
 
 function violatedBy(text: string): string[] {
   const scenario = decodeScenario(text);
-  const world = createInlineWorld(scenario.setup);
+  const world = createSameThreadSimulation(scenario.setup);
   runScenario(scenario, world, reasonKindOnlyFormatter);
   return world.violations().map(({ property }) => property);
 }

@@ -14,7 +14,7 @@ import {
   buildExplicitEventSchedule,
 } from '../../scenarios/schedule/schedule.ts';
 import type { ScenarioRunEnvironment } from '../../scenarios/world.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
@@ -25,7 +25,7 @@ import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts
 import { plainText } from '../../i18n/text.ts';
 import { runManualTimingFaults, runSlowNodeFaults, type FuzzRunOptions, type FuzzRunResult, runMixedFaults } from '../../fuzzer/fuzzRun.ts';
 
-const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createInlineWorld(setup, { commands });
+const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createSameThreadSimulation(setup, { commands });
 
 /** A fuzz result whose finding is described by a sentence. */
 export interface ScheduleFuzzResult extends Omit<FuzzRunResult, 'finding' | 'waiting'> {
@@ -95,7 +95,7 @@ export function compareCausalConeReplay(run: Run, id: EventId): ScheduleReplayCo
   const schedule = buildCausalSchedule({ run, title: null, endEvents: id }, id, makeWorld);
   const seen = new Set<string>();
   let last: TraceEvent | null = null;
-  const original = createInlineWorld(run, {
+  const original = createSameThreadSimulation(run, {
     commands: run.commands,
     listener: (event, observed) => {
       observed.forEach((each) => each.id === event.node && seen.add(nodeIn(original.simulation, each)));
@@ -133,7 +133,10 @@ function eventSignature(event: TraceEvent | null): string {
 
 function createMonitoredWorld(run: Run): [ScenarioRunEnvironment, string[]] {
   const violationLines: string[] = [];
-  const world = createInlineWorld(run, { commands: run.commands, listener: (event) => recordViolations(world, event, violationLines) });
+  const world = createSameThreadSimulation(run, {
+    commands: run.commands,
+    listener: (event) => recordViolations(world, event, violationLines),
+  });
   return [world, violationLines];
 }
 
@@ -152,7 +155,7 @@ function playSchedule({ document }: ExplicitEventSchedule): {
   const scenario = decodeScenario(formatScenarioJson(document));
   const events: TraceEvent[] = [];
   const violationLines: string[] = [];
-  const world = createInlineWorld(scenario.setup, {
+  const world = createSameThreadSimulation(scenario.setup, {
     listener: (event) => {
       events.push(event);
       recordViolations(world, event, violationLines);

@@ -4,7 +4,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../scenarios/runner.ts';
 import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { ViolationDetail } from '../../trace/verdict.ts';
 import { plainText } from '../text.ts';
 import { explainInvariantViolation } from './violations.ts';
@@ -95,7 +95,7 @@ test('secondLeader', () => {
 it('tells no bug of the zoo as code', () => {
   const said = knownBugScenarios.flatMap(({ text }) => {
     const scenario = decodeScenario(text);
-    const world = createInlineWorld(scenario.setup);
+    const world = createSameThreadSimulation(scenario.setup);
     runToCompletion(runScenarioResumable(scenario, world, reasonKindOnlyFormatter));
     return world.violations().map(({ detail }) => plainText(explainInvariantViolation(detail)));
   });

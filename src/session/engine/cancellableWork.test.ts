@@ -5,7 +5,7 @@ import { fullOnly, sampleOf } from '../../testing/sweep.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { EngineReply, EngineRequest } from '../contract/engineProtocol.ts';
 import { Engine } from './engine.ts';
-import { createRequestHandler } from './requestHandler.ts';
+import { createEngineRequestHandler } from './requestHandler.ts';
 import { compareTraces, MirrorHost, threeNodeSetup } from './page.testkit.ts';
 
 const endless = JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps: [{ run: 1000 }, { run: 1e9 }] });
@@ -27,7 +27,7 @@ class Desk {
       return Promise.resolve();
     },
   );
-  readonly #answer = createRequestHandler(
+  readonly #answer = createEngineRequestHandler(
     this.engine,
     (said) => {
       if ('progress' in said) this.heard.push(said.progress);

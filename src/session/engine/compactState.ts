@@ -15,7 +15,7 @@ type Dict = RaftNode['dict'];
 type ChunkedList<T> = readonly (readonly T[])[];
 
 /** Splits lists into chunks, and stores equal chunks only once across all of those lists. */
-export class ChunkPool {
+export class ListChunkDeduplicator {
   /** Keyed weakly by a chunk's last item, so that a chunk is garbage-collected together with its items. */
   readonly #chunks = new WeakMap<object, readonly object[]>();
 
@@ -58,7 +58,7 @@ export function countItems({ slots, requests, operations, commands }: Simulation
  * of `state` and mutates it. In the rebuilt state, nodes with equal logs or dictionaries share one object, so clone it before
  * changing anything.
  */
-export function compactState(state: SimulationState, chunks: ChunkPool): () => SimulationState {
+export function compactCheckpointState(state: SimulationState, chunks: ListChunkDeduplicator): () => SimulationState {
   const { slots } = state;
   shareDicts(slots);
   const memories = slots.map(({ node }) => (node === null ? undefined : chunks.intern(node.log.entries)));

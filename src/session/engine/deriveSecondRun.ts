@@ -7,13 +7,13 @@ import type { CommandResultIds } from '../contract/engineProtocol.ts';
 import type { RunSimulatedSoFar, SecondClusterRefusedCommand } from '../contract/comparison.ts';
 import { translateCommandBetweenRuns } from '../contract/translateCommand.ts';
 import type { CancellableWork } from './cancellableWork.ts';
-import { nextCommandResult } from './prepareRun.ts';
+import { predictCommandResultIds } from './prepareRun.ts';
 import { currentMoment, type SteppableRun, advanceToMoment } from './moments.ts';
 import { simulationProgress } from './replay.ts';
-import { MetricsCounter } from './metricsCounter.ts';
+import { RunMetricsCounter } from './metricsCounter.ts';
 
 /** The commands of a comparison's second run, and how they correspond to those of the first run. */
-export interface DerivedRun {
+export interface DerivedComparisonRun {
   readonly commands: readonly RecordedCommand[];
   /** For each command of the first run, its result in the second run. Null if the second run refused the command. */
   readonly results: readonly (CommandResultIds | null)[];
@@ -27,7 +27,7 @@ export interface DerivedRun {
  * Replays `run` in lockstep with a second run that uses `setup`, and applies each command to both at the same moment. Message ids
  * differ between the runs, so a command about a message is translated to the matching message of the second run.
  */
-export async function deriveSecondRun(run: RunSimulatedSoFar, setup: RunSetup, work: CancellableWork): Promise<DerivedRun> {
+export async function deriveComparisonRun(run: RunSimulatedSoFar, setup: RunSetup, work: CancellableWork): Promise<DerivedComparisonRun> {
   const first = createSteppableRun(run.setup, work);
   const second = createSteppableRun(setup, work);
   const refused: SecondClusterRefusedCommand[] = [];
@@ -39,7 +39,7 @@ export async function deriveSecondRun(run: RunSimulatedSoFar, setup: RunSetup, w
     await advanceToMoment(second, moment, []);
     const translated = translateCommandBetweenRuns(command, first.simulation.inFlight(), second.simulation.inFlight());
     const reason = 'refused' in translated ? translated.refused : second.simulation.checkCommand(translated.command);
-    results.push(reason === null ? nextCommandResult(second.simulation, command) : null);
+    results.push(reason === null ? predictCommandResultIds(second.simulation, command) : null);
     if (reason !== null) refused.push({ index, time, command, reason });
     else if ('command' in translated) await applyCommand(second, translated.command);
     if (first.simulation.checkCommand(command) === null) await applyCommand(first, command);
@@ -51,7 +51,7 @@ export async function deriveSecondRun(run: RunSimulatedSoFar, setup: RunSetup, w
 /** Starts a run on this thread that can be advanced one event at a time, pausing whenever `work` is due to yield. */
 export function createSteppableRun(setup: RunSetup, work: CancellableWork): SteppableRun {
   const { simulation, host } = startInlineRun(setup);
-  const tally = new MetricsCounter();
+  const tally = new RunMetricsCounter();
   simulation.onEvent((event) => tally.add(event, simulation));
   const one = async (until: number): Promise<boolean> => {
     if (work.isPauseDue()) await work.pause(simulationProgress(simulation));

@@ -29,14 +29,14 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { type DryRunResult, type CrashImpact, summarizeNodeRole, type DryRunElection, type DryRunNodeState } from '../contract/dryRun.ts';
 import { computeLeadership } from '../facts/whoLeads.ts';
-import { leadershipInputOf } from './leadershipInput.ts';
+import { leaderDetectionInputOf } from './leadershipInput.ts';
 import type { BranchHistory } from './history.ts';
 
 /**
  * Predicts the effect of a hypothetical message delivery or command at virtual time `time`. Null if that input is impossible in
  * the current state.
  */
-export function dryRunInput(simulation: Simulation, what: HypotheticalInput, time: VirtualMs): DryRunResult | null {
+export function dryRunHypotheticalInput(simulation: Simulation, what: HypotheticalInput, time: VirtualMs): DryRunResult | null {
   const id = what.kind === 'command' ? what.command.node : what.envelope.message.to;
   if (!simulation.observed.some((each) => each.id === id)) return null;
   if (what.kind === 'command' && simulation.checkCommand(what.command) !== null) return null;
@@ -165,7 +165,7 @@ function predictCrashLoss(
 
 /** Predicts who would lead the cluster in `copy`, and whether it could make progress. Holds trial elections if it has no working leader. */
 function predictLeadership(copy: Simulation, rules: Rules): Pick<CrashImpact, 'leader' | 'goesOn'> & { polls: readonly DryRunElection[] } {
-  const { leader, blockedBy } = computeLeadership(leadershipInputOf(copy));
+  const { leader, blockedBy } = computeLeadership(leaderDetectionInputOf(copy));
   const deposed = leader === null ? null : afterStepDown(copy, leader.id, rules);
   if (deposed !== null) return predictLeadership(deposed, rules);
   if (leader !== null && blockedBy === null) return { leader: leader.id, goesOn: true, polls: [] };

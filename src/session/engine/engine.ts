@@ -36,11 +36,11 @@ import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import { findNextEvent, findPreviousEvent } from './eventSearch.ts';
 import type { BranchHistory } from './history.ts';
 import { CancellableWork, RequestRefusedError } from './cancellableWork.ts';
-import { playRecordedRun, prepareRun, type PreparedRun, nextCommandResult, type RunToOpen } from './prepareRun.ts';
+import { playRecordedRun, startRecordedRun, type PreparedRun, predictCommandResultIds, type RunToOpen } from './prepareRun.ts';
 import { isMomentAhead, advanceToMoment } from './moments.ts';
 import { simulationProgress, replayResumably, type MonitoredSimulation } from './replay.ts';
-import { ShownRun } from './shownRun.ts';
-import { LiveNodes } from './liveNodes.ts';
+import { SeekableRun } from './shownRun.ts';
+import { LiveNodeWorkers } from './liveNodes.ts';
 
 /** Maximum number of events that a step looks ahead for its target. */
 const MAX_STEP_EVENTS = 20_000;
@@ -48,8 +48,8 @@ const MAX_STEP_EVENTS = 20_000;
 /** Plays one cluster's run and reports what changed on screen after each operation. Calls must not overlap. */
 export class Engine {
   readonly #clock: () => number;
-  readonly #run: ShownRun;
-  readonly #nodes: LiveNodes;
+  readonly #run: SeekableRun;
+  readonly #nodes: LiveNodeWorkers;
   #setup: RunSetup | null = null;
   #title: string | null = null;
   /** Runs long operations, so that they report their progress and can be cancelled. */
@@ -66,13 +66,13 @@ export class Engine {
   ) {
     this.#clock = clock;
     this.work = new CancellableWork(clock, yieldToEventLoop);
-    this.#run = new ShownRun(this.work);
-    this.#nodes = new LiveNodes(makeHost, this.#run);
+    this.#run = new SeekableRun(this.work);
+    this.#nodes = new LiveNodeWorkers(makeHost, this.#run);
   }
 
   /** Opens a run and shows its start. */
   async open({ setup, title = null, commands = [], until = null }: RunToOpen): Promise<EngineUpdate> {
-    const prepared = prepareRun(setup, commands);
+    const prepared = startRecordedRun(setup, commands);
     if (until !== null) await this.work.runToEnd(playRecordedRun(prepared, until));
     return this.openPrepared(prepared, { title, known: until !== null });
   }
@@ -90,7 +90,7 @@ export class Engine {
    * @throws RequestRefusedError if the run can't be reproduced
    */
   async reopen(run: SavedRun): Promise<EngineUpdate> {
-    const { prepareSavedRun: prepareKept } = await import('./prepareSavedRun.ts');
+    const { replaySavedRunBranches: prepareKept } = await import('./prepareSavedRun.ts');
     const { histories, shown, divergence } = await prepareKept(run, this.work);
     const remarks: EngineNotice[] = divergence === null ? [] : [{ tone: 'info', fact: { kind: 'playsDifferently', ...divergence } }];
     return { ...this.showBranches(run, histories, shown), remarks };
@@ -224,7 +224,7 @@ export class Engine {
     const changed = await findRefusal(simulation, command);
     if (changed !== null) return changed;
     if (simulation.eventCount < endEvents) this.#run.branch(command);
-    const result = nextCommandResult(simulation, command);
+    const result = predictCommandResultIds(simulation, command);
     this.#run.history.recordCommand(simulation, command);
     // Include the command's immediate effects: a manually delivered message arrives, and a write with no delay completes.
     await this.#nodes.drive(simulation, simulation.now, () => false);

@@ -6,7 +6,7 @@ import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { Frame } from '../contract/frame.ts';
-import { deriveSecondRun } from './deriveSecondRun.ts';
+import { deriveComparisonRun } from './deriveSecondRun.ts';
 import { RequestRefusedError } from './cancellableWork.ts';
 import { openScenario, exportScenarioText } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
@@ -108,7 +108,7 @@ function asText(value: unknown): string {
 /** Checks that deriving a second run with an unchanged setup reproduces the current branch. */
 async function rerunDifference(page: TestPage): Promise<string | null> {
   const played = page.engine.playedRun();
-  const { commands, refused, endEvents } = await deriveSecondRun(played, played.setup, page.engine.work);
+  const { commands, refused, endEvents } = await deriveComparisonRun(played, played.setup, page.engine.work);
   const was = `${played.endEvents} events, ${JSON.stringify(played.commands)}`;
   const is = `${endEvents} events, ${JSON.stringify(commands)}`;
   return was === is && refused.length === 0 ? null : `opened again without a change, it was ${was} and is ${is}`;

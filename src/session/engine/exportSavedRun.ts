@@ -8,7 +8,7 @@ import type { SavedRun } from '../contract/engineProtocol.ts';
 import { replayResumably } from './replay.ts';
 
 /** Replays a saved run on this thread up to its cursor, and returns it as the text of a scenario document. */
-export function exportSavedRun({ setup, title, branches, branch, time, events }: SavedRun): string {
+export function savedRunToScenarioText({ setup, title, branches, branch, time, events }: SavedRun): string {
   const { commands } = assertDefined(
     branches.find(({ id }) => id === branch),
     `branch ${branch}`,

@@ -151,7 +151,7 @@ const MAX_IN_FLIGHT = 1500;
 const MAX_REQUESTS = 200;
 
 /** Computes each `EngineUpdate` as the difference between the current state and what was last sent to the page. */
-export class FrameBuilder {
+export class EngineUpdateBuilder {
   #nodes: (NodeFrame | null)[] = [];
   #window = new EventWindow();
   #eventCount = -1;

@@ -3,9 +3,9 @@ import { createChecker } from '../../checking/checker.ts';
 import { startInlineRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { MetricsCounter } from './metricsCounter.ts';
+import { RunMetricsCounter } from './metricsCounter.ts';
 import { BranchHistory } from './history.ts';
-import { compactState, ChunkPool } from './compactState.ts';
+import { compactCheckpointState, ListChunkDeduplicator } from './compactState.ts';
 import { threeNodeSetup } from './page.testkit.ts';
 
 it('however long a run is, from no moment is it far back to a checkpoint', () => {
@@ -19,7 +19,7 @@ it('however long a run is, from no moment is it far back to a checkpoint', () =>
       eventCount: event,
       state: simulation.checkpoint(),
       checker,
-      tally: new MetricsCounter(),
+      tally: new RunMetricsCounter(),
       marker: null,
     });
   }
@@ -44,7 +44,7 @@ function busy(): Simulation {
 
 test('a kept state is given back whole, as often as it is wanted', () => {
   const simulation = busy();
-  const kept = compactState(simulation.checkpoint(), new ChunkPool());
+  const kept = compactCheckpointState(simulation.checkpoint(), new ListChunkDeduplicator());
   const wanted = simulation.checkpoint();
   expect(wanted.slots[0]?.disk.log.entries.length).toBeGreaterThan(256);
   expect(kept()).toEqual(wanted);
@@ -54,7 +54,7 @@ test('a kept state is given back whole, as often as it is wanted', () => {
 });
 
 test('what two lists have in common is kept once', () => {
-  const pieces = new ChunkPool();
+  const pieces = new ListChunkDeduplicator();
   const items = Array.from({ length: 300 }, (_, i) => ({ i }));
   const before = pieces.intern(items);
   const longer = pieces.intern([...items, { i: 300 }]);

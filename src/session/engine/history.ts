@@ -11,8 +11,8 @@ import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { TraceChecksummer } from '../../trace/traceChecksums.ts';
 import type { NodeRoleChange } from '../contract/dryRun.ts';
 import { trimNodeRoleChanges, type RunEventSegment } from '../contract/runUpdates.ts';
-import type { MetricsCounter } from './metricsCounter.ts';
-import { ChunkPool, countItems, compactState } from './compactState.ts';
+import type { RunMetricsCounter } from './metricsCounter.ts';
+import { ListChunkDeduplicator, countItems, compactCheckpointState } from './compactState.ts';
 
 /** Minimum number of events between two checkpoints. */
 const MIN_CHECKPOINT_DISTANCE = 4000;
@@ -33,12 +33,12 @@ const MAX_CHECKPOINTS = 256;
 const MAX_RECENT_EVENTS = 1000;
 
 /** A complete copy of a run's state after some event, from which the simulation can be resumed. */
-export interface Checkpoint {
+export interface SimulationCheckpoint {
   readonly time: VirtualMs;
   readonly eventCount: EventId;
   readonly state: SimulationState;
   readonly checker: Checker;
-  readonly tally: MetricsCounter;
+  readonly tally: RunMetricsCounter;
   /** The trace hashes of all events up to this checkpoint. Null if later events were already recorded when it was taken. */
   readonly marker: TraceChecksummer | null;
 }
@@ -56,11 +56,11 @@ export class BranchHistory {
   endTime: VirtualMs = 0;
   endEvents: EventId = 0;
   /** Oldest first. The first checkpoint is the start of the run. */
-  #checkpoints: Checkpoint[] = [];
+  #checkpoints: SimulationCheckpoint[] = [];
   /** Number of events from the latest checkpoint to the next one. */
   #distance = MIN_CHECKPOINT_DISTANCE;
   #minDistance = MIN_CHECKPOINT_DISTANCE;
-  #chunkPool = new ChunkPool();
+  #chunkPool = new ListChunkDeduplicator();
   /** The most recent events, contiguous and ending at `endEvents`. */
   #recent: TraceEvent[] = [];
   /** Each node's status, role and term before the recent events, followed by the changes that those events made. */
@@ -129,9 +129,9 @@ export class BranchHistory {
   }
 
   /** Stores a checkpoint and takes ownership of its state, which the caller must not use afterwards. */
-  addCheckpoint({ state, ...point }: Checkpoint): void {
+  addCheckpoint({ state, ...point }: SimulationCheckpoint): void {
     const size = countItems(state);
-    const rebuild = compactState(state, this.#chunkPool);
+    const rebuild = compactCheckpointState(state, this.#chunkPool);
     this.#checkpoints.push({
       ...point,
       get state() {
@@ -146,7 +146,7 @@ export class BranchHistory {
   }
 
   /** Returns the latest checkpoint that satisfies `isWanted`, or the first checkpoint if none does. */
-  checkpointBefore(isWanted: (checkpoint: Checkpoint) => boolean): Checkpoint {
+  checkpointBefore(isWanted: (checkpoint: SimulationCheckpoint) => boolean): SimulationCheckpoint {
     const found = this.#checkpoints.findLast(isWanted) ?? this.#checkpoints[0];
     if (found === undefined) throw new Error('a run has a checkpoint at its start');
     return found;

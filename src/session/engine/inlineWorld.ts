@@ -9,7 +9,7 @@ import type { RecordedCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 
-export interface InlineWorldOptions {
+export interface SameThreadSimulationOptions {
   /** Called for each event, after the checkers have seen it. */
   readonly listener?: EventListener;
   /** Makes the checkers compare entire logs after every event. */
@@ -19,7 +19,7 @@ export interface InlineWorldOptions {
 }
 
 /** Creates a checked simulation at time 0, with all nodes on this thread, for the scenario runner to drive. */
-export function createInlineWorld(setup: RunSetup, options: InlineWorldOptions = {}): ScenarioRunEnvironment {
+export function createSameThreadSimulation(setup: RunSetup, options: SameThreadSimulationOptions = {}): ScenarioRunEnvironment {
   const { listener, thorough = false, commands = [] } = options;
   const hash = createTraceHash();
   const harness = new SimulationHarness(Simulation.create(setup, commands), { thorough, onEvent: (event) => hashEvent(hash, event) });

@@ -21,14 +21,14 @@ import type {
   ScenarioStepPlan,
 } from '../contract/inspection.ts';
 import type { Engine } from './engine.ts';
-import { createInlineWorld } from './inlineWorld.ts';
+import { createSameThreadSimulation } from './inlineWorld.ts';
 import { simulationProgress } from './replay.ts';
 import { EVENTS_PER_YIELD } from './cancellableWork.ts';
 
 type ResumableWork<T> = Resumable<WorkProgress, T>;
 
 /** Answers one query about the engine's run, without changing the run. */
-export async function inspectRun(
+export async function answerRunQuery(
   engine: Engine,
   { of, given }: EngineQuery,
   loadWording: () => Promise<FailureReasonFormatter>,
@@ -105,7 +105,7 @@ function* auditRun(engine: Engine, document: string | null, wording: FailureReas
  */
 function* auditScenario(engine: Engine, document: string, wording: FailureReasonFormatter): ResumableWork<RunPropertyEvidence['scenario']> {
   const scenario = { ...decodeScenario(document), setup: engine.simulation.setup };
-  const world = createInlineWorld(scenario.setup);
+  const world = createSameThreadSimulation(scenario.setup);
   const stepEnds: EventId[] = [];
   const { reports, state } = yield* runScenarioResumable(scenario, world, wording, () => stepEnds.push(world.simulation.eventCount));
   const end = world.simulation.eventCount;
@@ -123,7 +123,7 @@ function* auditScenario(engine: Engine, document: string, wording: FailureReason
 
 /** Returns a fresh copy of the current branch, before its first event. */
 function copyFromStart({ simulation, history }: Engine): ScenarioRunEnvironment {
-  return createInlineWorld(simulation.setup, { commands: history.commands });
+  return createSameThreadSimulation(simulation.setup, { commands: history.commands });
 }
 
 function* playTo(world: ScenarioRunEnvironment, event: EventId): ResumableWork<void> {

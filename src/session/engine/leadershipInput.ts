@@ -12,7 +12,11 @@ import type { LeadershipInput, NodeWithRole } from '../facts/whoLeads.ts';
 const NO_CONFIG: Configuration = { voters: [], votersOutgoing: [], learners: [] };
 
 /** Returns the simulation's current state in the form needed to determine the leader and majorities. */
-export function leadershipInputOf({ observed, conditions, setup }: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LeadershipInput {
+export function leaderDetectionInputOf({
+  observed,
+  conditions,
+  setup,
+}: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LeadershipInput {
   const quorumSizes = quorumSizesFor(setup.cluster.bugs);
   return { nodes: observed.map(toLeadershipNode), cuts: conditions.cuts, ...(quorumSizes === null ? null : { enough: quorumSizes }) };
 }

@@ -8,21 +8,21 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { DeadNodeWorker } from '../contract/engineProtocol.ts';
 import type { EngineRefusalReason } from '../contract/refusalReason.ts';
-import { type Replay, monitorSimulation, type MonitoredSimulation } from './replay.ts';
-import type { ShownRun } from './shownRun.ts';
+import { type CheckpointReplay, monitorSimulation, type MonitoredSimulation } from './replay.ts';
+import type { SeekableRun } from './shownRun.ts';
 
 /**
  * Runs the nodes on the host, normally one worker each, so that the run can play forwards from the cursor. If a node's worker
  * dies, that is recorded in the run as a crash.
  */
-export class LiveNodes {
+export class LiveNodeWorkers {
   readonly #makeHost: (bugs: readonly string[]) => NodeHost;
-  readonly #shown: ShownRun;
+  readonly #shown: SeekableRun;
   #host: NodeHost | null = null;
   /** Processes that have died since the last update, to be reported in the next one. */
   lost: DeadNodeWorker[] = [];
 
-  constructor(makeHost: (bugs: readonly string[]) => NodeHost, shown: ShownRun) {
+  constructor(makeHost: (bugs: readonly string[]) => NodeHost, shown: SeekableRun) {
     this.#makeHost = makeHost;
     this.#shown = shown;
   }
@@ -120,7 +120,7 @@ export class LiveNodes {
   }
 
   /** Restores the replayed state on the host. A node whose process fails to start is recorded as crashed, and the restore is retried. */
-  async #restoreOnHost({ simulation }: Replay): Promise<Simulation> {
+  async #restoreOnHost({ simulation }: CheckpointReplay): Promise<Simulation> {
     for (;;) {
       try {
         return await restoreCheckpointOnHost(simulation.checkpoint(), this.host, this.#shown.history.commands);

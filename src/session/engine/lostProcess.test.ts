@@ -7,7 +7,7 @@ import { assertDefined } from '../../base/assert.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { RunRecorder } from '../page/runRecorder.ts';
-import { exportSavedRun } from './exportSavedRun.ts';
+import { savedRunToScenarioText } from './exportSavedRun.ts';
 import { openScenario, exportScenarioText } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 
@@ -200,6 +200,6 @@ it('a run that the page has kept opens in another engine as it was, with its bra
   expect(again.state.frame).toEqual(page.state.frame);
   // Without any engine the same run is a document.
   const opened = new TestPage();
-  opened.applyUpdate(await openScenario(opened.engine, exportSavedRun(kept), reasonKindOnlyFormatter));
+  opened.applyUpdate(await openScenario(opened.engine, savedRunToScenarioText(kept), reasonKindOnlyFormatter));
   expect(opened.state.frame.endEvents).toBe(kept.events);
 });

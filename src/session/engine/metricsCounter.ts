@@ -11,10 +11,10 @@ import { firedRuleOf, type RuleFiring, type RuleFirings } from '../../trace/note
 import type { RunMetrics } from '../contract/comparison.ts';
 import { initialTermColorSlots, type TermColorSlots, assignTermColor } from '../facts/termColorSlots.ts';
 import { isMajority, computeLeadership } from '../facts/whoLeads.ts';
-import { leadershipInputOf } from './leadershipInput.ts';
+import { leaderDetectionInputOf } from './leadershipInput.ts';
 
 /** Accumulates metrics, rule firings and term colours from the events of one run. Each checkpoint stores a clone. */
-export class MetricsCounter {
+export class RunMetricsCounter {
   readonly #firings = new Map<RuleId, Mutable<RuleFiring>>();
   #elections = 0;
   #leaders = 0;
@@ -121,8 +121,8 @@ export class MetricsCounter {
     return Object.fromEntries([...this.#firings].map(([rule, firing]) => [rule, { ...firing }]));
   }
 
-  clone(): MetricsCounter {
-    const copy = new MetricsCounter();
+  clone(): RunMetricsCounter {
+    const copy = new RunMetricsCounter();
     for (const [rule, firing] of this.#firings) copy.#firings.set(rule, { ...firing });
     copy.#elections = this.#elections;
     copy.#leaders = this.#leaders;
@@ -162,7 +162,7 @@ export class MetricsCounter {
 
 /** Returns whether a majority can communicate with the leader and recognises it as leader (paper §5.2, §6). */
 function hasFollowedLeader(simulation: Simulation): boolean {
-  const now = leadershipInputOf(simulation);
+  const now = leaderDetectionInputOf(simulation);
   const { leader, blockedBy } = computeLeadership(now);
   if (leader === null || blockedBy !== null) return false;
   const { id, currentTerm, config } = leader;

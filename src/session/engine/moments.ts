@@ -3,12 +3,12 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { PortableRunMoment } from '../contract/comparison.ts';
-import type { MetricsCounter } from './metricsCounter.ts';
+import type { RunMetricsCounter } from './metricsCounter.ts';
 
 /** A run that can be advanced one event at a time. */
 export interface SteppableRun {
   readonly simulation: Simulation;
-  readonly tally: MetricsCounter;
+  readonly tally: RunMetricsCounter;
   /** Executes the next event if it is due by `until`. Returns false if there is none. */
   readonly runOne: (until: VirtualMs) => boolean | Promise<boolean>;
 }

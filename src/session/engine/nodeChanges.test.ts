@@ -1,12 +1,17 @@
 import { expect, it } from 'vitest';
 import type { RunCommand } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
-import { createInlineWorld } from './inlineWorld.ts';
-import { NodeChangeTracker } from './nodeChanges.ts';
+import { createSameThreadSimulation } from './inlineWorld.ts';
+import { NodeRoleChangeTracker } from './nodeChanges.ts';
 
 it('a cut alone makes a leader an old one, and healing it makes it none again', () => {
-  const { simulation, runOne } = createInlineWorld({ seed: 7, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk });
-  const watch = new NodeChangeTracker(simulation);
+  const { simulation, runOne } = createSameThreadSimulation({
+    seed: 7,
+    cluster: freshCluster(5),
+    network: defaultNetwork,
+    disk: defaultDisk,
+  });
+  const watch = new NodeRoleChangeTracker(simulation);
   const told: string[] = [];
   simulation.onEvent((event) => {
     const changes = watch.changesAfter(event);

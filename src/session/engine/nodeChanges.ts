@@ -5,25 +5,25 @@ import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import { type NodeRoleChange, summarizeNodeRole } from '../contract/dryRun.ts';
 import { computeLeadership } from '../facts/whoLeads.ts';
-import { leadershipInputOf } from './leadershipInput.ts';
+import { leaderDetectionInputOf } from './leadershipInput.ts';
 
 const NO_CHANGES: readonly NodeRoleChange[] = [];
 
 /** Returns every node's current status, role and term, as the baseline for later changes. */
-export function currentNodeStates(simulation: Simulation): NodeRoleChange[] {
+export function currentNodeRoles(simulation: Simulation): NodeRoleChange[] {
   const old = oldLeaders(simulation);
   return simulation.observed.map((node) => toNodeChange(node, old, simulation.eventCount));
 }
 
 /** Reports how each event of a simulation changes the nodes' status, role and term. */
-export class NodeChangeTracker {
+export class NodeRoleChangeTracker {
   readonly #simulation: Simulation;
   /** The last reported state of each node, in cluster order, which never changes. */
   readonly #lastStates: NodeRoleChange[];
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation;
-    this.#lastStates = currentNodeStates(simulation);
+    this.#lastStates = currentNodeRoles(simulation);
   }
 
   /** Returns the node changes caused by the event that has just happened. */
@@ -72,5 +72,5 @@ function toNodeChange(observedNode: ObservedNode, old: ReadonlySet<NodeId>, even
 }
 
 function oldLeaders(simulation: Simulation): ReadonlySet<NodeId> {
-  return computeLeadership(leadershipInputOf(simulation)).old;
+  return computeLeadership(leaderDetectionInputOf(simulation)).old;
 }

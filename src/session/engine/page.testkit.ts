@@ -25,7 +25,7 @@ import type { NodeFrame } from '../contract/frame.ts';
 import { mergeEngineUpdate } from '../page/engineCluster.ts';
 import { initialClusterState } from '../page/initialRun.ts';
 import { Engine } from './engine.ts';
-import { dryRunInput } from './dryRun.ts';
+import { dryRunHypotheticalInput } from './dryRun.ts';
 import type { BranchHistory } from './history.ts';
 import { replayResumably } from './replay.ts';
 
@@ -154,7 +154,7 @@ export class TestPage {
 
   /** Dry-runs each input on the state at the cursor, at virtual time `time`. */
   dryRun(what: readonly HypotheticalInput[], time: VirtualMs): (DryRunResult | null)[] {
-    return what.map((each) => dryRunInput(this.engine.simulation, each, time));
+    return what.map((each) => dryRunHypotheticalInput(this.engine.simulation, each, time));
   }
 
   async play(until: number): Promise<void> {

@@ -4,14 +4,14 @@ import { defaultClient } from '../../trace/client.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { currentMoment, advanceToMoment, type SteppableRun } from './moments.ts';
-import { MetricsCounter } from './metricsCounter.ts';
+import { RunMetricsCounter } from './metricsCounter.ts';
 
 const cluster = freshCluster(3);
 const setup = { seed: 5, cluster, network: defaultNetwork, disk: defaultDisk };
 
 function walker(commands: readonly RecordedCommand[] = []): SteppableRun & { readonly host: InlineHost } {
   const { simulation, host } = startInlineRun(setup, commands);
-  const tally = new MetricsCounter();
+  const tally = new RunMetricsCounter();
   simulation.onEvent((event) => tally.add(event, simulation));
   return { simulation, tally, host, runOne: (until) => runOneEvent(simulation, host, until) };
 }

@@ -10,11 +10,11 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { CommandResultIds } from '../contract/engineProtocol.ts';
 import { BranchHistory } from './history.ts';
-import { currentNodeStates } from './nodeChanges.ts';
+import { currentNodeRoles } from './nodeChanges.ts';
 import { takeCheckpoint, replayResumably, monitorSimulation, type MonitoredSimulation } from './replay.ts';
 
 /** Returns the event id and request id that `command` will get if it is applied now. A command's event is always the very next one. */
-export function nextCommandResult(simulation: Simulation, command: RunCommand): CommandResultIds {
+export function predictCommandResultIds(simulation: Simulation, command: RunCommand): CommandResultIds {
   return { event: simulation.eventCount + 1, request: isRequestCommand(command) ? simulation.requests.length + 1 : null };
 }
 
@@ -36,7 +36,11 @@ export interface PreparedRun {
 }
 
 /** Starts a run, or one branch of it, on this thread, and takes the checkpoint at its start. */
-export function prepareRun(setup: RunSetup, commands: readonly RecordedCommand[], history = new BranchHistory(0, 0, 0, null)): PreparedRun {
+export function startRecordedRun(
+  setup: RunSetup,
+  commands: readonly RecordedCommand[],
+  history = new BranchHistory(0, 0, 0, null),
+): PreparedRun {
   const { simulation, host } = startInlineRun(setup, commands);
   const world = monitorSimulation(
     simulation,
@@ -44,7 +48,7 @@ export function prepareRun(setup: RunSetup, commands: readonly RecordedCommand[]
     () => history,
     () => undefined,
   );
-  history.setInitialNodes(currentNodeStates(simulation));
+  history.setInitialNodes(currentNodeRoles(simulation));
   takeCheckpoint(world, history);
   history.commands = commands;
   return { setup, history, world, host };

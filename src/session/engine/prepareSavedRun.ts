@@ -7,10 +7,10 @@ import { findTraceDivergence, type TraceDivergence } from '../../trace/traceChec
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import { BranchHistory } from './history.ts';
 import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './cancellableWork.ts';
-import { playRecordedRun, prepareRun } from './prepareRun.ts';
+import { playRecordedRun, startRecordedRun } from './prepareRun.ts';
 
 /** The replayed branches of a saved run, ready to be shown. */
-export interface PreparedBranches {
+export interface ReplayedRunBranches {
   readonly histories: BranchHistory[];
   /** The branch that was being shown when the run was saved. */
   readonly shown: BranchHistory;
@@ -23,11 +23,11 @@ export interface PreparedBranches {
  * @throws RequestRefusedError if the run can't be reproduced, which can happen if it comes from a link or from an older version
  * of the core
  */
-export async function prepareSavedRun({ setup, branches, branch }: SavedRun, work: CancellableWork): Promise<PreparedBranches> {
+export async function replaySavedRunBranches({ setup, branches, branch }: SavedRun, work: CancellableWork): Promise<ReplayedRunBranches> {
   try {
     const histories: BranchHistory[] = [];
     for (const { id, partedAt, partedAfter, begunBy, endTime, endEvents, commands } of branches) {
-      const prepared = prepareRun(setup, commands, new BranchHistory(id, partedAt, partedAfter, begunBy));
+      const prepared = startRecordedRun(setup, commands, new BranchHistory(id, partedAt, partedAfter, begunBy));
       await work.runToEnd(playRecordedRun(prepared, { time: endTime, events: endEvents }));
       histories.push(prepared.history);
     }

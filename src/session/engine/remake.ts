@@ -24,8 +24,8 @@ import { createSteppableRun } from './deriveSecondRun.ts';
 import type { Engine } from './engine.ts';
 import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './cancellableWork.ts';
 import { BranchHistory } from './history.ts';
-import { leadershipInputOf } from './leadershipInput.ts';
-import { prepareRun } from './prepareRun.ts';
+import { leaderDetectionInputOf } from './leadershipInput.ts';
+import { startRecordedRun } from './prepareRun.ts';
 import { currentMoment, type SteppableRun, advanceToMoment } from './moments.ts';
 import { simulationProgress } from './replay.ts';
 
@@ -95,7 +95,7 @@ function similarMessagesInFlight(simulation: Simulation, id: number): CommandRep
 }
 
 function leaderOf(simulation: Simulation): NodeId | null {
-  return claimedLeadership(leadershipInputOf(simulation)).leader?.id ?? null;
+  return claimedLeadership(leaderDetectionInputOf(simulation)).leader?.id ?? null;
 }
 
 /** For each type of command that users typically aim at the leader, the field that names the target node. */
@@ -136,7 +136,7 @@ async function remakeBranch(
   work: CancellableWork,
 ): Promise<RemadeBranch> {
   const history = new BranchHistory(branch.id, branch.partedAt, 0, branch.begunBy);
-  const { world, host } = prepareRun(setup, [], history);
+  const { world, host } = startRecordedRun(setup, [], history);
   const { simulation, tally } = world;
   const pausing = async (until: number): Promise<boolean> => {
     await work.pause(simulationProgress(simulation));

@@ -14,13 +14,13 @@ import type { TraceChecksummer } from '../../trace/traceChecksums.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { NodeRoleChange } from '../contract/dryRun.ts';
 import { trimNodeRoleChanges, type RunEventSegment } from '../contract/runUpdates.ts';
-import { MetricsCounter } from './metricsCounter.ts';
-import type { Checkpoint, BranchHistory } from './history.ts';
-import { NodeChangeTracker, currentNodeStates } from './nodeChanges.ts';
+import { RunMetricsCounter } from './metricsCounter.ts';
+import type { SimulationCheckpoint, BranchHistory } from './history.ts';
+import { NodeRoleChangeTracker, currentNodeRoles } from './nodeChanges.ts';
 import { EVENTS_PER_YIELD } from './cancellableWork.ts';
 
 /** A monitored simulation of a past moment, with its nodes on this thread. */
-export interface Replay extends MonitoredSimulation {
+export interface CheckpointReplay extends MonitoredSimulation {
   readonly host: InlineHost;
 }
 
@@ -28,15 +28,15 @@ export interface Replay extends MonitoredSimulation {
  * Restores a checkpoint on this thread as a replay. Pass the events that led up to it as `earlier` if they are available, so that
  * they needn't be simulated again.
  */
-export function startReplay(
-  { state, checker, tally }: Pick<Checkpoint, 'state' | 'checker' | 'tally'>,
+export function startCheckpointReplay(
+  { state, checker, tally }: Pick<SimulationCheckpoint, 'state' | 'checker' | 'tally'>,
   history: () => BranchHistory,
   onEvent: (event: TraceEvent) => void,
   earlier: ReplayedEvents | null,
-): Replay {
+): CheckpointReplay {
   const host = InlineHost.of(state.setup.cluster);
   const simulation = restoreInlineRun(state, host, history().commands);
-  const { events = [], changes = currentNodeStates(simulation) } = earlier ?? {};
+  const { events = [], changes = currentNodeRoles(simulation) } = earlier ?? {};
   const replayed: ReplayedEvents = { simulation, events: events.slice(), changes: changes.slice() };
   return { ...monitorSimulation(simulation, checker.clone(), history, onEvent, tally.clone(), replayed), host };
 }
@@ -74,7 +74,7 @@ export function loadEventRange(history: BranchHistory, from: EventId, to: EventI
 }
 
 /** Recomputes a branch's trace hashes up to its end, starting from the last checkpoint that has them. */
-export function rebuildTraceMarker(history: BranchHistory): TraceChecksummer {
+export function rebuildTraceHashes(history: BranchHistory): TraceChecksummer {
   const { marker, eventCount } = history.checkpointBefore((point) => point.marker !== null);
   const onward = assertDefined(marker, 'the marks of a run at its start').clone();
   for (const event of loadEventRange(history, eventCount + 1, history.endEvents, null).events) onward.add(event);
@@ -93,8 +93,8 @@ function simulateEventRange(history: BranchHistory, state: SimulationState, from
   const host = InlineHost.of(state.setup.cluster);
   const simulation = restoreInlineRun(state, host, history.commands);
   const events: TraceEvent[] = [];
-  const changes = currentNodeStates(simulation);
-  const watch = new NodeChangeTracker(simulation);
+  const changes = currentNodeRoles(simulation);
+  const watch = new NodeRoleChangeTracker(simulation);
   simulation.onEvent((event) => {
     changes.push(...watch.changesAfter(event));
     if (event.id >= from) events.push(event);
@@ -107,7 +107,7 @@ function simulateEventRange(history: BranchHistory, state: SimulationState, from
 export interface MonitoredSimulation {
   readonly simulation: Simulation;
   readonly checker: Checker;
-  readonly tally: MetricsCounter;
+  readonly tally: RunMetricsCounter;
   /** The events replayed so far. Null for the live simulation, whose new events are in the history. */
   readonly replayed: ReplayedEvents | null;
 }
@@ -121,12 +121,12 @@ export function monitorSimulation(
   checker: Checker | null,
   history: () => BranchHistory,
   onEvent: (event: TraceEvent) => void,
-  tally = new MetricsCounter(),
+  tally = new RunMetricsCounter(),
   replayed: ReplayedEvents | null = null,
 ): MonitoredSimulation {
   const activeChecker = checker ?? createChecker(simulation.setup.cluster, simulation.observed);
   const world: MonitoredSimulation = { simulation, checker: activeChecker, tally, replayed };
-  const changes = new NodeChangeTracker(simulation);
+  const changes = new NodeRoleChangeTracker(simulation);
   simulation.onEvent((event, observed) => {
     activeChecker.afterEvent(event, observed, simulation.requests);
     tally.add(event, simulation);
@@ -157,13 +157,13 @@ export function takeCheckpoint({ simulation, checker, tally }: MonitoredSimulati
  * The point at which a replay stops: after a total of `events` events or at virtual time `time`, whichever comes first. Infinity
  * means no limit. If no further event is due by `time`, the clock advances to `time`.
  */
-export interface ReplayBound {
+export interface ReplayStopPoint {
   readonly events: EventId;
   readonly time: VirtualMs;
 }
 
 /** Replays up to `bound`, yielding its progress regularly. Stops early, without an error, if the run reaches a simulation limit. */
-export function* replayResumably(simulation: Simulation, host: InlineHost, bound: ReplayBound): Resumable<WorkProgress, void> {
+export function* replayResumably(simulation: Simulation, host: InlineHost, bound: ReplayStopPoint): Resumable<WorkProgress, void> {
   const from = { events: simulation.eventCount, time: simulation.now };
   try {
     for (let done = 1; simulation.eventCount < bound.events && runOneEvent(simulation, host, bound.time); done += 1) {
@@ -180,7 +180,7 @@ export function simulationProgress({ eventCount, now }: Simulation): WorkProgres
   return { share: null, step: null, events: eventCount, time: now };
 }
 
-function progressTowards(simulation: Simulation, from: ReplayBound, bound: ReplayBound): WorkProgress {
+function progressTowards(simulation: Simulation, from: ReplayStopPoint, bound: ReplayStopPoint): WorkProgress {
   const { eventCount, now } = simulation;
   const share = (at: number, begin: number, end: number): number => (end === Infinity || end <= begin ? 0 : (at - begin) / (end - begin));
   return {

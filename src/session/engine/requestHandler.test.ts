@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { InlineHost } from '../../hosts/inline/inlineHost.ts';
 import { Engine } from './engine.ts';
-import { createRequestHandler } from './requestHandler.ts';
+import { createEngineRequestHandler } from './requestHandler.ts';
 
 // oxlint-disable-next-line typescript/unbound-method -- only saved and restored
 const usual = Error.prepareStackTrace;
@@ -17,7 +17,7 @@ it('says why it failed where stacks are places alone, as in Firefox and Safari',
     async () => undefined,
   );
   engine.seekTime = () => Promise.reject(new Error('no such moment'));
-  const answer = createRequestHandler(
+  const answer = createEngineRequestHandler(
     engine,
     () => undefined,
     () => Promise.reject(new Error('nobody asks for words')),

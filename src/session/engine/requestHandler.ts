@@ -17,7 +17,7 @@ import type { Engine } from './engine.ts';
 import { WorkCancelledError, RequestRefusedError } from './cancellableWork.ts';
 
 /** Loads the messages for the scenario runner's reports. They are only needed once a scenario document is opened or checked. */
-export type WordingLoader = () => Promise<FailureReasonFormatter>;
+export type ScenarioWordsLoader = () => Promise<FailureReasonFormatter>;
 
 /**
  * Handles the requests that only a sandboxed engine supports, and returns null for all others. It is passed in so that the
@@ -29,10 +29,10 @@ export type UserCodeRequestHandler = (call: NumberedEngineRequest) => Promise<De
  * Returns a function that handles the page's calls one at a time, in order of arrival. While a long call is running, its progress
  * is reported through `sendProgress`.
  */
-export function createRequestHandler(
+export function createEngineRequestHandler(
   engine: Engine,
   sendProgress: (answer: EngineReply) => void,
-  loadWording: WordingLoader,
+  loadWording: ScenarioWordsLoader,
   handleUserCode?: UserCodeRequestHandler,
 ): (call: NumberedEngineRequest) => Promise<EngineReply> {
   let previousCall: Promise<unknown> = Promise.resolve();
@@ -69,19 +69,20 @@ async function runCall(
 async function dispatchRequest(
   engine: Engine,
   { call, request }: NumberedEngineRequest,
-  loadWording: WordingLoader,
+  loadWording: ScenarioWordsLoader,
 ): Promise<DecodedEngineReply> {
   if (request.op === 'export') return { call, exported: (await loadScenarioDocuments()).exportScenarioText(engine, request.told) };
-  if (request.op === 'schedule') return { call, exported: await (await loadScenarioDocuments()).exportScheduleText(engine, request.event) };
+  if (request.op === 'schedule')
+    return { call, exported: await (await loadScenarioDocuments()).exportManualScenarioText(engine, request.event) };
   if (request.op === 'played') return { call, played: engine.playedRun() };
   if (request.op === 'foresee') {
-    const { dryRunInput: foresee } = await loadDryRun();
+    const { dryRunHypotheticalInput: foresee } = await loadDryRun();
     return { call, foreseen: request.what.map((each) => foresee(engine.simulation, each, request.time)) };
   }
   if (request.op === 'eventWith')
     return { call, other: (await loadDryRun()).replayEventWithBug(engine.history, request.event, request.bug) };
   if (request.op === 'inspect')
-    return { call, inspected: await (await import('./inspect.ts')).inspectRun(engine, request.question, loadWording) };
+    return { call, inspected: await (await import('./inspect.ts')).answerRunQuery(engine, request.question, loadWording) };
   if (request.op === 'handlerRun') return { call, ran: null };
   assert(request.op !== 'remake', 'only the sandbox runs code');
   return { call, update: await dispatchUpdateRequest(engine, request, loadWording) };
@@ -90,7 +91,7 @@ async function dispatchRequest(
 async function dispatchUpdateRequest(
   engine: Engine,
   request: Exclude<EngineUpdateRequest, { op: 'remake' }>,
-  loadWording: WordingLoader,
+  loadWording: ScenarioWordsLoader,
 ): Promise<EngineUpdate> {
   switch (request.op) {
     case 'open':
@@ -127,7 +128,7 @@ async function dispatchUpdateRequest(
 }
 
 async function openSecondRun(engine: Engine, { run, setup }: Extract<EngineUpdateRequest, { op: 'twin' }>): Promise<EngineUpdate> {
-  const { commands, results, refused, endEvents } = await (await loadSecondRun()).deriveSecondRun(run, setup, engine.work);
+  const { commands, results, refused, endEvents } = await (await loadSecondRun()).deriveComparisonRun(run, setup, engine.work);
   const update = await engine.open({ setup, title: run.title, commands, until: { time: run.endTime, events: endEvents } });
   return { ...update, results, refused };
 }
@@ -141,7 +142,7 @@ function loadScenarioDocuments(): Promise<typeof import('./scenarioDocuments.ts'
 }
 
 /** Loads the module that checks whether a scenario document can express a command. */
-export function loadCommandCheck(): Promise<typeof import('../../scenarios/exportable.ts')> {
+export function loadCommandExportCheck(): Promise<typeof import('../../scenarios/exportable.ts')> {
   return import('../../scenarios/exportable.ts');
 }
 
@@ -157,5 +158,5 @@ function loadSecondRun(): Promise<typeof import('./deriveSecondRun.ts')> {
 
 /** Prefetches the engine's lazily loaded modules, so that they are available if the server goes away. */
 export async function prefetchLazyModules(): Promise<void> {
-  await Promise.all([loadScenarioDocuments(), loadCommandCheck(), loadDryRun(), loadSecondRun(), import('./prepareSavedRun.ts')]);
+  await Promise.all([loadScenarioDocuments(), loadCommandExportCheck(), loadDryRun(), loadSecondRun(), import('./prepareSavedRun.ts')]);
 }

@@ -19,9 +19,9 @@ import type { EngineNotice, EngineUpdate } from '../contract/engineProtocol.ts';
 import type { RunStory } from '../contract/runStory.ts';
 import { hasNarration } from '../facts/story/storyMoments.ts';
 import type { Engine } from './engine.ts';
-import { createInlineWorld } from './inlineWorld.ts';
+import { createSameThreadSimulation } from './inlineWorld.ts';
 import { RequestRefusedError } from './cancellableWork.ts';
-import { prepareRun, type PreparedRun } from './prepareRun.ts';
+import { startRecordedRun, type PreparedRun } from './prepareRun.ts';
 
 /** Maximum number of problems with a scenario that are shown to the user. */
 const MAX_REMARKS = 4;
@@ -33,7 +33,7 @@ const MAX_REMARKS = 4;
  */
 export async function openScenario(engine: Engine, text: string, wording: FailureReasonFormatter): Promise<EngineUpdate> {
   const scenario = decodeOrRefuse(text);
-  const prepared = prepareRun(scenario.setup, []);
+  const prepared = startRecordedRun(scenario.setup, []);
   const { simulation } = prepared.world;
   const ends = new ChapterEndTracker(simulation, scenario.story.chapters);
   const { reports, run } = await engine.work.runToEnd(runScenarioResumable(scenario, scenarioWorld(prepared), wording, ends.afterStep));
@@ -90,7 +90,7 @@ const MAX_SCHEDULE_EVENTS = 20_000;
  * If `event` is given, only the steps that led to that event are included. The schedule writer is loaded on demand.
  * @throws RequestRefusedError if the run is too long, or if `event` lies after the cursor
  */
-export async function exportScheduleText(engine: Engine, event: EventId | null): Promise<string> {
+export async function exportManualScenarioText(engine: Engine, event: EventId | null): Promise<string> {
   const exported = engine.exportRun();
   const { endEvents } = exported;
   if (endEvents > MAX_SCHEDULE_EVENTS) {
@@ -99,7 +99,7 @@ export async function exportScheduleText(engine: Engine, event: EventId | null):
   if (event !== null && event > endEvents) throw new RequestRefusedError({ kind: 'notYet', event });
   const { buildCausalSchedule: coneScheduleOf, buildExplicitEventSchedule: scheduleOf } =
     await import('../../scenarios/schedule/schedule.ts');
-  const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createInlineWorld(setup, { commands });
+  const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createSameThreadSimulation(setup, { commands });
   const { document } = event === null ? scheduleOf(exported, makeWorld) : coneScheduleOf(exported, event, makeWorld);
   return formatScenarioJson(document);
 }

@@ -6,15 +6,15 @@ import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import { FrameBuilder } from './frameBuilder.ts';
-import { type Checkpoint, BranchHistory } from './history.ts';
+import { EngineUpdateBuilder } from './frameBuilder.ts';
+import { type SimulationCheckpoint, BranchHistory } from './history.ts';
 import type { CancellableWork } from './cancellableWork.ts';
 import {
-  type ReplayBound,
-  rebuildTraceMarker,
-  type Replay,
+  type ReplayStopPoint,
+  rebuildTraceHashes,
+  type CheckpointReplay,
   type ReplayedEvents,
-  startReplay,
+  startCheckpointReplay,
   replayResumably,
   type MonitoredSimulation,
 } from './replay.ts';
@@ -29,15 +29,15 @@ const MAX_SYNC_SEEK_EVENTS = 5000;
  * The branches of a run and the cursor, the moment being shown. Seeks to any recorded moment by replaying on this thread from the
  * last checkpoint before it.
  */
-export class ShownRun {
-  readonly frames = new FrameBuilder();
+export class SeekableRun {
+  readonly frames = new EngineUpdateBuilder();
   branches: readonly BranchHistory[] = [];
   /** The history of the branch being shown. */
   history: BranchHistory = new BranchHistory(0, 0, 0, null);
   /** The simulation whose nodes run on the host. It is out of date while `replay` is set. */
   live: MonitoredSimulation | null = null;
   /** The replayed moment that is shown instead of the live simulation. Null while the run is live. */
-  replay: Replay | null = null;
+  replay: CheckpointReplay | null = null;
   lastEvent: TraceEvent | null = null;
   /** Nodes that were added in any branch. Their processes must be stopped when the run resumes from a moment before they were added. */
   readonly addedNodes = new Set<NodeId>();
@@ -73,7 +73,7 @@ export class ShownRun {
     const { simulation } = this.world;
     const id = Math.max(...this.branches.map((branch) => branch.id)) + 1;
     this.history = this.history.branch(id, simulation, begunBy);
-    this.history.marker = rebuildTraceMarker(this.history);
+    this.history.marker = rebuildTraceHashes(this.history);
     this.branches = [...this.branches, this.history];
     this.frames.forgetAfter(simulation.eventCount);
   }
@@ -102,8 +102,8 @@ export class ShownRun {
   }
 
   /** Starts a replay at `point`. `earlier` holds the events that led up to it, if they are available. */
-  #startReplayAt(point: Pick<Checkpoint, 'state' | 'checker' | 'tally'>, earlier: ReplayedEvents | null): void {
-    this.replay = startReplay(point, () => this.history, this.onEvent, earlier);
+  #startReplayAt(point: Pick<SimulationCheckpoint, 'state' | 'checker' | 'tally'>, earlier: ReplayedEvents | null): void {
+    this.replay = startCheckpointReplay(point, () => this.history, this.onEvent, earlier);
     this.frames.reset(true);
   }
 
@@ -138,7 +138,7 @@ export class ShownRun {
    * Replays to `bound` from the checkpoint `from`, or from the cursor if that is null. `events` estimates the distance. If the
    * replay is cancelled, the cursor stays where it was.
    */
-  async #replayTo(from: Checkpoint | null, bound: ReplayBound, events: number): Promise<void> {
+  async #replayTo(from: SimulationCheckpoint | null, bound: ReplayStopPoint, events: number): Promise<void> {
     const before = this.replay;
     const near = from === null && events <= MAX_SYNC_SEEK_EVENTS;
     if (from !== null) this.#startReplayAt(from, null);
@@ -158,7 +158,7 @@ export class ShownRun {
   }
 
   /** Advances the current replay to `bound` synchronously. The run must not be live. */
-  replaySync(bound: ReplayBound): void {
+  replaySync(bound: ReplayStopPoint): void {
     const { simulation, host } = assertDefined(this.replay, 'a replay');
     runToCompletion(replayResumably(simulation, host, bound));
   }

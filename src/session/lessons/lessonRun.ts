@@ -10,7 +10,7 @@ import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
-import { createInlineWorld } from '../engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../engine/inlineWorld.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import { emptyStory } from '../facts/story/emptyStory.ts';
 import { singleBranch } from '../contract/singleBranch.ts';
@@ -36,7 +36,7 @@ const commandCache = new WeakMap<Scenario, readonly RecordedCommand[]>();
 function commandsOf(scenario: Scenario): readonly RecordedCommand[] {
   const known = commandCache.get(scenario);
   if (known !== undefined) return known;
-  const world = createInlineWorld(scenario.setup);
+  const world = createSameThreadSimulation(scenario.setup);
   const { commands } = runToCompletion(runScenarioResumable(scenario, world, reasonKindOnlyFormatter)).run;
   commandCache.set(scenario, commands);
   return commands;
@@ -58,7 +58,7 @@ export function simulateLessonActions(scenario: Scenario, at: VirtualMs, steps: 
 function simulate(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: readonly ScenarioStep[]): LessonSegment {
   const commands = commandsOf(scenario).filter(({ time }) => time < until);
   const events: TraceEvent[] = [];
-  const world = createInlineWorld(scenario.setup, { commands, listener: (event) => events.push(event) });
+  const world = createSameThreadSimulation(scenario.setup, { commands, listener: (event) => events.push(event) });
   const { simulation } = world;
   runTo(world, from);
   // Commands issued at exactly `from` belong to the segment.

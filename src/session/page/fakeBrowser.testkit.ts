@@ -2,7 +2,7 @@
 import { reasonKindOnlyFormatter, type FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import type { EngineReply, NumberedEngineRequest, EngineCancel, EngineChannel, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
-import { createRequestHandler } from '../engine/requestHandler.ts';
+import { createEngineRequestHandler } from '../engine/requestHandler.ts';
 import { createUserCodeHandler } from '../engine/handlerRun.ts';
 import { MirrorHost } from '../engine/page.testkit.ts';
 import { FrameLoop } from './frameLoop.ts';
@@ -52,7 +52,7 @@ export class FakeEngineWorker implements EngineChannel {
     (bugs) => (this.host = new MirrorHost({ bugs })),
     () => (this.#ticks += this.tickMs),
   );
-  #answer = createRequestHandler(
+  #answer = createEngineRequestHandler(
     this.#engine,
     (said) => {
       this.#replyListener(structuredClone(said));

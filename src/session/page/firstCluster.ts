@@ -89,7 +89,7 @@ export class FirstCluster extends EngineCluster {
 
   override async exportScenario(): Promise<string> {
     const savedRun = this.#supervisor.isUnresponsive ? this.toSavedRun() : null;
-    return savedRun === null ? super.exportScenario() : (await import('../engine/exportSavedRun.ts')).exportSavedRun(savedRun);
+    return savedRun === null ? super.exportScenario() : (await import('../engine/exportSavedRun.ts')).savedRunToScenarioText(savedRun);
   }
 
   /**

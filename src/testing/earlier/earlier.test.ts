@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';
 import { gradeRunAnswer } from '../../session/homework/gradeRunAnswer.ts';
 import type { HomeworkRun } from '../../session/homework/task.ts';
@@ -109,7 +109,7 @@ describe.each(sampleOf(documents, 20).map((each) => [each.document.name, each] a
   (_name, { ok, broken, says, document }) => {
     it('ends as it did', () => {
       const scenario = decodeScenario(JSON.stringify(document));
-      const { reports, state, ...is } = runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter);
+      const { reports, state, ...is } = runScenario(scenario, createSameThreadSimulation(scenario.setup), englishScenarioReasonFormatter);
       expect(ok ? reports.filter(({ kind }) => kind !== 'idle') : []).toEqual([]);
       expect(is.ok).toBe(ok);
       // Later checks may see more.

@@ -19,7 +19,7 @@ import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import { readRunLink } from '../../session/links/link.ts';
 import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
@@ -38,7 +38,7 @@ function found(target: FuzzTargetSpec, budget: FuzzBudget = {}, lens = createBla
 
 function violatedBy(text: string): string[] {
   const scenario = decodeScenario(text);
-  return runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter).state.violations.map(
+  return runScenario(scenario, createSameThreadSimulation(scenario.setup), englishScenarioReasonFormatter).state.violations.map(
     ({ property }) => property,
   );
 }

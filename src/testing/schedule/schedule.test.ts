@@ -8,7 +8,7 @@ import { compareCausalConeReplay, compareScheduleWithRun, fuzzScheduleExport } f
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenarioJson } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { startBasicRun } from '../basicRun.ts';
@@ -71,7 +71,7 @@ describe('a schedule', () => {
     ['a timer that is due', { nodes: ['S1'] }, [{ run: 400 }, { timer: 'S1' }, { run: 20 }, { timer: 'S1' }], 'heartbeat'],
   ])('has a step for %s', (_what, cluster, steps, action) => {
     const scenario = decodeScenario(JSON.stringify({ version: 1, cluster, steps }));
-    const world = createInlineWorld(scenario.setup);
+    const world = createSameThreadSimulation(scenario.setup);
     const { run } = runScenario(scenario, world, englishScenarioReasonFormatter);
     const { differences, schedule } = compareScheduleWithRun(run, world.simulation.eventCount);
     expect(differences).toEqual([]);
@@ -94,7 +94,7 @@ describe('a schedule', () => {
   it('has the event that a cone is asked for, though nothing comes of it', () => {
     const text = '{"version":1,"cluster":{"nodes":["S1","S2","S3"]},"steps":[{"campaign":"S1"},{"run":100},{"campaign":"S1"}]}';
     const scenario = decodeScenario(text);
-    const world = createInlineWorld(scenario.setup);
+    const world = createSameThreadSimulation(scenario.setup);
     const { run } = runScenario(scenario, world, englishScenarioReasonFormatter);
     const { differences, schedule } = compareCausalConeReplay(run, world.simulation.eventCount);
     expect([differences, schedule.document.steps?.at(-1)]).toEqual([[], { campaign: 'S1' }]);
@@ -102,7 +102,7 @@ describe('a schedule', () => {
 
   it('has no step for timers that somebody looked at and that weren’t due, unless one is asked for', () => {
     const scenario = decodeScenario('{"version":1,"cluster":{"nodes":["S1","S2","S3"]},"steps":[{"timer":"S2"}]}');
-    const world = createInlineWorld(scenario.setup);
+    const world = createSameThreadSimulation(scenario.setup);
     const { run } = runScenario(scenario, world, englishScenarioReasonFormatter);
     const whole = compareScheduleWithRun(run, 1);
     expect([whole.differences, whole.schedule.document.steps]).toEqual([[], []]);

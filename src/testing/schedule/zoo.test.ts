@@ -9,23 +9,23 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { buildCausalSchedule, type ScenarioEnvironmentFactory } from '../../scenarios/schedule/schedule.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { sampleOf } from '../sweep.ts';
 
-const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createInlineWorld(setup, { commands });
+const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createSameThreadSimulation(setup, { commands });
 
 function violated(document: ScenarioDocument, bugs: readonly string[]): string[] {
   const scenario = decodeScenario(JSON.stringify({ ...document, cluster: { ...document.cluster, bugs } }));
-  return runScenario(scenario, createInlineWorld(scenario.setup), englishScenarioReasonFormatter).state.violations.map(
+  return runScenario(scenario, createSameThreadSimulation(scenario.setup), englishScenarioReasonFormatter).state.violations.map(
     ({ property }) => property,
   );
 }
 
 function played(text: string) {
   const scenario = decodeScenario(text);
-  const world = createInlineWorld(scenario.setup);
+  const world = createSameThreadSimulation(scenario.setup);
   const { run, state } = runScenario(scenario, world, englishScenarioReasonFormatter);
   return { run, state, events: world.simulation.eventCount };
 }

@@ -8,7 +8,7 @@ import { courseLessons, lecturePlans } from '../../scenarios/course.ts';
 import { findExpectationMismatches } from '../../scenarios/expectation.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { Json, ScenarioNodeState, ScenarioState } from '../../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 
@@ -29,7 +29,11 @@ const teaching = read('../../../docs/teach/lectures.md');
 function stateAfter({ cluster }: Question, steps: readonly object[]): ScenarioState {
   const options = { noOpOnElection: false };
   const scenario = decodeScenario(JSON.stringify({ version: 1, cluster: { options, ...cluster }, network: { mode: 'manual' }, steps }));
-  const { reports, state } = runScenario(scenario, createInlineWorld(scenario.setup, { thorough: true }), englishScenarioReasonFormatter);
+  const { reports, state } = runScenario(
+    scenario,
+    createSameThreadSimulation(scenario.setup, { thorough: true }),
+    englishScenarioReasonFormatter,
+  );
   expect(reports).toEqual([]);
   expect(state.violations).toEqual([]);
   return state;

@@ -12,7 +12,7 @@ import { startInlineRun, applyCommandNow, runOneEvent } from '../../hosts/inline
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { createInlineWorld } from '../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { PreparedNode } from '../../trace/run.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
@@ -24,7 +24,7 @@ export function scenarioTrace(document: string, isFull = true): string {
     const file = join(folder, 'trace.ndjson');
     const out = openTraceFileWriter(file, isFull);
     const scenario = decodeScenario(document);
-    const world = createInlineWorld(scenario.setup, { listener: (event) => out.add(event) });
+    const world = createSameThreadSimulation(scenario.setup, { listener: (event) => out.add(event) });
     out.begin(world.simulation, () => world.violations());
     runScenario(scenario, world, englishScenarioReasonFormatter);
     out.close();

@@ -9,8 +9,8 @@ import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.ts';
 import type { NodeFrame } from '../../contract/frame.ts';
-import { leadershipInputOf } from '../../engine/leadershipInput.ts';
-import { NodeChangeTracker, currentNodeStates } from '../../engine/nodeChanges.ts';
+import { leaderDetectionInputOf } from '../../engine/leadershipInput.ts';
+import { NodeRoleChangeTracker, currentNodeRoles } from '../../engine/nodeChanges.ts';
 import type { NodeRoleChange } from '../../contract/dryRun.ts';
 import { trimNodeRoleChanges } from '../../contract/runUpdates.ts';
 import { computeLeadership } from '../whoLeads.ts';
@@ -33,12 +33,12 @@ function wildRun(seed: number): { events: TraceEvent[]; changes: NodeRoleChange[
   const { simulation, host } = startInlineRun(setup(seed));
   const events: TraceEvent[] = [];
   const seen: Seen[] = [];
-  const changes = currentNodeStates(simulation);
-  const watch = new NodeChangeTracker(simulation);
+  const changes = currentNodeRoles(simulation);
+  const watch = new NodeRoleChangeTracker(simulation);
   simulation.onEvent((event, observed) => {
     events.push(event);
     changes.push(...watch.changesAfter(event));
-    const { old } = computeLeadership(leadershipInputOf(simulation));
+    const { old } = computeLeadership(leaderDetectionInputOf(simulation));
     seen.push(
       observed.map(({ id, status, node, disk }) => ({
         old: old.has(id),

@@ -7,7 +7,7 @@ import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { runScenario } from '../../../scenarios/runner.ts';
 import { reasonKindOnlyFormatter } from '../../../scenarios/decodedScenario.ts';
 import type { StepDocument } from '../../../trace/scenario.ts';
-import { createInlineWorld } from '../../engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../engine/inlineWorld.ts';
 import { buildTimeAxis } from '../axis.ts';
 import { termsAfterEvents } from '../logs.ts';
 import { replayElections, type ElectionReplay } from './replayElections.ts';
@@ -30,7 +30,7 @@ function leadersOf({ lanes }: ImportedTrace): string[] {
 function leadersHere({ document }: ElectionReplay): string[] {
   const scenario = decodeScenario(JSON.stringify(document));
   const leaders = new Set<string>();
-  const world = createInlineWorld(scenario.setup, {
+  const world = createSameThreadSimulation(scenario.setup, {
     listener: (_, observed) => {
       for (const { id, node } of observed) if (node?.role === 'leader') leaders.add(`${id} in ${node.currentTerm}`);
     },

@@ -16,7 +16,7 @@ import { reasonKindOnlyFormatter } from '../../../scenarios/decodedScenario.ts';
 import type { ObservedNode } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../../../trace/scenario.ts';
-import { createInlineWorld } from '../../engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../engine/inlineWorld.ts';
 import type { ReplayNodeIndex, LoggedElection, LoggedElectionHistory } from './electionsFromLogs.ts';
 
 /** A scenario that replays logged elections, with the positions of those elections in it. */
@@ -233,7 +233,7 @@ class ScenarioWriter {
 /** Runs the scenario, and returns the first election whose result differs from the logs, or null if none does. */
 function firstDeviation(document: ScenarioDocument, history: LoggedElectionHistory, checks: readonly number[]): DeviatingElection | null {
   const scenario = decodeScenario(JSON.stringify(document));
-  const world = createInlineWorld(scenario.setup);
+  const world = createSameThreadSimulation(scenario.setup);
   let found: DeviatingElection | null = null;
   const checkStep = (step: number): void => {
     const election = checks.indexOf(step);

@@ -121,7 +121,7 @@ export class SavedRuns {
   async exportText(id: string): Promise<string | null> {
     const saved = await this.read(id);
     if (saved !== null && 'run' in saved) {
-      const { exportSavedRun: keptText } = await import('../../engine/exportSavedRun.ts');
+      const { savedRunToScenarioText: keptText } = await import('../../engine/exportSavedRun.ts');
       try {
         return keptText(saved.run);
       } catch {

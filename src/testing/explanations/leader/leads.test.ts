@@ -3,8 +3,8 @@
  * must be able to commit, and one shown as unable must not, as tested with the Raft core itself.
  */
 import { describe, expect, it } from 'vitest';
-import { createInlineWorld } from '../../../session/engine/inlineWorld.ts';
-import { NodeChangeTracker, currentNodeStates } from '../../../session/engine/nodeChanges.ts';
+import { createSameThreadSimulation } from '../../../session/engine/inlineWorld.ts';
+import { NodeRoleChangeTracker, currentNodeRoles } from '../../../session/engine/nodeChanges.ts';
 import type { NodeRoleChange } from '../../../session/contract/dryRun.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
@@ -43,12 +43,12 @@ function untrue(run: ReplayableRun): string[] {
   };
   const changes: NodeRoleChange[] = [];
   const moments: Told[] = [];
-  let watch: NodeChangeTracker | null = null;
+  let watch: NodeRoleChangeTracker | null = null;
   let last = '';
   for (const { frame, simulation } of momentsOf(run, () => true)) {
     if (watch === null) {
-      const watching = (watch = new NodeChangeTracker(simulation));
-      changes.push(...currentNodeStates(simulation));
+      const watching = (watch = new NodeRoleChangeTracker(simulation));
+      changes.push(...currentNodeRoles(simulation));
       simulation.onEvent((event) => changes.push(...watching.changesAfter(event)));
     }
     const event = simulation.eventCount;
@@ -124,7 +124,7 @@ function pastUntrue(
 
 it('a leader with three of five leads for as long as you like while the other two ask for votes', () => {
   const setup: RunSetup = { seed: 7, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk };
-  const { simulation, runOne } = createInlineWorld(setup);
+  const { simulation, runOne } = createSameThreadSimulation(setup);
   const steps: readonly (readonly [number, RunCommand])[] = [
     [0, { type: 'campaign', node: 'S4' }],
     [

@@ -1,5 +1,5 @@
 /** Enumerates all "Why?" explanations that the page can give at one moment of a run. */
-import { dryRunInput } from '../../../session/engine/dryRun.ts';
+import { dryRunHypotheticalInput } from '../../../session/engine/dryRun.ts';
 import { messageStatus, type MessageStatus } from '../../../session/facts/messageStatus.ts';
 import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
@@ -32,7 +32,7 @@ export function* explainEventAndWhatIfs(frame: Frame, events: Events, simulation
   for (const node of frame.nodes) {
     for (const step of availableWhatIfSteps(node)) {
       const what = toHypotheticalInput(node.id, step, messagesInFlightTo(frame, node.id)[0] ?? null);
-      const dryRunResult = what === null ? null : dryRunInput(simulation, what, frame.time);
+      const dryRunResult = what === null ? null : dryRunHypotheticalInput(simulation, what, frame.time);
       if (dryRunResult !== null) yield explainWhatIf(frame, dryRunResult);
     }
   }
@@ -63,7 +63,7 @@ export function* explainMessages(frame: Frame, events: Events, simulation: Simul
     if (seen.has(envelope.id)) continue;
     seen.add(envelope.id);
     const fate = messageStatus(frame, events, envelope);
-    const dryRunOf = (what: HypotheticalInput) => dryRunInput(simulation, what, frame.time);
+    const dryRunOf = (what: HypotheticalInput) => dryRunHypotheticalInput(simulation, what, frame.time);
     const [arrival = null, again = null] = dryRunInputsForMessage(events, envelope, fate).map(dryRunOf);
     yield { envelope, fate, why: explainMessage(frame, events, envelope, fate, { arrival, again }) };
   }

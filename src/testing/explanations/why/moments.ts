@@ -1,7 +1,7 @@
 /** Replays a run event by event, yielding the frame that the page would show together with the simulation's real state. */
 import { startInlineRun, runToEventCount, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
 import { initialClusterState } from '../../../session/page/initialRun.ts';
-import { FrameBuilder } from '../../../session/engine/frameBuilder.ts';
+import { EngineUpdateBuilder } from '../../../session/engine/frameBuilder.ts';
 import { BranchHistory } from '../../../session/engine/history.ts';
 import { monitorSimulation } from '../../../session/engine/replay.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -31,7 +31,7 @@ export interface RunMoment {
  */
 export function* momentsOf({ setup, commands, events }: ReplayableRun, wanted: (event: number) => boolean): Generator<RunMoment> {
   const { simulation, host } = startInlineRun(setup, commands);
-  const frames = new FrameBuilder();
+  const frames = new EngineUpdateBuilder();
   const history = new BranchHistory(0, 0, 0, null);
   const world = monitorSimulation(
     simulation,

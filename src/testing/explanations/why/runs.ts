@@ -9,7 +9,7 @@ import { libraryScenarios } from '../../../scenarios/library.ts';
 import { runScenarioResumable } from '../../../scenarios/runner.ts';
 import { reasonKindOnlyFormatter, type Scenario } from '../../../scenarios/decodedScenario.ts';
 import { knownBugScenarios } from '../../../scenarios/scenarioZoo.ts';
-import { createInlineWorld } from '../../../session/engine/inlineWorld.ts';
+import { createSameThreadSimulation } from '../../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import type { RecordedCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
@@ -30,7 +30,7 @@ export interface NamedRun {
 
 /** Plays a scenario and returns the resulting run. */
 export function runOfScenario(scenario: Scenario): ReplayableRun {
-  const world = createInlineWorld(scenario.setup);
+  const world = createSameThreadSimulation(scenario.setup);
   const { commands } = runToCompletion(runScenarioResumable(scenario, world, reasonKindOnlyFormatter)).run;
   return { setup: scenario.setup, commands, events: world.simulation.eventCount };
 }
