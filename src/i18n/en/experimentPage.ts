@@ -7,8 +7,8 @@ import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import type { ModelledRaftSystem } from '../../experiments/systems.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
-import type { LogExperimentWords } from '../../session/experiments/experimentFromLogs.ts';
-import type { FieldValueOrigin } from '../../session/experiments/experimentInput.ts';
+import type { ExperimentFromLogsWords } from '../../session/experiments/experimentFromLogs.ts';
+import type { ExperimentValueOrigin } from '../../session/experiments/experimentInput.ts';
 import type { TrialId } from '../../session/experiments/trialProtocol.ts';
 import { type ExperimentAdviceText, experimentWords } from './experimentWords.ts';
 import { capitalize, countWithNoun } from './nouns.ts';
@@ -66,7 +66,7 @@ export const experimentPageWords = {
     }),
     system: { label: 'system', none: 'the paper’s Raft' },
     onlyPauses: 'How long the whole process stands still. A slow disk doesn’t hold up its heartbeats.',
-    origins: { logs: 'from your logs', assumed: 'assumed' } satisfies Record<FieldValueOrigin, string>,
+    origins: { logs: 'from your logs', assumed: 'assumed' } satisfies Record<ExperimentValueOrigin, string>,
     loggedRoundTrip: 'The quickest election in your logs took this long, so a round trip takes no longer.',
     choices: { disk: 'its disk', pauses: 'its process', busy: 'its machine', leader: 'the leader' } as Partial<Record<string, string>>,
   },
@@ -93,7 +93,7 @@ export const experimentPageWords = {
     const flags = buildAdvisedConfigSnippet(plan, answer);
     return flags === null ? [] : advisedConfigWarnings(flags);
   },
-  ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderChangeReport): LogExperimentWords => ({
+  ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderChangeReport): ExperimentFromLogsWords => ({
     timeout: electionTimeout.isLogged ? 'your timeout' : 'the assumed timeout',
     caveat: `These logs ${isTimed && until > from ? `cover ${formatLogSpan(until - from)}` : 'may cover little time'}. Over months, a disk or a process will stand still for longer than they show. Enter the longest stall that you know of.`,
   }),

@@ -7,9 +7,9 @@ import type { ExperimentSettingName } from '../../experiments/experimentSettings
 import type { ModelledRaftSystem } from '../../experiments/systems.ts';
 import type { LeaderChangeReport, ServerProduct, LeaderLossCause } from '../../importers/why/leaderReport.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { type ExperimentInput, createExperimentInput, DEFAULT_EXPERIMENT_ID, type FieldValueOrigin } from './experimentInput.ts';
+import { type ExperimentInput, createExperimentInput, DEFAULT_EXPERIMENT_ID, type ExperimentValueOrigin } from './experimentInput.ts';
 
-export interface LogExperimentWords {
+export interface ExperimentFromLogsWords {
   /** The label under the column for the cluster's current timeout. */
   readonly timeout: string;
   /** A sentence about what these logs can't show. It comes first in the list of what the model leaves out. */
@@ -34,7 +34,7 @@ const ASSUMED_VALUES = { roundTripMs: 2, writeMs: [1, 10], stallMs: 100 } as con
  */
 export function experimentFromLogs(
   { members, electionTimeout, changes, timing, program }: LeaderChangeReport,
-  words: LogExperimentWords,
+  words: ExperimentFromLogsWords,
 ): ExperimentInput {
   const builtIn = builtInExperimentJson[DEFAULT_EXPERIMENT_ID] as {
     readonly vary: { readonly timeoutMs: number[] };
@@ -58,7 +58,7 @@ export function experimentFromLogs(
     stallMs: stallMs > ASSUMED_VALUES.stallMs ? stallMs : null,
   };
   const values: Record<string, unknown> = { ...ASSUMED_VALUES };
-  const origins: Partial<Record<ExperimentSettingName, FieldValueOrigin>> = {};
+  const origins: Partial<Record<ExperimentSettingName, ExperimentValueOrigin>> = {};
   for (const field of input.question.fields) {
     const value = logged[field.name] ?? null;
     if (value !== null && 'range' in field) values[field.name] = Math.min(field.range.high, Math.max(field.range.low, Math.ceil(value)));

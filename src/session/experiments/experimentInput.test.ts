@@ -13,7 +13,7 @@ import {
   switchExperiment,
   createExperimentInput,
   experimentFromLessonCard,
-  planForPage,
+  planCappedExperiment,
   parseExperimentHash,
 } from './experimentInput.ts';
 import { experimentFromLogs } from './experimentFromLogs.ts';
@@ -44,7 +44,7 @@ describe('a question’s address', () => {
     ] satisfies ExperimentInput[];
     for (const asking of all) {
       const read = parseExperimentHash(experimentHash(asking));
-      expect([planForPage(read), read.trial, read.origins]).toEqual([planForPage(asking), asking.trial, asking.origins]);
+      expect([planCappedExperiment(read), read.trial, read.origins]).toEqual([planCappedExperiment(asking), asking.trial, asking.origins]);
     }
   });
 
@@ -72,9 +72,13 @@ describe('the next question', () => {
 
   it('has the reader’s numbers and system, also through questions that have no field for them', () => {
     const second = switchExperiment(first, 'elections-a-day');
-    expect([second.values, planForPage(second).system]).toEqual([{ roundTripMs: 900, stallMs: 40 }, 'Nomad']);
+    expect([second.values, planCappedExperiment(second).system]).toEqual([{ roundTripMs: 900, stallMs: 40 }, 'Nomad']);
     const third = switchExperiment({ ...second, values: { ...second.values, roundTripMs: 3 } }, 'slow-nodes');
-    expect([third.values, third.origins, planForPage(third).system]).toEqual([{ nodes: 7, roundTripMs: 3 }, { nodes: 'logs' }, null]);
+    expect([third.values, third.origins, planCappedExperiment(third).system]).toEqual([
+      { nodes: 7, roundTripMs: 3 },
+      { nodes: 'logs' },
+      null,
+    ]);
   });
 
   it('neither gives numbers to a published experiment nor takes them from it', () => {
@@ -88,7 +92,7 @@ describe('the next question', () => {
 });
 
 describe('counting dots', () => {
-  const plan = planForPage(createExperimentInput(own));
+  const plan = planCappedExperiment(createExperimentInput(own));
   const inOrder = (dots: readonly ExperimentTrial[]): ExperimentTrial[] =>
     dots.toSorted((a, b) => a.number - b.number || a.column - b.column);
 
@@ -128,7 +132,7 @@ describe('counting dots', () => {
   });
 
   it('makes no more dots than the page can draw', () => {
-    const { columns, question } = planForPage(createExperimentInput({ ...own, times: 100_000 }));
+    const { columns, question } = planCappedExperiment(createExperimentInput({ ...own, times: 100_000 }));
     expect(columns.length * question.times).toBe(100_000);
   });
 });
@@ -150,7 +154,7 @@ describe('a question from elsewhere', () => {
 
   it('has the cluster’s own timeout as a column, however far that is from the advice', () => {
     const report = assertDefined(mostSevereLeaderReport(importSamples('etcd-zap/n1.log').why), 'a report');
-    const { columns, usual } = planForPage(
+    const { columns, usual } = planCappedExperiment(
       experimentFromLogs({ ...report, electionTimeout: { ms: 7777, isLogged: true } }, { timeout: 'yours', caveat: 'Short.' }),
     );
     expect(columns[usual ?? -1]?.settings.timeoutMs).toBe(7777);

@@ -32,7 +32,7 @@ export interface ExperimentInput {
    * Says for each field whether its value came from a cluster's logs or was assumed. Fields that the user has edited since aren't
    * listed. Null if no logs were used.
    */
-  readonly origins: Partial<Record<ExperimentSettingName, FieldValueOrigin>> | null;
+  readonly origins: Partial<Record<ExperimentSettingName, ExperimentValueOrigin>> | null;
   /** The trial that the user has selected in the plot, if any. */
   readonly trial: TrialId | null;
   /** The real system to model: the user's choice, or the system that wrote the imported logs. */
@@ -42,7 +42,7 @@ export interface ExperimentInput {
 }
 
 const valueOrigins = ['logs', 'assumed'] as const;
-export type FieldValueOrigin = (typeof valueOrigins)[number];
+export type ExperimentValueOrigin = (typeof valueOrigins)[number];
 
 export const DEFAULT_EXPERIMENT_ID = 'election-timeout';
 
@@ -94,7 +94,11 @@ export function experimentFromLessonCard({ question, values }: LessonExperimentL
 const MAX_PAGE_TRIALS = 100_000;
 
 /** Plans the experiment, lowering its trials per column so that the total stays within `MAX_PAGE_TRIALS`. */
-export function planForPage({ question, values, system }: Pick<ExperimentInput, 'question' | 'values' | 'system'>): ExperimentPlan {
+export function planCappedExperiment({
+  question,
+  values,
+  system,
+}: Pick<ExperimentInput, 'question' | 'values' | 'system'>): ExperimentPlan {
   const plan = planExperiment(question, values, system);
   const times = Math.min(question.times, Math.floor(MAX_PAGE_TRIALS / plan.columns.length));
   return { ...plan, question: { ...question, times } };
@@ -115,7 +119,7 @@ export function isExperimentHash(hash: string): boolean {
  */
 export function experimentHash(input: ExperimentInput): string {
   const { source, values, origins, trial } = input;
-  const isPlain = Object.keys(values).length === 0 && origins === null && trial === null && planForPage(input).system === null;
+  const isPlain = Object.keys(values).length === 0 && origins === null && trial === null && planCappedExperiment(input).system === null;
   return typeof source === 'string' && isPlain ? `#ask=${source}` : experimentLink(input);
 }
 
@@ -126,7 +130,7 @@ export function experimentHash(input: ExperimentInput): string {
 export function experimentLink(input: ExperimentInput): string {
   const { source, origins, trial } = input;
   const named = valueOrigins.map((origin) => origins && Object.entries(origins).flatMap(([name, is]) => (is === origin ? [name] : [])));
-  const { values, system } = planForPage(input);
+  const { values, system } = planCappedExperiment(input);
   return packLink('q', trimTrailingDefaults([source, values, trial && [trial.column, trial.number], ...named, system], null));
 }
 
@@ -145,7 +149,7 @@ function readInputV1(place: JsonValueWithPath): ExperimentInput {
   const system = readNullable(at(5, 'system'), (name) => readEnum(name, MODELLED_RAFT_SYSTEMS));
   const input = { ...createExperimentInput(at(0, 'question').value ?? null), ...(system && { system }) };
   const values = readExperimentFieldValues(input.question, at(1, 'fields'));
-  const { columns, question } = planForPage({ ...input, values });
+  const { columns, question } = planCappedExperiment({ ...input, values });
   const trial = readNullable(at(2, 'dot'), (given) => {
     const parts = readTuple(given, 'a dot', 2);
     return {

@@ -24,7 +24,7 @@ import {
   experimentFromLessonCard,
   DEFAULT_EXPERIMENT_ID,
   isExperimentHash,
-  planForPage,
+  planCappedExperiment,
   parseExperimentHash,
 } from '../../../session/experiments/experimentInput.ts';
 import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
@@ -57,7 +57,7 @@ export interface ExperimentState {
 }
 
 function initialState(input: ExperimentInput): Omit<ExperimentState, 'invalid'> {
-  const plan = planForPage(input);
+  const plan = planCappedExperiment(input);
   return { input, plan, ...resultOf(plan, []), count: 'waiting', tookMs: 0, played: null };
 }
 
