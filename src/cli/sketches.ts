@@ -14,7 +14,13 @@ import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
 import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import { NodeRoleChangeTracker, currentNodeRoles } from '../session/engine/nodeChanges.ts';
 import type { NodeRoleChange } from '../session/contract/dryRun.ts';
-import { type RunPreview, type ThumbnailPath, type ThumbnailArea, drawThumbnail, thumbnailSize } from '../session/facts/thumbnail.ts';
+import {
+  type RunPreview,
+  type ThumbnailSvgPath,
+  type ThumbnailVerticalBand,
+  drawThumbnail,
+  thumbnailSize,
+} from '../session/facts/thumbnail.ts';
 import { TimelineBuilder } from '../session/facts/timeline/timelineBuilder.ts';
 import { estimateStoryMinutes } from '../session/facts/story/playbackSpeed.ts';
 import type { RecordedCommand } from '../trace/command.ts';
@@ -22,15 +28,15 @@ import type { TraceEvent } from '../trace/event.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
-const whole: ThumbnailArea = { top: 0, height: thumbnailSize.height };
-const upper: ThumbnailArea = { top: 0, height: thumbnailSize.height / 2 };
-const lower: ThumbnailArea = { ...upper, top: upper.height };
+const whole: ThumbnailVerticalBand = { top: 0, height: thumbnailSize.height };
+const upper: ThumbnailVerticalBand = { top: 0, height: thumbnailSize.height / 2 };
+const lower: ThumbnailVerticalBand = { ...upper, top: upper.height };
 
 /** Creates a world whose events are recorded, and a function that draws its thumbnail after the run. */
 function createRecordedWorld(
   setup: RunSetup,
   commands: readonly RecordedCommand[] = [],
-): { world: ScenarioRunEnvironment; sketch: (place: ThumbnailArea) => ThumbnailPath[] } {
+): { world: ScenarioRunEnvironment; sketch: (place: ThumbnailVerticalBand) => ThumbnailSvgPath[] } {
   const events: TraceEvent[] = [];
   const changes: NodeRoleChange[] = [];
   const world = createSameThreadSimulation(setup, { commands });
@@ -41,7 +47,7 @@ function createRecordedWorld(
     events.push(event);
     changes.push(...watch.changesAfter(event));
   });
-  const sketch = (place: ThumbnailArea): ThumbnailPath[] => {
+  const sketch = (place: ThumbnailVerticalBand): ThumbnailSvgPath[] => {
     const timeline = new TimelineBuilder().update({ events, changes, setup, frame: { nodes: simulation.observed } });
     return drawThumbnail(timeline, timeline.axis === 'time' ? simulation.now : simulation.eventCount, place);
   };

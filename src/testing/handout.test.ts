@@ -6,7 +6,7 @@ import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
-import { printedLogsAt } from '../session/facts/handout.ts';
+import { handoutLogsAt } from '../session/facts/handout.ts';
 
 it('the logs on paper are those on the disks, all along a run', () => {
   for (const id of ['figure-8-overwritten', 'crash-before-fsync', 'partition-minority', 'add-node']) {
@@ -20,7 +20,7 @@ it('the logs on paper are those on the disks, all along a run', () => {
     });
     runToCompletion(runScenarioResumable(scenario, world, englishScenarioReasonFormatter));
     for (let until = 1; until <= events.length; until += 7) {
-      const made = printedLogsAt({ events, changes: [], setup: scenario.setup }, until);
+      const made = handoutLogsAt({ events, changes: [], setup: scenario.setup }, until);
       expect(
         made?.map(({ node, entries }) => `${node}: ${entries.map(({ term }) => term).join()}`).join(' | '),
         `${id}, event ${until}`,
@@ -40,7 +40,7 @@ it('an entry that another one replaced is not committed, though its index is (Fi
     log: terms.map((term, i) => ({ index: i + 1, term, command: null })),
   });
   const nodes = [prepared('S1', 1, 2), prepared('S2', 1, 3), prepared('S3', 1, 3)];
-  const logs = printedLogsAt({ events: [], changes: [], setup: { ...scenario.setup, cluster: { ...scenario.setup.cluster, nodes } } }, 0);
+  const logs = handoutLogsAt({ events: [], changes: [], setup: { ...scenario.setup, cluster: { ...scenario.setup.cluster, nodes } } }, 0);
   expect(logs?.map(({ entries }) => entries.map(({ committed }) => committed))).toEqual([
     [true, false],
     [true, true],

@@ -5,16 +5,16 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { challengeLessons, courseLessons } from '../scenarios/course.ts';
 import { predictClientReply } from '../session/facts/requestAttempts.ts';
-import { nodesAssumingCommit, documentTitleFacts } from '../session/facts/clusterFacts.ts';
-import { headlineFacts } from '../session/facts/headline/headlineFacts.ts';
-import { buildNodeView } from '../session/facts/stageFacts.ts';
+import { nodesAtHighestCommit, documentTitleFacts } from '../session/facts/clusterFacts.ts';
+import { clusterHeadlineFacts } from '../session/facts/headline/headlineFacts.ts';
+import { buildNodeDisplayData } from '../session/facts/stageFacts.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
 import { createPlaygroundPage } from '../session/page/playgroundPage.ts';
 import { FakeBrowser } from '../session/page/fakeBrowser.testkit.ts';
 import type { PageController } from '../session/contract/page.ts';
 import { findCommitBlocker } from '../session/facts/entryCopies.ts';
 import { findDoomedEntryBlocks } from '../session/facts/logFacts.ts';
-import { summarizeDictTable, buildDictTable } from '../session/facts/dictTable.ts';
+import { summarizeKeyValueAgreement, buildKeyValueTable } from '../session/facts/dictTable.ts';
 import { latestViolation } from '../session/facts/brokenInvariants.ts';
 import { appWords } from '../i18n/en/appWords.ts';
 import { keyValuePanelWords } from '../i18n/en/sidePanelWords.ts';
@@ -29,17 +29,17 @@ import { sampleOf } from './sweep.ts';
 function saidOn({ first, store }: PageController): string[] {
   const state = first.store.getState();
   const { frame, setup } = state;
-  const { title, detail } = buildClusterStatusHeadline(headlineFacts(frame, setup.cluster.options), latestViolation(frame), true);
-  const views = frame.nodes.map((node) => buildNodeView(frame, node, null));
+  const { title, detail } = buildClusterStatusHeadline(clusterHeadlineFacts(frame, setup.cluster.options), latestViolation(frame), true);
+  const views = frame.nodes.map((node) => buildNodeDisplayData(frame, node, null));
   return [
     ...title.map(({ text }) => plainText(text)),
     plainText(detail),
     appWords.documentTitle(documentTitleFacts({ ...store.getState(), frame })),
     ...views.flatMap((view) => [stageNodeWords.spoken(view), stageNodeWords.doing(view.doing, frame.time)]),
-    logMatrixWords.committed(nodesAssumingCommit(frame)),
+    logMatrixWords.committed(nodesAtHighestCommit(frame)),
     ...(['leader', 'disks'] as const).map((view) => logMatrixWords.need(findCommitBlocker(frame, view))),
     ...findDoomedEntryBlocks(frame).map((run) => logMatrixWords.doom(run)),
-    plainText(keyValuePanelWords.summary(summarizeDictTable(buildDictTable(frame.nodes, null, frame.hidesConclusions)))),
+    plainText(keyValuePanelWords.summary(summarizeKeyValueAgreement(buildKeyValueTable(frame.nodes, null, frame.hidesConclusions)))),
     ...state.frame.requests.map((request) => JSON.stringify(predictClientReply(request, state))),
   ];
 }

@@ -1,6 +1,6 @@
 /** Defines the messages for comparing two clusters side by side: the setup dialog, the panel, and the table of metrics. */
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
-import type { ComparedMetric, SetupDifferences, MetricId, MetricValue } from '../../session/facts/comparedMetrics.ts';
+import type { ComparedMetric, SetupDifferences, ComparisonMetricId, ComparisonMetricValue } from '../../session/facts/comparedMetrics.ts';
 import type { EngineRefusalReason } from '../../session/contract/refusalReason.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { appWords } from './appWords.ts';
@@ -49,7 +49,7 @@ export const clusterComparisonWords = {
       refusals: { label: 'Appends refused', title: 'AppendEntries that a follower refused' },
       rollbacks: { label: 'Steps back', title: 'How often a leader moved a nextIndex back' },
       committed: { label: 'Entries committed', title: 'The highest index that was ever committed' },
-    } satisfies Record<MetricId, { label: string; title: string }>,
+    } satisfies Record<ComparisonMetricId, { label: string; title: string }>,
     value: formatMetric,
     spoken: announceMetrics,
   },
@@ -84,7 +84,7 @@ function differs(names: readonly string[]): string {
   return more.length === 0 ? `Differs in ${first}.` : `Differs in ${names.length} options. With only one, it’s easier to see what it does.`;
 }
 
-function formatMetric(value: MetricValue): string {
+function formatMetric(value: ComparisonMetricValue): string {
   switch (value.kind) {
     case 'count':
       return formatWithCommas(value.count);

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../raft/notes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { testEnvelope, preVoteReply, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
-import { MAX_CONSOLE_LINES, type ConsoleLine, createConsoleReader } from '../../session/facts/console/consoleLines.ts';
-import { buildNodeFile, formatNodeFile as textOf, type NodeFile } from '../../session/facts/console/nodeFiles.ts';
+import { MAX_CONSOLE_LINES, type ConsoleLine, createConsoleLineBuilder } from '../../session/facts/console/consoleLines.ts';
+import { buildNodeStateFile, formatNodeStateFile as textOf, type NodeStateFile } from '../../session/facts/console/nodeFiles.ts';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../session/facts/frame.testkit.ts';
 import { plainText } from '../text.ts';
 import { nodeConsoleWords } from './consoleWords.ts';
 
 const read = (line: ConsoleLine): string => plainText(nodeConsoleWords.line(line.fact));
-const fileText = (file: NodeFile): string => textOf(file, nodeConsoleWords.notOnDisk);
+const fileText = (file: NodeStateFile): string => textOf(file, nodeConsoleWords.notOnDisk);
 
 const heard = (id: number, leader: string): TraceEvent =>
   traceEvent({ id, time: id * 10, notes: [note('leaderKnown', 'recognisesLeader', { leader, term: id })] });
@@ -22,7 +22,7 @@ const log = makeEntries([1, 1, 2], 0, [{ set: ['x', '3'] }, null, { delete: 'x' 
 const node = makeNodeFrame('S2', { entries: log, commitIndex: 3 });
 const textsOf = (events: readonly TraceEvent[], eventCount = events.length) =>
   (
-    createConsoleReader()
+    createConsoleLineBuilder()
       .read(events, makeFrame([node], { eventCount }))
       .get('S2') ?? []
   ).map(read);
@@ -166,7 +166,7 @@ describe('a console of the whole of Raft', () => {
 describe('reading on', () => {
   it('gives what reading everything at once gives', () => {
     const events = [heard(1, 'S3'), campaign(2), heard(3, 'S1'), command(4, 'crash'), command(5, 'restart'), heard(6, 'S1')];
-    const reader = createConsoleReader();
+    const reader = createConsoleLineBuilder();
     for (const count of [0, 1, 2, 4, 6]) {
       const bySteps = reader.read(events, makeFrame([node], { eventCount: count })).get('S2') ?? [];
       expect(bySteps.map(read)).toEqual(textsOf(events, count));
@@ -174,7 +174,7 @@ describe('reading on', () => {
   });
 
   it('goes back with the cursor, and forgets another branch', () => {
-    const reader = createConsoleReader();
+    const reader = createConsoleLineBuilder();
     const readTo = (events: readonly TraceEvent[], eventCount: number) =>
       (reader.read(events, makeFrame([node], { eventCount })).get('S2') ?? []).map(read);
     const events = [heard(1, 'S3'), campaign(2)];
@@ -188,7 +188,7 @@ describe('reading on', () => {
   });
 
   it('says where its window begins in the middle of a run, and who led then', () => {
-    const quiet = createConsoleReader();
+    const quiet = createConsoleLineBuilder();
     const nodes = [{ ...node, leaderId: 'S3' }, makeNodeFrame('S1', { leaderId: null })];
     const texts = (events: readonly TraceEvent[], id: string, eventCount = 99) =>
       (quiet.read(events, makeFrame(nodes, { eventCount })).get(id) ?? []).map(read);
@@ -206,7 +206,7 @@ describe('reading on', () => {
       ]
     `);
     const again =
-      createConsoleReader()
+      createConsoleLineBuilder()
         .read([campaign(51)], makeFrame(nodes, { eventCount: 51 }))
         .get('S2') ?? [];
     expect(again.map(read)).toMatchInlineSnapshot(`
@@ -219,12 +219,12 @@ describe('reading on', () => {
   });
 
   it('keeps a quiet console’s array, and only the newest lines', () => {
-    const reader = createConsoleReader();
+    const reader = createConsoleLineBuilder();
     const other = traceEvent({ id: 2, node: 'S1', notes: [note('leaderKnown', 'recognisesLeader', { leader: 'S1', term: 1 })] });
     const first = reader.read([heard(1, 'S3')], makeFrame([node], { eventCount: 1 })).get('S2');
     // The window's events are the same objects from frame to frame.
     const events = [heard(1, 'S3'), other];
-    const again = createConsoleReader();
+    const again = createConsoleLineBuilder();
     const before = again.read(events, makeFrame([node], { eventCount: 1 })).get('S2');
     expect(again.read(events, makeFrame([node], { eventCount: 2 })).get('S2')).toBe(before);
     expect(first).toHaveLength(1);
@@ -237,14 +237,14 @@ describe('reading on', () => {
 
 describe('a node’s files', () => {
   it('part what is on disk from what a crash would take', () => {
-    const file = buildNodeFile({ ...node, durableIndex: 2 }, '.log');
+    const file = buildNodeStateFile({ ...node, durableIndex: 2 }, '.log');
     expect(file.durable).toEqual(['{"index":1,"term":1,"command":{"set":["x","3"]}}', '{"index":2,"term":1,"command":null}']);
     expect(file.volatile).toEqual(['{"index":3,"term":2,"command":{"delete":"x"}}']);
     expect(fileText(file)).toBe([...file.durable, nodeConsoleWords.notOnDisk, ...file.volatile, ''].join('\n'));
   });
 
   it('count from the snapshot', () => {
-    const file = buildNodeFile(makeNodeFrame('S2', { snapshotIndex: 12, entries: makeEntries([1, 2], 12), durableIndex: 13 }), '.log');
+    const file = buildNodeStateFile(makeNodeFrame('S2', { snapshotIndex: 12, entries: makeEntries([1, 2], 12), durableIndex: 13 }), '.log');
     expect([file.durable.length, file.volatile.length]).toEqual([1, 1]);
     expect(file.remark).toEqual({ kind: 'snapshot', upTo: 12 });
     expect(nodeConsoleWords.remark({ kind: 'snapshot', upTo: 12 })).toMatchInlineSnapshot(`"Entries up to 12 are in the snapshot."`);
@@ -252,10 +252,10 @@ describe('a node’s files', () => {
 
   it('show a new term in memory beside the old one on disk', () => {
     const campaigning = makeNodeFrame('S2', { currentTerm: 5, votedFor: 'S2', diskTerm: 4, diskVotedFor: 'S1' });
-    const file = buildNodeFile(campaigning, '.storage');
+    const file = buildNodeStateFile(campaigning, '.storage');
     expect(file.durable).toEqual(['{"currentTerm":4,"votedFor":"S1"}']);
     expect(file.volatile).toEqual(['{"currentTerm":5,"votedFor":"S2"}']);
-    expect(buildNodeFile({ ...campaigning, status: 'down' }, '.storage').volatile).toEqual([]);
+    expect(buildNodeStateFile({ ...campaigning, status: 'down' }, '.storage').volatile).toEqual([]);
   });
 
   it('are JSON for the dict, whatever its keys', () => {
@@ -263,9 +263,9 @@ describe('a node’s files', () => {
       ['a"b', '</script>'],
       ['list', ['1', '2']],
     ]);
-    const text = fileText(buildNodeFile({ ...node, dict }, '.state_machine'));
+    const text = fileText(buildNodeStateFile({ ...node, dict }, '.state_machine'));
     expect(JSON.parse(text)).toEqual({ 'a"b': '</script>', list: ['1', '2'] });
-    expect(JSON.parse(fileText(buildNodeFile({ ...node, dict: new Map() }, '.state_machine')))).toEqual({});
-    expect(buildNodeFile({ ...node, status: 'down' }, '.state_machine')).toMatchObject({ volatile: [], durable: [] });
+    expect(JSON.parse(fileText(buildNodeStateFile({ ...node, dict: new Map() }, '.state_machine')))).toEqual({});
+    expect(buildNodeStateFile({ ...node, status: 'down' }, '.state_machine')).toMatchObject({ volatile: [], durable: [] });
   });
 });

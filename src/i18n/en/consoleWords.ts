@@ -3,8 +3,8 @@
 import type { Note } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
-import type { ConsoleFact } from '../../session/facts/console/consoleLines.ts';
-import type { NodeFileRemark, NodeFile } from '../../session/facts/console/nodeFiles.ts';
+import type { ConsoleLineFact } from '../../session/facts/console/consoleLines.ts';
+import type { NodeStateFileRemark, NodeStateFile } from '../../session/facts/console/nodeFiles.ts';
 import { say, type RichText } from '../text.ts';
 import { formatLogEntryCommand } from './commandWords.ts';
 import {
@@ -57,7 +57,7 @@ export const nodeConsoleWords = {
 /** Commands on a console line are truncated to this many characters. */
 const MAX_COMMAND_LENGTH = 120;
 
-const processLines: Record<Extract<ConsoleFact, { kind: 'process' }>['did'], string> = {
+const processLines: Record<Extract<ConsoleLineFact, { kind: 'process' }>['did'], string> = {
   crashes: 'Crashed',
   restarts: 'Started from disk, as follower',
   isAdded: 'Started with an empty disk',
@@ -65,13 +65,13 @@ const processLines: Record<Extract<ConsoleFact, { kind: 'process' }>['did'], str
   resumes: 'Resumed',
 };
 
-const electionCauses: Record<Extract<ConsoleFact, { kind: 'election' }>['because'], string> = {
+const electionCauses: Record<Extract<ConsoleLineFact, { kind: 'election' }>['because'], string> = {
   timeout: 'Election timeout',
   preVote: 'Pre-vote won',
   transfer: 'Told to take over',
 };
 
-function line(fact: ConsoleFact): RichText {
+function line(fact: ConsoleLineFact): RichText {
   switch (fact.kind) {
     case 'leader':
       return say`Leader is now: ${fact.leader === null ? 'None' : node(fact.leader)}`;
@@ -91,14 +91,14 @@ function line(fact: ConsoleFact): RichText {
 }
 
 /** Formats the line for appended or applied entries: `Appended 16–18: set x=9, set z=1, …`. */
-function entriesLine({ did, from, to, commands, more }: Extract<ConsoleFact, { kind: 'entries' }>): RichText {
+function entriesLine({ did, from, to, commands, more }: Extract<ConsoleLineFact, { kind: 'entries' }>): RichText {
   const which = `${did === 'append' ? 'Appended' : 'Applied'} ${formatIndexRange(from, to)}`;
   if (commands.length === 0) return [which];
   return say`${which}: ${commands.map((command) => truncateText(formatLogEntryCommand(command), MAX_COMMAND_LENGTH)).join(', ')}${more ? ', …' : ''}`;
 }
 
 /** Explains why a node's file is empty, or which state is kept outside it. */
-function remark(fact: NodeFileRemark): string {
+function remark(fact: NodeStateFileRemark): string {
   switch (fact.kind) {
     case 'snapshot':
       return `Entries up to ${fact.upTo} are in the snapshot.`;
@@ -111,7 +111,7 @@ function remark(fact: NodeFileRemark): string {
   }
 }
 
-function durability({ name, volatile }: NodeFile): string {
+function durability({ name, volatile }: NodeStateFile): string {
   if (name === '.state_machine') return 'The dictionary is only in memory. The node builds it from its committed entries.';
   return volatile.length === 0
     ? 'The whole file is on disk, so it survives a crash.'

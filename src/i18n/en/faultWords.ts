@@ -3,7 +3,7 @@
 import type { NodeId } from '../../raft/types.ts';
 import type { AutopilotFaultRate } from '../../session/contract/pageState.ts';
 import type { InvariantsSummary } from '../../session/facts/invariantsPill.ts';
-import type { PartitionShapeError, PartitionShape } from '../../session/facts/partitionShapes.ts';
+import type { PartitionPresetError, PartitionPreset } from '../../session/facts/partitionShapes.ts';
 import { pluralize } from './nouns.ts';
 
 // Labels of the controls for crashes, the autopilot, partitions, and network and disk settings.
@@ -55,7 +55,7 @@ export const faultInjectionWords = {
       ring: 'Ring',
       bridge: 'Bridge',
       deafLeader: 'Deaf leader',
-    } satisfies Record<PartitionShape, string>,
+    } satisfies Record<PartitionPreset, string>,
     /** Describes each partition shape, in words that hold for any cluster size. */
     shapeDoes: {
       halves: 'Two sides that can’t reach each other, with the leader on the first',
@@ -64,12 +64,12 @@ export const faultInjectionWords = {
       ring: 'Each node reaches only its two neighbours',
       bridge: 'Two sides, and one node that reaches both',
       deafLeader: 'Every node hears the leader, but the leader hears none of them',
-    } satisfies Record<PartitionShape, string>,
+    } satisfies Record<PartitionPreset, string>,
     noShape: {
       nobodyLeads: 'no node leads now',
       tooFew: 'too few nodes',
       sameAsHalves: 'same as halves here',
-    } satisfies Record<PartitionShapeError | 'sameAsHalves', string>,
+    } satisfies Record<PartitionPresetError | 'sameAsHalves', string>,
     healAll: 'Heal all',
     noneCut: 'no link is cut',
     title: 'Partition',

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
 import type { Configuration } from '../../raft/types.ts';
-import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
+import { clusterHeadlineFacts } from '../../session/facts/headline/headlineFacts.ts';
 import { makeProgress } from '../../session/facts/why/manualCluster.testkit.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from '../../session/facts/frame.testkit.ts';
-import { violationBeforeCursor } from '../../session/facts/brokenInvariants.ts';
+import { latestViolationBeforeCursor } from '../../session/facts/brokenInvariants.ts';
 import type { Envelope } from '../../trace/event.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
 import { buildClusterStatusHeadline as sentences } from './headline.ts';
 
-const headline = (frame: Frame) => sentences(headlineFacts(frame, defaultRaftOptions), violationBeforeCursor(frame));
+const headline = (frame: Frame) => sentences(clusterHeadlineFacts(frame, defaultRaftOptions), latestViolationBeforeCursor(frame));
 
 const config = makeVoterConfig(5);
 
@@ -194,7 +194,7 @@ describe('with a leader', () => {
     const config = members(['S1', 'S2', 'S3', 'S5']);
     const S4 = { role: 'candidate', currentTerm: 7, votes: { S4: true } } as const;
     const frame = makeFrame(five({ S5: leader, S4 }).nodes.map((node) => (node.id === 'S4' ? node : { ...node, config })));
-    const { detail } = sentences(headlineFacts(frame, { ...defaultRaftOptions, checkQuorum: true }));
+    const { detail } = sentences(clusterHeadlineFacts(frame, { ...defaultRaftOptions, checkQuorum: true }));
     expect(plainText(detail)).toMatchInlineSnapshot(`"All running members have the committed log, up to entry 2."`);
     expect(text(frame)).toContain('S4’s higher term will make S5 step down.');
   });

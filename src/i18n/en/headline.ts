@@ -3,20 +3,25 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type {
   UnavailableNodes,
   CandidateFacts,
-  LeaderChallenge,
+  HigherTermChallenge,
   PredictedStepDown,
   ElectionTally,
 } from '../../session/facts/headline/electionFacts.ts';
-import type { ElectionDetail, HeadlineFacts, LeaderClaim, NoElectionDetail } from '../../session/facts/headline/headlineFacts.ts';
 import type {
-  LeaderDetail,
-  LeaderActivity,
+  ElectionHeadlineDetail,
+  ClusterHeadlineFacts,
+  LeaderClaim,
+  NoLeaderHeadlineDetail,
+} from '../../session/facts/headline/headlineFacts.ts';
+import type {
+  LeaderHeadlineDetail,
+  OngoingLeaderOperation,
   ReplicationStatus,
   StaleLeaderFacts,
   LastWriteStatus,
   SnapshotTransferStatus,
 } from '../../session/facts/headline/leaderFacts.ts';
-import type { LeaderBlockReason } from '../../session/facts/whoLeads.ts';
+import type { LeaderCannotCommitReason } from '../../session/facts/whoLeads.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
 import {
@@ -59,7 +64,7 @@ const MAX_NAMED_CANDIDATES = 3;
  * @param log the status of the latest write; if given, the detail names that write instead of log indexes
  */
 export function buildClusterStatusHeadline(
-  facts: HeadlineFacts,
+  facts: ClusterHeadlineFacts,
   broken: Violation | null = null,
   waits = false,
   log: LastWriteStatus | null = null,
@@ -69,7 +74,7 @@ export function buildClusterStatusHeadline(
   return { title: [...title, sentence(say`${broken.property} was violated at event ${broken.event}.`, null, 'bad')], detail };
 }
 
-function describeMoment(facts: HeadlineFacts, waits: boolean, log: LastWriteStatus | null): ClusterStatusHeadline {
+function describeMoment(facts: ClusterHeadlineFacts, waits: boolean, log: LastWriteStatus | null): ClusterStatusHeadline {
   switch (facts.kind) {
     case 'starting':
       return { title: [sentence(say`Starting the nodes.`)], detail: [] };
@@ -138,7 +143,7 @@ function firstCampaign({ node: first, term: next, voters, preVote }: HeadlineOf<
   return say`Then ${node(first)} asks for votes in ${term(next)}.`;
 }
 
-type HeadlineOf<K extends HeadlineFacts['kind']> = Extract<HeadlineFacts, { kind: K }>;
+type HeadlineOf<K extends ClusterHeadlineFacts['kind']> = Extract<ClusterHeadlineFacts, { kind: K }>;
 
 function sentence(text: RichText, inTerm: Term | null = null, tone: HeadlineTitleSentence['tone'] = 'strong'): HeadlineTitleSentence {
   return { text, term: inTerm === 0 ? null : inTerm, tone };
@@ -148,7 +153,7 @@ function noLeaderTitle(inTerm: Term): HeadlineTitleSentence {
   return inTerm === 0 ? sentence(say`No node leads yet.`) : sentence(say`No node leads ${term(inTerm)}.`, inTerm);
 }
 
-const blockedClauses: Readonly<Record<LeaderBlockReason, string>> = {
+const blockedClauses: Readonly<Record<LeaderCannotCommitReason, string>> = {
   paused: ', but is paused',
   reach: ', but can’t reach a majority',
   terms: ', but can’t commit',
@@ -185,7 +190,7 @@ function staleLeaderTitle({ node: old, term: led, commits = false }: LeaderClaim
   return sentence(commits ? say`${node(old)} leads ${term(led)}.` : say`${node(old)} still thinks it leads ${term(led)}.`, led);
 }
 
-function challengeTitle(challenge: LeaderChallenge): HeadlineTitleSentence {
+function challengeTitle(challenge: HigherTermChallenge): HeadlineTitleSentence {
   switch (challenge.kind) {
     case 'hopeless': {
       const { candidates } = challenge;
@@ -241,7 +246,7 @@ function preVoteTitle({ askers, promised }: HeadlineOf<'asking'>): RichText {
   return say`${nodes(askers)} asks whether it could win. So far it would get ${describeQuorumTally(promised, 'votes')}.`;
 }
 
-function taskTitle(task: LeaderActivity): RichText {
+function taskTitle(task: OngoingLeaderOperation): RichText {
   switch (task.kind) {
     case 'transfer':
       return say`It hands over to ${node(task.target)}.`;
@@ -256,7 +261,7 @@ function taskTitle(task: LeaderActivity): RichText {
   }
 }
 
-function leaderDetail(detail: LeaderDetail, leader: NodeId, log: LastWriteStatus | null): RichText {
+function leaderDetail(detail: LeaderHeadlineDetail, leader: NodeId, log: LastWriteStatus | null): RichText {
   switch (detail.kind) {
     case 'deposed':
       return deposed(detail);
@@ -285,7 +290,7 @@ function deposed({ leader, by, behindCut }: PredictedStepDown): RichText {
   return behindCut === null ? end : say`${node(by)} reaches ${fewPeers(behindCut)}. When the cut heals, ${end}`;
 }
 
-function noMajority({ leader, peers, short, checkQuorum, next }: Extract<LeaderDetail, { kind: 'noMajority' }>): RichText {
+function noMajority({ leader, peers, short, checkQuorum, next }: Extract<LeaderHeadlineDetail, { kind: 'noMajority' }>): RichText {
   const halves = joinTexts(
     short.map(({ name, voters }) => say`the ${name} ${nodes(voters)}`),
     ' nor of ',
@@ -320,7 +325,7 @@ function whyStaleLeaderIsHarmless(old: Exclude<StaleLeaderFacts, { readonly beca
   }
 }
 
-function taskDetail(task: LeaderActivity, leader: NodeId): RichText {
+function taskDetail(task: OngoingLeaderOperation, leader: NodeId): RichText {
   switch (task.kind) {
     case 'transfer': {
       const state = task.told ? 'has everything and was told to start an election' : 'first gets the entries it’s missing';
@@ -381,7 +386,7 @@ function logState(log: ReplicationStatus): RichText {
   }
 }
 
-function electionDetail({ next, absent, hopeless, replaced }: ElectionDetail, split: boolean, needed: number): RichText {
+function electionDetail({ next, absent, hopeless, replaced }: ElectionHeadlineDetail, split: boolean, needed: number): RichText {
   if (split) {
     const again = say`No candidate can get ${votes(needed)}.`;
     return next === null ? again : say`${again} ${node(next)} will time out first and try again.`;
@@ -392,7 +397,7 @@ function electionDetail({ next, absent, hopeless, replaced }: ElectionDetail, sp
   return sentences.length > 0 ? sentences : say`A node votes once a term, and only if the candidate’s log is at least as new as its own.`;
 }
 
-function noElectionDetail(detail: NoElectionDetail): RichText {
+function noElectionDetail(detail: NoLeaderHeadlineDetail): RichText {
   if (detail.kind === 'manual') {
     const { inFlight, recorded } = detail;
     if (recorded) return say`The rest of this run is recorded.`;

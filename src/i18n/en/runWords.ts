@@ -4,7 +4,7 @@ import type { NodeId, RaftOptions } from '../../raft/types.ts';
 import type { RefusalOrErrorMessage } from '../../session/contract/refusalReason.ts';
 import type { ActiveConfiguration } from '../../session/facts/members/memberFacts.ts';
 import type { ConfigChangeEffects, ConfigChangePlan } from '../../session/facts/members/configChangePlan.ts';
-import type { OptionDescriptor } from '../../session/facts/optionTable.ts';
+import type { ClusterOptionDescriptor } from '../../session/facts/optionTable.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
 import { pluralize, capitalize, describeClusterConfig, countWithNoun, spellNumber, node, nodes } from './nouns.ts';
 import { formatFailureReason, describeRequestRefusal } from './refusals.ts';
@@ -152,7 +152,7 @@ export const raftOptionWords = {
       label: 'Clock drift bound',
       sentence: 'How far apart the nodes’ clocks may run. A leader’s lease for reads ends earlier by this share.',
     },
-  } satisfies Record<OptionDescriptor['key'], { label: string; sentence: string }>,
+  } satisfies Record<ClusterOptionDescriptor['key'], { label: string; sentence: string }>,
   choices,
   /** Labels for a numeric option that is set to null. */
   none,
@@ -162,7 +162,7 @@ export const raftOptionWords = {
 };
 
 /** Formats an option's value: `on`, `8 entries`, `never`, `one by one`, `10 %`. */
-function optionValue(entry: OptionDescriptor, values: RaftOptions): string {
+function optionValue(entry: ClusterOptionDescriptor, values: RaftOptions): string {
   switch (entry.kind) {
     case 'switch':
       return values[entry.key] ? 'on' : 'off';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { TestPage } from '../../session/engine/page.testkit.ts';
-import { headlineFacts } from '../../session/facts/headline/headlineFacts.ts';
+import { clusterHeadlineFacts } from '../../session/facts/headline/headlineFacts.ts';
 import { lastWriteStatus } from '../../session/facts/headline/leaderFacts.ts';
 import { explainEntry } from '../../session/facts/why/whyEntry.ts';
-import { questionKeyOf, explainNode } from '../../session/facts/why/whyNode.ts';
-import { suggestQuestion, suggestActions } from '../../session/facts/suggestions.ts';
+import { whyQuestionKeyOf, explainNode } from '../../session/facts/why/whyNode.ts';
+import { suggestWhyQuestion, suggestActions } from '../../session/facts/suggestions.ts';
 import { sweep } from '../../testing/sweep.ts';
 import { defaultDisk, defaultNetwork, defaultRaftOptions, freshCluster } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
@@ -61,8 +61,13 @@ class Reader {
 
   get words(): string {
     const { frame } = this.page.state;
-    const { title, detail } = buildClusterStatusHeadline(headlineFacts(frame, defaultRaftOptions), null, false, lastWriteStatus(frame));
-    const question = suggestQuestion(frame);
+    const { title, detail } = buildClusterStatusHeadline(
+      clusterHeadlineFacts(frame, defaultRaftOptions),
+      null,
+      false,
+      lastWriteStatus(frame),
+    );
+    const question = suggestWhyQuestion(frame);
     return spaced(
       [
         ...title.map(({ text }) => plainText(text)),
@@ -122,12 +127,12 @@ it('offers only questions that the inspector answers', async () => {
       for (let ms = 0; ms < 300 * seed; ms += 15) {
         await reader.waits(15);
         const { frame, events } = reader.page.state;
-        const question = suggestQuestion(frame);
+        const question = suggestWhyQuestion(frame);
         if (question === null) continue;
         const { about, kind } = question;
         const node = reader.page.node(about.node);
         const answers = about.kind === 'node' ? explainNode(frame, events, node) : [explainEntry(frame, events, node, about.index)];
-        expect(answers.map((why) => (why === null ? null : questionKeyOf(why)))).toContain(kind);
+        expect(answers.map((why) => (why === null ? null : whyQuestionKeyOf(why)))).toContain(kind);
         seen.add(kind);
       }
     }

@@ -2,8 +2,8 @@
 // actions. It also holds the text of the printed handout.
 
 import type { DictValue, LogIndex, NodeId, Role } from '../../raft/types.ts';
-import { type DictColumn, type DictSummary, formatDictValue } from '../../session/facts/dictTable.ts';
-import type { SuggestedQuestion, SuggestedAction } from '../../session/facts/suggestions.ts';
+import { type NodeKeyValueColumn, type KeyValueAgreement, formatDictValue } from '../../session/facts/dictTable.ts';
+import type { SuggestedWhyQuestion, SuggestedAction } from '../../session/facts/suggestions.ts';
 import { say, type RichText } from '../text.ts';
 import { pluralize, formatKeyValueWrite, truncateText, nodes, formatTimelinePosition, roleWord } from './nouns.ts';
 
@@ -26,7 +26,7 @@ export const keyValuePanelWords = {
 };
 
 /** Returns the line above the table, which says whether the nodes agree, are behind, or have different data. */
-function summary(fact: DictSummary): RichText {
+function summary(fact: KeyValueAgreement): RichText {
   switch (fact.kind) {
     case 'nothing':
       return [];
@@ -43,7 +43,7 @@ function summary(fact: DictSummary): RichText {
  * Returns the footer of a node's column: how far the node is behind, or why its data is missing or wrong. `restored` is the last
  * index of a snapshot that it has just restored, or null.
  */
-function columnFooter(column: Pick<DictColumn, 'down' | 'wrong' | 'behind'>, restored: LogIndex | null): string {
+function columnFooter(column: Pick<NodeKeyValueColumn, 'down' | 'wrong' | 'behind'>, restored: LogIndex | null): string {
   if (column.down) return 'memory lost';
   if (column.wrong) return 'differs';
   const behind = column.behind > 0 ? `${column.behind} behind` : '';
@@ -130,7 +130,7 @@ function suggestionLabel(what: SuggestedAction): string {
   }
 }
 
-function question({ kind, about: { node }, hopeless = false, write }: SuggestedQuestion): string {
+function question({ kind, about: { node }, hopeless = false, write }: SuggestedWhyQuestion): string {
   const entry = write === undefined ? 'this entry' : formatKeyValueWrite(write);
   return {
     thinksItLeads: `Why does ${node} still think it leads?`,

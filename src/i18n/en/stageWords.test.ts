@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
-import { messageLabelFacts, buildNodeView } from '../../session/facts/stageFacts.ts';
+import { messageLabelFacts, buildNodeDisplayData } from '../../session/facts/stageFacts.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
-import type { ClientView } from '../../session/facts/clientFacts.ts';
+import type { AutoClientDisplayData } from '../../session/facts/clientFacts.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from '../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import {
@@ -20,7 +20,7 @@ describe('a node', () => {
   const config = makeVoterConfig(5);
   const told = (is: Partial<NodeFrame>, others: readonly NodeFrame[] = [], now = 0) => {
     const node = makeNodeFrame('S1', { config, ...is });
-    const view = buildNodeView(makeFrame([node, ...others]), node, null);
+    const view = buildNodeDisplayData(makeFrame([node, ...others]), node, null);
     return [stageWords.node.role(view), stageWords.node.doing(view.doing, now)];
   };
 
@@ -88,7 +88,7 @@ describe('a node', () => {
     );
     const view = (at: number, is: Partial<NodeFrame> = {}) => {
       const node = { ...(nodes[at] ?? makeNodeFrame('S1')), ...is };
-      return buildNodeView(makeFrame(nodes.with(at, node)), node, null);
+      return buildNodeDisplayData(makeFrame(nodes.with(at, node)), node, null);
     };
     expect(nodes.map((_, at) => stageWords.node.role(view(at)))).toEqual(['leader', 'leaving', 'learner', 'joining', 'outside']);
     expect(stageWords.node.role(view(1, { role: 'candidate' }))).toBe('candidate, leaving');
@@ -116,7 +116,7 @@ describe('a node', () => {
 
   it('is said aloud', () => {
     const node = makeNodeFrame('S2', { currentTerm: 2, config, entries: makeEntries([1, 1, 2]) });
-    expect(stageWords.node.spoken(buildNodeView(makeFrame([node]), node, null))).toMatchInlineSnapshot(
+    expect(stageWords.node.spoken(buildNodeDisplayData(makeFrame([node]), node, null))).toMatchInlineSnapshot(
       `"S2, follower, term 2, log up to 3"`,
     );
     expect([true, false, null].map((granted) => stageWords.node.answer('S3', granted, true))).toMatchInlineSnapshot(`
@@ -241,7 +241,7 @@ describe('a client that acts by itself', () => {
     requests: [],
     attempts: 1,
   } as const;
-  const view = (doing: ClientView['doing'], is: Partial<ClientView> = {}): ClientView => ({
+  const view = (doing: AutoClientDisplayData['doing'], is: Partial<AutoClientDisplayData> = {}): AutoClientDisplayData => ({
     id: 'c1',
     operation,
     asking: null,
@@ -250,7 +250,7 @@ describe('a client that acts by itself', () => {
     journey: null,
     ...is,
   });
-  const told = (doing: ClientView['doing'], is: Partial<ClientView> = {}) => stageWords.client.doing(view(doing, is));
+  const told = (doing: AutoClientDisplayData['doing'], is: Partial<AutoClientDisplayData> = {}) => stageWords.client.doing(view(doing, is));
 
   it('says what it does', () => {
     expect(told({ kind: 'asks', node: 'S2', attempt: 1, redirected: false })).toBe('asks S2');

@@ -3,10 +3,10 @@
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { InstallSnapshot, Message } from '../../raft/messages.ts';
 import type { ClientId, NodeId } from '../../raft/types.ts';
-import type { ClientActivity, ClientView } from '../../session/facts/clientFacts.ts';
+import type { AutoClientActivity, AutoClientDisplayData } from '../../session/facts/clientFacts.ts';
 import type { VoteCount } from '../../session/facts/entryCopies.ts';
-import { type LegendMark, messageKind } from '../../session/facts/messageKind.ts';
-import type { MessageDetail, NodeActivity, NodeAppearance, NodeView } from '../../session/facts/stageFacts.ts';
+import { type MessageLegendSymbol, messageKind } from '../../session/facts/messageKind.ts';
+import type { MessageLabelDetail, NodeStatusLabelActivity, NodeAppearance, NodeDisplayData } from '../../session/facts/stageFacts.ts';
 import type { Envelope, RequestRecord } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import { formatClientRequest, formatClientRequestShort as askedFor, formatOperationResultShort } from './clientWords.ts';
@@ -17,9 +17,9 @@ export const stageNodeWords = {
   role,
   doing: describeActivity,
   /** Describes a node for screen readers. */
-  spoken: (view: NodeView) => `${view.id}, ${role(view)}, term ${view.term}, log up to ${view.lastIndex}`,
+  spoken: (view: NodeDisplayData) => `${view.id}, ${role(view)}, term ${view.term}, log up to ${view.lastIndex}`,
   /** Returns a node's name and role, for places with room for nothing more. */
-  title: (view: NodeView) => `${view.id}, ${role(view)}`,
+  title: (view: NodeDisplayData) => `${view.id}, ${role(view)}`,
   answer,
   half: { joining: 'votes in the new half only', leaving: 'votes in the old half only' },
   restart: 'Restart',
@@ -41,7 +41,7 @@ const forms: Record<Exclude<NodeAppearance, 'crashed'>, string> = {
  * Returns a node's role label. For a non-voter, the membership status replaces "follower" or "learner", and is appended to any
  * other role.
  */
-function role({ form, membership, paused, stopped, clockRate, slow }: NodeView): string {
+function role({ form, membership, paused, stopped, clockRate, slow }: NodeDisplayData): string {
   if (form === 'crashed') return stopped ? 'stopped' : 'crashed';
   const told = form === 'follower' || form === 'learner';
   const plain = membership === 'voter' || membership === form;
@@ -56,7 +56,7 @@ function rateText(rate: number): string {
 }
 
 /** Describes what a node is doing at virtual time `now`, for the line below its name. `plain` selects the wording for beginners. */
-function describeActivity(what: NodeActivity, now: VirtualMs, plain = false): string {
+function describeActivity(what: NodeStatusLabelActivity, now: VirtualMs, plain = false): string {
   switch (what.kind) {
     case 'crashed':
       return 'disk intact';
@@ -103,7 +103,7 @@ function countdown(what: string, left: VirtualMs): string {
   return `${what} ${formatCountdown(left)}`;
 }
 
-type VotesDoing = Extract<NodeActivity, { kind: 'votes' | 'preVotes' }>;
+type VotesDoing = Extract<NodeStatusLabelActivity, { kind: 'votes' | 'preVotes' }>;
 
 /**
  * Formats a candidate's votes: `1 vote, needs 3`. In a joint configuration, counts the missing votes of each set of voters:
@@ -161,7 +161,7 @@ const stageMessages = {
     ack: 'answer',
     refusal: 'refusal',
     lost: 'lost',
-  } satisfies Record<LegendMark, string>,
+  } satisfies Record<MessageLegendSymbol, string>,
   /** Says what will happen if the user releases the dragged message. */
   drag: (outcome: { readonly kind: 'none' | 'drop' } | { readonly kind: 'delay'; readonly byMs: number }) =>
     outcome.kind === 'drop'
@@ -215,7 +215,7 @@ function entriesName(message: Message): string {
 }
 
 /** Returns the second line of a message's label. */
-function detail(fact: MessageDetail): string {
+function detail(fact: MessageLabelDetail): string {
   switch (fact.kind) {
     case 'aboutTerm':
       return `about term ${fact.term}`;
@@ -380,17 +380,17 @@ function outcome(request: RequestRecord, short: (value: string) => string, plain
   }
 }
 
-function clientLabel(view: ClientView): string {
+function clientLabel(view: AutoClientDisplayData): string {
   return `Client ${view.id}: ${[currentRequestLabel(view), describeClientActivity(view)].filter((part) => part !== '').join(', ')}`;
 }
 
 /** Formats a client's current request: `append list←c1.3`. Empty if it hasn't sent one yet. */
-function currentRequestLabel({ operation }: ClientView): string {
+function currentRequestLabel({ operation }: AutoClientDisplayData): string {
   return operation === null ? '' : askedFor(operation.asks);
 }
 
 /** Describes in a few words what a client is doing: `asks S2, try 3`. */
-function describeClientActivity({ doing: what, operation }: ClientView): string {
+function describeClientActivity({ doing: what, operation }: AutoClientDisplayData): string {
   switch (what.kind) {
     case 'begins':
       return 'begins';
@@ -416,6 +416,6 @@ function describeClientActivity({ doing: what, operation }: ClientView): string 
   }
 }
 
-function attemptSuffix({ attempt }: Extract<ClientActivity, { attempt: number }>): string {
+function attemptSuffix({ attempt }: Extract<AutoClientActivity, { attempt: number }>): string {
   return attempt > 1 ? `, try ${attempt}` : '';
 }

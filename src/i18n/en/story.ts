@@ -1,5 +1,5 @@
 /** Defines the labels of the rail that narrates a scenario beside the stage: its chapters, its navigation buttons, and its ending. */
-import type { StoryRow } from '../../session/facts/story/storyFacts.ts';
+import type { StoryOutlineRow } from '../../session/facts/story/storyFacts.ts';
 
 export const storyWords = {
   /** The prefix of the story's source line, as in `Story · Figure 8, §5.4.2`. */
@@ -17,7 +17,7 @@ export const storyWords = {
   lookAt: 'Look at',
   saw: 'What you saw',
   tryThis: 'Try this',
-  next: (row: StoryRow) => `Next: ${row.kind === 'chapter' ? row.chapter.name : `event ${row.at.event}`}`,
+  next: (row: StoryOutlineRow) => `Next: ${row.kind === 'chapter' ? row.chapter.name : `event ${row.at.event}`}`,
   goOn: 'Next: how it ends',
   ending: 'Next: what you saw',
   skip: 'Skip ahead',

@@ -8,7 +8,7 @@ import { emptyFrame } from '../../session/contract/pageState.ts';
 import { TimelineBuilder } from '../../session/facts/timeline/timelineBuilder.ts';
 import { makeNodeFrame } from '../../session/facts/frame.testkit.ts';
 import type { CommandMark, Timeline } from '../../session/facts/timeline/timelineData.ts';
-import { summarizeTimeline, tooltipFacts } from '../../session/facts/timeline/timelineDescriptions.ts';
+import { summarizeTimeline, timelineTooltipFacts } from '../../session/facts/timeline/timelineDescriptions.ts';
 import { timelineWords as words } from './timelineWords.ts';
 
 const cut = testEnvelope(requestVote(), { id: 4, sentAt: 120, deliverAt: 140, lost: 'cut' });
@@ -52,8 +52,8 @@ const change = (
   term,
   old: node === 'S1' && event === 4,
 });
-const tipOf = (...at: Parameters<typeof tooltipFacts>) => {
-  const facts = tooltipFacts(...at);
+const tipOf = (...at: Parameters<typeof timelineTooltipFacts>) => {
+  const facts = timelineTooltipFacts(...at);
   return facts === null ? null : words.tip(facts);
 };
 const summary = (of: Timeline, cursor: number) => words.summary(summarizeTimeline(of, cursor));

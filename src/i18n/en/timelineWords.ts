@@ -2,7 +2,7 @@
 
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
-import type { LaneState, TimelineSummary, TooltipFacts } from '../../session/facts/timeline/timelineDescriptions.ts';
+import type { NodeStateOnLane, TimelineSummary, TimelineTooltipFacts } from '../../session/facts/timeline/timelineDescriptions.ts';
 import type { CommandMark, TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { plainText } from '../text.ts';
@@ -62,7 +62,7 @@ export interface TimelineTooltip {
   readonly what: string;
 }
 
-function tooltip(facts: TooltipFacts): TimelineTooltip {
+function tooltip(facts: TimelineTooltipFacts): TimelineTooltip {
   const { axis } = facts;
   switch (facts.kind) {
     case 'event':
@@ -91,7 +91,7 @@ function tooltip(facts: TooltipFacts): TimelineTooltip {
   }
 }
 
-function messageTooltip({ axis, message, endEvent }: Extract<TooltipFacts, { kind: 'message' }>): TimelineTooltip {
+function messageTooltip({ axis, message, endEvent }: Extract<TimelineTooltipFacts, { kind: 'message' }>): TimelineTooltip {
   const { envelope, from, to, end } = message;
   const what = plainText(messageWithRoute(envelope));
   const left = formatTimelinePosition(axis, from);
@@ -116,7 +116,7 @@ function messageTooltip({ axis, message, endEvent }: Extract<TooltipFacts, { kin
 }
 
 /** Describes a node's state as a clause without a full stop: `S1 leads term 4`. */
-function describeLaneState(id: NodeId, state: LaneState): string {
+function describeLaneState(id: NodeId, state: NodeStateOnLane): string {
   if (state.kind === 'down') return `${id} is down`;
   if (state.kind === 'notYet') return `${id} isn’t in the cluster yet`;
   const { segment, beforeFirstElection, replaced } = state;
@@ -133,7 +133,7 @@ function describeLaneState(id: NodeId, state: LaneState): string {
 }
 
 /** Formats the interval during which the node was in this state. Empty unless the node is up. */
-function span(axis: TimelineAxis, state: LaneState): string {
+function span(axis: TimelineAxis, state: NodeStateOnLane): string {
   if (state.kind !== 'up') return '';
   const { from, to } = state.segment;
   return to === null

@@ -6,7 +6,7 @@ import type { Configuration } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode } from '../../trace/event.ts';
 import { NODES_MAX } from '../../trace/inputLimits.ts';
-import type { LeadershipInput, NodeWithRole } from '../facts/whoLeads.ts';
+import type { LeaderDetectionInput, NodeWithRole } from '../facts/whoLeads.ts';
 
 /** Placeholder for a node that is down, whose configuration is never consulted. */
 const NO_CONFIG: Configuration = { voters: [], votersOutgoing: [], learners: [] };
@@ -16,7 +16,7 @@ export function leaderDetectionInputOf({
   observed,
   conditions,
   setup,
-}: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LeadershipInput {
+}: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LeaderDetectionInput {
   const quorumSizes = quorumSizesFor(setup.cluster.bugs);
   return { nodes: observed.map(toLeadershipNode), cuts: conditions.cuts, ...(quorumSizes === null ? null : { enough: quorumSizes }) };
 }

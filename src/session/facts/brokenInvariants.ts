@@ -31,7 +31,7 @@ export function latestViolation({ invariants }: Pick<Frame, 'invariants'>): Viol
 }
 
 /** Like `latestViolation`, but returns null if the violation happened in the event at the cursor, which the page shows elsewhere. */
-export function violationBeforeCursor(frame: Pick<Frame, 'invariants' | 'eventCount'>): Violation | null {
+export function latestViolationBeforeCursor(frame: Pick<Frame, 'invariants' | 'eventCount'>): Violation | null {
   const latest = latestViolation(frame);
   return latest?.event === frame.eventCount ? null : latest;
 }

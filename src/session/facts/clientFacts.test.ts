@@ -3,7 +3,7 @@ import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import { type ClientActor, type ClientOperation, type ClientStep, defaultClient } from '../../trace/client.ts';
 import type { RequestState, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { autoClientRequestIds } from '../contract/clientOperations.ts';
-import { buildClientViews } from './clientFacts.ts';
+import { buildAutoClientDisplays } from './clientFacts.ts';
 import { makeFrame } from './frame.testkit.ts';
 
 const asks = { op: 'propose', command: { append: ['list', 'c1.3'], client: 'c1', seq: 3 } } as const;
@@ -67,7 +67,7 @@ function view(client: Partial<ClientActor>, at: Partial<ClientOperation> = {}, r
     operations: { first: 7, list: [operation(at)] },
     requests,
   });
-  return buildClientViews(frame, events)[0];
+  return buildAutoClientDisplays(frame, events)[0];
 }
 
 describe('a client on the stage', () => {
@@ -93,7 +93,7 @@ describe('a client on the stage', () => {
     expect(view({}, { attempts: 2 }, [], events)?.doing).toEqual({ kind: 'asks', node: 'S2', attempt: 2, redirected: true });
     const later = [...events, step(3, { did: 'timesOut' })];
     const frame = makeFrame([], { eventCount: 2, clients: [actor({})], operations: { first: 7, list: [operation({ attempts: 2 })] } });
-    expect(buildClientViews(frame, later)[0]?.doing).toEqual({ kind: 'asks', node: 'S2', attempt: 2, redirected: true });
+    expect(buildAutoClientDisplays(frame, later)[0]?.doing).toEqual({ kind: 'asks', node: 'S2', attempt: 2, redirected: true });
   });
 
   it('waits, and hears: the answer travels from when it was given', () => {

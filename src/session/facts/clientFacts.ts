@@ -21,7 +21,7 @@ export interface ClientMessageTrip {
 }
 
 /** The current activity of an automatic client. `attempt` counts from 1. */
-export type ClientActivity =
+export type AutoClientActivity =
   | { readonly kind: 'begins' | 'done' | 'stopped' | 'sessionExpired' }
   /** The client is waiting to retry at `node`. `late` means that its last attempt timed out. */
   | { readonly kind: 'next'; readonly node: NodeId; readonly late: boolean }
@@ -32,13 +32,13 @@ export type ClientActivity =
   | { readonly kind: 'hears'; readonly node: NodeId; readonly good: boolean };
 
 /** The data needed to draw one automatic client. */
-export interface ClientView {
+export interface AutoClientDisplayData {
   readonly id: ClientId;
   /** The client's current or most recent operation. Null before its first one. */
   readonly operation: ClientOperation | null;
   /** The node that the client is currently talking to, if any. */
   readonly asking: NodeId | null;
-  readonly doing: ClientActivity;
+  readonly doing: AutoClientActivity;
   /** `late` means that no reply came in time; the client cannot know whether a message was lost. */
   readonly tone: 'plain' | 'done' | 'late' | 'lost';
   readonly journey: ClientMessageTrip | null;
@@ -48,12 +48,12 @@ export interface ClientView {
 const MAX_LOOK_BACK_EVENTS = 3000;
 
 /** Returns a view of every automatic client that has started, in starting order. */
-export function buildClientViews(frame: Frame, events: readonly TraceEvent[]): ClientView[] {
+export function buildAutoClientDisplays(frame: Frame, events: readonly TraceEvent[]): AutoClientDisplayData[] {
   if (frame.clients.length === 0) return [];
   return frame.clients.map((client) => buildClientView(client, frame, lastTwoSteps(client.id, frame, events)));
 }
 
-function buildClientView(client: ClientActor, frame: Frame, [last, before]: readonly ClientStep[]): ClientView {
+function buildClientView(client: ClientActor, frame: Frame, [last, before]: readonly ClientStep[]): AutoClientDisplayData {
   const { id, phase, target } = client;
   const { first, list } = frame.operations;
   const operation = client.operation === null ? null : (list[client.operation - first] ?? null);
@@ -87,14 +87,18 @@ function buildClientView(client: ClientActor, frame: Frame, [last, before]: read
   }
 }
 
-function restingState(operation: ClientOperation | null, last: ClientStep | undefined, next: NodeId): Pick<ClientView, 'doing' | 'tone'> {
+function restingState(
+  operation: ClientOperation | null,
+  last: ClientStep | undefined,
+  next: NodeId,
+): Pick<AutoClientDisplayData, 'doing' | 'tone'> {
   if (operation === null) return { doing: { kind: 'begins' }, tone: 'plain' };
   if (operation.outcome !== 'open') return { doing: { kind: 'done' }, tone: 'done' };
   const late = last?.did === 'timesOut';
   return { doing: { kind: 'next', node: next, late }, tone: late ? 'late' : 'plain' };
 }
 
-function sendingActivity({ target }: ClientActor, operation: ClientOperation | null, before: ClientStep | undefined): ClientActivity {
+function sendingActivity({ target }: ClientActor, operation: ClientOperation | null, before: ClientStep | undefined): AutoClientActivity {
   const attempt = operation?.attempts ?? 1;
   const redirected = before?.did === 'hears' && before.reply?.status === 'refused' && before.reply.leader === target;
   return { kind: 'asks', node: target, attempt, redirected: redirected && attempt > 1 };
@@ -104,7 +108,7 @@ function waitingState(
   client: ClientActor,
   operation: ClientOperation | null,
   request: RequestRecord | null,
-): Pick<ClientView, 'doing' | 'tone' | 'journey'> {
+): Pick<AutoClientDisplayData, 'doing' | 'tone' | 'journey'> {
   const { target } = client;
   const attempt = operation?.attempts ?? 1;
   if (client.request === null) return { doing: { kind: 'requestLost', attempt }, tone: 'lost', journey: requestTrip(client, true) };

@@ -1,20 +1,20 @@
 import { describe, expect, it, test } from 'vitest';
 import type { NodeFrame } from '../contract/frame.ts';
 import {
-  committedIndex,
+  highestCommittedIndex,
   committedTermAt,
   documentTitleFacts,
   firstDoomedIndex,
-  entryAt,
-  entryStatus,
+  logEntryAt,
+  entryCommitStatus,
   highestTerm,
   isStaleLeader,
   lastLogIndex,
   currentLeaders,
   currentLeader,
   termAt,
-  displayedTerm,
-  votesNeeded,
+  displayedClusterTerm,
+  votesForMajority,
 } from './clusterFacts.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
 
@@ -40,14 +40,14 @@ describe('who leads', () => {
     const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 2 });
     const frame = makeFrame([leader, makeNodeFrame('S2', { currentTerm: 2 }), makeNodeFrame('S3', { role: 'candidate', currentTerm: 3 })]);
     expect(isStaleLeader(leader, frame)).toBe(false);
-    expect([displayedTerm(frame), highestTerm(frame)]).toEqual([2, 3]);
-    expect(displayedTerm(makeFrame([makeNodeFrame('S3', { currentTerm: 3 })]))).toBe(3);
+    expect([displayedClusterTerm(frame), highestTerm(frame)]).toEqual([2, 3]);
+    expect(displayedClusterTerm(makeFrame([makeNodeFrame('S3', { currentTerm: 3 })]))).toBe(3);
   });
 
   it('asks for more than half of the voters, and of both halves when joint', () => {
-    expect([1, 2, 3, 4, 5, 9].map((size) => votesNeeded(makeVoterConfig(size)))).toEqual([1, 2, 2, 3, 3, 5]);
+    expect([1, 2, 3, 4, 5, 9].map((size) => votesForMajority(makeVoterConfig(size)))).toEqual([1, 2, 2, 3, 3, 5]);
     const joint = { voters: ['S1', 'S2', 'S3'], votersOutgoing: ['S1', 'S2', 'S3', 'S4', 'S5'], learners: [] };
-    expect(votesNeeded(joint)).toBe(3);
+    expect(votesForMajority(joint)).toBe(3);
   });
 });
 
@@ -56,9 +56,9 @@ describe('reading a log', () => {
 
   it('counts from the snapshot', () => {
     expect(lastLogIndex(node)).toBe(14);
-    expect(entryAt(node, 13)?.index).toBe(13);
-    expect(entryAt(node, 12)).toBeNull();
-    expect(entryAt(node, 15)).toBeNull();
+    expect(logEntryAt(node, 13)?.index).toBe(13);
+    expect(logEntryAt(node, 12)).toBeNull();
+    expect(logEntryAt(node, 15)).toBeNull();
   });
 
   it('knows the term at the end of the snapshot, and none before', () => {
@@ -99,7 +99,7 @@ function pictures(): { nodes: NodeFrame[]; fates: (id: string, from: number, to:
   const fates = (id: string, from: number, to: number) => {
     const node = nodes.find((each) => each.id === id);
     if (node === undefined) throw new Error(id);
-    return Array.from({ length: to - from + 1 }, (_, i) => entryStatus(frame, node, from + i));
+    return Array.from({ length: to - from + 1 }, (_, i) => entryCommitStatus(frame, node, from + i));
   };
   return { nodes, fates };
 }
@@ -107,7 +107,7 @@ function pictures(): { nodes: NodeFrame[]; fates: (id: string, from: number, to:
 describe('what becomes of an entry', () => {
   it('is what the design pictures show', () => {
     const { nodes, fates } = pictures();
-    expect(committedIndex(makeFrame(nodes))).toBe(18);
+    expect(highestCommittedIndex(makeFrame(nodes))).toBe(18);
     expect(fates('S5', 18, 19)).toEqual(['committed', 'durable']);
     expect(fates('S2', 18, 19)).toEqual(['committed', 'memory']);
     expect(fates('S3', 15, 18)).toEqual(['committed', 'doomed', 'doomed', 'doomed']);
@@ -117,46 +117,46 @@ describe('what becomes of an entry', () => {
   it('is committed even where the node itself does not know yet', () => {
     const knows = makeNodeFrame('S1', { entries: makeEntries([1, 1]), commitIndex: 2 });
     const lags = makeNodeFrame('S2', { entries: makeEntries([1, 1]), commitIndex: 0 });
-    expect(entryStatus(makeFrame([knows, lags]), lags, 2)).toBe('committed');
+    expect(entryCommitStatus(makeFrame([knows, lags]), lags, 2)).toBe('committed');
   });
 
   it('is doomed once another entry is committed there, and so is all that follows; a leader that has another is no promise', () => {
     const hopes = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1, 3]) });
     const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1, 3]), commitIndex: 2 });
     const other = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 2, 2, 2]) });
-    expect(entryStatus(makeFrame([hopes, other]), other, 2)).toBe('durable');
+    expect(entryCommitStatus(makeFrame([hopes, other]), other, 2)).toBe('durable');
     const frame = makeFrame([leader, other]);
-    expect([1, 2, 3, 4].map((index) => entryStatus(frame, other, index))).toEqual(['committed', 'doomed', 'doomed', 'doomed']);
+    expect([1, 2, 3, 4].map((index) => entryCommitStatus(frame, other, index))).toEqual(['committed', 'doomed', 'doomed', 'doomed']);
     expect(firstDoomedIndex(frame, leader)).toBe(Infinity);
   });
 
   it('is undecided where the log is merely longer than the leader’s', () => {
     const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1]) });
     const longer = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 2]) });
-    expect(entryStatus(makeFrame([leader, longer]), longer, 2)).toBe('durable');
+    expect(entryCommitStatus(makeFrame([leader, longer]), longer, 2)).toBe('durable');
   });
 
   it('is doomed by a committed entry although the only leader left is the one that will lose it', () => {
     const old = makeNodeFrame('S1', { role: 'leader', currentTerm: 2, entries: makeEntries([1, 2]) });
     const knows = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 3]), commitIndex: 2 });
-    expect(entryStatus(makeFrame([old, knows]), old, 2)).toBe('doomed');
-    expect(entryStatus(makeFrame([old, knows]), knows, 2)).toBe('committed');
+    expect(entryCommitStatus(makeFrame([old, knows]), old, 2)).toBe('doomed');
+    expect(entryCommitStatus(makeFrame([old, knows]), knows, 2)).toBe('committed');
   });
 
   it('counts an unfsynced doomed entry as doomed, and an unfsynced other one as memory', () => {
     const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1, 3]), commitIndex: 2 });
     const doomed = makeNodeFrame('S2', { entries: makeEntries([1, 2]), durableIndex: 0 });
     const frame = makeFrame([leader, doomed]);
-    expect(entryStatus(frame, doomed, 2)).toBe('doomed');
-    expect(entryStatus(makeFrame([doomed]), doomed, 1)).toBe('memory');
+    expect(entryCommitStatus(frame, doomed, 2)).toBe('doomed');
+    expect(entryCommitStatus(makeFrame([doomed]), doomed, 1)).toBe('memory');
   });
 
   it('forgets nothing when a log changes: another frame is another answer', () => {
     const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 2, entries: makeEntries([2]), commitIndex: 1 });
     const before = makeNodeFrame('S2', { entries: makeEntries([1]) });
     const after = makeNodeFrame('S2', { entries: makeEntries([2]) });
-    expect(entryStatus(makeFrame([leader, before]), before, 1)).toBe('doomed');
-    expect(entryStatus(makeFrame([leader, after]), after, 1)).toBe('committed');
+    expect(entryCommitStatus(makeFrame([leader, before]), before, 1)).toBe('doomed');
+    expect(entryCommitStatus(makeFrame([leader, after]), after, 1)).toBe('committed');
   });
 });
 
@@ -166,15 +166,15 @@ describe('what was committed when those who knew have crashed', () => {
   const frame = makeFrame([makeNodeFrame('S1', { status: 'down' }), holds, stray], { committedEver: { index: 2, term: 3 } });
 
   it('is still committed, and what conflicts with it is still doomed', () => {
-    expect(committedIndex(frame)).toBe(2);
+    expect(highestCommittedIndex(frame)).toBe(2);
     expect(committedTermAt(frame, 2)).toBe(3);
-    expect([1, 2, 3].map((index) => entryStatus(frame, holds, index))).toEqual(['committed', 'committed', 'durable']);
-    expect([1, 2].map((index) => entryStatus(frame, stray, index))).toEqual(['committed', 'doomed']);
+    expect([1, 2, 3].map((index) => entryCommitStatus(frame, holds, index))).toEqual(['committed', 'committed', 'durable']);
+    expect([1, 2].map((index) => entryCommitStatus(frame, stray, index))).toEqual(['committed', 'doomed']);
   });
 
   it('is forgotten only where nobody tells', () => {
-    expect(committedIndex(makeFrame([holds, stray]))).toBe(1);
-    expect(entryStatus(makeFrame([holds, stray]), holds, 2)).toBe('durable');
+    expect(highestCommittedIndex(makeFrame([holds, stray]))).toBe(1);
+    expect(entryCommitStatus(makeFrame([holds, stray]), holds, 2)).toBe('durable');
   });
 });
 
@@ -185,8 +185,8 @@ describe('with snapshots of different ages', () => {
     const stray = makeNodeFrame('S3', { entries: makeEntries([1, 1]) });
     const frame = makeFrame([compacted, whole, stray]);
     expect([1, 2, 3, 4].map((index) => committedTermAt(frame, index))).toEqual([1, 2, 2, null]);
-    expect(entryStatus(frame, stray, 1)).toBe('committed');
-    expect(entryStatus(frame, stray, 2)).toBe('doomed');
+    expect(entryCommitStatus(frame, stray, 1)).toBe('committed');
+    expect(entryCommitStatus(frame, stray, 2)).toBe('doomed');
   });
 
   it('trusts Log Matching where all who knew have compacted', () => {
@@ -194,9 +194,9 @@ describe('with snapshots of different ages', () => {
     const agrees = makeNodeFrame('S2', { entries: makeEntries([1, 2, 2]) });
     const differs = makeNodeFrame('S3', { entries: makeEntries([1, 1, 1]) });
     const frame = makeFrame([compacted, agrees, differs]);
-    expect(entryStatus(frame, agrees, 1)).toBe('committed');
-    expect(entryStatus(frame, differs, 3)).toBe('doomed');
-    expect(entryStatus(frame, compacted, 2)).toBe('committed');
+    expect(entryCommitStatus(frame, agrees, 1)).toBe('committed');
+    expect(entryCommitStatus(frame, differs, 3)).toBe('doomed');
+    expect(entryCommitStatus(frame, compacted, 2)).toBe('committed');
   });
 });
 

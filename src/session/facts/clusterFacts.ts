@@ -10,7 +10,7 @@ import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../raft/ty
 import type { ClusterState } from '../contract/cluster.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import type { PageState } from '../contract/pageState.ts';
-import { claimedLeadership, type QuorumSizes, type Leadership, computeLeadership, majoritySize } from './whoLeads.ts';
+import { claimedLeadership, type QuorumSizes, type ClusterLeadership, computeLeadership, majoritySize } from './whoLeads.ts';
 
 /**
  * The status of one log entry on one node, as an outside observer sees it (paper §5.3).
@@ -20,10 +20,10 @@ import { claimedLeadership, type QuorumSizes, type Leadership, computeLeadership
  * - `memory`: it is only in memory, so a crash would lose it.
  * - `doomed`: it conflicts with the committed log at this index or an earlier one, so a leader will remove it.
  */
-export type EntryStatus = 'committed' | 'believed' | 'durable' | 'memory' | 'doomed';
+export type EntryCommitStatus = 'committed' | 'believed' | 'durable' | 'memory' | 'doomed';
 
 /** An entry's status in the log view. `committedHere` means committed, but not yet on this node's own disk. */
-export type LogCellStatus = EntryStatus | 'committedHere';
+export type LogCellStatus = EntryCommitStatus | 'committedHere';
 
 /** Returns the node with this id, or null if the cluster has none. */
 export function findNode(frame: Frame, id: NodeId): NodeFrame | null {
@@ -41,7 +41,7 @@ export function lastLogIndex(node: NodeFrame): LogIndex {
 }
 
 /** Returns the node's entry at `index`, or null if the log is shorter or the entry has been compacted. */
-export function entryAt(node: NodeFrame, index: LogIndex): Entry | null {
+export function logEntryAt(node: NodeFrame, index: LogIndex): Entry | null {
   return node.entries[index - node.snapshotIndex - 1] ?? null;
 }
 
@@ -51,14 +51,14 @@ export function entryAt(node: NodeFrame, index: LogIndex): Entry | null {
  */
 export function termAt(node: NodeFrame, index: LogIndex): Term | null {
   if (index === node.snapshotIndex) return node.snapshotTerm;
-  return entryAt(node, index)?.term ?? null;
+  return logEntryAt(node, index)?.term ?? null;
 }
 
 /**
  * Returns the frame's leader, what keeps it from committing, and any stale leaders. The result is cached; whoLeads.ts explains
  * how it is decided.
  */
-export function leadershipInFrame(frame: Frame): Leadership<NodeFrame> {
+export function leadershipInFrame(frame: Frame): ClusterLeadership<NodeFrame> {
   return cachedFactsOf(frame).leadership;
 }
 
@@ -85,7 +85,7 @@ export function isLeaderBlocked(frame: Frame): boolean {
  * Returns the term to display for the cluster as a whole: the leader's term, even if other nodes are in a later one, or else the
  * highest term.
  */
-export function displayedTerm(frame: Frame): Term {
+export function displayedClusterTerm(frame: Frame): Term {
   return currentLeader(frame)?.currentTerm ?? highestTerm(frame);
 }
 
@@ -106,7 +106,7 @@ export function highestTerm(frame: Frame): Term {
  * Returns the highest committed index. This is the highest commitIndex of any node, or more if every node that knew of a later
  * commit has crashed.
  */
-export function committedIndex(frame: Frame): LogIndex {
+export function highestCommittedIndex(frame: Frame): LogIndex {
   return cachedFactsOf(frame).committedIndex;
 }
 
@@ -114,8 +114,8 @@ export function committedIndex(frame: Frame): LogIndex {
  * Returns the live nodes whose commitIndex is `committedIndex`, for runs in which Raft's guarantees do not apply, so that the
  * commit may be wrong. Null if the guarantees apply or nothing is committed.
  */
-export function nodesAssumingCommit(frame: Frame): NodeId[] | null {
-  const upTo = committedIndex(frame);
+export function nodesAtHighestCommit(frame: Frame): NodeId[] | null {
+  const upTo = highestCommittedIndex(frame);
   if (upTo === 0 || raftGuaranteesApply(frame)) return null;
   return frame.nodes.filter(({ commitIndex, status }) => status !== 'down' && commitIndex === upTo).map(({ id }) => id);
 }
@@ -134,9 +134,9 @@ export function committedTermAt(frame: Frame, index: LogIndex): Term | null {
 }
 
 /** Returns the status of the entry that `node` holds at `index`. An index beyond the end of its log counts as `memory`. */
-export function entryStatus(frame: Frame, node: NodeFrame, index: LogIndex): EntryStatus {
+export function entryCommitStatus(frame: Frame, node: NodeFrame, index: LogIndex): EntryCommitStatus {
   if (index <= node.snapshotIndex) return 'committed';
-  const entry = entryAt(node, index);
+  const entry = logEntryAt(node, index);
   if (entry === null) return 'memory';
   if (isCommittedEntry(frame, node, entry)) return raftGuaranteesApply(frame) ? 'committed' : 'believed';
   if (index >= firstDoomedIndex(frame, node)) return 'doomed';
@@ -190,7 +190,7 @@ function firstConflictWithCommitted(frame: Frame, node: NodeFrame): LogIndex {
  * Returns the number of votes or copies that make a majority of the voters. A joint configuration needs a majority of both the
  * old and the new voters; the larger of the two is returned (paper §5.2, §6).
  */
-export function votesNeeded(config: Configuration, counting: QuorumSizes = {}): number {
+export function votesForMajority(config: Configuration, counting: QuorumSizes = {}): number {
   const majority = (voters: readonly unknown[]) => majoritySize(voters.length, counting);
   if (config.votersOutgoing.length === 0) return majority(config.voters);
   return Math.max(majority(config.voters), majority(config.votersOutgoing));
@@ -203,7 +203,7 @@ interface CommittedLogSource {
 }
 
 interface ClusterFacts {
-  readonly leadership: Leadership<NodeFrame>;
+  readonly leadership: ClusterLeadership<NodeFrame>;
   readonly highestTerm: Term;
   readonly committedIndex: LogIndex;
   /** The nodes from which the committed log can be read, sorted by the highest `upTo` and then by the least compaction. */
@@ -249,7 +249,7 @@ function everCommittedIn(frame: Frame, node: NodeFrame): LogIndex {
 }
 
 function isCommittedEntry(frame: Frame, node: NodeFrame, entry: Entry): boolean {
-  if (entry.index > committedIndex(frame)) return false;
+  if (entry.index > highestCommittedIndex(frame)) return false;
   const term = committedTermAt(frame, entry.index);
   if (term !== null) return term === entry.term;
   // Every node that knows of the commit has compacted this entry. If this log contains the last entry of such a snapshot, all
@@ -316,7 +316,7 @@ function findConflict(a: readonly Entry[], b: readonly Entry[]): LogIndex {
  * Returns whether playback can advance. It always can in timed mode. In manual mode, an event must be recorded after the cursor
  * or be due without a command.
  */
-export function canPlay({ frame }: Pick<ClusterState, 'frame'>): boolean {
+export function canPlaybackAdvance({ frame }: Pick<ClusterState, 'frame'>): boolean {
   return frame.network.mode === 'timed' || frame.nextEventAt !== null || frame.eventCount < frame.endEvents;
 }
 
@@ -338,6 +338,6 @@ export function documentTitleFacts({
   const violated = frame.invariants.find((invariant) => invariant.violation !== null);
   if (violated !== undefined) return { is: 'violated', property: violated.property };
   const leaders = currentLeaders(frame).map(({ id }) => id);
-  const term = displayedTerm(frame);
+  const term = displayedClusterTerm(frame);
   return leaders.length === 0 ? { is: 'leaderless', term } : { is: 'leads', leaders, term, hindered: isLeaderBlocked(frame) };
 }

@@ -3,13 +3,22 @@
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { Frame } from '../contract/frame.ts';
-import { committedIndex, highestTerm, isLeaderBlocked, currentLeaders, displayedTerm } from './clusterFacts.ts';
-import { differingOptions, type OptionDescriptor } from './optionTable.ts';
+import { highestCommittedIndex, highestTerm, isLeaderBlocked, currentLeaders, displayedClusterTerm } from './clusterFacts.ts';
+import { differingClusterOptions, type ClusterOptionDescriptor } from './optionTable.ts';
 
 /** Identifies a row of the comparison table. The ids are listed in table order. */
-export type MetricId = 'term' | 'leader' | 'elections' | 'leaders' | 'leaderless' | 'messages' | 'refusals' | 'rollbacks' | 'committed';
+export type ComparisonMetricId =
+  | 'term'
+  | 'leader'
+  | 'elections'
+  | 'leaders'
+  | 'leaderless'
+  | 'messages'
+  | 'refusals'
+  | 'rollbacks'
+  | 'committed';
 
-export type MetricValue =
+export type ComparisonMetricValue =
   | { readonly kind: 'count'; readonly count: number }
   /** A duration in whole virtual ms. */
   | { readonly kind: 'ms'; readonly ms: number }
@@ -19,21 +28,21 @@ export type MetricValue =
   | { readonly kind: 'nobody' };
 
 export interface ComparedMetric {
-  readonly id: MetricId;
-  readonly a: MetricValue;
-  readonly b: MetricValue;
+  readonly id: ComparisonMetricId;
+  readonly a: ComparisonMetricValue;
+  readonly b: ComparisonMetricValue;
   readonly differs: boolean;
 }
 
-const count = (value: number): MetricValue => ({ kind: 'count', count: value });
+const count = (value: number): ComparisonMetricValue => ({ kind: 'count', count: value });
 
-const metricReaders: Readonly<Record<MetricId, (frame: Frame) => MetricValue>> = {
+const metricReaders: Readonly<Record<ComparisonMetricId, (frame: Frame) => ComparisonMetricValue>> = {
   term: (frame) => ({ kind: 'term', term: highestTerm(frame) }),
   leader: (frame) => {
     const leaders = currentLeaders(frame).map(({ id }) => id);
     return leaders.length === 0
       ? { kind: 'nobody' }
-      : { kind: 'leader', leaders, term: displayedTerm(frame), hindered: isLeaderBlocked(frame) };
+      : { kind: 'leader', leaders, term: displayedClusterTerm(frame), hindered: isLeaderBlocked(frame) };
   },
   elections: ({ metrics: { elections } }) => count(elections),
   leaders: ({ metrics: { leaders } }) => count(leaders),
@@ -41,10 +50,10 @@ const metricReaders: Readonly<Record<MetricId, (frame: Frame) => MetricValue>> =
   messages: ({ metrics: { messages } }) => count(messages),
   refusals: ({ metrics: { refusals } }) => count(refusals),
   rollbacks: ({ metrics: { rollbacks } }) => count(rollbacks),
-  committed: (frame) => count(committedIndex(frame)),
+  committed: (frame) => count(highestCommittedIndex(frame)),
 };
 
-const ids = Object.keys(metricReaders) as MetricId[];
+const ids = Object.keys(metricReaders) as ComparisonMetricId[];
 
 /** Serialises one cluster's metrics into a string that changes exactly when they do, so that the table is re-rendered only then. */
 export function metricsCacheKey(frame: Frame): string {
@@ -63,7 +72,7 @@ export function compareMetrics(a: Frame, b: Frame): ComparedMetric[] {
  * Reduces a metric to the value that decides whether two clusters differ. Leaders are compared by id and ability to commit,
  * ignoring the term.
  */
-function comparableValue(value: MetricValue): number | string | null {
+function comparableValue(value: ComparisonMetricValue): number | string | null {
   switch (value.kind) {
     case 'count':
       return value.count;
@@ -81,7 +90,7 @@ function comparableValue(value: MetricValue): number | string | null {
 // The settings in which the two clusters of a comparison differ.
 
 export interface SetupDifferences {
-  readonly options: readonly OptionDescriptor[];
+  readonly options: readonly ClusterOptionDescriptor[];
   /** True if they have different bugs switched on. */
   readonly bugs: boolean;
   /** True if they run user code on different sets of nodes. */
@@ -90,7 +99,7 @@ export interface SetupDifferences {
 
 export function diffSetups(a: RunSetup, b: RunSetup): SetupDifferences {
   return {
-    options: differingOptions(a.cluster.options, b.cluster.options),
+    options: differingClusterOptions(a.cluster.options, b.cluster.options),
     bugs: a.cluster.bugs.join() !== b.cluster.bugs.join(),
     code: a.cluster.code?.nodes?.join() !== b.cluster.code?.nodes?.join(),
   };

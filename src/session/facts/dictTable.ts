@@ -3,7 +3,7 @@ import type { DictValue, LogIndex, NodeId } from '../../raft/types.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 
 /** One node's column in the table of key-value state machines. A node that is down has lost its dict. */
-export interface DictColumn {
+export interface NodeKeyValueColumn {
   readonly node: NodeId;
   readonly down: boolean;
   readonly applied: LogIndex;
@@ -15,13 +15,13 @@ export interface DictColumn {
 }
 
 /** The key-value state machines of all nodes, with one row per key and one column per node. */
-export interface DictTable {
+export interface KeyValueTable {
   /** The union of all keys, sorted. */
   readonly keys: readonly string[];
   /** One column per node, in cluster order. */
-  readonly columns: readonly DictColumn[];
+  readonly columns: readonly NodeKeyValueColumn[];
   /** The most up-to-date column, with which the others are compared. Null if every node is down. */
-  readonly newest: DictColumn | null;
+  readonly newest: NodeKeyValueColumn | null;
   /** The keys on which two nodes with the same lastApplied differ. */
   readonly conflicts: ReadonlySet<string>;
   /** True while a lesson hides conclusions, in which case no conflicts or summary are reported. */
@@ -32,10 +32,14 @@ export interface DictTable {
  * Compares one value with the most up-to-date dict. `older` means that the node lags behind, and `wrong` that it disagrees with a
  * node that has applied the same number of entries.
  */
-export type DictValueStatus = 'same' | 'older' | 'wrong';
+export type KeyValueFreshness = 'same' | 'older' | 'wrong';
 
 /** Builds the table of all nodes' dicts. Pass the previous table as `before` to avoid sorting an unchanged set of keys again. */
-export function buildDictTable(nodes: readonly NodeFrame[], before: DictTable | null = null, hidesConclusions = false): DictTable {
+export function buildKeyValueTable(
+  nodes: readonly NodeFrame[],
+  before: KeyValueTable | null = null,
+  hidesConclusions = false,
+): KeyValueTable {
   const running = nodes.filter((node) => node.status !== 'down');
   const maxApplied = Math.max(0, ...running.map((node) => node.lastApplied));
   const { conflicts, wrong } = findConflicts(hidesConclusions ? [] : running);
@@ -51,21 +55,21 @@ export function buildDictTable(nodes: readonly NodeFrame[], before: DictTable | 
   return { keys: unionOfKeys(running, before), columns, newest, conflicts, hidesConclusions };
 }
 
-export function dictValueStatus(table: DictTable, column: DictColumn, key: string): DictValueStatus {
+export function keyValueFreshness(table: KeyValueTable, column: NodeKeyValueColumn, key: string): KeyValueFreshness {
   if (column.down || table.newest === null) return 'same';
   if (column.wrong && table.conflicts.has(key)) return 'wrong';
   return sameValue(column.dict.get(key), table.newest.dict.get(key)) ? 'same' : 'older';
 }
 
 /** A one-line verdict on the dicts. `agree` means that all running nodes have the same data; `all` is set if no node is down. */
-export type DictSummary =
+export type KeyValueAgreement =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'wrong' | 'behind'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'agree'; readonly all: boolean };
 
-export function summarizeDictTable(table: DictTable): DictSummary {
+export function summarizeKeyValueAgreement(table: KeyValueTable): KeyValueAgreement {
   if (table.hidesConclusions) return { kind: 'nothing' };
-  const nodesWhere = (is: (column: DictColumn) => boolean) => table.columns.filter(is).map((column) => column.node);
+  const nodesWhere = (is: (column: NodeKeyValueColumn) => boolean) => table.columns.filter(is).map((column) => column.node);
   const wrong = nodesWhere((column) => column.wrong);
   if (wrong.length > 0) return { kind: 'wrong', nodes: wrong };
   const behind = nodesWhere((column) => column.behind > 0);
@@ -112,7 +116,7 @@ function sameValue(a: DictValue | undefined, b: DictValue | undefined): boolean 
   return a.length === b.length && a.every((item, i) => item === b[i]);
 }
 
-function unionOfKeys(running: readonly NodeFrame[], before: DictTable | null): readonly string[] {
+function unionOfKeys(running: readonly NodeFrame[], before: KeyValueTable | null): readonly string[] {
   const keys = new Set<string>();
   for (const node of running) for (const key of node.dict.keys()) keys.add(key);
   if (before !== null && before.keys.length === keys.size && before.keys.every((key) => keys.has(key))) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeFrame } from '../contract/frame.ts';
 import { makeProgress } from './why/manualCluster.testkit.ts';
-import { findCommitBlocker, votersHoldingEntry, type CopyCountSource, votersOf } from './entryCopies.ts';
+import { findCommitBlocker, votersHoldingEntry, type ReplicaCountingMode, votersOf } from './entryCopies.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig as voters } from './frame.testkit.ts';
 
 const match = (matchIndex: number) => makeProgress(matchIndex + 1, matchIndex);
@@ -62,7 +62,7 @@ describe('what the next entry needs', () => {
   it('is nothing but that the leader hears of it, once enough disks have it', () => {
     const leader = leaderS1({ entries: makeEntries([2]), progress: { S2: match(0), S3: match(0) } });
     const frame = makeFrame([leader, makeNodeFrame('S2', { entries: makeEntries([2]), durableIndex: 1 }), makeNodeFrame('S3')]);
-    expect(['leader', 'disks'].map((view) => findCommitBlocker(frame, view as CopyCountSource))).toEqual([
+    expect(['leader', 'disks'].map((view) => findCommitBlocker(frame, view as ReplicaCountingMode))).toEqual([
       { kind: 'copies', missing: 1 },
       { kind: 'copies', missing: 0 },
     ]);

@@ -2,8 +2,8 @@
 
 import type { Configuration, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { committedIndex, committedTermAt, lastLogIndex, currentLeader, termAt } from './clusterFacts.ts';
-import { clusterConfig, type VoterSet, voterSetsOf } from './members/memberFacts.ts';
+import { highestCommittedIndex, committedTermAt, lastLogIndex, currentLeader, termAt } from './clusterFacts.ts';
+import { displayedClusterMembership, type VoterSet, voterSetsOf } from './members/memberFacts.ts';
 import type { QuorumSizes } from './whoLeads.ts';
 
 // Counting the copies of an entry (paper §5.3, §5.4.2).
@@ -12,14 +12,14 @@ import type { QuorumSizes } from './whoLeads.ts';
  * Selects how an entry's copies are counted: by the current leader's matchIndex values (`leader`), or by what is really on the
  * nodes' disks (`disks`), which no node knows.
  */
-export type CopyCountSource = 'leader' | 'disks';
+export type ReplicaCountingMode = 'leader' | 'disks';
 
 /**
  * Returns, for each voter in cluster order, whether it counts as holding the entry at `index`. If logs disagree there, the entry
  * meant is the committed one, else the leader's, else the one with the highest term. With `leader` as the source and no leader,
  * every element is false.
  */
-export function votersHoldingEntry(frame: Frame, index: LogIndex, view: CopyCountSource): boolean[] {
+export function votersHoldingEntry(frame: Frame, index: LogIndex, view: ReplicaCountingMode): boolean[] {
   if (view === 'leader') {
     const leader = currentLeader(frame);
     return votersOf(frame).map((node) => leader !== null && knownMatch(leader, node.id) >= index);
@@ -33,7 +33,7 @@ export function votersHoldingEntry(frame: Frame, index: LogIndex, view: CopyCoun
  * and the new voters.
  */
 export function votersOf(frame: Frame): NodeFrame[] {
-  const { config } = clusterConfig(frame);
+  const { config } = displayedClusterMembership(frame);
   const voters = new Set<NodeId>([...config.voters, ...config.votersOutgoing]);
   return frame.nodes.filter((node) => voters.has(node.id));
 }
@@ -57,8 +57,8 @@ export type CommitBlocker =
   | { readonly kind: 'ownTerm'; readonly term: Term };
 
 /** Works out what the current leader still needs to advance the commit index. `view` selects how copies are counted. */
-export function findCommitBlocker(frame: Frame, view: CopyCountSource): CommitBlocker {
-  const commit = committedIndex(frame);
+export function findCommitBlocker(frame: Frame, view: ReplicaCountingMode): CommitBlocker {
+  const commit = highestCommittedIndex(frame);
   const leader = currentLeader(frame);
   if (frame.hidesConclusions === true) return { kind: frame.nodes.some((node) => lastLogIndex(node) > commit) ? 'asked' : 'none' };
   if (leader === null) {
@@ -120,14 +120,14 @@ function holdsDurably(node: NodeFrame, index: LogIndex, term: Term | null): bool
 // Counting votes (paper §5.2, §6).
 
 /** A set of voters that needs its own majority, with the number of them (`have`) that agree. */
-export interface VoterSetCount extends VoterSet {
+export interface VoterSetTally extends VoterSet {
   readonly have: number;
 }
 
 /** The result of counting votes or acknowledgements in a configuration. */
 export interface VoteCount {
   /** One count for a normal configuration. For a joint configuration, the old voters and then the new. */
-  readonly halves: readonly VoterSetCount[];
+  readonly halves: readonly VoterSetTally[];
   /** True if every set of voters has a majority. */
   readonly reached: boolean;
 }

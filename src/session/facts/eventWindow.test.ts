@@ -3,7 +3,7 @@ import { note } from '../../raft/notes.ts';
 import type { ClientRequest } from '../../raft/types.ts';
 import type { RequestState, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
-import { eventAt, findEventForward, findEventBackward, logIndexOfRequest, summarizeRequest } from './eventWindow.ts';
+import { eventAt, findEventForward, findEventBackward, logIndexOfRequest, summarizeClientRequest } from './eventWindow.ts';
 
 describe('finding an event', () => {
   // The window need not begin with the first event of the run.
@@ -59,17 +59,17 @@ function event(time: number, of: number | null): TraceEvent {
 
 describe('how a request stands', () => {
   it('waits, or is done in its time', () => {
-    expect(summarizeRequest(request({}))).toEqual({ state: 'waiting', tookMs: null, redirect: null });
-    expect(summarizeRequest(request({ status: 'ok', resolvedAt: 134.5 }))).toEqual({ state: 'done', tookMs: 34.5, redirect: null });
-    expect(summarizeRequest(request({ status: 'unknown', resolvedAt: 134.5 })).state).toBe('unknown');
+    expect(summarizeClientRequest(request({}))).toEqual({ state: 'waiting', tookMs: null, redirect: null });
+    expect(summarizeClientRequest(request({ status: 'ok', resolvedAt: 134.5 }))).toEqual({ state: 'done', tookMs: 34.5, redirect: null });
+    expect(summarizeClientRequest(request({ status: 'unknown', resolvedAt: 134.5 })).state).toBe('unknown');
   });
 
   it('names whom to ask, unless that is whom was asked', () => {
     const refused = { status: 'refused', resolvedAt: 100 } as const;
-    expect(summarizeRequest(request({ ...refused, leader: 'S5' }))).toEqual({ state: 'refused', redirect: 'S5', tookMs: 0 });
-    expect(summarizeRequest(request({ ...refused, leader: null })).redirect).toBeNull();
-    expect(summarizeRequest(request({ ...refused, leader: 'S2' })).redirect).toBeNull();
-    expect(summarizeRequest(request({ status: 'unknown', leader: 'S5' })).redirect).toBeNull();
+    expect(summarizeClientRequest(request({ ...refused, leader: 'S5' }))).toEqual({ state: 'refused', redirect: 'S5', tookMs: 0 });
+    expect(summarizeClientRequest(request({ ...refused, leader: null })).redirect).toBeNull();
+    expect(summarizeClientRequest(request({ ...refused, leader: 'S2' })).redirect).toBeNull();
+    expect(summarizeClientRequest(request({ status: 'unknown', leader: 'S5' })).redirect).toBeNull();
   });
 });
 

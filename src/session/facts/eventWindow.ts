@@ -53,7 +53,7 @@ export function findEventForward(events: EventWindow, after: EventId, predicate:
 }
 
 /** Returns the event's first note of the given kind, or null. A note records a decision that a node made. */
-export function findNote<K extends NoteKind>(
+export function findEventDecisionNote<K extends NoteKind>(
   event: TraceEvent,
   what: K,
 ): { readonly rule: Note['rule']; readonly values: NoteValuesByKind[K] } | null {
@@ -71,14 +71,14 @@ export function lastEventWithNote<K extends NoteKind>(
 ): TraceEvent | null {
   return findEventBackward(events, until, (event) => {
     if (event.node !== node) return false;
-    const found = findNote(event, what);
+    const found = findEventDecisionNote(event, what);
     return found !== null && predicate(found.values);
   });
 }
 
 // The state of a client request, as the UI displays it.
 
-export interface RequestSummary {
+export interface ClientRequestSummary {
   readonly state: 'waiting' | 'done' | 'refused' | 'unknown';
   /** The virtual time from request to reply, or null while the request is pending. */
   readonly tookMs: VirtualMs | null;
@@ -88,7 +88,7 @@ export interface RequestSummary {
 
 const states = { pending: 'waiting', ok: 'done', refused: 'refused', unknown: 'unknown' } as const;
 
-export function summarizeRequest({ status, to, leader, submittedAt, resolvedAt }: RequestRecord): RequestSummary {
+export function summarizeClientRequest({ status, to, leader, submittedAt, resolvedAt }: RequestRecord): ClientRequestSummary {
   return {
     state: states[status],
     tookMs: resolvedAt === null ? null : resolvedAt - submittedAt,

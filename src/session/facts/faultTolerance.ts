@@ -2,7 +2,7 @@
 import type { NodeId } from '../../raft/types.ts';
 import type { Frame } from '../contract/frame.ts';
 import { isLinkCut } from './clusterFacts.ts';
-import { clusterConfig, voterSetsOf } from './members/memberFacts.ts';
+import { displayedClusterMembership, voterSetsOf } from './members/memberFacts.ts';
 
 /**
  * Returns how many more nodes may fail, whichever they are, while still leaving a connected majority that can elect a leader and
@@ -12,7 +12,7 @@ import { clusterConfig, voterSetsOf } from './members/memberFacts.ts';
  * groups, because the answer then depends on which nodes fail.
  */
 export function tolerableNodeFailures(frame: Frame): number | null {
-  const { config } = clusterConfig(frame);
+  const { config } = displayedClusterMembership(frame);
   const voters = new Set<NodeId>([...config.voters, ...config.votersOutgoing]);
   const up = frame.nodes.filter(({ id, status }) => status === 'up' && voters.has(id)).map(({ id }) => id);
   const reach = up.map((id) => up.filter((other) => other === id || (!isLinkCut(frame, id, other) && !isLinkCut(frame, other, id))));

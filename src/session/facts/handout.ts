@@ -4,20 +4,20 @@ import { applyDiskWrite, createInitialDisk } from '../../simulation/disk.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { NodeRoleChange } from '../contract/dryRun.ts';
 import { initialTermColorSlots, assignTermColor } from './termColorSlots.ts';
-import type { TimelineSource } from './timeline/timelineData.ts';
+import type { TimelineClusterState } from './timeline/timelineData.ts';
 
 /** One node's state and on-disk log, as printed on the handout. */
-export interface PrintedLog extends Omit<NodeRoleChange, 'event'> {
+export interface HandoutNodeLog extends Omit<NodeRoleChange, 'event'> {
   /** The last index covered by the node's snapshot, or 0 if it has none. */
   readonly compacted: LogIndex;
   readonly entries: readonly (Pick<Entry, 'index' | 'term'> & { readonly committed: boolean })[];
 }
 
 /** Returns every node's on-disk log just after event `until`. Null if `events` does not reach back to the start of the run. */
-export function printedLogsAt(
-  { events, changes, setup }: Pick<TimelineSource, 'events' | 'changes' | 'setup'>,
+export function handoutLogsAt(
+  { events, changes, setup }: Pick<TimelineClusterState, 'events' | 'changes' | 'setup'>,
   until: EventId,
-): PrintedLog[] | null {
+): HandoutNodeLog[] | null {
   if (events.length > 0 && events[0]?.id !== 1) return null;
   const { nodes } = setup.cluster;
   const disks = new Map(nodes.map((node) => [node.id, createInitialDisk(node)]));
@@ -55,7 +55,7 @@ export function printedLogsAt(
 }
 
 /** Returns, for each colour, the term that had it just after event `until`. */
-export function termColorsAt({ changes, setup }: Pick<TimelineSource, 'changes' | 'setup'>, until: EventId): readonly Term[] {
+export function termColorsAt({ changes, setup }: Pick<TimelineClusterState, 'changes' | 'setup'>, until: EventId): readonly Term[] {
   const led = changes.filter(({ event, role }) => event <= until && role === 'leader').map(({ term }) => term);
   return [...new Set(led)].reduce(assignTermColor, initialTermColorSlots(setup.cluster)).terms;
 }

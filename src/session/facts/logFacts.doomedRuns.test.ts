@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nodesAssumingCommit, entryStatus } from './clusterFacts.ts';
+import { nodesAtHighestCommit, entryCommitStatus } from './clusterFacts.ts';
 import { findDoomedEntryBlocks } from './logFacts.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
 
@@ -44,8 +44,8 @@ describe('runs of doomed entries', () => {
       const frame = makeFrame(nodes, unsound);
       expect(findDoomedEntryBlocks(frame).at(-1)).toMatchObject({ from: 2, why: 'believed', believers: ['S1'] });
       // S1 alone goes by its entry; of the others' nothing is said.
-      expect(frame.nodes.map((each) => entryStatus(frame, each, 2))).toEqual(['believed', 'durable', 'durable']);
-      expect(nodesAssumingCommit(frame)).toEqual(['S1']);
+      expect(frame.nodes.map((each) => entryCommitStatus(frame, each, 2))).toEqual(['believed', 'durable', 'durable']);
+      expect(nodesAtHighestCommit(frame)).toEqual(['S1']);
     }
   });
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Configuration, DictValue } from '../../raft/types.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { tolerableNodeFailures } from './faultTolerance.ts';
-import { dictValueStatus, summarizeDictTable, buildDictTable, formatDictValue } from './dictTable.ts';
+import { keyValueFreshness, summarizeKeyValueAgreement, buildKeyValueTable, formatDictValue } from './dictTable.ts';
 import { makeFrame, makeNodeFrame } from './frame.testkit.ts';
 
 function node(id: string, lastApplied: number, values: Record<string, DictValue>, is = {}) {
@@ -10,36 +10,36 @@ function node(id: string, lastApplied: number, values: Record<string, DictValue>
 }
 
 function marks(nodes: ReturnType<typeof node>[], key: string) {
-  const table = buildDictTable(nodes);
-  return table.columns.map((column) => dictValueStatus(table, column, key));
+  const table = buildKeyValueTable(nodes);
+  return table.columns.map((column) => keyValueFreshness(table, column, key));
 }
 
 describe('dicts side by side', () => {
   it('lists every key once, sorted, and compares with the newest', () => {
     const nodes = [node('S1', 2, { b: '1' }), node('S2', 3, { b: '1', a: '2' })];
-    expect(buildDictTable(nodes).keys).toEqual(['a', 'b']);
-    expect(buildDictTable(nodes).newest?.node).toBe('S2');
+    expect(buildKeyValueTable(nodes).keys).toEqual(['a', 'b']);
+    expect(buildKeyValueTable(nodes).newest?.node).toBe('S2');
     expect(marks(nodes, 'a')).toEqual(['older', 'same']);
     expect(marks(nodes, 'b')).toEqual(['same', 'same']);
   });
 
   it('calls a lower lastApplied behind, not wrong', () => {
-    const table = buildDictTable([node('S1', 18, { y: '8' }), node('S3', 15, { y: '5' }), node('S4', 15, { y: '5' })]);
+    const table = buildKeyValueTable([node('S1', 18, { y: '8' }), node('S3', 15, { y: '5' }), node('S4', 15, { y: '5' })]);
     expect(table.columns.map((column) => column.behind)).toEqual([0, 3, 3]);
-    expect(summarizeDictTable(table)).toEqual({ kind: 'behind', nodes: ['S3', 'S4'] });
+    expect(summarizeKeyValueAgreement(table)).toEqual({ kind: 'behind', nodes: ['S3', 'S4'] });
   });
 
   it('says so when all agree, leaving out those that are down', () => {
     const agree = [node('S1', 5, { x: '1' }), node('S2', 5, { x: '1' })];
-    expect(summarizeDictTable(buildDictTable(agree))).toEqual({ kind: 'agree', all: true });
+    expect(summarizeKeyValueAgreement(buildKeyValueTable(agree))).toEqual({ kind: 'agree', all: true });
     const oneDown = [...agree, node('S3', 0, {}, { status: 'down' })];
-    expect(summarizeDictTable(buildDictTable(oneDown))).toEqual({ kind: 'agree', all: false });
+    expect(summarizeKeyValueAgreement(buildKeyValueTable(oneDown))).toEqual({ kind: 'agree', all: false });
   });
 
   it('shows it when two that applied as much differ, even if both are behind', () => {
     const nodes = [node('S1', 9, { y: '8' }), node('S2', 5, { y: '1' }), node('S3', 5, { y: '2' })];
     expect(marks(nodes, 'y')).toEqual(['same', 'wrong', 'wrong']);
-    expect(summarizeDictTable(buildDictTable(nodes))).toEqual({ kind: 'wrong', nodes: ['S2', 'S3'] });
+    expect(summarizeKeyValueAgreement(buildKeyValueTable(nodes))).toEqual({ kind: 'wrong', nodes: ['S2', 'S3'] });
   });
 
   it('finds a difference that is a missing key, or an item of a list', () => {
@@ -52,15 +52,15 @@ describe('dicts side by side', () => {
   it('leaves nodes that are down out of every comparison', () => {
     const nodes = [node('S1', 5, { x: '1' }), node('S2', 5, {}, { status: 'down' })];
     expect(marks(nodes, 'x')).toEqual(['same', 'same']);
-    expect(buildDictTable(nodes).columns[1]?.behind).toBe(0);
-    expect(summarizeDictTable(buildDictTable([node('S1', 0, {}, { status: 'down' })]))).toEqual({ kind: 'nothing' });
-    expect(buildDictTable([node('S1', 0, {}, { status: 'down' })]).newest).toBeNull();
+    expect(buildKeyValueTable(nodes).columns[1]?.behind).toBe(0);
+    expect(summarizeKeyValueAgreement(buildKeyValueTable([node('S1', 0, {}, { status: 'down' })]))).toEqual({ kind: 'nothing' });
+    expect(buildKeyValueTable([node('S1', 0, {}, { status: 'down' })]).newest).toBeNull();
   });
 
   it('keeps the sorted keys while they stay the same, and only then', () => {
-    const before = buildDictTable([node('S1', 1, { a: '1', b: '1' })]);
-    expect(buildDictTable([node('S1', 2, { a: '2', b: '1' })], before).keys).toBe(before.keys);
-    expect(buildDictTable([node('S1', 2, { a: '2', c: '1' })], before).keys).toEqual(['a', 'c']);
+    const before = buildKeyValueTable([node('S1', 1, { a: '1', b: '1' })]);
+    expect(buildKeyValueTable([node('S1', 2, { a: '2', b: '1' })], before).keys).toBe(before.keys);
+    expect(buildKeyValueTable([node('S1', 2, { a: '2', c: '1' })], before).keys).toEqual(['a', 'c']);
   });
 
   it('writes values for the eye', () => {

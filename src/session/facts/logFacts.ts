@@ -3,15 +3,15 @@
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import {
-  committedIndex,
+  highestCommittedIndex,
   committedTermAt,
   firstConflictIndex,
-  entryAt,
+  logEntryAt,
   canPredictOutcome,
   lastLogIndex,
   currentLeader,
   termAt,
-  votesNeeded,
+  votesForMajority,
 } from './clusterFacts.ts';
 import { votersOf } from './entryCopies.ts';
 
@@ -85,9 +85,9 @@ function classifyConflict(
     if (believers.length > 0) return { ...about, why: 'believed', believers };
     return leader === null || termOf(leader, from) === termOf(node, from) ? null : { ...about, why: 'leader', believers };
   }
-  const decided = from <= committedIndex(frame) && committedTermAt(frame, from) !== termOf(node, from);
+  const decided = from <= highestCommittedIndex(frame) && committedTermAt(frame, from) !== termOf(node, from);
   if (!decided) return { ...about, why: 'leader', believers: [] };
-  const many = copies >= votesNeeded(node.config, frame);
+  const many = copies >= votesForMajority(node.config, frame);
   return { ...about, why: many ? 'many' : 'never', believers: [] };
 }
 
@@ -97,5 +97,5 @@ function nodesCommittingOtherEntry(frame: Frame, node: NodeFrame, index: LogInde
 }
 
 function termOf(node: NodeFrame, index: LogIndex): number | null {
-  return entryAt(node, index)?.term ?? null;
+  return logEntryAt(node, index)?.term ?? null;
 }

@@ -47,4 +47,4 @@ export function messageKind(message: Message): MessageKind {
 }
 
 /** A symbol in the legend of message icons: a message kind, or a lost message. */
-export type LegendMark = MessageKind | 'lost';
+export type MessageLegendSymbol = MessageKind | 'lost';

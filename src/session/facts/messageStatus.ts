@@ -8,7 +8,7 @@ import { type EventWindow, findEventForward, findEventBackward } from './eventWi
  * Where a message is at the cursor. `inbox` means that it is queued at a paused node, and `removed` that a command took it off
  * the network.
  */
-export type MessageStatus =
+export type MessageDeliveryStatus =
   | { readonly kind: 'inFlight' }
   | { readonly kind: 'notSent' }
   | { readonly kind: 'lost'; readonly event: TraceEvent | null }
@@ -28,7 +28,7 @@ export function findEnvelope(frame: Frame, events: EventWindow, id: MessageId): 
 }
 
 /** Returns the status of a message at the cursor, with the event that decided it, if any. */
-export function messageStatus(frame: Frame, events: EventWindow, envelope: Envelope): MessageStatus {
+export function messageDeliveryStatus(frame: Frame, events: EventWindow, envelope: Envelope): MessageDeliveryStatus {
   if (frame.inFlight.some((each) => each.id === envelope.id)) return { kind: 'inFlight' };
   if (envelope.sentBy > frame.eventCount) return { kind: 'notSent' };
   const event = findEventBackward(

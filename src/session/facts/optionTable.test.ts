@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRaftOptions } from '../../trace/run.ts';
-import { differingOptions, clusterOptionTable } from './optionTable.ts';
+import { differingClusterOptions, clusterOptionTable } from './optionTable.ts';
 
 describe('the book of options', () => {
   it('has every option once, but the timings', () => {
@@ -17,7 +17,7 @@ describe('the book of options', () => {
 
   it('finds what two clusters differ in', () => {
     const other = { ...defaultRaftOptions, preVote: true, maxInflightAppends: 1 };
-    expect(differingOptions(defaultRaftOptions, other).map(({ key }) => key)).toEqual(['preVote', 'maxInflightAppends']);
-    expect(differingOptions(defaultRaftOptions, { ...defaultRaftOptions })).toEqual([]);
+    expect(differingClusterOptions(defaultRaftOptions, other).map(({ key }) => key)).toEqual(['preVote', 'maxInflightAppends']);
+    expect(differingClusterOptions(defaultRaftOptions, { ...defaultRaftOptions })).toEqual([]);
   });
 });

@@ -5,8 +5,8 @@ import type { RaftOptions } from '../../raft/types.ts';
 type KeysOf<V> = {
   [K in keyof RaftOptions]: [RaftOptions[K], V] extends [V, RaftOptions[K]] ? K : never;
 }[keyof RaftOptions];
-export type BooleanOptionKey = KeysOf<boolean>;
-export type CountOptionKey = KeysOf<number | null>;
+export type BooleanClusterOptionKey = KeysOf<boolean>;
+export type IntegerClusterOptionKey = KeysOf<number | null>;
 
 interface OptionBase {
   /** Where the option is described: `P5.3` is section 5.3 of the Raft paper, and `T9.6` is section 9.6 of the dissertation. */
@@ -14,15 +14,15 @@ interface OptionBase {
 }
 
 /** Describes an option that is on or off. */
-export interface BooleanOption extends OptionBase {
+export interface BooleanClusterOption extends OptionBase {
   readonly kind: 'switch';
-  readonly key: BooleanOptionKey;
+  readonly key: BooleanClusterOptionKey;
 }
 
 /** Describes an option whose value is an integer or null. */
-export interface CountOption extends OptionBase {
+export interface IntegerClusterOption extends OptionBase {
   readonly kind: 'count';
-  readonly key: CountOptionKey;
+  readonly key: IntegerClusterOptionKey;
   /** The meaning of null. */
   readonly none: 'noLimit' | 'never';
   /** The unit, if the option's name does not make it clear. */
@@ -30,22 +30,22 @@ export interface CountOption extends OptionBase {
 }
 
 /** Describes an option with a fixed list of values. */
-export interface ChoiceOption extends OptionBase {
+export interface EnumClusterOption extends OptionBase {
   readonly kind: 'choice';
   readonly key: 'membership';
   readonly choices: readonly RaftOptions['membership'][];
 }
 
 /** Describes an option whose value is a fraction, displayed as a percentage. */
-export interface PercentOption extends OptionBase {
+export interface PercentClusterOption extends OptionBase {
   readonly kind: 'share';
   readonly key: 'clockDriftBound';
 }
 
-export type OptionDescriptor = BooleanOption | CountOption | ChoiceOption | PercentOption;
+export type ClusterOptionDescriptor = BooleanClusterOption | IntegerClusterOption | EnumClusterOption | PercentClusterOption;
 
 /** All Raft options except the timings, in display order. */
-export const clusterOptionTable: readonly OptionDescriptor[] = [
+export const clusterOptionTable: readonly ClusterOptionDescriptor[] = [
   { kind: 'switch', key: 'preVote', section: 'T9.6' },
   { kind: 'switch', key: 'checkQuorum', section: 'T6.2, T4.2.3' },
   { kind: 'switch', key: 'hashicorpTimers', section: 'hashicorp/raft' },
@@ -62,6 +62,6 @@ export const clusterOptionTable: readonly OptionDescriptor[] = [
 ];
 
 /** Returns the options in which two clusters differ, in display order. */
-export function differingOptions(a: RaftOptions, b: RaftOptions): OptionDescriptor[] {
+export function differingClusterOptions(a: RaftOptions, b: RaftOptions): ClusterOptionDescriptor[] {
   return clusterOptionTable.filter(({ key }) => a[key] !== b[key]);
 }

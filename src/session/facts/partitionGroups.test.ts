@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
-import { partitionFromCuts, listPartitionGroups, countGroupVoters, isolateNode, partitionAroundLeader } from './partitionGroups.ts';
+import {
+  partitionFromCuts,
+  listPartitionGroups,
+  countPartitionGroupVoters,
+  isolateNode,
+  partitionAroundLeader,
+} from './partitionGroups.ts';
 
 const nodes = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const bothWays = (a: string, b: string) => [
@@ -63,6 +69,6 @@ test('isolation leaves one node alone', () => {
 });
 
 test('a group’s weight is told in voters', () => {
-  expect(countGroupVoters(['S1', 'S2', 'S3'], nodes)).toEqual({ have: 3, of: 5, majority: true });
-  expect(countGroupVoters(['S1', 'S2'], nodes.slice(0, 4))).toEqual({ have: 2, of: 4, majority: false });
+  expect(countPartitionGroupVoters(['S1', 'S2', 'S3'], nodes)).toEqual({ have: 3, of: 5, majority: true });
+  expect(countPartitionGroupVoters(['S1', 'S2'], nodes.slice(0, 4))).toEqual({ have: 2, of: 4, majority: false });
 });

@@ -67,7 +67,7 @@ export function partitionAroundLeader(
 }
 
 /** Counts the voters among a partition group's members, and reports whether they are a majority. */
-export function countGroupVoters(
+export function countPartitionGroupVoters(
   members: readonly NodeId[],
   voters: readonly NodeId[],
   counting: QuorumSizes = {},

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkEnd } from '../../trace/command.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
-import { partitionShapes, planPartition, type PartitionShape } from './partitionShapes.ts';
+import { partitionPresets, planPartition, type PartitionPreset } from './partitionShapes.ts';
 
 /** S4 of `size` nodes leads, or nobody. */
 const cluster = (size: number, leads = true, cuts: readonly LinkEnd[] = []) =>
@@ -13,7 +13,7 @@ const cluster = (size: number, leads = true, cuts: readonly LinkEnd[] = []) =>
   );
 
 /** What a shape does to five nodes, as `type` and who is parted. */
-function does(shape: PartitionShape, frame = cluster(5)): readonly string[] {
+function does(shape: PartitionPreset, frame = cluster(5)): readonly string[] {
   const made = planPartition(frame, shape);
   if (typeof made === 'string') return [made];
   return made.commands.map((command) =>
@@ -48,6 +48,6 @@ describe('a cluster that falls apart', () => {
 
   it('says why it can’t', () => {
     expect(does('leaderAlone', cluster(5, false))).toEqual(['nobodyLeads']);
-    expect(partitionShapes.map((shape) => does(shape, cluster(1))[0])).toEqual(partitionShapes.map(() => 'tooFew'));
+    expect(partitionPresets.map((shape) => does(shape, cluster(1))[0])).toEqual(partitionPresets.map(() => 'tooFew'));
   });
 });

@@ -12,12 +12,12 @@ import { currentLeader } from './clusterFacts.ts';
  * - `bridge`: two sides that cannot reach each other, and one node that reaches both.
  * - `deafLeader`: the leader can send but receives nothing.
  */
-export const partitionShapes = ['halves', 'third', 'leaderAlone', 'ring', 'bridge', 'deafLeader'] as const;
-export type PartitionShape = (typeof partitionShapes)[number];
+export const partitionPresets = ['halves', 'third', 'leaderAlone', 'ring', 'bridge', 'deafLeader'] as const;
+export type PartitionPreset = (typeof partitionPresets)[number];
 
 /** The commands that would create a preset partition in the current cluster. */
 export interface PartitionPlan {
-  readonly shape: PartitionShape;
+  readonly shape: PartitionPreset;
   /** The commands in order. Together they replace all earlier cuts. */
   readonly commands: readonly RunCommand[];
   /** The number of nodes on each side. Empty for `ring` and `deafLeader`, which have no sides. */
@@ -25,10 +25,10 @@ export interface PartitionPlan {
 }
 
 /** Why a preset partition is unavailable: there is no leader, or there are too few nodes. */
-export type PartitionShapeError = 'nobodyLeads' | 'tooFew';
+export type PartitionPresetError = 'nobodyLeads' | 'tooFew';
 
 /** Returns the commands that create the preset partition `shape` in this frame's cluster, or the reason why it is unavailable. */
-export function planPartition(frame: Frame, shape: PartitionShape): PartitionPlan | PartitionShapeError {
+export function planPartition(frame: Frame, shape: PartitionPreset): PartitionPlan | PartitionPresetError {
   const nodes = frame.nodes.map(({ id }) => id);
   const leader = currentLeader(frame)?.id ?? null;
   if (nodes.length < (shape === 'ring' ? 4 : shape === 'bridge' || shape === 'third' ? 3 : 2)) return 'tooFew';
@@ -69,11 +69,11 @@ export function planPartition(frame: Frame, shape: PartitionShape): PartitionPla
   }
 }
 
-function planWithGroups(shape: PartitionShape, groups: readonly (readonly NodeId[])[]): PartitionPlan {
+function planWithGroups(shape: PartitionPreset, groups: readonly (readonly NodeId[])[]): PartitionPlan {
   return { shape, commands: [{ type: 'partition', groups }], sides: groups.map(({ length }) => length) };
 }
 
-function planWithCuts(frame: Frame, shape: PartitionShape, links: readonly LinkEnd[], sides: readonly number[]): PartitionPlan {
+function planWithCuts(frame: Frame, shape: PartitionPreset, links: readonly LinkEnd[], sides: readonly number[]): PartitionPlan {
   const heal: RunCommand[] = frame.cuts.length > 0 ? [{ type: 'heal', links: null }] : [];
   return { shape, commands: [...heal, { type: 'cut', links }], sides };
 }

@@ -6,8 +6,8 @@ import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import { appendEntries, testEnvelope, noOpEntries, traceEvent } from '../../trace/event.testkit.ts';
 import type { Frame } from '../contract/frame.ts';
 import { TestPage } from '../engine/page.testkit.ts';
-import { predictClientReply, requestsWaitingForEntry, attemptsByOperation } from './requestAttempts.ts';
-import { messageStatus, findEnvelope } from './messageStatus.ts';
+import { predictClientReply, requestsWaitingForEntry, requestAttemptsByOperation } from './requestAttempts.ts';
+import { messageDeliveryStatus, findEnvelope } from './messageStatus.ts';
 import { exampleFrame } from './why/manualCluster.testkit.ts';
 
 const asks = { op: 'read', key: 'x', mode: 'log' } as const;
@@ -43,7 +43,7 @@ const events = [
   step(9, { did: 'hears', reply: reply({}) }),
 ];
 const told = (until: number) =>
-  attemptsByOperation([operation], events, until)
+  requestAttemptsByOperation([operation], events, until)
     .get(operation)
     ?.map(({ attempt, node, outcome, endedAt }) => [attempt, node, outcome, endedAt]);
 
@@ -66,7 +66,7 @@ it('knows nothing of what comes after the cursor', () => {
 });
 
 it('keeps what the node said', () => {
-  const reasons = attemptsByOperation([operation], events, 9)
+  const reasons = requestAttemptsByOperation([operation], events, 9)
     .get(operation)
     ?.map((each) => each.reason);
   expect(reasons).toEqual([{ kind: 'notLeader', node: 'S1', leader: 'S2' }, null, null, null]);
@@ -145,7 +145,7 @@ const frame = exampleFrame({}, { eventCount: 2 });
 
 describe('where a message is', () => {
   const fate = (events: readonly TraceEvent[], envelope: Envelope, is: Partial<Frame> = {}) =>
-    messageStatus({ ...frame, inFlight: [], eventCount: 9, ...is }, events, envelope).kind;
+    messageDeliveryStatus({ ...frame, inFlight: [], eventCount: 9, ...is }, events, envelope).kind;
 
   it('is told by the events up to the cursor', () => {
     expect(fate([timer, refused], request)).toBe('delivered');

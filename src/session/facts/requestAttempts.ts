@@ -27,7 +27,7 @@ export interface RequestAttempt {
 }
 
 /** Collects the attempts of each operation, oldest first, from the events in `events` up to event `until`. */
-export function attemptsByOperation(
+export function requestAttemptsByOperation(
   operations: readonly ClientOperation[],
   events: readonly TraceEvent[],
   until: EventId,

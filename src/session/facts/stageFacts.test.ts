@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
 import { appendEntries, testEnvelope, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { hasRoomForLabels, messageLabelFacts, buildNodeView, pausedSince, timerArcFraction } from './stageFacts.ts';
+import { hasRoomForLabels, messageLabelFacts, buildNodeDisplayData, nodePausedSince, electionTimerArcFraction } from './stageFacts.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
 
 const frame = makeFrame([makeNodeFrame('S2', { currentTerm: 4 }), makeNodeFrame('S3', { currentTerm: 2 })]);
@@ -46,7 +46,7 @@ describe('a node on the stage', () => {
     const candidate = makeNodeFrame('S1', { role: 'candidate', currentTerm: 4, config, votes: { S1: true, S2: false } });
     const down = makeNodeFrame('S2', { status: 'down', currentTerm: 4 });
     const frame = makeFrame([candidate, down, old, leader]);
-    const view = (node: typeof old) => buildNodeView(frame, node, null);
+    const view = (node: typeof old) => buildNodeDisplayData(frame, node, null);
     expect(view(leader)).toMatchObject({ form: 'leader', doing: { kind: 'heartbeat', at: 42 }, timer: null });
     expect(view(old)).toMatchObject({ form: 'oldLeader', doing: { kind: 'replaced', by: 'S5' } });
     expect(view(candidate)).toMatchObject({ form: 'candidate', doing: { kind: 'votes', tally: { halves: [{ have: 1, majority: 3 }] } } });
@@ -70,7 +70,7 @@ describe('a node on the stage', () => {
     });
     const behind = makeNodeFrame('S2', { currentTerm: 2, entries: makeEntries([1, 1, 1, 1, 1]) });
     const frame = makeFrame([leader, behind]);
-    expect(buildNodeView(frame, leader, null).squares.map((square) => square.fate)).toEqual([
+    expect(buildNodeDisplayData(frame, leader, null).squares.map((square) => square.fate)).toEqual([
       'committed',
       'committed',
       'committed',
@@ -79,19 +79,19 @@ describe('a node on the stage', () => {
       'memory',
     ]);
     expect(
-      buildNodeView(frame, behind, null)
+      buildNodeDisplayData(frame, behind, null)
         .squares.map((square) => square.fate)
         .at(-1),
     ).toBe('doomed');
-    expect(buildNodeView(frame, behind, null).lastIndex).toBe(5);
+    expect(buildNodeDisplayData(frame, behind, null).lastIndex).toBe(5);
   });
 
   it('has an arc that drains, and stands still while the node is paused', () => {
     const timer = { at: 300, frozenAt: null };
-    expect([50, 200, 300, 400].map((now) => timerArcFraction(timer, now, 200))).toEqual([1, 0.5, 0, 0]);
-    expect(timerArcFraction({ ...timer, frozenAt: 200 }, 290, 200)).toBe(0.5);
+    expect([50, 200, 300, 400].map((now) => electionTimerArcFraction(timer, now, 200))).toEqual([1, 0.5, 0, 0]);
+    expect(electionTimerArcFraction({ ...timer, frozenAt: 200 }, 290, 200)).toBe(0.5);
     const paused = makeNodeFrame('S1', { status: 'paused', electionAt: 300 });
-    expect(buildNodeView(makeFrame([paused]), paused, 120)).toMatchObject({
+    expect(buildNodeDisplayData(makeFrame([paused]), paused, 120)).toMatchObject({
       paused: true,
       doing: { kind: 'paused' },
       timer: { frozenAt: 120 },
@@ -106,7 +106,7 @@ it('is told to be first only while nobody leads, and only if it is up', () => {
     makeNodeFrame('S3', { electionAt: 90, status: 'paused' }),
   ];
   const first = (frame: ReturnType<typeof makeFrame>) =>
-    frame.nodes.map((node) => buildNodeView(frame, node, 0).doing).map((doing) => doing.kind === 'timeout' && doing.first);
+    frame.nodes.map((node) => buildNodeDisplayData(frame, node, 0).doing).map((doing) => doing.kind === 'timeout' && doing.first);
   expect(first(makeFrame(nodes))).toEqual([false, true, false]);
   expect(first(makeFrame([...nodes, makeNodeFrame('S4', { role: 'leader' })]))).toEqual([false, false, false, false]);
 });
@@ -115,9 +115,9 @@ it('knows since when a node is paused, of the events that have happened', () => 
   const pause = (id: number, node: string, time: number) =>
     traceEvent({ id, time, kind: 'command', node, command: { type: 'pause', node } });
   const events = [pause(4, 'S1', 40), pause(5, 'S2', 50), pause(6, 'S1', 60)];
-  expect(pausedSince('S1', events, 5)).toBe(40);
-  expect(pausedSince('S1', events, 6)).toBe(60);
-  expect(pausedSince('S3', events, 6)).toBeNull();
+  expect(nodePausedSince('S1', events, 5)).toBe(40);
+  expect(nodePausedSince('S1', events, 6)).toBe(60);
+  expect(nodePausedSince('S3', events, 6)).toBeNull();
 });
 
 describe('a node that isn’t a plain voter', () => {
@@ -128,7 +128,7 @@ describe('a node that isn’t a plain voter', () => {
   const frame = makeFrame(nodes);
   const view = (at: number, is: Partial<NodeFrame> = {}) => {
     const node = { ...(nodes[at] ?? makeNodeFrame('S1')), ...is };
-    return buildNodeView(makeFrame(nodes.with(at, node)), node, null);
+    return buildNodeDisplayData(makeFrame(nodes.with(at, node)), node, null);
   };
 
   it('votes in one half, only listens, or is outside', () => {

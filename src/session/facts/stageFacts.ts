@@ -6,19 +6,27 @@ import type { Stall } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { entryAt, entryStatus, type EntryStatus, isStaleLeader, lastLogIndex, leadershipInFrame, currentLeader } from './clusterFacts.ts';
+import {
+  logEntryAt,
+  entryCommitStatus,
+  type EntryCommitStatus,
+  isStaleLeader,
+  lastLogIndex,
+  leadershipInFrame,
+  currentLeader,
+} from './clusterFacts.ts';
 import { countVotes, type VoteCount } from './entryCopies.ts';
-import { clusterConfig, type MembershipStatus, membershipStatus } from './members/memberFacts.ts';
+import { displayedClusterMembership, type MembershipStatus, membershipStatus } from './members/memberFacts.ts';
 import { messageKind, type MessageKind } from './messageKind.ts';
 
 /** Selects the shape with which a node is drawn: its Raft role, or that it is a stale leader or has crashed. */
 export type NodeAppearance = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'oldLeader' | 'learner' | 'crashed';
 
 /** One of a node's newest log entries, drawn as a small square at the node. */
-export interface LogSquare {
+export interface LogEntrySquare {
   readonly index: LogIndex;
   readonly term: Term;
-  readonly fate: EntryStatus;
+  readonly fate: EntryCommitStatus;
 }
 
 /** One voter's reply to a candidate or pre-candidate. */
@@ -29,7 +37,7 @@ export interface VoteIndicator {
 }
 
 /** The activity that a node's status label describes. `at` is the virtual time at which its timer fires, or null if the timer is off. */
-export type NodeActivity =
+export type NodeStatusLabelActivity =
   | { readonly kind: 'crashed' | 'stopped' | 'paused' }
   /** The node is paused by a stall, because it was made slow. */
   | ({ readonly kind: 'stalled' } & Stall)
@@ -52,7 +60,7 @@ export type NodeActivity =
   | { readonly kind: 'outside' | 'untold' };
 
 /** The data needed to draw one node on the stage. */
-export interface NodeView {
+export interface NodeDisplayData {
   readonly id: NodeId;
   readonly form: NodeAppearance;
   readonly membership: MembershipStatus;
@@ -62,22 +70,22 @@ export interface NodeView {
   readonly stopped: boolean;
   readonly clockRate: number;
   readonly slow: boolean;
-  readonly doing: NodeActivity;
+  readonly doing: NodeStatusLabelActivity;
   /** The election timer, drawn as an arc. `frozenAt` is the time at which the node was paused, which freezes the arc. */
   readonly timer: { readonly at: VirtualMs; readonly frozenAt: VirtualMs | null } | null;
   readonly pips: readonly VoteIndicator[];
   /** The snapshot's term, if a snapshot is drawn before the squares. Otherwise null. */
   readonly compacted: Term | null;
-  readonly squares: readonly LogSquare[];
+  readonly squares: readonly LogEntrySquare[];
   readonly lastIndex: LogIndex;
 }
 
 const MAX_LOG_SQUARES = 6;
 
 /** Builds the data for drawing one node. `pausedAt` is the time at which the node was paused, if it is paused. */
-export function buildNodeView(frame: Frame, node: NodeFrame, pausedAt: VirtualMs | null): NodeView {
+export function buildNodeDisplayData(frame: Frame, node: NodeFrame, pausedAt: VirtualMs | null): NodeDisplayData {
   const form = appearanceOf(frame, node);
-  const membership = membershipStatus(clusterConfig(frame).config, node.id);
+  const membership = membershipStatus(displayedClusterMembership(frame).config, node.id);
   const squares = squaresOf(frame, node);
   return {
     id: node.id,
@@ -102,7 +110,7 @@ function appearanceOf(frame: Frame, node: NodeFrame): NodeAppearance {
   return isStaleLeader(node, frame) ? 'oldLeader' : node.role;
 }
 
-function activityOf(frame: Frame, node: NodeFrame, form: NodeAppearance, membership: MembershipStatus): NodeActivity {
+function activityOf(frame: Frame, node: NodeFrame, form: NodeAppearance, membership: MembershipStatus): NodeStatusLabelActivity {
   if (form === 'crashed') return { kind: node.error === null ? 'crashed' : 'stopped' };
   if (node.status === 'paused') return node.slow?.stall ? { kind: 'stalled', ...node.slow.stall } : { kind: 'paused' };
   const busy = backgroundActivityOf(node);
@@ -135,7 +143,7 @@ function timesOutFirst(frame: Frame, { electionAt }: NodeFrame): boolean {
 }
 
 /** Returns the node's snapshot transfer, leadership transfer or catch-up, or null if none is in progress. */
-function backgroundActivityOf({ incoming, transfer, change, role }: NodeFrame): NodeActivity | null {
+function backgroundActivityOf({ incoming, transfer, change, role }: NodeFrame): NodeStatusLabelActivity | null {
   if (incoming !== null) {
     const { bytes, total, lastIncludedIndex } = incoming;
     return { kind: 'snapshot', through: lastIncludedIndex, share: total === null || total === 0 ? null : bytes / total };
@@ -145,7 +153,7 @@ function backgroundActivityOf({ incoming, transfer, change, role }: NodeFrame): 
   return null;
 }
 
-function timerOf(node: NodeFrame, form: NodeAppearance, pausedAt: VirtualMs | null): NodeView['timer'] {
+function timerOf(node: NodeFrame, form: NodeAppearance, pausedAt: VirtualMs | null): NodeDisplayData['timer'] {
   if (form !== 'follower' || node.electionAt === null || node.electionTimeoutMs <= 0) return null;
   return { at: node.electionAt, frozenAt: node.status === 'paused' ? pausedAt : null };
 }
@@ -155,12 +163,12 @@ function voteIndicatorsOf(node: NodeFrame): VoteIndicator[] {
   return [...voters].map((voter) => ({ voter, granted: node.votes[voter] ?? null }));
 }
 
-function squaresOf(frame: Frame, node: NodeFrame): LogSquare[] {
+function squaresOf(frame: Frame, node: NodeFrame): LogEntrySquare[] {
   const last = lastLogIndex(node);
-  const squares: LogSquare[] = [];
+  const squares: LogEntrySquare[] = [];
   for (let index = Math.max(1, last - MAX_LOG_SQUARES + 1); index <= last; index += 1) {
-    const entry = entryAt(node, index);
-    if (entry !== null) squares.push({ index, term: entry.term, fate: entryStatus(frame, node, index) });
+    const entry = logEntryAt(node, index);
+    if (entry !== null) squares.push({ index, term: entry.term, fate: entryCommitStatus(frame, node, index) });
   }
   return squares;
 }
@@ -169,12 +177,16 @@ function squaresOf(frame: Frame, node: NodeFrame): LogSquare[] {
  * Returns the remaining time of an election timer at `now`, as a fraction (0…1) of a full circle. All nodes use the same
  * `circleMs`, so the shortest arc belongs to the next candidate.
  */
-export function timerArcFraction({ at, frozenAt }: NonNullable<NodeView['timer']>, now: VirtualMs, circleMs: VirtualMs): number {
+export function electionTimerArcFraction(
+  { at, frozenAt }: NonNullable<NodeDisplayData['timer']>,
+  now: VirtualMs,
+  circleMs: VirtualMs,
+): number {
   return Math.min(1, Math.max(0, (at - (frozenAt ?? now)) / circleMs));
 }
 
 /** Returns the time of the latest `pause` command for `node` up to event `eventCount`, or null if `events` has none. */
-export function pausedSince(node: NodeId, events: readonly TraceEvent[], eventCount: number): VirtualMs | null {
+export function nodePausedSince(node: NodeId, events: readonly TraceEvent[], eventCount: number): VirtualMs | null {
   const first = events[0]?.id ?? 1;
   for (let i = Math.min(events.length, eventCount - first + 1) - 1; i >= 0; i -= 1) {
     const event = events[i];
@@ -186,7 +198,7 @@ export function pausedSince(node: NodeId, events: readonly TraceEvent[], eventCo
 // Labels for messages in flight.
 
 /** The part of a message that matters most to its receiver, for the message's label. */
-export type MessageDetail =
+export type MessageLabelDetail =
   | { readonly kind: 'aboutTerm' | 'carriesTerm'; readonly term: Term }
   | { readonly kind: 'chunk'; readonly message: InstallSnapshot }
   /** The follower's log does not match the leader's at index `at`. */
@@ -194,7 +206,7 @@ export type MessageDetail =
 
 export interface MessageLabelFacts {
   readonly message: Message;
-  readonly detail: MessageDetail | null;
+  readonly detail: MessageLabelDetail | null;
 }
 
 /** If more messages than this are in flight, or more decisive ones than the second limit, only the selected message is labelled. */
@@ -222,7 +234,7 @@ export function messageLabelFacts(frame: Frame, message: Message, selected: bool
   return { message, detail: selected || messageKind(message) === 'refusal' ? detailOf(frame, message) : null };
 }
 
-function detailOf(frame: Frame, message: Message): MessageDetail | null {
+function detailOf(frame: Frame, message: Message): MessageLabelDetail | null {
   const receiver = frame.nodes.find((node) => node.id === message.to);
   const { term } = message;
   if (message.type === 'PreVote') return { kind: 'aboutTerm', term };

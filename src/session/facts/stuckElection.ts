@@ -5,9 +5,9 @@
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
 import { isLogUpToDate } from '../../raft/upToDate.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { clusterConfig } from './members/memberFacts.ts';
+import { displayedClusterMembership } from './members/memberFacts.ts';
 import { lastLogIndex, termAt } from './clusterFacts.ts';
-import { reachabilityOf, isUp } from './whoLeads.ts';
+import { quorumReachabilityOf, isUp } from './whoLeads.ts';
 import { countVotes } from './entryCopies.ts';
 
 /** A split vote costs one election timeout, and a healthy cluster is not expected to have this many in a row. */
@@ -37,9 +37,9 @@ export function detectStuckElection(frame: Frame, { electionTimeoutMs: [shortest
 }
 
 function couldWin(frame: Frame, node: NodeFrame): boolean {
-  const { config } = clusterConfig(frame);
+  const { config } = displayedClusterMembership(frame);
   if (!isUp(node) || !(config.voters.includes(node.id) || config.votersOutgoing.includes(node.id))) return false;
-  const { peers } = reachabilityOf(frame, node);
+  const { peers } = quorumReachabilityOf(frame, node);
   const votes = frame.nodes.filter((other) => other === node || (peers.includes(other.id) && isNoNewer(other, node))).map(({ id }) => id);
   return countVotes(config, (voter) => votes.includes(voter), frame).reached;
 }

@@ -52,7 +52,7 @@ function nextWrite({ requests, operations }: Frame): readonly [key: string, valu
 }
 
 /** A "why?" question that the page suggests, and the node or entry that it is about. */
-export interface SuggestedQuestion {
+export interface SuggestedWhyQuestion {
   /** The question's key, as returned by `questionKeyOf`. */
   readonly kind: 'thinksItLeads' | 'notElected' | 'waits' | 'committed' | 'leads' | 'down';
   readonly about: Extract<ClusterSelection, { readonly kind: 'node' | 'entry' }>;
@@ -65,7 +65,7 @@ export interface SuggestedQuestion {
  * Suggests a question about the most surprising thing in the cluster, such as a stale leader or a candidate. Null if there is no
  * running leader and nothing else to ask about.
  */
-export function suggestQuestion(frame: Frame): SuggestedQuestion | null {
+export function suggestWhyQuestion(frame: Frame): SuggestedWhyQuestion | null {
   const { leader, replaced, old } = leadershipInFrame(frame);
   const of = ({ id }: { id: NodeId }) => ({ kind: 'node', node: id }) as const;
   const unaware = replaced.find(({ id, status }) => status === 'up' && old.has(id));

@@ -4,8 +4,8 @@
  */
 import type { Term } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { LaneSegment, Timeline, TimelineMessage } from './timeline/timelineData.ts';
-import { LOST_MESSAGE_FRACTION } from './timeline/timelineCauses.ts';
+import type { NodeRoleSegment, Timeline, TimelineMessage } from './timeline/timelineData.ts';
+import { LOST_MESSAGE_PATH_FRACTION } from './timeline/timelineCauses.ts';
 
 /** The layers of a run's thumbnail, from bottom to top. Each node role has its own layer, and each layer has one line width and opacity. */
 export const thumbnailLayers = [
@@ -26,20 +26,20 @@ export const thumbnailLayers = [
 export type ThumbnailLayer = (typeof thumbnailLayers)[number];
 
 /** The SVG path data for all marks of one layer and one term. Term 0 is drawn without a term colour. */
-export type ThumbnailPath = readonly [mark: ThumbnailLayer, term: Term, path: string];
+export type ThumbnailSvgPath = readonly [mark: ThumbnailLayer, term: Term, path: string];
 
 /** The duration and thumbnail that are shown for a run before it is opened. */
 export interface RunPreview {
   /** The estimated time to play and read the run's story. */
   readonly minutes: number;
-  readonly paths: readonly ThumbnailPath[];
+  readonly paths: readonly ThumbnailSvgPath[];
 }
 
 /** The size of a thumbnail in SVG units. At the usual display size, four units are one pixel. */
 export const thumbnailSize = { width: 480, height: 224 } as const;
 
 /** The vertical band of the thumbnail that a run occupies. In a comparison, each cluster gets half of the height. */
-export interface ThumbnailArea {
+export interface ThumbnailVerticalBand {
   readonly top: number;
   readonly height: number;
 }
@@ -50,7 +50,7 @@ const HATCH_STEP = 14;
 const LEADER_BAR_HEIGHT = 20;
 
 /** Draws `timeline` as thumbnail paths, from its start to the axis position `end`. */
-export function drawThumbnail(timeline: Timeline, end: number, { top, height }: ThumbnailArea): ThumbnailPath[] {
+export function drawThumbnail(timeline: Timeline, end: number, { top, height }: ThumbnailVerticalBand): ThumbnailSvgPath[] {
   const { lanes, axis, start } = timeline;
   const margin = height / 8;
   const pitch = (height - 2 * margin) / Math.max(1, lanes.length - 1);
@@ -93,7 +93,7 @@ function drawMessage(
 ): void {
   const { category, term, from, fromLane, toLane, share, end } = message;
   const to = message.to ?? last;
-  const way = end === 'lost' ? LOST_MESSAGE_FRACTION : share;
+  const way = end === 'lost' ? LOST_MESSAGE_PATH_FRACTION : share;
   const [x0, y0] = [x(from), y(fromLane)];
   const dx = Math.round((x(to) - x0) * way);
   const dy = Math.round((y(toLane) - y0) * way);
@@ -107,7 +107,7 @@ interface ThumbnailBar {
   readonly half: number;
 }
 
-function drawSegment(paths: PathCollector, { role, term, paused, old }: LaneSegment, { from, to, y, half }: ThumbnailBar): void {
+function drawSegment(paths: PathCollector, { role, term, paused, old }: NodeRoleSegment, { from, to, y, half }: ThumbnailBar): void {
   if (to <= from) return;
   const line = `M${from} ${y}H${to}`;
   if (paused || role === null) paths.add('gone', term, line);
@@ -133,8 +133,8 @@ class PathCollector {
     known.pieces.add(piece);
   }
 
-  all(): ThumbnailPath[] {
-    const found = [...this.#pieces.values()].map(({ mark, term, pieces }): ThumbnailPath => [mark, term, [...pieces].join('')]);
+  all(): ThumbnailSvgPath[] {
+    const found = [...this.#pieces.values()].map(({ mark, term, pieces }): ThumbnailSvgPath => [mark, term, [...pieces].join('')]);
     return found.sort(([a], [b]) => thumbnailLayers.indexOf(a) - thumbnailLayers.indexOf(b));
   }
 }

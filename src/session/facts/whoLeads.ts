@@ -20,7 +20,7 @@ export interface NodeWithRole extends NetworkNode {
 }
 
 /** The cluster state from which the leader is decided. A `Frame` satisfies this type. */
-export interface LeadershipInput<N extends NodeWithRole = NodeWithRole> extends NetworkTopology<N> {
+export interface LeaderDetectionInput<N extends NodeWithRole = NodeWithRole> extends NetworkTopology<N> {
   /** The highest term in which a leader has been elected so far. If absent, only the current leaders' terms are considered. */
   readonly ledTerm?: Term;
 }
@@ -31,14 +31,14 @@ export interface LeadershipInput<N extends NodeWithRole = NodeWithRole> extends 
  * - `reach`: too few voters are up and connected to it.
  * - `terms`: it reaches a majority, but too many of those voters are in a later term.
  */
-export type LeaderBlockReason = 'paused' | 'reach' | 'terms';
+export type LeaderCannotCommitReason = 'paused' | 'reach' | 'terms';
 
 /** The cluster's leader at one moment, and every other node that considers itself leader. */
-export interface Leadership<N extends NodeWithRole = NodeWithRole> {
+export interface ClusterLeadership<N extends NodeWithRole = NodeWithRole> {
   /** The leader with the highest term. Null if there is none, or if all remaining leaders have been replaced. */
   readonly leader: N | null;
   /** Why `leader` cannot commit. Null if it can, or if there is no leader. */
-  readonly blockedBy: LeaderBlockReason | null;
+  readonly blockedBy: LeaderCannotCommitReason | null;
   /** Other leaders of the same term as `leader`, which violates Election Safety (paper §5.2). */
   readonly rivals: readonly N[];
   /** Nodes that still consider themselves leader although a leader was elected in a later term. */
@@ -51,14 +51,14 @@ export interface Leadership<N extends NodeWithRole = NodeWithRole> {
  * Returns the self-declared leader with the highest term, without analysing whether it can commit. Used while a lesson hides
  * conclusions, because that may be the lesson's question.
  */
-export function claimedLeadership<N extends NodeWithRole>({ nodes }: LeadershipInput<N>): Leadership<N> {
+export function claimedLeadership<N extends NodeWithRole>({ nodes }: LeaderDetectionInput<N>): ClusterLeadership<N> {
   const leaders = nodes.filter(({ role, status }) => role === 'leader' && status !== 'down');
   const leader = leaders.reduce<N | null>((best, node) => (best === null || node.currentTerm > best.currentTerm ? node : best), null);
   return { leader, blockedBy: null, rivals: [], replaced: [], old: new Set() };
 }
 
 /** Decides who the leader is, whether it can commit, and which other leaders are stale. */
-export function computeLeadership<N extends NodeWithRole>(moment: LeadershipInput<N>): Leadership<N> {
+export function computeLeadership<N extends NodeWithRole>(moment: LeaderDetectionInput<N>): ClusterLeadership<N> {
   const leaders = moment.nodes.filter(({ role, status }) => role === 'leader' && status !== 'down');
   const [first, ...others] = leaders;
   if (first === undefined) return { leader: null, blockedBy: null, rivals: [], replaced: [], old: new Set() };
@@ -66,9 +66,9 @@ export function computeLeadership<N extends NodeWithRole>(moment: LeadershipInpu
   const highest = Math.max(...moment.nodes.map(({ currentTerm }) => currentTerm));
   // A bug can shrink the quorum, so that a replaced leader can still commit. Such a leader does not count as stale.
   const old = leaders.filter(
-    (each) => each.currentTerm < newest.currentTerm && !isMajority(moment, each.config, supportingVoters(moment, each)),
+    (each) => each.currentTerm < newest.currentTerm && !isMajority(moment, each.config, votersSupportingLeader(moment, each)),
   );
-  const follows = isMajority(moment, newest.config, supportingVoters(moment, newest));
+  const follows = isMajority(moment, newest.config, votersSupportingLeader(moment, newest));
   if (!follows && highest > newest.currentTerm) old.push(newest);
   // A leader was elected in a later term, but has since crashed or stepped down.
   const isReplaced = !follows && (moment.ledTerm ?? 0) > newest.currentTerm;
@@ -86,14 +86,18 @@ export function computeLeadership<N extends NodeWithRole>(moment: LeadershipInpu
  * Returns the voters that can follow `leader`, including itself: they can exchange messages with it and are not in a later term.
  * Whether the leader itself is paused is ignored.
  */
-export function supportingVoters<N extends NodeWithRole>(moment: LeadershipInput<N>, leader: N): NodeId[] {
+export function votersSupportingLeader<N extends NodeWithRole>(moment: LeaderDetectionInput<N>, leader: N): NodeId[] {
   const voters = new Set(allVoters(leader.config));
   return [leader, ...reachablePeers(moment, leader)]
     .filter(({ id, currentTerm }) => voters.has(id) && currentTerm <= leader.currentTerm)
     .map(({ id }) => id);
 }
 
-function blockReasonOf<N extends NodeWithRole>(moment: LeadershipInput<N>, leader: N, follows: boolean): LeaderBlockReason | null {
+function blockReasonOf<N extends NodeWithRole>(
+  moment: LeaderDetectionInput<N>,
+  leader: N,
+  follows: boolean,
+): LeaderCannotCommitReason | null {
   if (leader.status === 'paused') return 'paused';
   if (follows) return null;
   return isMajority(moment, leader.config, [leader.id, ...reachablePeers(moment, leader).map(({ id }) => id)]) ? 'terms' : 'reach';
@@ -153,7 +157,7 @@ export function isMajority(quorumSizes: QuorumSizes, { voters, votersOutgoing }:
 }
 
 /** Returns the peers with which a node can exchange messages, and whether the node and those peers form a majority of its voters. */
-export function reachabilityOf<N extends NetworkNode>(
+export function quorumReachabilityOf<N extends NetworkNode>(
   connected: NetworkTopology<N>,
   node: N,
 ): { readonly peers: readonly NodeId[]; readonly majority: boolean } {

@@ -5,7 +5,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
 import { sampleOf } from '../../testing/sweep.ts';
-import { headlineFacts } from '../facts/headline/headlineFacts.ts';
+import { clusterHeadlineFacts } from '../facts/headline/headlineFacts.ts';
 import type { PageController } from '../contract/page.ts';
 import { createPlaygroundPage } from '../page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../page/fakeBrowser.testkit.ts';
@@ -36,7 +36,7 @@ describe.each(sampleOf(questions, 4))('%s', (_question, lesson, step, at) => {
     expect(await page.openSavedRun(lessonStepToSavedRun({ lesson, at, segment: shown, shown: 'asks' }))).toBeNull();
     const { frame } = state();
     expect(frame).toMatchObject({ hidesConclusions: true, time: step.at, endTime: step.at, endEvents: frame.eventCount });
-    expect(headlineFacts(frame, state().setup.cluster.options).kind).toBe('asked');
+    expect(clusterHeadlineFacts(frame, state().setup.cluster.options).kind).toBe('asked');
     expect(findDoomedEntryBlocks(frame)).toEqual([]);
     expect(['none', 'asked']).toContain(findCommitBlocker(frame, 'leader').kind);
     expect(conditionContextOf(state())).toEqual({

@@ -7,7 +7,7 @@ import type { EventId } from '../../trace/ids.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';
-import { currentLeader, displayedTerm } from '../facts/clusterFacts.ts';
+import { currentLeader, displayedClusterTerm } from '../facts/clusterFacts.ts';
 import type { SavedView } from '../page/savedView.ts';
 
 /** Why a link cannot be opened. `i18n/en/shareWords.ts` has the message for each reason. */
@@ -83,7 +83,7 @@ export function fingerprintRun(frame: Frame, events: readonly TraceEvent[]): Run
   const commitIndex = Math.max(0, ...frame.nodes.map((node) => node.commitIndex));
   return {
     mark: hashRecentEvents(frame.eventCount, events),
-    term: displayedTerm(frame),
+    term: displayedClusterTerm(frame),
     commitIndex,
     leader: currentLeader(frame)?.id ?? null,
   };

@@ -7,8 +7,8 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { Frame } from '../contract/frame.ts';
 import type { AutopilotFaultRate } from '../contract/pageState.ts';
-import { currentLeader, votesNeeded } from '../facts/clusterFacts.ts';
-import { partitionShapes, planPartition } from '../facts/partitionShapes.ts';
+import { currentLeader, votesForMajority } from '../facts/clusterFacts.ts';
+import { partitionPresets, planPartition } from '../facts/partitionShapes.ts';
 
 /** For each pace, the mean time between two autopilot actions, in election timeouts. */
 export const autopilotIntervals: Readonly<Record<AutopilotFaultRate, number>> = { calm: 10, lively: 4, wild: 1.5 };
@@ -27,7 +27,7 @@ export function pickRandomAction(frame: Frame, prng: Prng, actionCount: number):
   const paused = frame.nodes.filter(({ status }) => status === 'paused');
   const down = frame.nodes.filter(({ status }) => status === 'down');
   const leader = currentLeader(frame);
-  const hasSpareNode = up.length > votesNeeded((leader ?? frame.nodes[0])?.config ?? { voters: [], votersOutgoing: [], learners: [] });
+  const hasSpareNode = up.length > votesForMajority((leader ?? frame.nodes[0])?.config ?? { voters: [], votersOutgoing: [], learners: [] });
   const pickOne = <T>(list: readonly T[]): T | undefined => list[nextIntBelow(prng, Math.max(1, list.length))];
   const to = (list: typeof up, type: 'crash' | 'restart' | 'pause' | 'resume') => (): RunCommand[] => {
     const node = pickOne(list);
@@ -38,7 +38,7 @@ export function pickRandomAction(frame: Frame, prng: Prng, actionCount: number):
     return node === undefined ? [] : [{ type: 'propose', to: node.id, command: { set: [pickOne(KEYS) ?? 'x', String(actionCount)] } }];
   };
   const cut = (): readonly RunCommand[] => {
-    const made = planPartition(frame, pickOne(partitionShapes) ?? 'halves');
+    const made = planPartition(frame, pickOne(partitionPresets) ?? 'halves');
     return typeof made === 'string' ? [] : made.commands;
   };
   return pickWeighted(prng, [

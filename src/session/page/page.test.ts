@@ -3,7 +3,7 @@ import { findKnownBug } from '../../bugs/zoo.ts';
 import { type KnownBugScenario, knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleOf } from '../../testing/sweep.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
-import { canPlay, currentLeader } from '../facts/clusterFacts.ts';
+import { canPlaybackAdvance, currentLeader } from '../facts/clusterFacts.ts';
 import type { PageController } from '../contract/page.ts';
 import { crashLeader } from './faultActions.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
@@ -93,18 +93,18 @@ describe('playing', () => {
 
   it('plays what lies ahead in a manual run, as often as it was paused, and stops at its end', async () => {
     await openManual();
-    expect(canPlay(page.first.store.getState())).toBe(true);
+    expect(canPlaybackAdvance(page.first.store.getState())).toBe(true);
     page.setSpeed(Infinity);
     page.play();
     for (let i = 0; i < 3; i += 1) await bench.frame();
     page.pause();
     expect(frame().eventCount).toBeLessThan(frame().endEvents);
-    expect(canPlay(page.first.store.getState())).toBe(true);
+    expect(canPlaybackAdvance(page.first.store.getState())).toBe(true);
     page.toggle();
     for (let i = 0; i < 60; i += 1) await bench.frame();
     expect(frame().eventCount).toBe(frame().endEvents);
     expect(page.store.getState().playing).toBe(false);
-    expect(canPlay(page.first.store.getState())).toBe(false);
+    expect(canPlaybackAdvance(page.first.store.getState())).toBe(false);
     page.toggle();
     expect(page.store.getState().playing).toBe(false);
   });
@@ -129,7 +129,7 @@ describe('playing', () => {
       }
       expect(brokenAt()).toBe(frame().eventCount);
       const at = frame().eventCount;
-      if (!canPlay(page.first.store.getState())) return;
+      if (!canPlaybackAdvance(page.first.store.getState())) return;
       page.play();
       for (let i = 0; i < 3; i += 1) await bench.frame();
       expect(frame().eventCount).toBeGreaterThan(at);

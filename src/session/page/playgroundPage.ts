@@ -11,7 +11,7 @@ import type { EngineChannel, SavedRun, EngineUpdateRequest } from '../contract/e
 import type { PortableRunMoment, ComparisonSetupChange } from '../contract/comparison.ts';
 import type { UserCodeControls } from '../contract/pageCode.ts';
 import type { RefusalOrErrorMessage } from '../contract/refusalReason.ts';
-import { canPlay } from '../facts/clusterFacts.ts';
+import { canPlaybackAdvance } from '../facts/clusterFacts.ts';
 import { nextStoryStop } from '../facts/story/storyMoments.ts';
 import { defaultPlaybackSpeed } from '../facts/story/playbackSpeed.ts';
 import type { PageController, RunSwitchListener } from '../contract/page.ts';
@@ -447,7 +447,7 @@ class PlaygroundPage implements PageController {
   /** Returns whether either cluster has anything left to play. */
   #canPlay(): boolean {
     const { second } = this.store.getState();
-    return canPlay(this.first.store.getState()) || (second !== null && canPlay(second.store.getState()));
+    return canPlaybackAdvance(this.first.store.getState()) || (second !== null && canPlaybackAdvance(second.store.getState()));
   }
 
   /** Terminates the engine, whatever it is doing, and starts a new one without a run. */

@@ -1,7 +1,7 @@
 // The phone layout, which shows one panel at a time and a tab bar to switch between them.
 
 import type { ReactNode } from 'react';
-import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
+import { isLessonRun, isHomeworkRun, hasStoryToShow } from '../../session/facts/story/storyMoments.ts';
 import { LazyBoundary } from '../components/lazyComponent.tsx';
 import { MobilePlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import { useWords } from '../state/language.tsx';
@@ -82,7 +82,7 @@ export function MobileLayout({ panels = all, chip, foot }: { panels?: readonly P
   );
   const ofBoth = second === null ? undefined : phoneTabPanels(panels, 'comparison').find(({ id }) => id === side);
   const shown = side === 'b' ? (second ?? first) : first;
-  const isGuided = useClusterState((state) => showsStory(state) || showsLesson(state) || showsHomework(state)) && second === null;
+  const isGuided = useClusterState((state) => hasStoryToShow(state) || isLessonRun(state) || isHomeworkRun(state)) && second === null;
   if (isGuided) return <GuidedLayout layout="mobile" panels={panels} />;
   const view = ofBoth ?? tab;
   return (

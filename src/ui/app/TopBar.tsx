@@ -3,7 +3,13 @@
 import { ALargeSmall, CircleHelp, Contrast, Download, Ellipsis, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ThemeChoice } from '../../session/contract/pageState.ts';
-import { nodesAssumingCommit, committedIndex, isLeaderBlocked, currentLeaders, displayedTerm } from '../../session/facts/clusterFacts.ts';
+import {
+  nodesAtHighestCommit,
+  highestCommittedIndex,
+  isLeaderBlocked,
+  currentLeaders,
+  displayedClusterTerm,
+} from '../../session/facts/clusterFacts.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { IconButton, IconMenu } from '../components/Controls.tsx';
 import { GlossaryWord } from '../components/GlossaryText.tsx';
@@ -45,13 +51,13 @@ function ThemeMenu() {
 /** Shows the current leader, term and commit index. */
 export function ClusterStatusSummary({ short = false }: { short?: boolean }) {
   const { facts: words } = useWords().app;
-  const term = useClusterState(({ frame }) => displayedTerm(frame));
+  const term = useClusterState(({ frame }) => displayedClusterTerm(frame));
   const leaders = useClusterState(({ frame }) => currentLeaders(frame).map(({ id }) => id), 'shallow');
   const hindered = useClusterState(({ frame }) => isLeaderBlocked(frame));
   const leader = leaders.length === 0 ? words.nobody : leaders.join(', ');
-  const commitIndex = useClusterState((state) => committedIndex(state.frame));
+  const commitIndex = useClusterState((state) => highestCommittedIndex(state.frame));
   // With a bug enabled, the commit index may only be what this node believes to be committed.
-  const believer = useClusterState((state) => nodesAssumingCommit(state.frame)?.[0] ?? null);
+  const believer = useClusterState((state) => nodesAtHighestCommit(state.frame)?.[0] ?? null);
   return (
     <dl className={styles.facts} aria-label={words.label}>
       <div>

@@ -3,7 +3,7 @@
 
 import { PanelsTopLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { showsLesson } from '../../session/facts/story/storyMoments.ts';
+import { isLessonRun } from '../../session/facts/story/storyMoments.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { useAccidentalClickGuard } from '../components/useAccidentalClickGuard.ts';
 import { useWords } from '../state/language.tsx';
@@ -42,7 +42,7 @@ const Chip = lazyComponent(async () => (await import('../features/zoo/EnabledBug
 /** Lists the bugs that are enabled in this run. The list's code is loaded only if there are any. */
 export function BugChip() {
   // Hide the chip in lessons, which may ask the user to find the bug.
-  const any = useClusterState((state) => state.setup.cluster.bugs.length > 0 && !showsLesson(state));
+  const any = useClusterState((state) => state.setup.cluster.bugs.length > 0 && !isLessonRun(state));
   if (!any) return null;
   return (
     <LazyBoundary>

@@ -7,7 +7,7 @@ import type { ClusterHandle, ClusterState } from '../../session/contract/cluster
 import type { PageController } from '../../session/contract/page.ts';
 import type { MemberActionBlocker } from '../../session/contract/refusalReason.ts';
 import { type MemberAction, memberActionsOf, leaderTransferTargets } from '../../session/facts/members/memberFacts.ts';
-import { showsLesson, showsStory } from '../../session/facts/story/storyMoments.ts';
+import { isLessonRun, hasStoryToShow } from '../../session/facts/story/storyMoments.ts';
 import { crashLeader } from '../../session/page/faultActions.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
@@ -147,13 +147,20 @@ const timeActions: readonly PageAction[] = [
   { id: 'skipWait', group: 'time', keys: ['j'], run: ({ page }) => page.skipWait() },
   { id: 'end', group: 'time', keys: ['End'], run: ({ page }) => page.seekEnd() },
   { id: 'start', group: 'time', keys: ['Home'], run: ({ page }) => page.seekStart() },
-  { id: 'nextChapter', group: 'time', keys: ['PageDown'], keysLabel: 'PgDn', when: showsStory, run: ({ page }) => goToNextChapter(page) },
+  {
+    id: 'nextChapter',
+    group: 'time',
+    keys: ['PageDown'],
+    keysLabel: 'PgDn',
+    when: hasStoryToShow,
+    run: ({ page }) => goToNextChapter(page),
+  },
   {
     id: 'previousChapter',
     group: 'time',
     keys: ['PageUp'],
     keysLabel: 'PgUp',
-    when: showsStory,
+    when: hasStoryToShow,
     run: ({ page }) => goToPreviousChapter(page),
   },
   { id: 'undo', group: 'time', keys: ['Mod+z'], keysLabel: 'Ctrl Z', run: ({ page }) => page.undo() },
@@ -284,7 +291,7 @@ const pageActions: readonly PageAction[] = [
     run: ({ page }) => void import('../state/editor/openEditor.ts').then(({ openEditor: openWrite }) => openWrite(page)),
   },
   { id: 'numbers', group: 'page', keys: ['Shift+n'], keysLabel: 'Shift N', menu: 'runs', run: () => showOverlayPage('numbers') },
-  { id: 'lesson', group: 'page', keys: ['q'], when: showsLesson, run: (tools) => tools.focusLesson() },
+  { id: 'lesson', group: 'page', keys: ['q'], when: isLessonRun, run: (tools) => tools.focusLesson() },
   {
     id: 'compare',
     group: 'page',

@@ -6,7 +6,7 @@ import type { DictCommand } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { currentLeader } from '../../session/facts/clusterFacts.ts';
 import { memberActionsOf } from '../../session/facts/members/memberFacts.ts';
-import { partitionShapes, planPartition } from '../../session/facts/partitionShapes.ts';
+import { partitionPresets, planPartition } from '../../session/facts/partitionShapes.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
@@ -242,7 +242,7 @@ function commandItem({ page, cluster, asked }: PaletteContext, command: RunComma
 
 function partitionItems({ cluster, words, asked }: PaletteContext, frame: Frame): PaletteItem[] {
   const { partition } = words.faults;
-  return partitionShapes.flatMap((shape) => {
+  return partitionPresets.flatMap((shape) => {
     const made = planPartition(frame, shape);
     if (typeof made === 'string') return [];
     const label = asked.find.partition(partition.shapes[shape], made.sides);

@@ -2,7 +2,7 @@
 // a phone's panels.
 
 import { Ellipsis } from 'lucide-react';
-import { showsStory } from '../../session/facts/story/storyMoments.ts';
+import { hasStoryToShow } from '../../session/facts/story/storyMoments.ts';
 import { NODES_MAX } from '../../trace/inputLimits.ts';
 import { IconMenu } from '../components/Controls.tsx';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
@@ -68,14 +68,14 @@ export interface PanelProps {
 export function StageView() {
   const phone = useLayoutName() === 'mobile';
   const invited = useStatusKind() === 'invitation';
-  const hasStory = useClusterState(showsStory);
+  const hasStory = useClusterState(hasStoryToShow);
   // A phone has no space for the toolbar beside the invitation or a story. Its menu and a long press offer the same tools.
   return <StagePanel underCaption={<AutopilotBar />} toolbarExtras={<StageExtras />} hideToolbar={phone && (invited || hasStory)} />;
 }
 
 /** Renders the story strip and the status line below the stage on a phone. */
 export function MobileStageFooter() {
-  const hasStory = useClusterState(showsStory);
+  const hasStory = useClusterState(hasStoryToShow);
   return (
     <>
       <LazyBoundary>{hasStory && <StoryStrip />}</LazyBoundary>

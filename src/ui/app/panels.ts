@@ -3,7 +3,7 @@
  * panel, add an entry.
  */
 import { CircleDot, CircleHelp, Columns3, Grid2x2 } from 'lucide-react';
-import { showsLesson, showsHomework, showsStory } from '../../session/facts/story/storyMoments.ts';
+import { isLessonRun, isHomeworkRun, hasStoryToShow } from '../../session/facts/story/storyMoments.ts';
 import type { Panel } from './panel.ts';
 import { MobileClientBar, MobileStageFooter, StageView } from './lazyLayouts.ts';
 
@@ -24,7 +24,7 @@ export const panels: readonly Panel[] = [
     dock: 'left',
     phone: null,
     scrolls: false,
-    when: showsStory,
+    when: hasStoryToShow,
     content: { load: async () => (await import('../features/story/StoryRail.tsx')).StoryRail },
   },
   {
@@ -34,7 +34,7 @@ export const panels: readonly Panel[] = [
     dock: 'left',
     phone: null,
     scrolls: false,
-    when: showsLesson,
+    when: isLessonRun,
     content: { load: async () => (await import('../features/lesson/LessonPanel.tsx')).LessonPanel, rare: true },
   },
   {
@@ -44,7 +44,7 @@ export const panels: readonly Panel[] = [
     dock: 'left',
     phone: null,
     scrolls: false,
-    when: showsHomework,
+    when: isHomeworkRun,
     content: { load: async () => (await import('./homeworkLoaders.ts')).homeworkLoaders.panel(), rare: true },
   },
   {

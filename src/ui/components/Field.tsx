@@ -2,7 +2,7 @@
 
 import { Switch as Radix } from 'radix-ui';
 import { type ReactNode, useId } from 'react';
-import type { OptionDescriptor } from '../../session/facts/optionTable.ts';
+import type { ClusterOptionDescriptor } from '../../session/facts/optionTable.ts';
 import type { FormFieldError, RangeInput } from '../state/formDrafts.ts';
 import { useOnDemandWords, useWords } from '../state/language.tsx';
 import { SegmentedControl } from './Controls.tsx';
@@ -212,7 +212,7 @@ export function ClusterOptionField({
   errors,
   onChange,
 }: {
-  entry: OptionDescriptor;
+  entry: ClusterOptionDescriptor;
   value: boolean | string;
   errors: readonly FormFieldError[];
   onChange: (value: boolean | string) => void;

@@ -5,7 +5,12 @@ import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { ClusterHandle } from '../../session/contract/cluster.ts';
 import type { CommandResultIds } from '../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../session/contract/page.ts';
-import { memberChangeCommand, clusterConfig, membershipStatus, nextNodeName } from '../../session/facts/members/memberFacts.ts';
+import {
+  memberChangeCommand,
+  displayedClusterMembership,
+  membershipStatus,
+  nextNodeName,
+} from '../../session/facts/members/memberFacts.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import { openDialog, selectClientOperation, showTab, uiStore } from './uiStore.ts';
@@ -54,7 +59,7 @@ export async function sendCommandAndNotify(page: PageController, cluster: Cluste
   if (result === null || (command.type !== 'change' && command.type !== 'transfer')) return;
   const answer = await waitForReply(cluster, result);
   if (answer?.status === 'refused') {
-    const { describeRequestRefusal: refusalOf } = await import('../../session/facts/members/requestRefusal.ts');
+    const { describeClientRequestRefusal: refusalOf } = await import('../../session/facts/members/requestRefusal.ts');
     page.notify('info', { kind: 'requestRefused', ...refusalOf(answer, cluster.store.getState().events) });
   } else if (answer?.status === 'unknown') page.notify('info', { kind: 'outcomeUnknown', node: answer.to, reason: answer.reason });
 }
@@ -98,7 +103,7 @@ function suggestMembership(page: PageController, cluster: ClusterHandle): void {
 
 function nonMembersOf(cluster: ClusterHandle): NodeId[] {
   const { frame } = cluster.store.getState();
-  const { config } = clusterConfig(frame);
+  const { config } = displayedClusterMembership(frame);
   return frame.nodes.map(({ id }) => id).filter((id) => membershipStatus(config, id) === 'outside');
 }
 

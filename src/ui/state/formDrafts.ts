@@ -3,7 +3,7 @@
 
 import { escapeAndTruncate } from '../../base/quote.ts';
 import type { RaftOptions } from '../../raft/types.ts';
-import { clusterOptionTable, type OptionDescriptor } from '../../session/facts/optionTable.ts';
+import { clusterOptionTable, type ClusterOptionDescriptor } from '../../session/facts/optionTable.ts';
 import type { OnDemandWords, CoreUiWords } from '../../i18n/catalogue.ts';
 
 /** The two ends of a numeric range, as the user typed them. */
@@ -76,14 +76,14 @@ export class FormValidator<F extends string> {
 }
 
 /** The name of a Raft option that the form can edit. */
-export type OptionKey = OptionDescriptor['key'];
+export type OptionKey = ClusterOptionDescriptor['key'];
 /** The form's values by option: a boolean for a switch, and the typed text for everything else. */
 export type OptionsDraft = Readonly<Record<OptionKey, boolean | string>>;
 
 const DRIFT = { low: 0, high: 90, whole: false, unit: ' %' };
 
 /** Returns an option's value as its field displays it. */
-export function optionFieldValue(entry: OptionDescriptor, options: RaftOptions): boolean | string {
+export function optionFieldValue(entry: ClusterOptionDescriptor, options: RaftOptions): boolean | string {
   switch (entry.kind) {
     case 'switch':
       return options[entry.key];

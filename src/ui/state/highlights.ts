@@ -7,7 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ClusterSelection } from '../../session/contract/cluster.ts';
 import type { Frame } from '../../session/contract/frame.ts';
-import { entryAt, currentLeader } from '../../session/facts/clusterFacts.ts';
+import { logEntryAt, currentLeader } from '../../session/facts/clusterFacts.ts';
 import type { RevealedRule, RemovedEntry } from '../../session/lessons/lessonAnswers.ts';
 import type { GoalPreview } from '../../session/lessons/practice.ts';
 import type { RichTextLinkTarget } from '../../i18n/text.ts';
@@ -104,7 +104,7 @@ export function selectionForMention(frame: Frame, named: Exclude<RichTextLinkTar
  */
 function holderOf(frame: Frame, { entry, of }: Extract<RichTextLinkTarget, { entry: LogIndex }>): NodeId | null {
   const meant = frame.nodes.find(({ id }) => id === of) ?? null;
-  return [meant, currentLeader(frame), ...frame.nodes].find((node) => node !== null && entryAt(node, entry) !== null)?.id ?? null;
+  return [meant, currentLeader(frame), ...frame.nodes].find((node) => node !== null && logEntryAt(node, entry) !== null)?.id ?? null;
 }
 
 /** The annotations that a lesson draws in the panels. Each panel loads an overlay layer for them on demand. */

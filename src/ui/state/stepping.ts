@@ -4,7 +4,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { PageController } from '../../session/contract/page.ts';
-import { isFreePlay } from '../../session/facts/story/storyMoments.ts';
+import { isFreePlayRun } from '../../session/facts/story/storyMoments.ts';
 import { type StepUnit, stepUnits } from '../../trace/stepUnit.ts';
 import { autoOpenCalmPart } from './calmParts.ts';
 
@@ -35,7 +35,7 @@ export function stepForward(page: PageController): void {
 
 export function stepBack(page: PageController): void {
   const state = page.first.store.getState();
-  if (isFreePlay(state) && state.frame.eventCount > 0) autoOpenCalmPart('timeline');
+  if (isFreePlayRun(state) && state.frame.eventCount > 0) autoOpenCalmPart('timeline');
   const { grain } = stepStore.getState();
   if (grain === 'event') page.stepBack();
   else page.stepBackTo(grain);

@@ -5,9 +5,9 @@ import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
 import type { RunStory } from '../../session/contract/runStory.ts';
 import type { PageController } from '../../session/contract/page.ts';
-import { canPlay } from '../../session/facts/clusterFacts.ts';
-import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition } from '../../session/facts/story/storyFacts.ts';
-import { hasReachedMoment, isOnStoryBranch, nextStoryStop, showsHomework } from '../../session/facts/story/storyMoments.ts';
+import { canPlaybackAdvance } from '../../session/facts/clusterFacts.ts';
+import { adjacentStoryRows, storyPosition, storyOutlineRows, type StoryPosition } from '../../session/facts/story/storyFacts.ts';
+import { hasReachedMoment, isOnStoryBranch, nextStoryStop, isHomeworkRun } from '../../session/facts/story/storyMoments.ts';
 import { deviceStorage, inheritedTabStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { type EntriesByKey, PersistentMap } from './persistentStore.ts';
@@ -43,7 +43,7 @@ export function isAtLastStoryStop(state: Pick<ClusterState, 'story' | 'frame'>):
  * start of its run.
  */
 export function isStoryFinished(state: ClusterState): boolean {
-  return state.story !== null && !canPlay(state) && isOnStoryBranch(state.story, state.frame) && !showsHomework(state);
+  return state.story !== null && !canPlaybackAdvance(state) && isOnStoryBranch(state.story, state.frame) && !isHomeworkRun(state);
 }
 
 /** Toggles playback, or restarts the story if it has finished. */
@@ -83,7 +83,7 @@ export function goToNextChapter(page: PageController): void {
   else if (place.is === 'off') goToStoryMoment(page, place);
   else if (isAtLastStoryStop(state)) storyRailStore.setState({ ending: story });
   else if (page.store.getState().playing || matchMedia('(prefers-reduced-motion: reduce)').matches)
-    goToStoryMoment(page, adjacentStoryRows(storyRows(story), frame).next?.at ?? story.end);
+    goToStoryMoment(page, adjacentStoryRows(storyOutlineRows(story), frame).next?.at ?? story.end);
   else page.play();
 }
 
@@ -94,7 +94,8 @@ export function goToPreviousChapter(page: PageController): void {
   const place = storyPosition(story, frame);
   if (place.is === 'off') goToStoryMoment(page, place);
   else if (storyRailStore.getState().ending === story) storyRailStore.setState({ ending: null });
-  else if (place.is !== 'changed') goToStoryMoment(page, adjacentStoryRows(storyRows(story), frame).previous?.at ?? { event: 0, time: 0 });
+  else if (place.is !== 'changed')
+    goToStoryMoment(page, adjacentStoryRows(storyOutlineRows(story), frame).previous?.at ?? { event: 0, time: 0 });
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import type { Message } from '../../raft/messages.ts';
 import type { Entry, Term } from '../../raft/types.ts';
-import { type LegendMark, messageKind, type MessageKind } from '../../session/facts/messageKind.ts';
+import { type MessageLegendSymbol, messageKind, type MessageKind } from '../../session/facts/messageKind.ts';
 import { roundCoordinate } from './geometry.ts';
 
 /** Returns the path of a diamond whose corners are `radius` px from its centre. */
@@ -137,7 +137,7 @@ export function glyphBadgeNumber(message: Message): number | null {
 }
 
 /** The order of the legend. Diamonds are votes, dashed for pre-votes (thesis §9.6); hollow circles are replies; a page is a snapshot. */
-const legendOrder: readonly LegendMark[] = [
+const legendOrder: readonly MessageLegendSymbol[] = [
   'request',
   'granted',
   'denied',
@@ -155,8 +155,8 @@ const legendOrder: readonly LegendMark[] = [
 ];
 
 /** Returns the legend entries for the messages on screen, in a fixed order. */
-export function legendEntries(messages: readonly Message[], anyLost: boolean): readonly LegendMark[] {
-  const shown = new Set<LegendMark>(messages.map(messageKind));
+export function legendEntries(messages: readonly Message[], anyLost: boolean): readonly MessageLegendSymbol[] {
+  const shown = new Set<MessageLegendSymbol>(messages.map(messageKind));
   if (anyLost) shown.add('lost');
   return legendOrder.filter((mark) => shown.has(mark));
 }

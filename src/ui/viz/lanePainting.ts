@@ -2,7 +2,7 @@
 // imported logs both use it. A line's shape shows the node's role and its colour shows the term. All coordinates are in px.
 
 import type { Role, Term } from '../../raft/types.ts';
-import type { MilestoneMark, ProcessStatusMark } from '../../session/facts/timeline/timelineData.ts';
+import type { NodeMilestoneMark, ProcessStatusMark } from '../../session/facts/timeline/timelineData.ts';
 import { canvasColorsOf, type CanvasPalette, type DrawingContext } from './canvasPalette.ts';
 import { boltCorners } from './glyphPaths.ts';
 
@@ -239,7 +239,7 @@ export function paintOutlinedText({ ctx, palette }: LanePaintContext, text: stri
 /** Paints the marker for a pre-vote, snapshot, configuration change or leadership transfer, centred on (x, y). */
 export function paintMilestone(
   { ctx, palette }: LanePaintContext,
-  { kind, term }: Pick<MilestoneMark, 'kind' | 'term'>,
+  { kind, term }: Pick<NodeMilestoneMark, 'kind' | 'term'>,
   x: number,
   y: number,
 ): void {

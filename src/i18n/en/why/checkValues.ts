@@ -1,6 +1,11 @@
 // Formats the values that the Why panel shows beside a checked rule, such as a comparison of two terms.
 
-import type { CheckComparison, CheckOperand, CheckPhraseId, CheckValue } from '../../../session/facts/why/check.ts';
+import type {
+  ExplanationCheckComparison,
+  ExplanationCheckOperand,
+  ExplanationPhraseId,
+  ExplanationCheckValue,
+} from '../../../session/facts/why/check.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
 import { describeNote } from '../events/describeEvent.ts';
 import { formatConfigMembers, formatIndexRange, formatMs, node, roleWord, formatQuorumTally, formatTimelinePosition } from '../nouns.ts';
@@ -9,7 +14,7 @@ import { formatConfigMembers, formatIndexRange, formatMs, node, roleWord, format
  * Formats the value or comparison shown beside a checked rule. `moot` words it as hypothetical, for a rule that wasn't reached
  * because an earlier rule decided.
  */
-export function formatRuleCheckValue(value: CheckValue, moot = false): RichText {
+export function formatRuleCheckValue(value: ExplanationCheckValue, moot = false): RichText {
   if (value === null || typeof value !== 'object') return quantity(value);
   if ('told' in value) return [checkPhrases[value.told]];
   if ('halves' in value) return [formatQuorumTally(value)];
@@ -21,11 +26,11 @@ export function formatRuleCheckValue(value: CheckValue, moot = false): RichText 
   return 'left' in value ? comparison(value, moot) : quantity(value);
 }
 
-function comparison({ left, is, right, at }: CheckComparison, moot: boolean): RichText {
+function comparison({ left, is, right, at }: ExplanationCheckComparison, moot: boolean): RichText {
   return say`${at === undefined ? '' : `${at}: `}${moot && is === '→' ? 'would be ' : ''}${quantity(left)} ${is} ${quantity(right)}`;
 }
 
-function quantity(of: CheckOperand): RichText {
+function quantity(of: ExplanationCheckOperand): RichText {
   if (of === null) return ['none'];
   if (typeof of === 'number') return [String(of)];
   if ('term' in of) return [of.at === undefined ? `t${of.term}` : `t${of.term}@${of.at}`];
@@ -44,7 +49,7 @@ function quantity(of: CheckOperand): RichText {
   return [of.writes.map(({ currentTerm, votedFor }) => `t${currentTerm}, vote ${votedFor ?? 'none'}`).join('; ') || 'nothing'];
 }
 
-const checkPhrases: Record<CheckPhraseId, string> = {
+const checkPhrases: Record<ExplanationPhraseId, string> = {
   restarts: 'it restarts',
   runsOn: 'it keeps running',
   askedAgain: 'has asked again since',

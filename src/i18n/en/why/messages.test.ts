@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { messageStatus, type MessageStatus } from '../../../session/facts/messageStatus.ts';
+import { messageDeliveryStatus, type MessageDeliveryStatus } from '../../../session/facts/messageStatus.ts';
 import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
 import { exampleFrame, playExampleCluster, type ManualTestCluster } from '../../../session/facts/why/manualCluster.testkit.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
@@ -10,7 +10,7 @@ import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 /** The answer, with what the page's engine foresees. */
 function why({ page }: ManualTestCluster, envelope: Envelope) {
   const { frame, events } = page.state;
-  const fate = messageStatus(frame, events, envelope);
+  const fate = messageDeliveryStatus(frame, events, envelope);
   const [arrival = null, again = null] = page.dryRun(dryRunInputsForMessage(events, envelope, fate), frame.time);
   const found = explainMessage(frame, events, envelope, fate, { arrival, again });
   return found === null ? null : renderPlainExplanation(found);
@@ -48,7 +48,7 @@ const refused = traceEvent({
 });
 const frame = exampleFrame({}, { eventCount: 2 });
 const nothing = { arrival: null, again: null };
-const decided = (events: readonly TraceEvent[], envelope: Envelope, fate: MessageStatus) => {
+const decided = (events: readonly TraceEvent[], envelope: Envelope, fate: MessageDeliveryStatus) => {
   const found = explainMessage(frame, events, envelope, fate, nothing);
   return found === null ? null : renderPlainExplanation(found);
 };
@@ -137,7 +137,7 @@ describe('why a message', () => {
 
   it('did not arrive', () => {
     const told = (events: TraceEvent[], envelope: Envelope) =>
-      decided(events, envelope, messageStatus({ ...frame, inFlight: [] }, events, envelope))?.answer;
+      decided(events, envelope, messageDeliveryStatus({ ...frame, inFlight: [] }, events, envelope))?.answer;
     const lost = { ...request, lost: 'cut' as const };
     expect(told([{ ...timer, sent: [lost] }], lost)).toMatchInlineSnapshot(
       `"It was lost: the link from S3 to S2 was cut. S3 isn’t told. S2 lacks entries 16–18."`,

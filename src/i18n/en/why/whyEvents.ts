@@ -1,7 +1,7 @@
 /** Words the Why panel's questions and answers about events and lost messages, including the "What if" predictions. */
 import type { NodeId } from '../../../raft/types.ts';
 import type { DryRunResult, CrashImpact, DryRunElection } from '../../../session/contract/dryRun.ts';
-import type { EventQuestions, WhatIfStep } from '../../../session/facts/why/whyQuestions.ts';
+import type { EventWhyQuestions, WhatIfStep } from '../../../session/facts/why/whyQuestions.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
 import { describeEvent, messageLossReason } from '../events/describeEvent.ts';
@@ -10,7 +10,7 @@ import { pluralize, entries as entryRange, index, node, nodes, term } from '../n
 import { type WhyQuestionAndAnswer, type WhyAnswerBuilderTable, DISK_LOST_BY_BUG } from './answerTable.ts';
 
 /** The question and answer for each kind of explanation about an event, a lost message or a dry run. */
-export const eventExplanationSentences: WhyAnswerBuilderTable<EventQuestions> = {
+export const eventExplanationSentences: WhyAnswerBuilderTable<EventWhyQuestions> = {
   event: ({ asks, event, only }) => ({
     question: eventQuestion(asks, event),
     answer: describeEvent(only === undefined ? event : { ...event, notes: [only] }),
@@ -28,7 +28,7 @@ export const eventExplanationSentences: WhyAnswerBuilderTable<EventQuestions> = 
   whatIf: ({ step, dryRun }) => whatIfs[step](dryRun),
 };
 
-function eventQuestion(asks: EventQuestions['event']['asks'], event: TraceEvent): RichText {
+function eventQuestion(asks: EventWhyQuestions['event']['asks'], event: TraceEvent): RichText {
   const who = event.node === null ? 'it' : node(event.node);
   const from = event.message === null ? 'it' : node(event.message.message.from);
   switch (asks) {
@@ -48,30 +48,31 @@ function eventQuestion(asks: EventQuestions['event']['asks'], event: TraceEvent)
   }
 }
 
-const whatIfs: { readonly [D in WhatIfStep]: (foresight: DryRunResult) => ReturnType<WhyAnswerBuilderTable<EventQuestions>['whatIf']> } = {
-  crash: ({ before, loss, elections }) => ({
-    question: say`What if ${node(before.node)} crashed now?`,
-    answer: loss === null ? [] : describeCrashLosses(before, loss),
-    ...(loss === null ? {} : describeCrashAftermath(loss, elections)),
-  }),
-  restart: ({ event, after }) => ({
-    question: say`What if ${node(after.node)} restarted now?`,
-    answer: event.error === null ? describeRestart(after) : [event.error],
-  }),
-  campaign: ({ event, after, elections }) => ({
-    question: say`What if ${node(after.node)}’s election timer fired now?`,
-    answer: describeEvent(event),
-    remark: joinTexts(elections.map(describePredictedElection)),
-  }),
-  heartbeat: ({ event, after }) => ({
-    question: say`What if ${node(after.node)}’s heartbeat timer fired now?`,
-    answer: describeEvent(event),
-  }),
-  hear: ({ event, after }) => ({
-    question: say`What if ${node(after.node)} heard ${event.message === null ? 'it' : messageWithSender(event.message)} now?`,
-    answer: describeEvent(event),
-  }),
-};
+const whatIfs: { readonly [D in WhatIfStep]: (foresight: DryRunResult) => ReturnType<WhyAnswerBuilderTable<EventWhyQuestions>['whatIf']> } =
+  {
+    crash: ({ before, loss, elections }) => ({
+      question: say`What if ${node(before.node)} crashed now?`,
+      answer: loss === null ? [] : describeCrashLosses(before, loss),
+      ...(loss === null ? {} : describeCrashAftermath(loss, elections)),
+    }),
+    restart: ({ event, after }) => ({
+      question: say`What if ${node(after.node)} restarted now?`,
+      answer: event.error === null ? describeRestart(after) : [event.error],
+    }),
+    campaign: ({ event, after, elections }) => ({
+      question: say`What if ${node(after.node)}’s election timer fired now?`,
+      answer: describeEvent(event),
+      remark: joinTexts(elections.map(describePredictedElection)),
+    }),
+    heartbeat: ({ event, after }) => ({
+      question: say`What if ${node(after.node)}’s heartbeat timer fired now?`,
+      answer: describeEvent(event),
+    }),
+    hear: ({ event, after }) => ({
+      question: say`What if ${node(after.node)} heard ${event.message === null ? 'it' : messageWithSender(event.message)} now?`,
+      answer: describeEvent(event),
+    }),
+  };
 
 /** Describes what a node would lose in a crash, and what its disk would keep (Figure 2 of the paper). */
 function describeCrashLosses(

@@ -6,7 +6,7 @@ import type {
   DiskContents,
   FollowerLag,
   MissingVotes,
-  NodeQuestions,
+  NodeWhyQuestions,
   CannotWinReason,
 } from '../../../session/facts/why/whyQuestions.ts';
 import { type RichTextTemplateArgument, say, type RichText } from '../../text.ts';
@@ -30,7 +30,7 @@ const OWN_VOTE = {
 };
 
 /** The question and answer for each kind of explanation about a node. */
-export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeQuestions> = {
+export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> = {
   leads: ({ node: id, term: own, votes, followers, timed, timerRunsFreely, latest, enough, committed }) => ({
     question: say`Why does ${node(id)} lead?`,
     answer: say`${node(id)} won the election for ${term(own)} with ${votes === null ? 'a majority' : countWithNoun(votes, 'vote')}${latest ? ', and no node has won a later one' : ''}.${describeFollowers(followers, timed && !timerRunsFreely)}${

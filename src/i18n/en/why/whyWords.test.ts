@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import { cutBetween, exampleFrame, makeProgress } from '../../../session/facts/why/manualCluster.testkit.ts';
-import { entryAt } from '../../../session/facts/clusterFacts.ts';
+import { logEntryAt } from '../../../session/facts/clusterFacts.ts';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { appendEntries, appendEntriesReply, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -19,7 +19,7 @@ const why = (frame: Frame, id: string, index: number, events = [] as Parameters<
   return renderPlainExplanation(answer);
 };
 
-const x7 = entryAt(at(exampleFrame(), 'S5'), 19);
+const x7 = logEntryAt(at(exampleFrame(), 'S5'), 19);
 const carrier = testEnvelope(appendEntries({ from: 'S5', to: 'S1', term: 4, prevLogIndex: 18, entries: x7 === null ? [] : [x7] }), {
   id: 7,
   deliverAt: 12_512,

@@ -6,16 +6,22 @@ import type { NoteKind } from '../../../raft/notes.ts';
 import { ruleDescriptions, type RuleDescription } from '../../../raft/ruleDescriptions.ts';
 import type { Command } from '../../../raft/types.ts';
 import type { DryRunResult } from '../../../session/contract/dryRun.ts';
-import type { ExplanationCheck, FactCheck, FactCheckName, RuleCheck, CheckValue } from '../../../session/facts/why/check.ts';
+import type {
+  ExplanationEvidenceCheck,
+  SupportingFactCheck,
+  SupportingFactName,
+  RaftRuleCheck,
+  ExplanationCheckValue,
+} from '../../../session/facts/why/check.ts';
 import type {
   CauseChainLink,
-  EntryCopyStates,
-  EntryCopyState,
-  EntryQuestions,
-  MemberQuestions,
+  EntryReplicationByVoter,
+  EntryReplicationState,
+  LogEntryWhyQuestions,
+  MembershipWhyQuestions,
   ExplainedEntry,
   ExplanationRemark,
-  UncertaintyReason,
+  NoRaftGuaranteeReason,
   Explanation,
   WhyQuestion,
   WhyQuestions,
@@ -65,7 +71,7 @@ function commandLabel(command: Command): string {
 
 const named = ({ command, index: at }: ExplainedEntry): RichText => say`${commandLabel(command)} (${entry(at)})`;
 
-const entryAnswers: WhyAnswerBuilderTable<EntryQuestions> = {
+const entryAnswers: WhyAnswerBuilderTable<LogEntryWhyQuestions> = {
   compacted: ({ node: id, index: at, through }) => ({
     question: say`Where is ${entry(at)}?`,
     answer: say`${node(id)} has compacted its log up to ${entry(through)}. ${capitalize(entry(at).text)} was committed, and its effect is in the snapshot.`,
@@ -135,7 +141,7 @@ const entryAnswers: WhyAnswerBuilderTable<EntryQuestions> = {
  * Describes the copies that the leader knows of, which may be fewer than exist:
  * `S5 knows of its own copy only: 1 of the 3 copies it needs.`
  */
-function describeKnownCopies(leader: string, copies: EntryCopyStates): RichText {
+function describeKnownCopies(leader: string, copies: EntryReplicationByVoter): RichText {
   const have = nodesInState(copies, 'counted');
   if (copies.tally.reached) return say`${node(leader)} knows of copies on ${nodes(have)}, a majority.`;
   const of = describeQuorumTally(copies.tally, 'copies');
@@ -145,7 +151,7 @@ function describeKnownCopies(leader: string, copies: EntryCopyStates): RichText 
 }
 
 /** Reasons why a node's copy of an entry doesn't count yet, in singular and plural. */
-const waiting: Record<Exclude<EntryCopyState, 'counted'>, readonly [one: string, many: string]> = {
+const waiting: Record<Exclude<EntryReplicationState, 'counted'>, readonly [one: string, many: string]> = {
   answering: ['has it on disk and has answered', 'have it on disk and have answered'],
   unheard: ['has it on disk but hasn’t said so yet', 'have it on disk but haven’t said so yet'],
   writing: ['is still writing it to disk', 'are still writing it to disk'],
@@ -158,22 +164,22 @@ const waiting: Record<Exclude<EntryCopyState, 'counted'>, readonly [one: string,
 };
 
 /** Describes the copies that don't count yet, with one short sentence for each reason. */
-function describeMissingCopies(copies: EntryCopyStates): RichText {
+function describeMissingCopies(copies: EntryReplicationByVoter): RichText {
   return joinTexts(
     Object.entries(waiting).map(([state, [one, many]]) => {
-      const ids = nodesInState(copies, state as EntryCopyState);
+      const ids = nodesInState(copies, state as EntryReplicationState);
       return ids.length === 0 ? [] : say`${nodes(ids)} ${pluralize(ids.length, one, many)}.`;
     }),
   );
 }
 
-function nodesInState({ states }: EntryCopyStates, wanted: EntryCopyState): string[] {
+function nodesInState({ states }: EntryReplicationByVoter, wanted: EntryReplicationState): string[] {
   return [...states].filter(([, state]) => state === wanted).map(([id]) => id);
 }
 
 // Answers about why a node has no vote, and why a joint configuration needs two majorities (paper §6, dissertation chapter 4).
 
-const memberAnswers: WhyAnswerBuilderTable<MemberQuestions> = {
+const memberAnswers: WhyAnswerBuilderTable<MembershipWhyQuestions> = {
   joint: ({ node: id, index, config, tally }) => ({
     question: say`Why does ${node(id)} need two majorities?`,
     answer: say`The members are changing. Since ${entry(index)} is in the log, ${describeClusterConfig(config)}. ${
@@ -231,12 +237,12 @@ interface CheckText {
   readonly section: string | null;
   /** The numbers compared, or the fact's value. Empty if there is none. */
   readonly value: RichText;
-  readonly state: RuleCheck['state'] | 'fact';
+  readonly state: RaftRuleCheck['state'] | 'fact';
   /** The result of the paper's rule, if it differs from what the node did. Empty otherwise. */
   readonly paper: RichText;
 }
 
-function formatCheck(check: ExplanationCheck): CheckText {
+function formatCheck(check: ExplanationEvidenceCheck): CheckText {
   if ('fact' in check) return { text: factLabel(check), section: null, value: formatRuleCheckValue(check.value), state: 'fact', paper: [] };
   const { state, value, paper } = check;
   const { sentence, section } = check.rule === 'commits' ? commitRule : ruleDescriptions[check.rule];
@@ -255,12 +261,12 @@ const commitRule: RuleDescription = {
   sentence: 'An entry commits once a majority has it on disk and it’s from the leader’s own term.',
 };
 
-function paperSays(says: boolean | CheckValue | null): RichText {
+function paperSays(says: boolean | ExplanationCheckValue | null): RichText {
   if (typeof says === 'boolean') return [`The paper says ${says ? 'yes' : 'no'}.`];
   return says === null ? ['The paper changes nothing here.'] : say`By the paper: ${formatRuleCheckValue(says)}.`;
 }
 
-function factLabel({ fact, of }: FactCheck): RichText {
+function factLabel({ fact, of }: SupportingFactCheck): RichText {
   const name = factLabels[fact];
   return [typeof name === 'string' ? name : name(of ?? '')];
 }
@@ -269,7 +275,7 @@ function factLabel({ fact, of }: FactCheck): RichText {
  * The label of each fact. The paper's variable names shouldn't be translated. For a count, the value beside the label compares it
  * with the number needed.
  */
-const factLabels: Record<FactCheckName, string | ((of: number | string) => string)> = {
+const factLabels: Record<SupportingFactName, string | ((of: number | string) => string)> = {
   role: 'role',
   currentTerm: 'currentTerm',
   votedFor: 'votedFor',
@@ -338,7 +344,7 @@ function formatExplanation(answer: Explanation): ExplanationText {
   };
 }
 
-const uncertaintyWarnings: Record<UncertaintyReason, string> = {
+const uncertaintyWarnings: Record<NoRaftGuaranteeReason, string> = {
   bug: 'A bug is on, so Raft’s promises may not hold.',
   code: 'This run has code of its own, so Raft’s promises hold only if that code is right.',
   broken: 'A property is broken, so Raft’s promises no longer hold.',

@@ -9,25 +9,25 @@ import type { Command, Entry, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { entryAt } from '../clusterFacts.ts';
+import { logEntryAt } from '../clusterFacts.ts';
 
 // One line of a node's console.
 
 export interface ConsoleLine {
   readonly event: EventId;
   readonly time: VirtualMs;
-  readonly fact: ConsoleFact;
-  readonly tone: ConsoleTone;
+  readonly fact: ConsoleLineFact;
+  readonly tone: ConsoleLineStyle;
 }
 
 /**
  * The style of a console line: `leader` for the node's belief about who leads, `role` for a role change, `bad` for a crash or an
  * error, and `data` for changes to the log or dict.
  */
-export type ConsoleTone = 'leader' | 'role' | 'bad' | 'data' | 'plain';
+export type ConsoleLineStyle = 'leader' | 'role' | 'bad' | 'data' | 'plain';
 
 /** The content of a console line, before it is put into words. */
-export type ConsoleFact =
+export type ConsoleLineFact =
   | { readonly kind: 'leader'; readonly leader: NodeId | null }
   | { readonly kind: 'process'; readonly did: 'crashes' | 'restarts' | 'isAdded' | 'pauses' | 'resumes' }
   | { readonly kind: 'failed'; readonly error: string }
@@ -55,15 +55,15 @@ export type BelievedLeader = NodeId | null | undefined;
 const BEFORE_WINDOW: BelievedLeader = '';
 
 /** Looks up a node's log entry, so that a console line can show its command. */
-export type EntryLookup = (node: NodeId, index: LogIndex) => Entry | null;
+export type LogEntryLookup = (node: NodeId, index: LogIndex) => Entry | null;
 
-type ToneAndFact = readonly [tone: ConsoleTone, says: ConsoleFact];
+type ToneAndFact = readonly [tone: ConsoleLineStyle, says: ConsoleLineFact];
 
 /** The number of commands that one console line shows when many entries are appended or applied together. */
 const MAX_SHOWN_COMMANDS = 4;
 
 /** Returns the lines that `event` adds to its node's console, and the node's believed leader afterwards. */
-function linesOf(event: TraceEvent, before: BelievedLeader, lookup: EntryLookup): { lines: ConsoleLine[]; belief: BelievedLeader } {
+function linesOf(event: TraceEvent, before: BelievedLeader, lookup: LogEntryLookup): { lines: ConsoleLine[]; belief: BelievedLeader } {
   const { node } = event;
   if (node === null) return { lines: [], belief: before };
   const produced: ToneAndFact[] = [];
@@ -125,7 +125,7 @@ function processLine(event: TraceEvent): ToneAndFact | null {
   }
 }
 
-function noteLine(event: TraceEvent, note: Note, lookup: EntryLookup): ToneAndFact | null {
+function noteLine(event: TraceEvent, note: Note, lookup: LogEntryLookup): ToneAndFact | null {
   switch (note.what) {
     case 'electionStarted':
       return ['role', { kind: 'election', note, because: electionTrigger(event) }];
@@ -149,7 +149,7 @@ function noteLine(event: TraceEvent, note: Note, lookup: EntryLookup): ToneAndFa
 }
 
 /** The notes that get a console line, with their tones. Other notes are implied by one of these. */
-const tones: Partial<Record<Note['what'], ConsoleTone>> = {
+const tones: Partial<Record<Note['what'], ConsoleLineStyle>> = {
   becameLeader: 'role',
   voteGranted: 'plain',
   voteRefused: 'plain',
@@ -204,8 +204,8 @@ function entriesFact(
   did: 'append' | 'apply',
   event: TraceEvent,
   { from, to }: { readonly from: LogIndex; readonly to: LogIndex },
-  lookup: EntryLookup,
-): ConsoleFact {
+  lookup: LogEntryLookup,
+): ConsoleLineFact {
   const commands: Command[] = [];
   for (let index = from; index <= Math.min(to, from + MAX_SHOWN_COMMANDS - 1); index += 1) {
     const written = event.persist.flatMap((write) => write.append).find((entry) => entry.index === index);
@@ -223,13 +223,13 @@ export const MAX_CONSOLE_LINES = 1500;
 export type ConsoleLinesByNode = ReadonlyMap<NodeId, readonly ConsoleLine[]>;
 
 /** Turns events into console lines incrementally, remembering what it has already read. */
-export interface ConsoleReader {
+export interface ConsoleLineBuilder {
   /** Returns all consoles at the frame's cursor. A node without new lines keeps the same array object. */
   read(events: readonly TraceEvent[], frame: Frame): ConsoleLinesByNode;
 }
 
 /** Creates a `ConsoleReader` that has not read any events yet. */
-export function createConsoleReader(): ConsoleReader {
+export function createConsoleLineBuilder(): ConsoleLineBuilder {
   let lines = new Map<NodeId, readonly ConsoleLine[]>();
   let beliefs = new Map<NodeId, BelievedLeader>();
   let last: TraceEvent | null = null;
@@ -270,7 +270,7 @@ function appendLines(
   before: ReadonlyMap<NodeId, readonly ConsoleLine[]>,
   beliefs: Map<NodeId, BelievedLeader>,
   fresh: readonly TraceEvent[],
-  lookup: EntryLookup,
+  lookup: LogEntryLookup,
 ): Map<NodeId, readonly ConsoleLine[]> {
   const added = new Map<NodeId, ConsoleLine[]>();
   for (const event of fresh) {
@@ -314,10 +314,10 @@ function prependWindowStart(
  * Looks an entry up in the node's own log, or else in the log of any node that has committed that index, since committed entries
  * are the same everywhere.
  */
-function createEntryLookup(frame: Frame): EntryLookup {
+function createEntryLookup(frame: Frame): LogEntryLookup {
   return (id, index) => {
     const own = frame.nodes.find((node) => node.id === id);
-    const find = (node: NodeFrame | undefined) => (node === undefined ? null : entryAt(node, index));
-    return find(own) ?? find(frame.nodes.find((node) => node.commitIndex >= index && entryAt(node, index) !== null));
+    const find = (node: NodeFrame | undefined) => (node === undefined ? null : logEntryAt(node, index));
+    return find(own) ?? find(frame.nodes.find((node) => node.commitIndex >= index && logEntryAt(node, index) !== null));
   };
 }

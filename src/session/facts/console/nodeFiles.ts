@@ -7,7 +7,7 @@ import type { NodeFrame } from '../../contract/frame.ts';
 export type NodeFileName = '.log' | '.storage' | '.state_machine';
 
 /** The contents of one of a node's state files, divided into lines that would survive a crash and lines that would not. */
-export interface NodeFile {
+export interface NodeStateFile {
   readonly name: NodeFileName;
   /** The file name for a download, such as `S1.log`. */
   readonly fileName: string;
@@ -16,21 +16,21 @@ export interface NodeFile {
   /** The lines that exist only in memory. */
   readonly volatile: readonly string[];
   /** An explanation of why the file is empty or what it leaves out. Null if none is needed. */
-  readonly remark: NodeFileRemark | null;
+  readonly remark: NodeStateFileRemark | null;
 }
 
 /**
  * An explanation shown with a node's state file. For the dict, `snapshot` says whether it is built from a snapshot as well as
  * from the log.
  */
-export type NodeFileRemark =
+export type NodeStateFileRemark =
   | { readonly kind: 'snapshot'; readonly upTo: LogIndex }
   | { readonly kind: 'noEntries' }
   | { readonly kind: 'dictDown'; readonly node: NodeId; readonly snapshot: boolean }
   | { readonly kind: 'dict'; readonly lastApplied: LogIndex; readonly snapshot: boolean };
 
 /** Builds one of a node's state files. For a node that is down, it has the contents of the disk. */
-export function buildNodeFile(node: NodeFrame, name: NodeFileName): NodeFile {
+export function buildNodeStateFile(node: NodeFrame, name: NodeFileName): NodeStateFile {
   switch (name) {
     case '.log':
       return logFile(node);
@@ -45,7 +45,7 @@ export function buildNodeFile(node: NodeFrame, name: NodeFileName): NodeFile {
  * Formats a state file for copying or downloading: the durable lines, then the separator line `notOnDisk`, then the lines in
  * memory. The state machine gets no separator, so that it stays valid JSON.
  */
-export function formatNodeFile(file: NodeFile, notOnDisk: string): string {
+export function formatNodeStateFile(file: NodeStateFile, notOnDisk: string): string {
   if (file.name === '.state_machine') return file.volatile.map((line) => `${line}\n`).join('');
   const rest = file.volatile.length === 0 ? [] : [notOnDisk, ...file.volatile];
   return [...file.durable, ...rest].map((line) => `${line}\n`).join('');
@@ -63,7 +63,7 @@ function linesOfLog(entries: readonly Entry[]): readonly string[] {
   return lines;
 }
 
-function logFile(node: NodeFrame): NodeFile {
+function logFile(node: NodeFrame): NodeStateFile {
   const lines = linesOfLog(node.entries);
   const onDisk = Math.max(0, node.durableIndex - node.snapshotIndex);
   const before = node.snapshotIndex > 0 ? ({ kind: 'snapshot', upTo: node.snapshotIndex } as const) : null;
@@ -76,7 +76,7 @@ function logFile(node: NodeFrame): NodeFile {
   };
 }
 
-function storageFile(node: NodeFrame): NodeFile {
+function storageFile(node: NodeFrame): NodeStateFile {
   const line = (term: Term, votedFor: NodeId | null): string => JSON.stringify({ currentTerm: term, votedFor });
   const disk = line(node.diskTerm, node.diskVotedFor);
   const memory = line(node.currentTerm, node.votedFor);
@@ -90,7 +90,7 @@ function storageFile(node: NodeFrame): NodeFile {
 }
 
 /** The dict exists only in memory, and is rebuilt from the log after a crash (lastApplied is volatile in the paper's Figure 2). */
-function stateMachineFile(node: NodeFrame): NodeFile {
+function stateMachineFile(node: NodeFrame): NodeStateFile {
   const lines = node.status === 'down' ? [] : linesOfDict(node.dict);
   const snapshot = node.snapshotIndex > 0;
   return {

@@ -3,7 +3,7 @@
 
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { canPredictOutcome, isLinkCut, votesNeeded } from '../clusterFacts.ts';
+import { canPredictOutcome, isLinkCut, votesForMajority } from '../clusterFacts.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
 import { membershipStatus } from '../members/memberFacts.ts';
 import { isMajority, isUp, reachablePeers } from '../whoLeads.ts';
@@ -72,7 +72,7 @@ export function tallyElection(frame: Frame, candidates: readonly NodeFrame[], te
   return {
     term,
     candidates: candidates.map((each) => ({ node: each.id, votes: grantedVoters(each).length })),
-    needed: votesNeeded(config, frame),
+    needed: votesForMajority(config, frame),
     split: isSplit(frame, candidates),
     joint: others.length === 0 && config.votersOutgoing.length > 0 ? countVotes(config, (voter) => votes[voter] === true, frame) : null,
   };
@@ -108,7 +108,7 @@ function isSplit(frame: Frame, candidates: readonly NodeFrame[]): boolean {
   if (config === undefined || candidates.length < 2 || config.votersOutgoing.length > 0) return false;
   const granted = candidates.map((each) => grantedVoters(each).length);
   const free = config.voters.length - granted.reduce((sum, count) => sum + count, 0);
-  return Math.max(...granted) + free < votesNeeded(config, frame);
+  return Math.max(...granted) + free < votesForMajority(config, frame);
 }
 
 function grantedVoters(candidate: NodeFrame): NodeId[] {
@@ -117,7 +117,7 @@ function grantedVoters(candidate: NodeFrame): NodeId[] {
 
 // Describes the nodes that are in a later term than the leader, and whether they are holding an election (paper §5.1).
 
-export type LeaderChallenge =
+export type HigherTermChallenge =
   /** There are candidates, but none of them reaches enough voters to win. */
   | { readonly kind: 'hopeless'; readonly candidates: readonly NodeId[]; readonly term: Term }
   | { readonly kind: 'vote'; readonly vote: ElectionTally }
@@ -125,7 +125,7 @@ export type LeaderChallenge =
   | { readonly kind: 'ahead'; readonly nodes: readonly NodeId[]; readonly term: Term };
 
 /** Describes the running nodes that are in a later term than `leader`. Null if there are none. */
-export function findLeaderChallenge(frame: Frame, leader: NodeFrame): LeaderChallenge | null {
+export function findHigherTermChallenge(frame: Frame, leader: NodeFrame): HigherTermChallenge | null {
   const ahead = nodesInLaterTerm(frame, leader);
   if (ahead.length === 0) return null;
   const candidates = candidatesAboveTerm(frame, leader.currentTerm);

@@ -6,10 +6,10 @@ import { allVoters } from '../../../raft/quorum.ts';
 import type { NodeId, RaftOptions, Term } from '../../../raft/types.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { clusterConfig } from '../members/memberFacts.ts';
+import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { latestViolation } from '../brokenInvariants.ts';
-import { highestTerm, raftGuaranteesApply, leadershipInFrame, votesNeeded } from '../clusterFacts.ts';
-import { supportingVoters, type LeaderBlockReason, isUp } from '../whoLeads.ts';
+import { highestTerm, raftGuaranteesApply, leadershipInFrame, votesForMajority } from '../clusterFacts.ts';
+import { votersSupportingLeader, type LeaderCannotCommitReason, isUp } from '../whoLeads.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
 import type { TimelineAxis } from '../timeline/timelineData.ts';
 import { detectStuckElection, type StuckElection } from '../stuckElection.ts';
@@ -17,17 +17,23 @@ import {
   type UnavailableNodes,
   unavailableNodes,
   canWinElection,
-  type LeaderChallenge,
-  findLeaderChallenge,
+  type HigherTermChallenge,
+  findHigherTermChallenge,
   firstToTimeOut,
   type ElectionTally,
   tallyElection,
   countVotersUp,
 } from './electionFacts.ts';
-import { preCandidatesIn, leaderDetail, leaderActivity, type LeaderDetail, type LeaderActivity } from './leaderFacts.ts';
+import {
+  preCandidatesIn,
+  leaderHeadlineDetail,
+  ongoingLeaderOperation,
+  type LeaderHeadlineDetail,
+  type OngoingLeaderOperation,
+} from './leaderFacts.ts';
 
 /** The content of the headline, with one variant for each situation that a cluster can be in. */
-export type HeadlineFacts =
+export type ClusterHeadlineFacts =
   | { readonly kind: 'starting' }
   /** A lesson is hiding conclusions, so only the self-declared leaders and the unavailable nodes are listed. */
   | {
@@ -47,15 +53,15 @@ export type HeadlineFacts =
       /** Other leaders of the same term. */
       readonly rivals: readonly NodeId[];
       readonly term: Term;
-      readonly hindrance: LeaderBlockReason | null;
+      readonly hindrance: LeaderCannotCommitReason | null;
       /** How many voters follow the leader. Set only if some nodes are in a later term but the leader can still commit. */
       readonly followed: { readonly by: number; readonly of: number } | null;
       readonly replaced: readonly LeaderClaim[];
-      readonly challenge: LeaderChallenge | null;
-      readonly task: LeaderActivity | null;
-      readonly detail: LeaderDetail;
+      readonly challenge: HigherTermChallenge | null;
+      readonly task: OngoingLeaderOperation | null;
+      readonly detail: LeaderHeadlineDetail;
     }
-  | ({ readonly kind: 'election'; readonly detail: ElectionDetail } & ElectionTally)
+  | ({ readonly kind: 'election'; readonly detail: ElectionHeadlineDetail } & ElectionTally)
   | { readonly kind: 'tooFewUp'; readonly up: number; readonly voters: number; readonly needed: number }
   /** There is no leader, and the pre-candidates in `askers` are holding a pre-vote (dissertation §9.6). */
   | {
@@ -78,7 +84,7 @@ export type HeadlineFacts =
       readonly voters: number;
       readonly preVote: boolean;
     }
-  | { readonly kind: 'quiet'; readonly term: Term; readonly replaced: readonly LeaderClaim[]; readonly detail: NoElectionDetail };
+  | { readonly kind: 'quiet'; readonly term: Term; readonly replaced: readonly LeaderClaim[]; readonly detail: NoLeaderHeadlineDetail };
 
 /** A node that considers itself the leader of `term`. */
 export interface LeaderClaim {
@@ -88,7 +94,7 @@ export interface LeaderClaim {
   readonly commits?: boolean;
 }
 
-export interface ElectionDetail {
+export interface ElectionHeadlineDetail {
   /** After a split vote, the node whose election timer fires next. */
   readonly next: NodeId | null;
   readonly absent: UnavailableNodes;
@@ -98,13 +104,13 @@ export interface ElectionDetail {
 }
 
 /** Extra information for the headline when there is neither a leader nor an election. */
-export type NoElectionDetail =
+export type NoLeaderHeadlineDetail =
   /** The run is in manual mode. `recorded` is true if it has recorded events after the cursor. */
   | { readonly kind: 'manual'; readonly inFlight: number; readonly recorded: boolean }
   | { readonly kind: 'timed'; readonly absent: UnavailableNodes; readonly next: NextTimeout | null };
 
 /** Chooses the content of the headline for this frame, in a run with these Raft options. */
-export function headlineFacts(frame: Frame, options: RaftOptions): HeadlineFacts {
+export function clusterHeadlineFacts(frame: Frame, options: RaftOptions): ClusterHeadlineFacts {
   if (frame.hidesConclusions !== true) return unmaskedHeadline(frame, options);
   const manual = frame.network.mode === 'manual';
   const leaders = frame.nodes
@@ -119,7 +125,7 @@ export function headlineFacts(frame: Frame, options: RaftOptions): HeadlineFacts
   };
 }
 
-function unmaskedHeadline(frame: Frame, options: RaftOptions): HeadlineFacts {
+function unmaskedHeadline(frame: Frame, options: RaftOptions): ClusterHeadlineFacts {
   if (frame.nodes.length === 0) return { kind: 'starting' };
   if (!frame.nodes.some((node) => node.status !== 'down')) return { kind: 'everybodyDown', sound: raftGuaranteesApply(frame) };
   const stuckElection = detectStuckElection(frame, options);
@@ -132,10 +138,10 @@ function unmaskedHeadline(frame: Frame, options: RaftOptions): HeadlineFacts {
   return startHeadline(frame, term, options) ?? leaderlessHeadline(frame, term);
 }
 
-function leaderHeadline(frame: Frame, leader: NodeFrame, { checkQuorum }: RaftOptions): HeadlineFacts {
+function leaderHeadline(frame: Frame, leader: NodeFrame, { checkQuorum }: RaftOptions): ClusterHeadlineFacts {
   const { rivals, blockedBy, replaced } = leadershipInFrame(frame);
   const { id, currentTerm: term, config } = leader;
-  const challenge = findLeaderChallenge(frame, leader);
+  const challenge = findHigherTermChallenge(frame, leader);
   const free = blockedBy === null && rivals.length === 0;
   return {
     kind: 'leads',
@@ -145,12 +151,12 @@ function leaderHeadline(frame: Frame, leader: NodeFrame, { checkQuorum }: RaftOp
     hindrance: blockedBy,
     followed:
       free && challenge !== null && config.votersOutgoing.length === 0
-        ? { by: supportingVoters(frame, leader).length, of: config.voters.length }
+        ? { by: votersSupportingLeader(frame, leader).length, of: config.voters.length }
         : null,
     replaced: replacedLeaders(frame),
     challenge,
-    task: free && replaced.length === 0 && challenge === null ? leaderActivity(frame, leader) : null,
-    detail: leaderDetail(frame, leader, checkQuorum),
+    task: free && replaced.length === 0 && challenge === null ? ongoingLeaderOperation(frame, leader) : null,
+    detail: leaderHeadlineDetail(frame, leader, checkQuorum),
   };
 }
 
@@ -159,7 +165,7 @@ function replacedLeaders(frame: Frame): LeaderClaim[] {
   return replaced.map(({ id, currentTerm }) => ({ node: id, term: currentTerm, ...(old.has(id) ? null : { commits: true }) }));
 }
 
-function electionHeadline(frame: Frame, candidates: readonly NodeFrame[], term: Term): HeadlineFacts {
+function electionHeadline(frame: Frame, candidates: readonly NodeFrame[], term: Term): ClusterHeadlineFacts {
   const vote = tallyElection(frame, candidates, term);
   const only = candidates.length === 1 ? candidates[0] : undefined;
   return {
@@ -192,17 +198,17 @@ function nextTimeout(frame: Frame, term: Term): NextTimeout | null {
  * Returns the headline for a run before its first event. Null if an event has happened, or the first event will not be an
  * election timeout.
  */
-function startHeadline(frame: Frame, term: Term, { preVote }: RaftOptions): HeadlineFacts | null {
+function startHeadline(frame: Frame, term: Term, { preVote }: RaftOptions): ClusterHeadlineFacts | null {
   const next = firstToTimeOut(frame);
   if (frame.eventCount > 0 || next === null || next.electionAt === null || next.electionAt !== frame.nextEventAt) return null;
   const others = allVoters(next.config).filter((voter) => voter !== next.id);
   return { kind: 'beginning', node: next.id, at: next.electionAt, term: term + 1, voters: others.length, preVote };
 }
 
-function leaderlessHeadline(frame: Frame, term: Term): HeadlineFacts {
-  const { config } = clusterConfig(frame);
+function leaderlessHeadline(frame: Frame, term: Term): ClusterHeadlineFacts {
+  const { config } = displayedClusterMembership(frame);
   const up = countVotersUp(frame);
-  const needed = votesNeeded(config, frame);
+  const needed = votesForMajority(config, frame);
   if (up < needed) return { kind: 'tooFewUp', up, voters: allVoters(config).length, needed };
   const replaced = replacedLeaders(frame);
   const preCandidates = preCandidatesIn(frame);

@@ -4,18 +4,18 @@
 import type { Configuration, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import {
-  nodesAssumingCommit,
-  committedIndex,
-  entryStatus,
+  nodesAtHighestCommit,
+  highestCommittedIndex,
+  entryCommitStatus,
   raftGuaranteesApply,
   lastLogIndex,
   leadershipInFrame,
   currentLeader,
-  votesNeeded,
+  votesForMajority,
 } from '../clusterFacts.ts';
-import { findCommitBlocker, countVotes, type VoterSetCount } from '../entryCopies.ts';
+import { findCommitBlocker, countVotes, type VoterSetTally } from '../entryCopies.ts';
 import { membershipStatus } from '../members/memberFacts.ts';
-import { reachabilityOf, isUp } from '../whoLeads.ts';
+import { quorumReachabilityOf, isUp } from '../whoLeads.ts';
 import {
   type UnavailableNodes,
   unavailableNodes,
@@ -29,7 +29,7 @@ import {
  * Something in progress at the leader besides replication: a leadership transfer, a joint configuration, new voters catching up,
  * or (`asked`) a pre-vote by other nodes. See paper §6 and dissertation §3.10, §4.2.1 and §9.6.
  */
-export type LeaderActivity =
+export type OngoingLeaderOperation =
   | { readonly kind: 'transfer'; readonly target: NodeId; readonly told: boolean }
   /**
    * `until` is the index of the joint entry, which must commit first. Null if it has committed but the final configuration is not
@@ -73,7 +73,7 @@ export type SnapshotTransferStatus =
   | { readonly kind: 'one'; readonly node: NodeId; readonly through: LogIndex; readonly bytes: number; readonly total: number | null };
 
 /** The headline's detail about the leader. */
-export type LeaderDetail =
+export type LeaderHeadlineDetail =
   /** A node in a later term will force the leader to step down. */
   | ({ readonly kind: 'deposed' } & PredictedStepDown)
   | { readonly kind: 'paused'; readonly leader: NodeId; readonly next: NodeId | null }
@@ -82,11 +82,11 @@ export type LeaderDetail =
       readonly leader: NodeId;
       readonly peers: readonly NodeId[];
       /** In a joint configuration, the sets of voters in which the leader lacks a majority (paper §6). */
-      readonly short: readonly VoterSetCount[];
+      readonly short: readonly VoterSetTally[];
       readonly checkQuorum: boolean;
       readonly next: NodeId | null;
     }
-  | { readonly kind: 'task'; readonly leader: NodeId; readonly task: LeaderActivity }
+  | { readonly kind: 'task'; readonly leader: NodeId; readonly task: OngoingLeaderOperation }
   | { readonly kind: 'olds'; readonly olds: readonly StaleLeaderFacts[] }
   | {
       readonly kind: 'log';
@@ -100,9 +100,9 @@ export type LeaderDetail =
  * Chooses the most important detail about the leader. In order of priority: it is paused, it lacks a majority, stale leaders
  * exist, it is about to be deposed, it has another activity, or else the state of its log.
  */
-export function leaderDetail(frame: Frame, leader: NodeFrame, checkQuorum: boolean): LeaderDetail {
+export function leaderHeadlineDetail(frame: Frame, leader: NodeFrame, checkQuorum: boolean): LeaderHeadlineDetail {
   const { blockedBy, replaced } = leadershipInFrame(frame);
-  const { peers } = reachabilityOf(frame, leader);
+  const { peers } = quorumReachabilityOf(frame, leader);
   // A stalled leader may resume before any election timer fires, so no successor is predicted.
   const isStalled = Boolean(leader.slow?.stall);
   if (blockedBy === 'paused') return { kind: 'paused', leader: leader.id, next: isStalled ? null : (firstToTimeOut(frame)?.id ?? null) };
@@ -121,7 +121,7 @@ export function leaderDetail(frame: Frame, leader: NodeFrame, checkQuorum: boole
   if (replaced.length > 0) return { kind: 'olds', olds: replaced.map((old) => staleLeaderFacts(frame, old)) };
   const deposing = predictStepDown(frame, leader, checkQuorum);
   if (deposing !== null) return { kind: 'deposed', ...deposing };
-  const task = leaderActivity(frame, leader);
+  const task = ongoingLeaderOperation(frame, leader);
   if (task !== null) return { kind: 'task', leader: leader.id, task };
   const members = frame.nodes.filter((node) => isMember(leader, node));
   return {
@@ -134,7 +134,7 @@ export function leaderDetail(frame: Frame, leader: NodeFrame, checkQuorum: boole
 }
 
 /** Returns the leadership transfer, configuration change or pre-vote that is in progress, or null if there is none. */
-export function leaderActivity(frame: Frame, leader: NodeFrame): LeaderActivity | null {
+export function ongoingLeaderOperation(frame: Frame, leader: NodeFrame): OngoingLeaderOperation | null {
   const { transfer, change, config, configIndex, commitIndex } = leader;
   if (transfer !== null) return { kind: 'transfer', target: transfer.target, told: transfer.told };
   if (config.votersOutgoing.length > 0) return { kind: 'joint', config, until: configIndex > commitIndex ? configIndex : null };
@@ -161,11 +161,11 @@ function staleLeaderFacts(frame: Frame, old: NodeFrame): StaleLeaderFacts {
   );
   if (laterTermReply !== undefined) return { node, term, because: 'told', by: laterTermReply.message.from };
   if (old.status === 'paused') return { node, term, because: 'paused' };
-  const { peers, majority } = reachabilityOf(frame, old);
+  const { peers, majority } = quorumReachabilityOf(frame, old);
   return majority ? { node, term, because: 'reachesMajority' } : { node, term, because: 'reachesFew', peers };
 }
 
-function voterSetsWithoutMajority(frame: Frame, { id, config }: NodeFrame, peers: readonly NodeId[]): readonly VoterSetCount[] {
+function voterSetsWithoutMajority(frame: Frame, { id, config }: NodeFrame, peers: readonly NodeId[]): readonly VoterSetTally[] {
   if (config.votersOutgoing.length === 0) return [];
   const { halves } = countVotes(config, (voter) => voter === id || peers.includes(voter), frame);
   return halves.filter(({ have, majority }) => have < majority);
@@ -191,7 +191,7 @@ function snapshotTransferStatus(frame: Frame, leader: NodeFrame): SnapshotTransf
 }
 
 function replicationStatus(frame: Frame, leader: NodeFrame): ReplicationStatus {
-  const commit = committedIndex(frame);
+  const commit = highestCommittedIndex(frame);
   // Without Raft's guarantees, entries with the same term may differ, so use the leader's count rather than comparing disks.
   const need = findCommitBlocker(frame, raftGuaranteesApply(frame) ? 'disks' : 'leader');
   if (need.kind === 'ownTerm') return { kind: 'ownTerm', term: need.term };
@@ -200,9 +200,9 @@ function replicationStatus(frame: Frame, leader: NodeFrame): ReplicationStatus {
     return { kind: 'copies', last, waiting: last - commit, missing: need.missing };
   }
   if (commit === 0) return { kind: 'empty' };
-  const by = nodesAssumingCommit(frame);
+  const by = nodesAtHighestCommit(frame);
   if (by !== null) return { kind: 'believed', commit, by, everybody: by.length > 1 && by.length === frame.nodes.filter(isUp).length };
-  const holdsAll = (node: NodeFrame) => lastLogIndex(node) >= commit && entryStatus(frame, node, commit) === 'committed';
+  const holdsAll = (node: NodeFrame) => lastLogIndex(node) >= commit && entryCommitStatus(frame, node, commit) === 'committed';
   const behind = frame.nodes.filter((node) => isUp(node) && isMember(leader, node) && !holdsAll(node)).map(({ id }) => id);
   return behind.length > 0
     ? { kind: 'behind', commit, nodes: behind }
@@ -246,8 +246,8 @@ export function lastWriteStatus(frame: Frame): LastWriteStatus | null {
   if (last === undefined) return leader.snapshotIndex === 0 ? { kind: 'elected' } : null;
   if (last.command === null || !('set' in last.command)) return null;
   const [key, value] = last.command.set;
-  const write = { index: last.index, key, value, voters, needed: votesNeeded(config, frame) };
-  if (last.index <= committedIndex(frame)) return { kind: last.term === currentTerm ? 'committed' : 'inherited', ...write };
+  const write = { index: last.index, key, value, voters, needed: votesForMajority(config, frame) };
+  if (last.index <= highestCommittedIndex(frame)) return { kind: last.term === currentTerm ? 'committed' : 'inherited', ...write };
   // An entry from an earlier term is not committed by counting copies (paper §5.4.2).
   return last.term === currentTerm ? { kind: 'copying', ...write } : null;
 }

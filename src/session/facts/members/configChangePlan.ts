@@ -9,7 +9,7 @@ import { type VoterSet, voterSetsOf, type TargetMembers } from './memberFacts.ts
 export type ConfigChangePlan =
   | { readonly kind: 'none'; readonly steps: readonly [] }
   /** Any leader would refuse the change. */
-  | { readonly kind: 'refused'; readonly because: InvalidChangeReason; readonly steps: readonly [] }
+  | { readonly kind: 'refused'; readonly because: InvalidConfigChangeReason; readonly steps: readonly [] }
   /** Only learners change; the voters stay the same. */
   | { readonly kind: 'learners'; readonly steps: readonly (readonly VoterSet[])[] }
   | { readonly kind: 'single' | 'joint'; readonly consequences: ConfigChangeEffects; readonly steps: readonly (readonly VoterSet[])[] };
@@ -18,7 +18,7 @@ export type ConfigChangePlan =
  * Why a configuration change is invalid: it leaves no voters (paper §6), or it adds or removes several voters without joint
  * consensus (dissertation §4.1).
  */
-export type InvalidChangeReason = { readonly is: 'noVoter' } | { readonly is: 'severalVoters'; readonly moved: readonly NodeId[] };
+export type InvalidConfigChangeReason = { readonly is: 'noVoter' } | { readonly is: 'severalVoters'; readonly moved: readonly NodeId[] };
 
 /** The side effects of changing the set of voters. */
 export interface ConfigChangeEffects {

@@ -34,13 +34,13 @@ const EMPTY: Configuration = { voters: [], votersOutgoing: [], learners: [] };
  * Returns the configuration to display for the whole cluster: the current leader's or, without a leader, the one with the highest
  * index. Nodes that are down are considered only if all are down.
  */
-export function clusterConfig(frame: Frame): ActiveConfiguration {
+export function displayedClusterMembership(frame: Frame): ActiveConfiguration {
   const node = currentLeader(frame) ?? nodeWithLatestConfig(frame.nodes);
-  return node === null ? { config: EMPTY, index: 0, committed: true } : nodeConfig(node);
+  return node === null ? { config: EMPTY, index: 0, committed: true } : membershipSeenByNode(node);
 }
 
 /** Returns the configuration that one node is using. */
-export function nodeConfig({ config, configIndex, commitIndex }: NodeFrame): ActiveConfiguration {
+export function membershipSeenByNode({ config, configIndex, commitIndex }: NodeFrame): ActiveConfiguration {
   return { config, index: configIndex, committed: configIndex <= commitIndex };
 }
 

@@ -5,7 +5,7 @@ import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
 import {
   memberChangeCommand,
-  clusterConfig,
+  displayedClusterMembership,
   voterSetsOf,
   memberActionsOf,
   membershipStatus,
@@ -15,7 +15,7 @@ import {
   targetMembersOf,
 } from './memberFacts.ts';
 import { planConfigChange } from './configChangePlan.ts';
-import { describeRequestRefusal } from './requestRefusal.ts';
+import { describeClientRequestRefusal } from './requestRefusal.ts';
 
 const joint: Configuration = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2', 'S3'], learners: ['S5'] };
 const ids = ['S1', 'S2', 'S3', 'S4'];
@@ -31,10 +31,10 @@ describe('membership', () => {
 
   it('asks the newest leader, and without one the node with the latest configuration', () => {
     const late = makeNodeFrame('S2', { config: joint, configIndex: 7, commitIndex: 6 });
-    expect(clusterConfig(makeFrame([makeNodeFrame('S1'), late]))).toEqual({ config: joint, index: 7, committed: false });
+    expect(displayedClusterMembership(makeFrame([makeNodeFrame('S1'), late]))).toEqual({ config: joint, index: 7, committed: false });
     const leader = makeNodeFrame('S1', { role: 'leader', configIndex: 4, commitIndex: 4 });
-    expect(clusterConfig(makeFrame([leader, late]))).toMatchObject({ index: 4, committed: true });
-    expect(clusterConfig(makeFrame([makeNodeFrame('S1'), { ...late, status: 'down' }])).index).toBe(0);
+    expect(displayedClusterMembership(makeFrame([leader, late]))).toMatchObject({ index: 4, committed: true });
+    expect(displayedClusterMembership(makeFrame([makeNodeFrame('S1'), { ...late, status: 'down' }])).index).toBe(0);
   });
 
   it('needs a majority of each half', () => {
@@ -140,7 +140,7 @@ describe('a refusal', () => {
   } as unknown as TraceEvent;
 
   it('has the reason, and the section of the rule that decided', () => {
-    expect(describeRequestRefusal(request, [event])).toEqual({ node: 'S1', reason, section: 'P6, T4.1' });
-    expect(describeRequestRefusal({ ...request, id: 4 }, [event]).section).toBeNull();
+    expect(describeClientRequestRefusal(request, [event])).toEqual({ node: 'S1', reason, section: 'P6, T4.1' });
+    expect(describeClientRequestRefusal({ ...request, id: 4 }, [event]).section).toBeNull();
   });
 });

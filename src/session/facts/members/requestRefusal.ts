@@ -7,7 +7,7 @@ import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import type { ClientRequestRefusal } from '../../contract/refusalReason.ts';
 
 /** Describes a refused request, searching `events` (oldest first) for the rule that refused it. */
-export function describeRequestRefusal(request: RequestRecord, events: readonly TraceEvent[]): ClientRequestRefusal {
+export function describeClientRequestRefusal(request: RequestRecord, events: readonly TraceEvent[]): ClientRequestRefusal {
   return { node: request.to, reason: request.reason, section: sectionOf(request, events) };
 }
 

@@ -1,8 +1,8 @@
 /** Computes where the chapters of a story (a narrated run) lie on the timeline. */
 import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
-import { axisOf, axisPositionOf } from '../timeline/timelineData.ts';
-import { storyPosition, storyRows } from './storyFacts.ts';
+import { timelineAxisOf, eventAxisPosition } from '../timeline/timelineData.ts';
+import { storyPosition, storyOutlineRows } from './storyFacts.ts';
 
 export interface ChapterSpan {
   /** The chapter's letter: `a`, `b`, … */
@@ -24,9 +24,9 @@ export interface ChapterSpan {
 export function chapterSpans(state: Pick<ClusterState, 'story' | 'frame' | 'setup'>): ChapterSpan[] {
   const { story, frame } = state;
   if (story === null || story.changed) return [];
-  const axis = axisOf(state);
-  const at = ({ event, time }: StoryMoment): number => axisPositionOf(axis, { id: event, time });
-  const rows = storyRows(story);
+  const axis = timelineAxisOf(state);
+  const at = ({ event, time }: StoryMoment): number => eventAxisPosition(axis, { id: event, time });
+  const rows = storyOutlineRows(story);
   const place = storyPosition(story, frame, rows);
   const parted = place.is === 'off' ? at(place) : Infinity;
   const spans: ChapterSpan[] = [];

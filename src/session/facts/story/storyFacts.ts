@@ -7,7 +7,7 @@ import type { RunStory } from '../../contract/runStory.ts';
 import { isPastMoment, hasReachedMoment, isOnStoryBranch } from './storyMoments.ts';
 
 /** One row in a story's outline: a chapter, lettered `a`, `b`, … like the parts of the paper's figures, or a violation. */
-export type StoryRow =
+export type StoryOutlineRow =
   | { readonly kind: 'chapter'; readonly letter: string; readonly chapter: Chapter; readonly at: StoryMoment }
   | { readonly kind: 'violation'; readonly violation: Violation; readonly at: StoryMoment };
 
@@ -16,13 +16,13 @@ export type StoryPosition =
   /** Before the first event. */
   | { readonly is: 'begin' }
   /** In this row's chapter, including its last moment. In a story without chapters, at or after this row's violation. */
-  | { readonly is: 'in'; readonly row: StoryRow }
+  | { readonly is: 'in'; readonly row: StoryOutlineRow }
   /** In a story without chapters, after the start but before the first violation. */
   | { readonly is: 'between' }
   /** After the end of the narration. */
   | { readonly is: 'over' }
   /** The user issued a command, which branched off the story at this moment, in the chapter `left`. */
-  | ({ readonly is: 'off'; readonly left: StoryRow | null } & StoryMoment)
+  | ({ readonly is: 'off'; readonly left: StoryOutlineRow | null } & StoryMoment)
   /** The run was rebuilt with a different setup, so the story no longer applies. */
   | { readonly is: 'changed' };
 
@@ -30,14 +30,14 @@ export type StoryPosition =
  * Returns the story's chapters and violations in event order. A chapter is sorted by its end, so a violation precedes the chapter
  * that contains it.
  */
-export function storyRows({ chapters, violations }: RunStory): readonly StoryRow[] {
-  const chapterRows = chapters.map((chapter, i): StoryRow => ({
+export function storyOutlineRows({ chapters, violations }: RunStory): readonly StoryOutlineRow[] {
+  const chapterRows = chapters.map((chapter, i): StoryOutlineRow => ({
     kind: 'chapter',
     letter: String.fromCharCode(97 + i),
     chapter,
     at: chapter.until,
   }));
-  const violationRows = violations.map((violation): StoryRow => ({
+  const violationRows = violations.map((violation): StoryOutlineRow => ({
     kind: 'violation',
     violation,
     at: { event: violation.event, time: violation.time },
@@ -49,7 +49,7 @@ export function storyRows({ chapters, violations }: RunStory): readonly StoryRow
 export function storyPosition(
   story: RunStory,
   frame: Pick<Frame, 'eventCount' | 'time' | 'branch' | 'branches'>,
-  rows = storyRows(story),
+  rows = storyOutlineRows(story),
 ): StoryPosition {
   if (story.changed) return { is: 'changed' };
   if (!isOnStoryBranch(story, frame)) {
@@ -66,15 +66,15 @@ export function storyPosition(
 }
 
 /** Returns the chapter that contains this moment or ends at it, or null. */
-function chapterAt(rows: readonly StoryRow[], frame: Pick<Frame, 'eventCount' | 'time'>): StoryRow | null {
+function chapterAt(rows: readonly StoryOutlineRow[], frame: Pick<Frame, 'eventCount' | 'time'>): StoryOutlineRow | null {
   return rows.find((row) => row.kind === 'chapter' && !isPastMoment(frame, row.at)) ?? null;
 }
 
 /** Returns the first row that the cursor has not reached and the last row that it has passed. Each is null if there is none. */
 export function adjacentStoryRows(
-  rows: readonly StoryRow[],
+  rows: readonly StoryOutlineRow[],
   frame: Pick<Frame, 'eventCount' | 'time'>,
-): { readonly next: StoryRow | null; readonly previous: StoryRow | null } {
+): { readonly next: StoryOutlineRow | null; readonly previous: StoryOutlineRow | null } {
   return {
     next: rows.find(({ at }) => !hasReachedMoment(frame, at)) ?? null,
     previous: rows.findLast(({ at }) => isPastMoment(frame, at)) ?? null,

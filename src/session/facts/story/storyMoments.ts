@@ -55,17 +55,17 @@ export function isLessonAnswerHidden(state: { readonly story: RunStory | null; r
 }
 
 /** Returns whether the run has narration to display beside the cluster diagram. */
-export function showsStory({ story }: Pick<ClusterState, 'story'>): boolean {
+export function hasStoryToShow({ story }: Pick<ClusterState, 'story'>): boolean {
   return story !== null && hasNarration(story);
 }
 
 /** Returns whether the run is a step of a lesson. */
-export function showsLesson({ story }: Pick<ClusterState, 'story'>): boolean {
+export function isLessonRun({ story }: Pick<ClusterState, 'story'>): boolean {
   return story?.lesson !== undefined;
 }
 
 /** Returns whether the run is a homework task or an answer to one. */
-export function showsHomework({ story }: Pick<ClusterState, 'story'>): boolean {
+export function isHomeworkRun({ story }: Pick<ClusterState, 'story'>): boolean {
   return story?.task !== undefined;
 }
 
@@ -103,6 +103,6 @@ export function findPlaybackStop(before: Pick<ClusterState, 'story' | 'frame'>, 
 }
 
 /** Returns whether the run has no story, lesson or homework task attached. */
-export function isFreePlay(state: Pick<ClusterState, 'story'>): boolean {
-  return !showsStory(state) && !showsLesson(state) && !showsHomework(state);
+export function isFreePlayRun(state: Pick<ClusterState, 'story'>): boolean {
+  return !hasStoryToShow(state) && !isLessonRun(state) && !isHomeworkRun(state);
 }

@@ -2,7 +2,7 @@
 import type { StoryPointer } from '../../../trace/scenario.ts';
 import type { ClusterSelection } from '../../contract/cluster.ts';
 
-export function pointerToSelection(pointer: StoryPointer): ClusterSelection {
+export function storyPointerToSelection(pointer: StoryPointer): ClusterSelection {
   if ('node' in pointer) return { kind: 'node', node: pointer.node };
   if ('entry' in pointer) return { kind: 'entry', ...pointer.entry };
   return { kind: 'link', a: pointer.link[0], b: pointer.link[1] };

@@ -7,7 +7,7 @@ import { type ClusterSetup, defaultDisk, defaultNetwork, freshCluster } from '..
 import { traceEvent } from '../../../trace/event.testkit.ts';
 import type { NodeRoleChange, NodeRoleSummary } from '../../contract/dryRun.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
-import type { Timeline, TimelineSource } from './timelineData.ts';
+import type { Timeline, TimelineClusterState } from './timelineData.ts';
 import { TimelineBuilder } from './timelineBuilder.ts';
 
 /** The fields of a node's state that an event changes. */
@@ -55,10 +55,10 @@ function changesOf(events: readonly TraceEvent[], cluster: ClusterSetup, before:
 
 export function makeTimelineSource(
   events: readonly TraceEvent[],
-  overrides: Partial<TimelineSource> = {},
+  overrides: Partial<TimelineClusterState> = {},
   cluster: ClusterSetup = freshCluster(5),
   before: Record<NodeId, NodeStateOverride> = {},
-): TimelineSource {
+): TimelineClusterState {
   const nodes = cluster.nodes.map(({ id, up, term }) =>
     makeNodeFrame(id, { status: up ? 'up' : 'down', currentTerm: term, config: makeVoterConfig(3) }),
   );

@@ -15,15 +15,15 @@ import { senderTerm } from '../../../trace/senderTerm.ts';
 import type { MessageId } from '../../../trace/ids.ts';
 import type { NodeRoleChange, NodeRoleSummary } from '../../contract/dryRun.ts';
 import {
-  axisOf,
+  timelineAxisOf,
   type CommitMark,
   type ElectionMark,
   type CommandMark,
-  type LaneSegment,
-  lanesOf,
+  type NodeRoleSegment,
+  timelineLaneNodes,
   type MessageCategory,
-  type MilestoneMark,
-  axisPositionOf,
+  type NodeMilestoneMark,
+  eventAxisPosition,
   processStatusChange,
   type ProcessStatusMark,
   type TermMark,
@@ -134,11 +134,11 @@ function isSameRun(before: TimelineBuilderInput, now: TimelineBuilderInput): boo
 class IncrementalTimeline implements Timeline {
   readonly axis: TimelineAxis;
   readonly lanes: readonly NodeId[];
-  readonly segments: LaneSegment[][];
+  readonly segments: NodeRoleSegment[][];
   status: ProcessStatusMark[] = [];
   elections: ElectionMark[] = [];
   commits: CommitMark[] = [];
-  milestones: MilestoneMark[] = [];
+  milestones: NodeMilestoneMark[] = [];
   flags: CommandMark[] = [];
   manualSteps: CommandMark[] = [];
   terms: TermMark[] = [];
@@ -156,11 +156,11 @@ class IncrementalTimeline implements Timeline {
 
   constructor(source: TimelineBuilderInput) {
     const first = source.events[0];
-    this.axis = axisOf(source);
-    this.start = first === undefined || first.id === 1 ? 0 : axisPositionOf(this.axis, first);
+    this.axis = timelineAxisOf(source);
+    this.start = first === undefined || first.id === 1 ? 0 : eventAxisPosition(this.axis, first);
     this.lastEvent = this.start;
     this.#firstId = first?.id ?? 1;
-    this.lanes = lanesOf(source);
+    this.lanes = timelineLaneNodes(source);
     this.#laneOf = new Map(this.lanes.map((id, lane) => [id, lane]));
     this.#messages = new MessageList(this.axis, this.#laneOf);
     this.#nodeStates = this.lanes.map((id) => source.changes.find(({ node, event }) => node === id && event < this.#firstId) ?? null);
@@ -202,7 +202,7 @@ class IncrementalTimeline implements Timeline {
   }
 
   #addEvent(event: TraceEvent, changed: readonly NodeRoleChange[]): void {
-    const at = axisPositionOf(this.axis, event);
+    const at = eventAxisPosition(this.axis, event);
     this.#last = event;
     this.lastEvent = at;
     this.#messages.addEvent(event);
@@ -291,7 +291,7 @@ class IncrementalTimeline implements Timeline {
   }
 
   #pruneBefore(first: TraceEvent): void {
-    const start = axisPositionOf(this.axis, first);
+    const start = eventAxisPosition(this.axis, first);
     const since = ({ at }: { readonly at: number }): boolean => at >= start;
     this.#firstId = first.id;
     this.start = start;
@@ -310,7 +310,7 @@ class IncrementalTimeline implements Timeline {
 }
 
 /** Returns the lane mark for a note about a pre-vote, snapshot, configuration change or leadership transfer. Null for any other note. */
-function milestoneOf(note: Note): Pick<MilestoneMark, 'kind' | 'index'> | null {
+function milestoneOf(note: Note): Pick<NodeMilestoneMark, 'kind' | 'index'> | null {
   switch (note.what) {
     case 'preVoteStarted':
       return { kind: 'preVote', index: null };
@@ -427,7 +427,7 @@ class MessageList {
     // A message that was sent before the window starts is first seen when it arrives.
     const known = this.#open.get(envelope.id) ?? this.#add({ ...envelope, lost: null }, null, this.#sendPosition(envelope));
     if (known === null) return;
-    if (known.end !== 'inbox') known.to = axisPositionOf(this.#axis, event);
+    if (known.end !== 'inbox') known.to = eventAxisPosition(this.#axis, event);
     known.end = event.kind === 'lost' ? 'lostOnArrival' : event.kind === 'inbox' ? 'inbox' : 'delivered';
     known.endEvent = event.id;
     if (event.kind !== 'inbox') this.#open.delete(envelope.id);
@@ -443,7 +443,7 @@ class MessageList {
     if (known === null || known === undefined) return;
     const again = event.sent.some((sent) => sent.id === id);
     if (again) return;
-    const at = axisPositionOf(this.#axis, event);
+    const at = eventAxisPosition(this.#axis, event);
     known.share = known.to === null ? 0.5 : Math.min(1, Math.max(0, (at - known.from) / (known.to - known.from || 1)));
     known.to ??= at;
     known.end = 'dropped';

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, MessageId } from '../../../trace/ids.ts';
 import type { ClusterSelection } from '../../contract/cluster.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';
-import { axisPositionOf, type Timeline, type TimelineMessage } from './timelineData.ts';
+import { eventAxisPosition, type Timeline, type TimelineMessage } from './timelineData.ts';
 
 /** An event on the causal path, placed by lane and axis position. */
 export interface CausePoint {
@@ -40,11 +40,11 @@ const EMPTY_PATH: CausePath = { points: [], edges: [], flags: [] };
 /** A longer chain would clutter the diagram without explaining more. */
 const MAX_CAUSE_STEPS = 16;
 /** The fraction of its path that is drawn for a message that the network loses. */
-export const LOST_MESSAGE_FRACTION = 0.55;
+export const LOST_MESSAGE_PATH_FRACTION = 0.55;
 
 /** Returns the fraction of a message's path to draw: 1, unless it was lost or dropped on the way. */
-export function drawnMessageFraction(message: TimelineMessage): number {
-  return message.end === 'lost' ? LOST_MESSAGE_FRACTION : message.end === 'dropped' ? message.share : 1;
+export function drawnMessagePathFraction(message: TimelineMessage): number {
+  return message.end === 'lost' ? LOST_MESSAGE_PATH_FRACTION : message.end === 'dropped' ? message.share : 1;
 }
 
 /** Builds the causal path of the selected message or event. It is empty for other selections, and for anything outside the event window. */
@@ -77,7 +77,7 @@ class CausePathBuilder {
   addEvent(event: TraceEvent, selected: boolean): void {
     const lane = this.laneOf(event);
     if (event.kind === 'command') this.flags.push(event.id);
-    if (lane !== null) this.points.push({ at: axisPositionOf(this.#timeline.axis, event), lane, event: event.id, selected });
+    if (lane !== null) this.points.push({ at: eventAxisPosition(this.#timeline.axis, event), lane, event: event.id, selected });
   }
 
   addMessage(message: TimelineMessage, selected: boolean): void {
@@ -90,7 +90,7 @@ class CausePathBuilder {
       toLane,
       message: message.envelope.id,
       selected,
-      share: drawnMessageFraction(message),
+      share: drawnMessagePathFraction(message),
     });
   }
 
@@ -99,8 +99,8 @@ class CausePathBuilder {
     const lane = this.laneOf(later);
     if (lane === null || lane !== this.laneOf(earlier)) return;
     const { axis } = this.#timeline;
-    const fromAt = axisPositionOf(axis, earlier);
-    const toAt = axisPositionOf(axis, later);
+    const fromAt = eventAxisPosition(axis, earlier);
+    const toAt = eventAxisPosition(axis, later);
     if (fromAt === toAt) return;
     this.edges.push({ fromAt, fromLane: lane, toAt, toLane: lane, message: null, selected: false, share: 1 });
   }

@@ -13,7 +13,7 @@ import type { ClusterState } from '../../contract/cluster.ts';
 export type TimelineAxis = 'time' | 'events';
 
 /** A period in which one node has the same role and term. A node has no segment while it is down. */
-export interface LaneSegment {
+export interface NodeRoleSegment {
   readonly lane: number;
   readonly role: Role;
   readonly term: Term;
@@ -37,7 +37,7 @@ export type MessageCategory = 'vote' | 'entries' | 'heartbeat' | 'ack' | 'heartb
  * - `dropped`: a command took it off the network.
  * - `waiting`: it stays in flight until a command delivers it.
  */
-export type MessageOutcome = 'flying' | 'delivered' | 'inbox' | 'lost' | 'lostOnArrival' | 'dropped' | 'waiting';
+export type MessageDeliveryOutcome = 'flying' | 'delivered' | 'inbox' | 'lost' | 'lostOnArrival' | 'dropped' | 'waiting';
 
 export interface TimelineMessage {
   readonly envelope: Envelope;
@@ -51,7 +51,7 @@ export interface TimelineMessage {
   readonly from: number;
   /** The actual or scheduled arrival, or null if it is unknown. */
   to: number | null;
-  end: MessageOutcome;
+  end: MessageDeliveryOutcome;
   /** For a `dropped` message, the fraction of its path (0…1) that it had travelled. */
   share: number;
   /** The event in which the message arrived, was lost or was dropped. Null if that has not happened yet. */
@@ -91,7 +91,7 @@ export interface CommitMark {
  * - `config`, `joint`: a normal or joint configuration took effect on it.
  * - `handover`: it sent TimeoutNow to transfer leadership.
  */
-export interface MilestoneMark {
+export interface NodeMilestoneMark {
   readonly kind: 'preVote' | 'snapshot' | 'installed' | 'config' | 'joint' | 'handover';
   readonly lane: number;
   readonly at: number;
@@ -133,13 +133,13 @@ export interface Timeline {
   readonly axis: TimelineAxis;
   readonly lanes: readonly NodeId[];
   /** One list per lane, each in time order. */
-  readonly segments: readonly (readonly LaneSegment[])[];
+  readonly segments: readonly (readonly NodeRoleSegment[])[];
   /** The messages in the order in which they were first seen, which is nearly the order of sending. */
   readonly messages: readonly TimelineMessage[];
   readonly status: readonly ProcessStatusMark[];
   readonly elections: readonly ElectionMark[];
   readonly commits: readonly CommitMark[];
-  readonly milestones: readonly MilestoneMark[];
+  readonly milestones: readonly NodeMilestoneMark[];
   readonly flags: readonly CommandMark[];
   /** In manual mode, the commands that act on a single message, disk write or timer. There are too many to draw as flags. */
   readonly manualSteps: readonly CommandMark[];
@@ -151,31 +151,31 @@ export interface Timeline {
   readonly revision: number;
 }
 
-export type TimelineSource = Pick<ClusterState, 'events' | 'changes' | 'frame' | 'setup'>;
+export type TimelineClusterState = Pick<ClusterState, 'events' | 'changes' | 'frame' | 'setup'>;
 
 /** The part of a cluster's state from which lanes and marks are built. */
-export type TimelineBuilderInput = Omit<TimelineSource, 'frame'> & {
+export type TimelineBuilderInput = Omit<TimelineClusterState, 'frame'> & {
   readonly frame: { readonly nodes: readonly { readonly id: NodeId }[] };
 };
 
 /** Returns the timeline's axis for a run: event numbers in manual mode, and otherwise virtual time. */
-export function axisOf(source: Pick<TimelineSource, 'setup'>): TimelineAxis {
+export function timelineAxisOf(source: Pick<TimelineClusterState, 'setup'>): TimelineAxis {
   return source.setup.network.mode === 'manual' ? 'events' : 'time';
 }
 
 /** Returns an event's position on the timeline's axis. */
-export function axisPositionOf(axis: TimelineAxis, event: { readonly id: EventId; readonly time: VirtualMs }): number {
+export function eventAxisPosition(axis: TimelineAxis, event: { readonly id: EventId; readonly time: VirtualMs }): number {
   return axis === 'time' ? event.time : event.id;
 }
 
 /** Returns the cursor's position on the timeline's axis. `now` is the playback clock's time. */
-export function cursorAxisPosition(source: TimelineSource, now: VirtualMs): number {
-  return axisOf(source) === 'time' ? now : source.frame.eventCount;
+export function cursorAxisPosition(source: TimelineClusterState, now: VirtualMs): number {
+  return timelineAxisOf(source) === 'time' ? now : source.frame.eventCount;
 }
 
 /** Returns the axis position up to which the run has been simulated. */
-export function recordedEndPosition(source: TimelineSource): number {
-  return axisOf(source) === 'time' ? source.frame.endTime : source.frame.endEvents;
+export function recordedEndPosition(source: TimelineClusterState): number {
+  return timelineAxisOf(source) === 'time' ? source.frame.endTime : source.frame.endEvents;
 }
 
 /** Returns whether the event is a recorded command that could not be carried out, and so had no effect. */
@@ -193,7 +193,7 @@ export function processStatusChange(event: TraceEvent): ProcessStatusMark['kind'
 }
 
 /** Returns the nodes that need a lane: the initial nodes, those at the cursor, and those added within the event window. */
-export function lanesOf({ setup, changes, frame }: TimelineBuilderInput): NodeId[] {
+export function timelineLaneNodes({ setup, changes, frame }: TimelineBuilderInput): NodeId[] {
   return [...new Set([...setup.cluster.nodes, ...frame.nodes].map(({ id }) => id).concat(changes.map(({ node }) => node)))];
 }
 
@@ -203,7 +203,7 @@ function stoppedByError({ command, error, node }: TraceEvent): boolean {
 }
 
 /** Returns the nodes' pending election timers, for a timed run that has no events yet. Otherwise the list is empty. */
-export function initialElectionTimers({ frame, setup }: Pick<TimelineSource, 'frame' | 'setup'>): InitialElectionTimer[] {
+export function initialElectionTimers({ frame, setup }: Pick<TimelineClusterState, 'frame' | 'setup'>): InitialElectionTimer[] {
   if (frame.endEvents > 0 || setup.network.mode === 'manual') return [];
   const fires = frame.nodes.flatMap(({ electionAt }, lane) => (electionAt === null ? [] : [{ lane, at: electionAt }]));
   const earliest = Math.min(...fires.map(({ at }) => at));

@@ -5,7 +5,7 @@ import type { EventId } from '../../../trace/ids.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';
 import type { ChapterSpan } from '../story/chapterSpans.ts';
-import type { CommandMark, LaneSegment, Timeline, TimelineAxis, TimelineMessage } from './timelineData.ts';
+import type { CommandMark, NodeRoleSegment, Timeline, TimelineAxis, TimelineMessage } from './timelineData.ts';
 
 /** The element of the timeline that the pointer is over. */
 export type TimelineHoverTarget =
@@ -14,16 +14,16 @@ export type TimelineHoverTarget =
   | { readonly kind: 'violation'; readonly violation: Violation }
   | { readonly kind: 'chapter'; readonly chapter: ChapterSpan }
   /** A lane, which has a tooltip but cannot be selected. */
-  | { readonly kind: 'lane'; readonly lane: number; readonly segment: LaneSegment | null };
+  | { readonly kind: 'lane'; readonly lane: number; readonly segment: NodeRoleSegment | null };
 
 /** A node's state at one position on its timeline lane. */
-export type LaneState =
+export type NodeStateOnLane =
   | { readonly kind: 'down' }
   /** The node is added to the cluster later. */
   | { readonly kind: 'notYet' }
   | {
       readonly kind: 'up';
-      readonly segment: LaneSegment;
+      readonly segment: NodeRoleSegment;
       /** True if no election has started yet. */
       readonly beforeFirstElection: boolean;
       /** True for a stale leader if a newer leader has been elected. */
@@ -31,17 +31,22 @@ export type LaneState =
     };
 
 /** The content of a tooltip on the timeline, before it is put into words. */
-export type TooltipFacts = { readonly axis: TimelineAxis } & (
+export type TimelineTooltipFacts = { readonly axis: TimelineAxis } & (
   | { readonly kind: 'event'; readonly event: TraceEvent }
   /** `endEvent` is the event in which the message arrived or was lost, or null if that is unknown. */
   | { readonly kind: 'message'; readonly message: TimelineMessage; readonly endEvent: TraceEvent | null }
   | { readonly kind: 'violation'; readonly violation: Violation }
   | { readonly kind: 'chapter'; readonly chapter: ChapterSpan }
-  | { readonly kind: 'lane'; readonly at: number; readonly node: NodeId; readonly state: LaneState }
+  | { readonly kind: 'lane'; readonly at: number; readonly node: NodeId; readonly state: NodeStateOnLane }
 );
 
 /** Returns the tooltip content for `target` at axis position `at`. Null for an event that is no longer in the window. */
-export function tooltipFacts(timeline: Timeline, events: EventWindow, target: TimelineHoverTarget, at: number): TooltipFacts | null {
+export function timelineTooltipFacts(
+  timeline: Timeline,
+  events: EventWindow,
+  target: TimelineHoverTarget,
+  at: number,
+): TimelineTooltipFacts | null {
   const { axis } = timeline;
   switch (target.kind) {
     case 'event': {
@@ -64,7 +69,7 @@ export function tooltipFacts(timeline: Timeline, events: EventWindow, target: Ti
   }
 }
 
-function laneStateOf(timeline: Timeline, lane: number, segment: LaneSegment | null, at: number): LaneState {
+function laneStateOf(timeline: Timeline, lane: number, segment: NodeRoleSegment | null, at: number): NodeStateOnLane {
   if (segment === null) {
     const later = timeline.status.some((mark) => mark.kind === 'start' && mark.lane === lane && mark.at > at);
     return { kind: later ? 'notYet' : 'down' };
@@ -80,7 +85,7 @@ export interface TimelineSummary {
   readonly axis: TimelineAxis;
   readonly cursor: number;
   /** Every node that exists at the cursor. */
-  readonly nodes: readonly { readonly node: NodeId; readonly state: LaneState }[];
+  readonly nodes: readonly { readonly node: NodeId; readonly state: NodeStateOnLane }[];
   /** The last few elections, commits and commands up to the cursor. */
   readonly elections: readonly { readonly node: NodeId; readonly term: Term; readonly at: number }[];
   readonly commits: readonly { readonly node: NodeId; readonly to: number; readonly at: number }[];

@@ -8,7 +8,7 @@ import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { isLinkCut, lastLogIndex, findNode, termAt } from '../clusterFacts.ts';
 import { eventAt, type EventWindow, findEventBackward } from '../eventWindow.ts';
 import { voterSetsOf } from '../members/memberFacts.ts';
-import type { CauseChainLink, EventQuestions, Explanation } from './whyQuestions.ts';
+import type { CauseChainLink, EventWhyQuestions, Explanation } from './whyQuestions.ts';
 
 /**
  * Builds the explanation of a recorded event, with its chain of causes. It has no checks, because the event's own sentence names
@@ -17,7 +17,7 @@ import type { CauseChainLink, EventQuestions, Explanation } from './whyQuestions
 export function explainEvent(
   events: EventWindow,
   event: TraceEvent,
-  asks: EventQuestions['event']['asks'] = 'why',
+  asks: EventWhyQuestions['event']['asks'] = 'why',
   only?: Note,
 ): Explanation {
   const about = { kind: 'event', asks, event, ...(only === undefined ? null : { only }) } as const;
@@ -37,10 +37,10 @@ const MAX_CHAIN_LINKS = 6;
 export function buildCauseChain(events: EventWindow, event: TraceEvent | null, lines = MAX_CHAIN_LINKS): CauseChainLink[] {
   const links: CauseChainLink[] = [];
   for (let at = event; at !== null && links.length < lines;) {
-    links.unshift(eventLink(at, at === event ? 'now' : 'past'));
+    links.unshift(eventCauseLink(at, at === event ? 'now' : 'past'));
     if (at.kind === 'timer' || at.kind === 'command') break;
     const cause = findCauseEvent(events, at);
-    if (at.message !== null && cause?.id === at.message.sentBy) links.unshift(messageSentLink(at.message));
+    if (at.message !== null && cause?.id === at.message.sentBy) links.unshift(messageSentCauseLink(at.message));
     at = cause;
   }
   return links.slice(-lines);
@@ -53,17 +53,17 @@ export function findCauseEvent(events: EventWindow, event: TraceEvent): TraceEve
   return cause === null || cause.id >= event.id ? null : cause;
 }
 
-export function eventLink(event: TraceEvent, state: CauseChainLink['state']): CauseChainLink {
+export function eventCauseLink(event: TraceEvent, state: CauseChainLink['state']): CauseChainLink {
   return { kind: 'event', state, time: event.time, event };
 }
 
 /** Builds the link in a chain of causes for the sending of a message. */
-export function messageSentLink(envelope: Envelope, state: CauseChainLink['state'] = 'past'): CauseChainLink {
+export function messageSentCauseLink(envelope: Envelope, state: CauseChainLink['state'] = 'past'): CauseChainLink {
   return { kind: 'sent', state, time: envelope.sentAt, envelope };
 }
 
 /** Builds chain links for the next `limit` arrivals of messages that match `predicate`, earliest first. */
-export function expectedArrivalLinks(
+export function expectedArrivalCauseLinks(
   frame: Frame,
   predicate: (message: Message) => boolean,
   limit = 3,

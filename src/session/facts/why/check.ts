@@ -11,9 +11,9 @@ import type { VirtualMs } from '../../../trace/ids.ts';
 import type { VoteCount } from '../entryCopies.ts';
 
 /** One line of evidence in an explanation: a Raft rule that was evaluated, or a supporting fact. */
-export type ExplanationCheck = RuleCheck | FactCheck;
+export type ExplanationEvidenceCheck = RaftRuleCheck | SupportingFactCheck;
 
-export interface RuleCheck {
+export interface RaftRuleCheck {
   /**
    * The rule's id. `commits` stands for both conditions of the leader's commit rule in Figure 2 (a majority, and the current
    * term), which are documented as separate rules.
@@ -21,19 +21,19 @@ export interface RuleCheck {
   readonly rule: RuleId | 'commits';
   /** `decides`: this rule determined the outcome. `passes`: it raised no objection. `moot`: it was never reached. */
   readonly state: 'decides' | 'passes' | 'moot';
-  readonly value: CheckValue | null;
+  readonly value: ExplanationCheckValue | null;
   /** The result under the paper's rule, if a bug made this rule's result differ. */
-  readonly paper?: { readonly says: boolean | CheckValue | null };
+  readonly paper?: { readonly says: boolean | ExplanationCheckValue | null };
 }
 
-export interface FactCheck {
-  readonly fact: FactCheckName;
+export interface SupportingFactCheck {
+  readonly fact: SupportingFactName;
   /** The node or log index that the fact refers to, for facts that need one. */
   readonly of?: NodeId | LogIndex;
-  readonly value: CheckValue;
+  readonly value: ExplanationCheckValue;
 }
 
-export type FactCheckName =
+export type SupportingFactName =
   | 'role'
   | 'currentTerm'
   | 'votedFor'
@@ -57,11 +57,11 @@ export type FactCheckName =
   | 'leadsThen';
 
 /** The value displayed beside a check. */
-export type CheckValue =
-  | CheckOperand
-  | CheckComparison
+export type ExplanationCheckValue =
+  | ExplanationCheckOperand
+  | ExplanationCheckComparison
   | VoteCount
-  | { readonly told: CheckPhraseId }
+  | { readonly told: ExplanationPhraseId }
   /** The comparison that is recorded in this note. */
   | { readonly note: Note; readonly event: TraceEvent }
   /** The range of entries to delete, or null if there are none. */
@@ -71,7 +71,7 @@ export type CheckValue =
  * A single displayed value, such as one side of a comparison. Null is displayed as none. For a term, `at` is the log index of the
  * entry that has it.
  */
-export type CheckOperand =
+export type ExplanationCheckOperand =
   | number
   | null
   | { readonly term: Term; readonly at?: LogIndex }
@@ -84,16 +84,16 @@ export type CheckOperand =
   | { readonly writes: readonly HardState[] };
 
 /** Two values with the relation between them, such as `2 < 4`. The sign `→` means a change from `left` to `right`. */
-export interface CheckComparison {
-  readonly left: CheckOperand;
+export interface ExplanationCheckComparison {
+  readonly left: ExplanationCheckOperand;
   readonly is: '<' | '=' | '>' | '≤' | '≥' | '≠' | '→';
-  readonly right: CheckOperand;
+  readonly right: ExplanationCheckOperand;
   /** The log index to which both values refer. */
   readonly at?: LogIndex;
 }
 
 /** Identifies a fixed phrase that a check displays in place of numbers. */
-export type CheckPhraseId =
+export type ExplanationPhraseId =
   | 'restarts'
   | 'runsOn'
   | 'askedAgain'
@@ -107,16 +107,24 @@ export type CheckPhraseId =
   | 'handingOver';
 
 /** Builds a check for a Raft rule. */
-export function ruleCheck(id: RuleCheck['rule'], state: RuleCheck['state'], value: CheckValue | null = null): ExplanationCheck {
+export function buildRaftRuleCheck(
+  id: RaftRuleCheck['rule'],
+  state: RaftRuleCheck['state'],
+  value: ExplanationCheckValue | null = null,
+): ExplanationEvidenceCheck {
   return { rule: id, state, value };
 }
 
 /** Builds a check for a named supporting fact. */
-export function factCheck(name: FactCheckName, value: CheckValue, of?: NodeId | LogIndex): ExplanationCheck {
+export function buildSupportingFactCheck(
+  name: SupportingFactName,
+  value: ExplanationCheckValue,
+  of?: NodeId | LogIndex,
+): ExplanationEvidenceCheck {
   return of === undefined ? { fact: name, value } : { fact: name, value, of };
 }
 
 /** Compares two numbers for display, as in `2 < 4`, `4 = 4` or `5 > 4`. */
-export function numberComparison(left: number, right: number): CheckComparison {
+export function buildNumberComparison(left: number, right: number): ExplanationCheckComparison {
   return { left, is: left < right ? '<' : left > right ? '>' : '=', right };
 }

@@ -8,8 +8,14 @@ import type { NoteKind, NoteValuesByKind } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import { paperRules, type Rules } from '../../../raft/rules.ts';
 import type { DryRunResult } from '../../contract/dryRun.ts';
-import { findNote } from '../eventWindow.ts';
-import { numberComparison, type ExplanationCheck, type CheckComparison, type RuleCheck, type CheckValue } from './check.ts';
+import { findEventDecisionNote } from '../eventWindow.ts';
+import {
+  buildNumberComparison,
+  type ExplanationEvidenceCheck,
+  type ExplanationCheckComparison,
+  type RaftRuleCheck,
+  type ExplanationCheckValue,
+} from './check.ts';
 
 /**
  * Extracts the value to display for one rule call, or null if the call is not worth a line. The dry run supplies context that the
@@ -19,11 +25,11 @@ type RuleValueReader<R extends keyof Rules> = (
   args: Parameters<Rules[R]>,
   says: ReturnType<Rules[R]>,
   dryRun: DryRunResult,
-) => CheckValue | null;
+) => ExplanationCheckValue | null;
 
 const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
-  stepsDown: ([messageTerm, currentTerm], says) => (says ? numberComparison(messageTerm, currentTerm) : null),
-  isStale: ([messageTerm, currentTerm]) => numberComparison(messageTerm, currentTerm),
+  stepsDown: ([messageTerm, currentTerm], says) => (says ? buildNumberComparison(messageTerm, currentTerm) : null),
+  isStale: ([messageTerm, currentTerm]) => buildNumberComparison(messageTerm, currentTerm),
   voteAfterTermChange: ([oldTerm, newTerm, votedFor], says) =>
     oldTerm === newTerm && says !== votedFor ? { left: { votedFor }, is: '→', right: { votedFor: says } } : null,
   mayCampaign: (_, says, dryRun) => (startsElection(dryRun) ? { told: says ? 'voter' : 'noVoter' } : null),
@@ -34,9 +40,9 @@ const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
     right: { term, at: index },
   }),
   countsVote: ([{ askedTerm, currentTerm, isLatestRound, isCandidate, saysNothingNew }]) => {
-    if (askedTerm !== currentTerm) return numberComparison(askedTerm, currentTerm);
+    if (askedTerm !== currentTerm) return buildNumberComparison(askedTerm, currentTerm);
     if (!isLatestRound) return { told: 'askedAgain' };
-    return saysNothingNew ? { told: 'answered' } : isCandidate ? numberComparison(askedTerm, currentTerm) : { told: 'isntAsking' };
+    return saysNothingNew ? { told: 'answered' } : isCandidate ? buildNumberComparison(askedTerm, currentTerm) : { told: 'isntAsking' };
   },
   quorumSize: (_, __, dryRun) => {
     const counted = noteValuesOf(dryRun, 'voteCounted');
@@ -50,13 +56,13 @@ const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
   matchesPrevious: ([haveTerm, prevLogTerm], _, dryRun) => {
     const at = messageOf(dryRun, 'AppendEntries')?.prevLogIndex ?? 0;
     if (at === 0) return { told: 'fromTheStart' };
-    return haveTerm === null ? numberComparison(at, dryRun.before.lastIndex) : sameTerm(prevLogTerm, haveTerm, at);
+    return haveTerm === null ? buildNumberComparison(at, dryRun.before.lastIndex) : sameTerm(prevLogTerm, haveTerm, at);
   },
   truncationPoint: ([{ lastLogIndex }], says) => ({
     deletes: says === null || says > lastLogIndex ? null : { from: says, to: lastLogIndex },
   }),
-  countsAck: ([askedTerm, currentTerm], says) => (says ? null : numberComparison(askedTerm, currentTerm)),
-  countsAckAfterRejoin: ([replyRound, removedInRound], says) => (says ? null : numberComparison(replyRound, removedInRound)),
+  countsAck: ([askedTerm, currentTerm], says) => (says ? null : buildNumberComparison(askedTerm, currentTerm)),
+  countsAckAfterRejoin: ([replyRound, removedInRound], says) => (says ? null : buildNumberComparison(replyRound, removedInRound)),
   ackedIndex: ([proven], says) => (says === proven ? null : change(proven, says)),
   matchAfterAck: ([matchIndex, acked], says) =>
     says === matchIndex ? { left: acked, is: acked === matchIndex ? '=' : '≤', right: matchIndex } : change(matchIndex, says),
@@ -68,12 +74,12 @@ const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
   ignoresVoteRequest: ([{ heardMsAgo, leastTimeoutMs }]) =>
     heardMsAgo === null ? null : atLeast({ ms: heardMsAgo }, { ms: leastTimeoutMs }),
   mayGrantVotes: ([isLearner]) => (isLearner ? { told: 'learner' } : null),
-  answersStalePreVote: ([proposedTerm, currentTerm]) => numberComparison(proposedTerm, currentTerm),
+  answersStalePreVote: ([proposedTerm, currentTerm]) => buildNumberComparison(proposedTerm, currentTerm),
   answersPreVote: () => null,
   mayCompact: ([upTo, , snapshotIndex], says) => (says ? change(snapshotIndex, upTo) : null),
   keepsLog: ([{ silentMs, timeoutMs, backlog, backlogLimit }]) =>
     backlogLimit !== null && backlog > backlogLimit
-      ? numberComparison(backlog, backlogLimit)
+      ? buildNumberComparison(backlog, backlogLimit)
       : atLeast({ ms: silentMs }, { ms: timeoutMs }),
   installsSnapshot: ([lastIncludedIndex, commitIndex]) => ({
     left: lastIncludedIndex,
@@ -85,14 +91,15 @@ const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
   restoredDict: () => null,
   restoredConfig: () => null,
   mayChangeMembers: ([commitTerm, currentTerm]) => sameTerm(commitTerm, currentTerm),
-  oneChangeAtATime: ([configIndex, commitIndex, isJoint]) => (isJoint ? { told: 'joint' } : numberComparison(configIndex, commitIndex)),
+  oneChangeAtATime: ([configIndex, commitIndex, isJoint]) =>
+    isJoint ? { told: 'joint' } : buildNumberComparison(configIndex, commitIndex),
   changeRests: (_, says) => (says ? { told: 'handingOver' } : null),
-  isCaughtUp: ([matchIndex, target]) => numberComparison(matchIndex, target),
+  isCaughtUp: ([matchIndex, target]) => buildNumberComparison(matchIndex, target),
   mayServeReads: ([commitTerm, currentTerm]) => sameTerm(commitTerm, currentTerm),
   confirmsLeadership: ([round, confirmed]) => ({ left: round, is: round <= confirmed ? '≤' : '>', right: confirmed }),
   keepsLease: ([toldSuccessor]) => (toldSuccessor ? { told: 'handingOver' } : null),
   leaseMs: (_, says) => ({ ms: says }),
-  isRepeated: ([seq, lastSeq], says) => (says ? numberComparison(seq, lastSeq) : null),
+  isRepeated: ([seq, lastSeq], says) => (says ? buildNumberComparison(seq, lastSeq) : null),
 };
 
 /**
@@ -101,10 +108,10 @@ const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
  */
 export function ruleCallToCheck(
   { rule, args, says }: RecordedRuleCall,
-  state: RuleCheck['state'],
+  state: RaftRuleCheck['state'],
   dryRun: DryRunResult,
-): ExplanationCheck | null {
-  const read = ruleValueReaders[rule] as (args: unknown, says: unknown, dryRun: DryRunResult) => CheckValue | null;
+): ExplanationEvidenceCheck | null {
+  const read = ruleValueReaders[rule] as (args: unknown, says: unknown, dryRun: DryRunResult) => ExplanationCheckValue | null;
   const paper = (paperRules[rule] as (...given: readonly unknown[]) => unknown)(...args);
   const value = read(args, says, dryRun);
   const check = { rule: documentedRuleId(rule), state, value };
@@ -122,18 +129,18 @@ export function documentedRuleId(rule: keyof Rules): RuleId {
 }
 
 /** Builds a comparison such as `3 ≥ 3` or `0 ms < 150 ms`. */
-function atLeast<Q extends number | { readonly ms: number }>(have: Q, needed: Q): CheckComparison {
+function atLeast<Q extends number | { readonly ms: number }>(have: Q, needed: Q): ExplanationCheckComparison {
   const number = (quantity: Q) => (typeof quantity === 'number' ? quantity : quantity.ms);
   return { left: have, is: number(have) >= number(needed) ? '≥' : '<', right: needed };
 }
 
-function change(from: number, to: number): CheckComparison {
+function change(from: number, to: number): ExplanationCheckComparison {
   return { left: from, is: '→', right: to };
 }
 
 /** Builds a comparison of terms such as `t2 = t2` or, with an index, `18: t4 ≠ t2`. */
-function sameTerm(a: number | null, b: number, at?: number): CheckComparison {
-  const compared: CheckComparison = { left: a === null ? null : { term: a }, is: a === b ? '=' : '≠', right: { term: b } };
+function sameTerm(a: number | null, b: number, at?: number): ExplanationCheckComparison {
+  const compared: ExplanationCheckComparison = { left: a === null ? null : { term: a }, is: a === b ? '=' : '≠', right: { term: b } };
   return at === undefined ? compared : { ...compared, at };
 }
 
@@ -148,5 +155,5 @@ function messageOf<T extends Message['type']>({ event }: DryRunResult, type: T):
 
 /** Returns the values of the dry run's first note of this kind, or null. */
 function noteValuesOf<K extends NoteKind>({ event }: DryRunResult, what: K): NoteValuesByKind[K] | null {
-  return findNote(event, what)?.values ?? null;
+  return findEventDecisionNote(event, what)?.values ?? null;
 }

@@ -9,10 +9,16 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { mostImportantNote } from '../../../trace/noteRanking.ts';
 import type { DryRunResult, CrashImpact } from '../../contract/dryRun.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { entryStatus, findNode } from '../clusterFacts.ts';
+import { entryCommitStatus, findNode } from '../clusterFacts.ts';
 import { ruleCallToCheck } from './ruleCallChecks.ts';
-import { type ExplanationCheck, factCheck, type FactCheckName, type CheckOperand, ruleCheck } from './check.ts';
-import type { CauseChainLink, ExplanationRemark, WhatIfStep, UncertaintyReason, Explanation, WhyQuestion } from './whyQuestions.ts';
+import {
+  type ExplanationEvidenceCheck,
+  buildSupportingFactCheck,
+  type SupportingFactName,
+  type ExplanationCheckOperand,
+  buildRaftRuleCheck,
+} from './check.ts';
+import type { CauseChainLink, ExplanationRemark, WhatIfStep, NoRaftGuaranteeReason, Explanation, WhyQuestion } from './whyQuestions.ts';
 
 /** Returns the hypothetical steps that make sense for a node, given its status and role. */
 export function availableWhatIfSteps({ status, role }: NodeFrame): readonly WhatIfStep[] {
@@ -42,8 +48,8 @@ export function explainWhatIf(frame: Frame, dryRun: DryRunResult): Explanation {
   const { event, paper, loss } = dryRun;
   const step = event.command === null ? 'hear' : (event.command.type as Exclude<WhatIfStep, 'hear'>);
   const displayed = { ...dryRun, event: asTimerEvent(event), paper: paper === null ? null : asTimerEvent(paper) };
-  const checks = [...(loss === null ? ruleChecksOfDryRun(dryRun) : crashImpactChecks(dryRun, loss)), ...stateChangeChecks(dryRun)];
-  return makeExplanation(frame, { kind: 'whatIf', step, dryRun: displayed }, checks, [], [dryRunRemark(frame, displayed)]);
+  const checks = [...(loss === null ? ruleChecksOfDryRun(dryRun) : crashImpactChecks(dryRun, loss)), ...dryRunStateChanges(dryRun)];
+  return makeExplanation(frame, { kind: 'whatIf', step, dryRun: displayed }, checks, [], [dryRunClosingRemark(frame, displayed)]);
 }
 
 /** Presents a forced election or heartbeat as an ordinary timer event. */
@@ -53,15 +59,16 @@ function asTimerEvent(event: TraceEvent): TraceEvent {
 }
 
 /** Returns the checks that list what a crash would lose, apart from the changes to the node's own fields (paper, Figure 2). */
-function crashImpactChecks({ event }: DryRunResult, { entries, unsent, leader }: CrashImpact): ExplanationCheck[] {
+function crashImpactChecks({ event }: DryRunResult, { entries, unsent, leader }: CrashImpact): ExplanationEvidenceCheck[] {
   const unknown = event.replies.filter(({ status }) => status === 'unknown').length;
-  const some = (name: FactCheckName, count: number): ExplanationCheck[] => (count === 0 ? [] : [factCheck(name, count)]);
+  const some = (name: SupportingFactName, count: number): ExplanationEvidenceCheck[] =>
+    count === 0 ? [] : [buildSupportingFactCheck(name, count)];
   return [
-    ruleCheck('persistsFirst', entries === null ? 'passes' : 'decides'),
+    buildRaftRuleCheck('persistsFirst', entries === null ? 'passes' : 'decides'),
     ...some('unsent', unsent),
     ...some('unknown', unknown),
     ...some('unread', event.replies.length - unknown),
-    factCheck('leadsThen', { nodes: leader === null ? [] : [leader] }),
+    buildSupportingFactCheck('leadsThen', { nodes: leader === null ? [] : [leader] }),
   ];
 }
 
@@ -69,14 +76,14 @@ function crashImpactChecks({ event }: DryRunResult, { entries, unsent, leader }:
 export function makeExplanation(
   frame: Frame,
   about: WhyQuestion,
-  checks: readonly ExplanationCheck[],
+  checks: readonly ExplanationEvidenceCheck[],
   chain: readonly CauseChainLink[] = [],
   remarks: readonly ExplanationRemark[] = [],
 ): Explanation {
   return { about, checks, remarks, chain, uncertainty: uncertaintyReason(frame) };
 }
 
-function uncertaintyReason({ bugs = [], hasCode, invariants }: Frame): UncertaintyReason | null {
+function uncertaintyReason({ bugs = [], hasCode, invariants }: Frame): NoRaftGuaranteeReason | null {
   if (bugs.length > 0) return 'bug';
   return invariants.some(({ violation }) => violation !== null) ? 'broken' : hasCode ? 'code' : null;
 }
@@ -87,16 +94,16 @@ function uncertaintyReason({ bugs = [], hasCode, invariants }: Frame): Uncertain
  * Returns one check for each Raft rule that the node evaluated in a dry run, in order. If it rejected the input, the rules that
  * it therefore skipped follow, with the state `moot`.
  */
-export function ruleChecksOfDryRun(dryRun: DryRunResult): ExplanationCheck[] {
+export function ruleChecksOfDryRun(dryRun: DryRunResult): ExplanationEvidenceCheck[] {
   const { event, ruleCalls, otherwise } = dryRun;
   const note = decidingNote(event);
   const decider = note === null ? null : decidingRuleOf(note);
-  const read = new Map<string, ExplanationCheck>();
+  const read = new Map<string, ExplanationEvidenceCheck>();
   for (const each of ruleCalls) {
     const check = read.has(each.rule) ? null : ruleCallToCheck(each, each.rule === decider ? 'decides' : 'passes', dryRun);
     if (check !== null) read.set(each.rule, check);
   }
-  if (note !== null && decider !== null && !read.has(decider)) read.set(decider, ruleCheck(note.rule, 'decides', { note, event }));
+  if (note !== null && decider !== null && !read.has(decider)) read.set(decider, buildRaftRuleCheck(note.rule, 'decides', { note, event }));
   const last = [...read].at(-1);
   // The node recorded no deciding note, so the last rule that it evaluated counts as the deciding one.
   if (note === null && last !== undefined) read.set(last[0], { ...last[1], state: 'decides' });
@@ -124,10 +131,10 @@ function decidingRuleOf(note: Note): RuleId {
 }
 
 /** Returns one check for each field of the node that the dry run changes, such as `currentTerm 2 → 4`. */
-export function stateChangeChecks({ before, after }: DryRunResult): ExplanationCheck[] {
-  const change = (name: FactCheckName, of: (node: typeof before) => CheckOperand): ExplanationCheck[] => {
+export function dryRunStateChanges({ before, after }: DryRunResult): ExplanationEvidenceCheck[] {
+  const change = (name: SupportingFactName, of: (node: typeof before) => ExplanationCheckOperand): ExplanationEvidenceCheck[] => {
     const [left, right] = [of(before), of(after)];
-    return JSON.stringify(left) === JSON.stringify(right) ? [] : [factCheck(name, { left, is: '→', right })];
+    return JSON.stringify(left) === JSON.stringify(right) ? [] : [buildSupportingFactCheck(name, { left, is: '→', right })];
   };
   return [
     ...change('role', ({ status, role }) => ({ role: status === 'down' ? 'down' : role })),
@@ -142,14 +149,14 @@ export function stateChangeChecks({ before, after }: DryRunResult): ExplanationC
  * Builds the closing remark for a dry run's explanation. It counts the committed entries that would have been truncated if the
  * node had not rejected the input.
  */
-export function dryRunRemark(frame: Frame, dryRun: DryRunResult): ExplanationRemark {
+export function dryRunClosingRemark(frame: Frame, dryRun: DryRunResult): ExplanationRemark {
   const { event, otherwise } = dryRun;
   const cut = otherwise?.notes.find((note) => note.what === 'truncated');
   const node = event.node === null ? null : findNode(frame, event.node);
   let spared = 0;
   if (cut?.what === 'truncated' && node !== null) {
     for (let index = cut.values.from; index <= cut.values.to; index += 1)
-      if (['committed', 'believed'].includes(entryStatus(frame, node, index))) spared += 1;
+      if (['committed', 'believed'].includes(entryCommitStatus(frame, node, index))) spared += 1;
   }
   return { kind: 'foreseen', dryRun, spared };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { appendEntriesReply, testEnvelope } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../contract/frame.ts';
-import { entryCopyStates, locateEntry, explainEntry } from './whyEntry.ts';
+import { entryReplicationByVoter, locateEntryOnNodes, explainEntry } from './whyEntry.ts';
 import { cutBetween, exampleFrame } from './manualCluster.testkit.ts';
 
 const at = (frame: Frame, id: string) => {
@@ -11,7 +11,7 @@ const at = (frame: Frame, id: string) => {
 };
 
 describe('the copies a leader counts', () => {
-  const states = (frame: Frame) => [...entryCopyStates(frame, [], at(frame, 'S5'), 19).states.values()];
+  const states = (frame: Frame) => [...entryReplicationByVoter(frame, [], at(frame, 'S5'), 19).states.values()];
   it('need the leader’s own disk', () => {
     expect(states(exampleFrame({ S5: { durableIndex: 18 } }))[4]).toBe('writing');
   });
@@ -31,7 +31,7 @@ describe('the copies a leader counts', () => {
 describe('where an entry stands', () => {
   it('is told per node: disk, memory, another entry, none, snapshot', () => {
     const holds = (id: string, index: number, frame = exampleFrame()) =>
-      locateEntry(frame, at(frame, id), index).map((place) => place.holds);
+      locateEntryOnNodes(frame, at(frame, id), index).map((place) => place.holds);
     expect(holds('S5', 19)).toEqual(['none', 'memory', 'none', 'none', 'disk']);
     expect(holds('S5', 16)).toEqual(['disk', 'disk', 'other', 'other', 'disk']);
     expect(holds('S5', 12)).toEqual(['snapshot', 'snapshot', 'snapshot', 'snapshot', 'snapshot']);

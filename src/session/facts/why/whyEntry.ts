@@ -8,34 +8,41 @@ import type { ClientId, Entry, LogIndex, NodeId, Term } from '../../../raft/type
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import {
-  committedIndex,
+  highestCommittedIndex,
   committedTermAt,
   firstConflictIndex,
   firstDoomedIndex,
-  entryAt,
-  entryStatus,
+  logEntryAt,
+  entryCommitStatus,
   canPredictOutcome,
   isLinkCut,
   lastLogIndex,
   currentLeader,
   findNode,
   termAt,
-  votesNeeded,
+  votesForMajority,
 } from '../clusterFacts.ts';
 import { countVotes } from '../entryCopies.ts';
-import { type EventWindow, findEventForward, lastEventWithNote, findNote } from '../eventWindow.ts';
-import { clusterConfig } from '../members/memberFacts.ts';
+import { type EventWindow, findEventForward, lastEventWithNote, findEventDecisionNote } from '../eventWindow.ts';
+import { displayedClusterMembership } from '../members/memberFacts.ts';
 import {
   acknowledgesEntry,
   deliverableMessages,
   buildCauseChain,
-  expectedArrivalLinks,
-  eventLink,
+  expectedArrivalCauseLinks,
+  eventCauseLink,
   isWaitingInInbox,
 } from './causeChain.ts';
-import { factCheck, numberComparison, ruleCheck } from './check.ts';
+import { buildSupportingFactCheck, buildNumberComparison, buildRaftRuleCheck } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
-import type { CauseChainLink, EntryCopyStates, EntryCopyState, ExplainedEntry, BlockedVoterSet, Explanation } from './whyQuestions.ts';
+import type {
+  CauseChainLink,
+  EntryReplicationByVoter,
+  EntryReplicationState,
+  ExplainedEntry,
+  VoterSetWithoutQuorum,
+  Explanation,
+} from './whyQuestions.ts';
 
 /** Describes what one node holds at the index of a given log entry. */
 export interface EntryOnNode {
@@ -49,7 +56,7 @@ export interface EntryOnNode {
 }
 
 /** Reports, for every node in cluster order, whether it has the entry that `node` holds at `index`. */
-export function locateEntry(frame: Frame, node: NodeFrame, index: LogIndex): EntryOnNode[] {
+export function locateEntryOnNodes(frame: Frame, node: NodeFrame, index: LogIndex): EntryOnNode[] {
   const own = termAt(node, index);
   return frame.nodes.map((each) => {
     const term = termAt(each, index);
@@ -65,7 +72,7 @@ export function locateEntry(frame: Frame, node: NodeFrame, index: LogIndex): Ent
 /** Explains the status of the entry that `node` holds at `index`. Null if the index is outside its log. */
 export function explainEntry(frame: Frame, events: EventWindow, node: NodeFrame, index: LogIndex): Explanation | null {
   if (index > lastLogIndex(node) || index < 1) return null;
-  const entry = entryAt(node, index);
+  const entry = logEntryAt(node, index);
   if (entry === null) return makeExplanation(frame, { kind: 'compacted', node: node.id, index, through: node.snapshotIndex }, []);
   const why = explainUncompactedEntry(frame, events, node, { node: node.id, index, command: entry.command });
   const { checks, remarks } = commandExtras(frame, node, entry);
@@ -74,27 +81,29 @@ export function explainEntry(frame: Frame, events: EventWindow, node: NodeFrame,
 
 function explainUncompactedEntry(frame: Frame, events: EventWindow, node: NodeFrame, entry: ExplainedEntry): Explanation {
   const { index } = entry;
-  const fate = entryStatus(frame, node, index);
+  const fate = entryCommitStatus(frame, node, index);
   const leader = currentLeader(frame);
   // Without Raft's guarantees, the outcome for a conflicting entry cannot be predicted.
   const conflicts = leader === null || firstConflictIndex(frame, node) <= index;
   if (fate === 'believed' || (!canPredictOutcome(frame) && conflicts)) return explainUncertainEntry(frame, node, entry);
   if (fate === 'committed') return explainCommitted(frame, events, node, entry);
   if (fate === 'doomed') return explainDoomed(frame, events, node, entry);
-  if (index <= committedIndex(frame))
-    return makeExplanation(frame, { kind: 'outrun', ...entry, committed: committedIndex(frame) }, [ruleCheck('sendsSnapshot', 'passes')]);
+  if (index <= highestCommittedIndex(frame))
+    return makeExplanation(frame, { kind: 'outrun', ...entry, committed: highestCommittedIndex(frame) }, [
+      buildRaftRuleCheck('sendsSnapshot', 'passes'),
+    ]);
   if (leader === null || termAt(leader, index) !== termAt(node, index)) return explainUndecided(frame, node, entry, leader);
   return explainNotCommitted(frame, events, leader, entry);
 }
 
 /** Makes no prediction, and reports only which nodes consider this entry, or another one at its index, committed. */
 function explainUncertainEntry(frame: Frame, node: NodeFrame, entry: ExplainedEntry): Explanation {
-  const places = locateEntry(frame, node, entry.index);
+  const places = locateEntryOnNodes(frame, node, entry.index);
   const onDisk = places.filter(({ holds }) => holds === 'disk' || holds === 'snapshot').length;
   const believers = (...held: EntryOnNode['holds'][]) =>
     frame.nodes.filter(({ commitIndex }, i) => commitIndex >= entry.index && held.includes(places[i]?.holds ?? 'none')).map(({ id }) => id);
   return makeExplanation(frame, { kind: 'unsure', ...entry, same: believers('disk', 'memory', 'snapshot'), other: believers('other') }, [
-    factCheck('copies', numberComparison(onDisk, votesNeeded(node.config)), entry.index),
+    buildSupportingFactCheck('copies', buildNumberComparison(onDisk, votesForMajority(node.config)), entry.index),
   ]);
 }
 
@@ -102,7 +111,7 @@ function explainUncertainEntry(frame: Frame, node: NodeFrame, entry: ExplainedEn
 function explainNotCommitted(frame: Frame, events: EventWindow, leader: NodeFrame, entry: ExplainedEntry): Explanation {
   const { index } = entry;
   const { currentTerm: leaderTerm } = leader;
-  const copies = entryCopyStates(frame, events, leader, index);
+  const copies = entryReplicationByVoter(frame, events, leader, index);
   const term = termAt(leader, index) ?? 0;
   const ownTerm = paperRules.mayCommit(term, leaderTerm);
   const later = leader.entries.some((each) => each.index > index && each.term === leaderTerm);
@@ -118,9 +127,9 @@ function explainNotCommitted(frame: Frame, events: EventWindow, leader: NodeFram
       stuck: findBlockedVoterSet(copies),
     },
     [
-      ruleCheck(ownTerm ? 'commits' : 'mayCommit', 'decides'),
-      factCheck('copies', copies.tally, index),
-      factCheck('entryTerm', { left: term, is: ownTerm ? '=' : '≠', right: leaderTerm }, index),
+      buildRaftRuleCheck(ownTerm ? 'commits' : 'mayCommit', 'decides'),
+      buildSupportingFactCheck('copies', copies.tally, index),
+      buildSupportingFactCheck('entryTerm', { left: term, is: ownTerm ? '=' : '≠', right: leaderTerm }, index),
     ],
     commitChain(frame, events, leader, index),
   );
@@ -129,16 +138,16 @@ function explainNotCommitted(frame: Frame, events: EventWindow, leader: NodeFram
 /** Builds the chain from the client's request to the expected commit. */
 function commitChain(frame: Frame, events: EventWindow, leader: NodeFrame, index: LogIndex): CauseChainLink[] {
   const { id } = leader;
-  const next = expectedArrivalLinks(
+  const next = expectedArrivalCauseLinks(
     frame,
     (message) =>
-      (message.from === id && carriesEntry(message, index)) ||
+      (message.from === id && messageCarriesEntry(message, index)) ||
       (message.to === id && message.type === 'AppendEntriesReply' && message.success && message.matchIndex >= index),
     4,
   );
   const commit = findEventForward(events, frame.eventCount, (event) => event.node === id && commitsIndex(event, index));
   const expected =
-    commit === null ? next : [...next, eventLink(commit, 'expected')].sort((a, b) => (a.time ?? Infinity) - (b.time ?? Infinity));
+    commit === null ? next : [...next, eventCauseLink(commit, 'expected')].sort((a, b) => (a.time ?? Infinity) - (b.time ?? Infinity));
   return [...buildCauseChain(events, findProposalEvent(frame, events, leader, index), 3), ...expected];
 }
 
@@ -154,38 +163,38 @@ function findProposalEvent(frame: Frame, events: EventWindow, node: NodeFrame, i
 }
 
 function commitsIndex(event: TraceEvent, index: LogIndex): boolean {
-  const found = findNote(event, 'commitAdvanced');
+  const found = findEventDecisionNote(event, 'commitAdvanced');
   return found !== null && found.values.from < index && index <= found.values.to;
 }
 
 function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, entry: ExplainedEntry): Explanation {
   const { index } = entry;
-  const { config } = clusterConfig(frame);
+  const { config } = displayedClusterMembership(frame);
   const isOnDisk = ({ holds, node: id }: EntryOnNode) =>
     holds === 'disk' || (holds === 'snapshot' && findNode(frame, id)?.snapshotDurable === true);
-  const onDisk = locateEntry(frame, node, index).filter(isOnDisk);
+  const onDisk = locateEntryOnNodes(frame, node, index).filter(isOnDisk);
   const holders = allVoters(config).filter((voter) => onDisk.some((place) => place.node === voter));
   // A later leader that does not know of the commit commits the entry again, so look for the first commit.
   const first = findEventForward(
     events,
     0,
-    (each) => commitsIndex(each, index) && findNote(each, 'commitAdvanced')?.values.copies !== null,
+    (each) => commitsIndex(each, index) && findEventDecisionNote(each, 'commitAdvanced')?.values.copies !== null,
   );
   const event = first === null || first.id > frame.eventCount ? null : first;
-  const then = event === null ? null : (findNote(event, 'commitAdvanced')?.values ?? null);
+  const then = event === null ? null : (findEventDecisionNote(event, 'commitAdvanced')?.values ?? null);
   return makeExplanation(
     frame,
     {
       kind: 'committed',
       ...entry,
       holders,
-      majority: countVotes(config, (voter) => holders.includes(voter)).reached ? votesNeeded(config) : null,
+      majority: countVotes(config, (voter) => holders.includes(voter)).reached ? votesForMajority(config) : null,
       commitIndex: node.commitIndex >= index ? null : node.commitIndex,
       together: then !== null && then.to > index && event !== null && event.node !== null ? { by: event.node, to: then.to } : null,
     },
     [
-      ruleCheck('mayCommit', 'decides'),
-      ...(then === null ? [] : [factCheck('copiesThen', { left: then.copies, is: '≥', right: then.needed })]),
+      buildRaftRuleCheck('mayCommit', 'decides'),
+      ...(then === null ? [] : [buildSupportingFactCheck('copiesThen', { left: then.copies, is: '≥', right: then.needed })]),
     ],
     buildCauseChain(events, event),
   );
@@ -198,7 +207,7 @@ function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry
   const mine = termAt(node, from) ?? 0;
   const theirs = committedTermAt(frame, from);
   const leader = currentLeader(frame);
-  const copies = locateEntry(frame, node, index).filter(({ holds }) => holds === 'disk' || holds === 'memory').length;
+  const copies = locateEntryOnNodes(frame, node, index).filter(({ holds }) => holds === 'disk' || holds === 'memory').length;
   return makeExplanation(
     frame,
     {
@@ -211,8 +220,8 @@ function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry
       by: leader !== null && leader !== node && termAt(leader, from) === theirs ? leader.id : null,
     },
     [
-      ruleCheck('truncationPoint', 'decides', { left: { term: mine }, is: '≠', right: theirs === null ? null : { term: theirs } }),
-      factCheck('copies', numberComparison(copies, votesNeeded(node.config)), index),
+      buildRaftRuleCheck('truncationPoint', 'decides', { left: { term: mine }, is: '≠', right: theirs === null ? null : { term: theirs } }),
+      buildSupportingFactCheck('copies', buildNumberComparison(copies, votesForMajority(node.config)), index),
     ],
     buildCauseChain(events, findProposalEvent(frame, events, node, index)),
   );
@@ -221,9 +230,11 @@ function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry
 /** Explains an uncommitted entry when there is no leader, or the leader does not have the entry. */
 function explainUndecided(frame: Frame, node: NodeFrame, entry: ExplainedEntry, leader: NodeFrame | null): Explanation {
   const { index } = entry;
-  const holders = locateEntry(frame, node, index).flatMap(({ node: id, holds }) => (holds === 'disk' || holds === 'memory' ? [id] : []));
+  const holders = locateEntryOnNodes(frame, node, index).flatMap(({ node: id, holds }) =>
+    holds === 'disk' || holds === 'memory' ? [id] : [],
+  );
   const led = leader === null ? null : { node: leader.id, term: leader.currentTerm, another: lastLogIndex(leader) >= index };
-  const { config } = clusterConfig(frame);
+  const { config } = displayedClusterMembership(frame);
   const copies = countVotes(config, (voter) => holders.includes(voter));
   return makeExplanation(
     frame,
@@ -235,7 +246,7 @@ function explainUndecided(frame: Frame, node: NodeFrame, entry: ExplainedEntry, 
       majority: copies.reached,
       everyone: allVoters(config).every((voter) => holders.includes(voter)),
     },
-    [ruleCheck('logIsUpToDate', 'passes'), factCheck('copies', copies, index)],
+    [buildRaftRuleCheck('logIsUpToDate', 'passes'), buildSupportingFactCheck('copies', copies, index)],
   );
 }
 
@@ -246,7 +257,7 @@ function explainUndecided(frame: Frame, node: NodeFrame, entry: ExplainedEntry, 
 export function entryWorthExplaining(frame: Frame, node: NodeFrame): LogIndex | null {
   const doomed = firstDoomedIndex(frame, node);
   if (doomed !== Infinity) return doomed;
-  const committed = committedIndex(frame);
+  const committed = highestCommittedIndex(frame);
   const waiting = node.entries.filter(({ index }) => index > (node.role === 'leader' ? node.commitIndex : committed));
   return (waiting.find(({ command }) => command !== null) ?? waiting[0])?.index ?? null;
 }
@@ -269,8 +280,11 @@ function configExtras(frame: Frame, node: NodeFrame, index: LogIndex): CommandEx
   const nodes = frame.nodes
     .filter((each) => each.status !== 'down' && each.configIndex === index && termAt(each, index) === termAt(node, index))
     .map(({ id }) => id);
-  const own = node.configIndex === index ? [ruleCheck('configTakesEffect', 'passes', { config: node.config })] : [];
-  return { checks: [...own, factCheck('inForceOn', { nodes })], remarks: nodes.length === 0 ? [] : [{ kind: 'inForce', nodes }] };
+  const own = node.configIndex === index ? [buildRaftRuleCheck('configTakesEffect', 'passes', { config: node.config })] : [];
+  return {
+    checks: [...own, buildSupportingFactCheck('inForceOn', { nodes })],
+    remarks: nodes.length === 0 ? [] : [{ kind: 'inForce', nodes }],
+  };
 }
 
 /**
@@ -288,7 +302,7 @@ function sessionExtras({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogI
   const refused = rulesWithBugs(bugs).isRepeated(seq, had);
   const value = { left: seq, is: '≤', right: had } as const;
   return {
-    checks: [ruleCheck('isRepeated', 'decides', value)],
+    checks: [buildRaftRuleCheck('isRepeated', 'decides', value)],
     remarks: [{ kind: 'repeats', client, index: latest, later: had > seq ? had : null, again: !refused }],
   };
 }
@@ -296,13 +310,13 @@ function sessionExtras({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogI
 // The replication of one entry, from the leader's point of view (paper §5.3, §5.4.2).
 
 /** Reports, for each voter, how far the leader's entry at `index` has been replicated to it, and counts the acknowledged copies. */
-export function entryCopyStates(frame: Frame, events: EventWindow, leader: NodeFrame, index: LogIndex): EntryCopyStates {
+export function entryReplicationByVoter(frame: Frame, events: EventWindow, leader: NodeFrame, index: LogIndex): EntryReplicationByVoter {
   const voters = [...new Set([...leader.config.voters, ...leader.config.votersOutgoing])];
   const states = new Map(voters.map((voter) => [voter, copyState(frame, events, leader, voter, index)]));
   return { states, tally: countVotes(leader.config, (voter) => states.get(voter) === 'counted') };
 }
 
-function copyState(frame: Frame, events: EventWindow, leader: NodeFrame, voter: NodeId, index: LogIndex): EntryCopyState {
+function copyState(frame: Frame, events: EventWindow, leader: NodeFrame, voter: NodeId, index: LogIndex): EntryReplicationState {
   // A paused leader does not learn that its own disk write has completed.
   if (voter === leader.id) return leader.durableIndex >= index ? 'counted' : leader.status === 'paused' ? 'paused' : 'writing';
   if ((leader.progress[voter]?.matchIndex ?? 0) >= index) return 'counted';
@@ -316,19 +330,19 @@ function copyState(frame: Frame, events: EventWindow, leader: NodeFrame, voter: 
   if (holds && peer.durableIndex < index) return 'writing';
   if (peer.currentTerm > leader.currentTerm) return 'beyond';
   if (holds) return 'unheard';
-  return deliverableMessages(frame, (message) => message.from === leader.id && message.to === voter && carriesEntry(message, index))
+  return deliverableMessages(frame, (message) => message.from === leader.id && message.to === voter && messageCarriesEntry(message, index))
     .length > 0
     ? 'inFlight'
     : 'missing';
 }
 
 /** Returns whether the message is an AppendEntries that contains the entry at `index`. */
-export function carriesEntry(message: Message, index: LogIndex): boolean {
+export function messageCarriesEntry(message: Message, index: LogIndex): boolean {
   return message.type === 'AppendEntries' && message.entries.some((entry) => entry.index === index);
 }
 
 /** Returns a set of voters in which too few can acknowledge the entry to form a majority. Null if every set can reach one. */
-function findBlockedVoterSet({ states, tally }: EntryCopyStates): BlockedVoterSet | null {
+function findBlockedVoterSet({ states, tally }: EntryReplicationByVoter): VoterSetWithoutQuorum | null {
   const canAnswer = (voter: NodeId): boolean => !['down', 'paused', 'cut', 'beyond'].includes(states.get(voter) ?? 'down');
   const halves = tally.halves.map(({ name, voters, majority }) => ({
     half: name,

@@ -6,17 +6,17 @@ import { allVoters } from '../../../raft/quorum.ts';
 import { paperRules } from '../../../raft/rules.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { committedIndex, highestTerm, isLinkCut, lastLogIndex, currentLeader, findNode, termAt } from '../clusterFacts.ts';
+import { highestCommittedIndex, highestTerm, isLinkCut, lastLogIndex, currentLeader, findNode, termAt } from '../clusterFacts.ts';
 import { countVotes } from '../entryCopies.ts';
-import { type EventWindow, findEventBackward, lastEventWithNote, findNote } from '../eventWindow.ts';
+import { type EventWindow, findEventBackward, lastEventWithNote, findEventDecisionNote } from '../eventWindow.ts';
 import { firstToTimeOut } from '../headline/electionFacts.ts';
-import { clusterConfig } from '../members/memberFacts.ts';
+import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { isUp } from '../whoLeads.ts';
-import { deliverableMessages, canCommunicate, buildCauseChain, expectedArrivalLinks } from './causeChain.ts';
-import { type ExplanationCheck, factCheck, numberComparison, ruleCheck } from './check.ts';
+import { deliverableMessages, canCommunicate, buildCauseChain, expectedArrivalCauseLinks } from './causeChain.ts';
+import { type ExplanationEvidenceCheck, buildSupportingFactCheck, buildNumberComparison, buildRaftRuleCheck } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
-import { carriesEntry } from './whyEntry.ts';
-import type { CauseChainLink, NotFollowingReason, FollowerLag, NodeQuestions, CannotWinReason, Explanation } from './whyQuestions.ts';
+import { messageCarriesEntry } from './whyEntry.ts';
+import type { CauseChainLink, NotFollowingReason, FollowerLag, NodeWhyQuestions, CannotWinReason, Explanation } from './whyQuestions.ts';
 
 /** Explains a follower's or learner's relation to the leader: it follows, does not hear the leader, is behind, or there is no leader. */
 export function explainFollower(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
@@ -28,9 +28,11 @@ export function explainFollower(frame: Frame, events: EventWindow, node: NodeFra
     return makeExplanation(
       frame,
       { kind: 'learns', node: node.id, leader: leader.id, promoted: !leader.config.learners.includes(node.id) },
-      [ruleCheck('mayCampaign', 'decides')],
+      [buildRaftRuleCheck('mayCampaign', 'decides')],
     );
-  return node.commitIndex < committedIndex(frame) ? explainBehind(frame, node, leader) : explainFollowing(frame, events, node, leader);
+  return node.commitIndex < highestCommittedIndex(frame)
+    ? explainBehind(frame, node, leader)
+    : explainFollowing(frame, events, node, leader);
 }
 
 /** Returns why `node` does not follow `leader`, or null if it does. */
@@ -56,7 +58,7 @@ function explainFollowing(frame: Frame, events: EventWindow, node: NodeFrame, le
       timed: frame.network.mode === 'timed',
       ...(node.timerRunsFreely && { timerRunsFreely: true }),
     },
-    [ruleCheck(node.timerRunsFreely ? 'checksLastContact' : 'resetsElectionTimer', 'decides')],
+    [buildRaftRuleCheck(node.timerRunsFreely ? 'checksLastContact' : 'resetsElectionTimer', 'decides')],
     [...buildCauseChain(events, heard, 3), ...expectedCampaignLinks(node, true)],
   );
 }
@@ -76,8 +78,8 @@ function explainNotFollowing(frame: Frame, node: NodeFrame, leader: NodeFrame, b
     },
     [
       because === 'beyond'
-        ? ruleCheck('isStale', 'decides', numberComparison(leader.currentTerm, term))
-        : ruleCheck('startElection', 'passes'),
+        ? buildRaftRuleCheck('isStale', 'decides', buildNumberComparison(leader.currentTerm, term))
+        : buildRaftRuleCheck('startElection', 'passes'),
       ...electionChanceChecks(frame, node),
     ],
     expectedCampaignLinks(node, true),
@@ -95,14 +97,16 @@ function explainBehind(frame: Frame, node: NodeFrame, leader: NodeFrame): Explan
       node: id,
       leader: leader.id,
       applied: node.lastApplied,
-      committed: committedIndex(frame),
+      committed: highestCommittedIndex(frame),
       lack: followerLag(frame, node, leader),
       rollbacks: known?.rollbacks ?? 0,
     },
     [
-      ruleCheck('followerCommit', 'decides'),
-      factCheck('commitIndexes', numberComparison(commitIndex, leader.commitIndex)),
-      ...(known === undefined ? [] : [factCheck('nextIndex', known.nextIndex, id), factCheck('matchIndex', known.matchIndex, id)]),
+      buildRaftRuleCheck('followerCommit', 'decides'),
+      buildSupportingFactCheck('commitIndexes', buildNumberComparison(commitIndex, leader.commitIndex)),
+      ...(known === undefined
+        ? []
+        : [buildSupportingFactCheck('nextIndex', known.nextIndex, id), buildSupportingFactCheck('matchIndex', known.matchIndex, id)]),
     ],
   );
 }
@@ -112,7 +116,7 @@ function explainBehind(frame: Frame, node: NodeFrame, leader: NodeFrame): Explan
  * unless a property has been violated.
  */
 function followerLag(frame: Frame, node: NodeFrame, leader: NodeFrame): FollowerLag {
-  const committed = committedIndex(frame);
+  const committed = highestCommittedIndex(frame);
   const last = lastLogIndex(node);
   if (lastLogIndex(leader) < committed) return { of: 'nothing' };
   for (let index = node.commitIndex + 1; index <= Math.min(committed, last); index += 1) {
@@ -131,7 +135,8 @@ function entryDeliveryState(
   index: LogIndex,
 ): Extract<FollowerLag, { of: 'entries' }>['state'] {
   if (
-    deliverableMessages(frame, (message) => message.from === leader.id && message.to === node.id && carriesEntry(message, index)).length > 0
+    deliverableMessages(frame, (message) => message.from === leader.id && message.to === node.id && messageCarriesEntry(message, index))
+      .length > 0
   )
     return 'coming';
   const known = leader.progress[node.id];
@@ -160,8 +165,11 @@ export function explainSnapshotTransfer(frame: Frame, events: EventWindow, node:
   return makeExplanation(
     frame,
     { kind: 'getsSnapshot', node: id, leader: leader.id, needs: known.nextIndex, compacted: leader.snapshotIndex, has: incoming },
-    [ruleCheck('sendsSnapshot', 'decides', { left: known.nextIndex, is: '≤', right: leader.snapshotIndex })],
-    [...buildCauseChain(events, began, 3), ...expectedArrivalLinks(frame, ({ type, to }) => type === 'InstallSnapshot' && to === id, 1)],
+    [buildRaftRuleCheck('sendsSnapshot', 'decides', { left: known.nextIndex, is: '≤', right: leader.snapshotIndex })],
+    [
+      ...buildCauseChain(events, began, 3),
+      ...expectedArrivalCauseLinks(frame, ({ type, to }) => type === 'InstallSnapshot' && to === id, 1),
+    ],
   );
 }
 
@@ -191,10 +199,10 @@ function cannotWinReason(frame: Frame, node: NodeFrame): CannotWinReason | null 
 }
 
 /** Returns the checks that show how many voters the node reaches, and how many would vote for it. */
-function electionChanceChecks(frame: Frame, node: NodeFrame): ExplanationCheck[] {
+function electionChanceChecks(frame: Frame, node: NodeFrame): ExplanationEvidenceCheck[] {
   const { reached, willing } = wouldVoteFor(frame, node);
   const count = (ids: readonly NodeId[]) => countVotes(node.config, (voter) => ids.includes(voter));
-  return [factCheck('reached', count(reached), node.id), factCheck('wouldVote', count(willing), node.id)];
+  return [buildSupportingFactCheck('reached', count(reached), node.id), buildSupportingFactCheck('wouldVote', count(willing), node.id)];
 }
 
 /**
@@ -224,17 +232,17 @@ function explainNoLeader(frame: Frame, events: EventWindow, node: NodeFrame): Ex
       short,
     },
     [
-      ruleCheck('startElection', 'passes'),
-      ruleCheck('logIsUpToDate', short === 'log' ? 'decides' : 'passes'),
+      buildRaftRuleCheck('startElection', 'passes'),
+      buildRaftRuleCheck('logIsUpToDate', short === 'log' ? 'decides' : 'passes'),
       ...electionChanceChecks(frame, node),
     ],
     due === null || asks.length > 0 ? [] : expectedCampaignLinks(due, false),
   );
 }
 
-function lastLeader(frame: Frame, events: EventWindow): NodeQuestions['nobodyLeads']['last'] {
-  const event = findEventBackward(events, frame.eventCount, (each) => findNote(each, 'becameLeader') !== null);
-  const term = event === null ? undefined : findNote(event, 'becameLeader')?.values.term;
+function lastLeader(frame: Frame, events: EventWindow): NodeWhyQuestions['nobodyLeads']['last'] {
+  const event = findEventBackward(events, frame.eventCount, (each) => findEventDecisionNote(each, 'becameLeader') !== null);
+  const term = event === null ? undefined : findEventDecisionNote(event, 'becameLeader')?.values.term;
   if (event === null || event.node === null || term === undefined) return null;
   return { node: event.node, term, down: findNode(frame, event.node)?.status === 'down' };
 }
@@ -249,7 +257,7 @@ export function explainUnavailableNode(frame: Frame, events: EventWindow, node: 
     frame.eventCount,
     (each) => each.node === id && (each.error !== null ? each.kind !== 'command' : each.command?.type === (paused ? 'pause' : 'crash')),
   );
-  const { config } = clusterConfig(frame);
+  const { config } = displayedClusterMembership(frame);
   const all = allVoters(config);
   const up = all.filter((voter) => findNode(frame, voter)?.status === 'up');
   const reachesMajority = (voter: NodeId) => countVotes(config, (other) => other === voter || canCommunicate(frame, voter, other)).reached;
@@ -267,7 +275,7 @@ export function explainUnavailableNode(frame: Frame, events: EventWindow, node: 
           voters: all.length,
           majority: up.some(reachesMajority),
         },
-    paused || error !== null ? [] : [ruleCheck('persistsFirst', 'passes')],
+    paused || error !== null ? [] : [buildRaftRuleCheck('persistsFirst', 'passes')],
     buildCauseChain(events, event),
   );
 }

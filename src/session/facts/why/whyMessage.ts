@@ -6,9 +6,9 @@ import type { DryRunResult } from '../../contract/dryRun.ts';
 import type { Frame } from '../../contract/frame.ts';
 import { findNode, termAt } from '../clusterFacts.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';
-import type { MessageStatus } from '../messageStatus.ts';
-import { makeExplanation, stateChangeChecks, ruleChecksOfDryRun, dryRunRemark } from './whatIf.ts';
-import { findCauseEvent, buildCauseChain, eventLink, messageSentLink, explainEvent } from './causeChain.ts';
+import type { MessageDeliveryStatus } from '../messageStatus.ts';
+import { makeExplanation, dryRunStateChanges, ruleChecksOfDryRun, dryRunClosingRemark } from './whatIf.ts';
+import { findCauseEvent, buildCauseChain, eventCauseLink, messageSentCauseLink, explainEvent } from './causeChain.ts';
 import type { CauseChainLink, Explanation } from './whyQuestions.ts';
 
 /** The dry runs that `explainMessage` needs for a message that has not been handled yet. */
@@ -23,7 +23,11 @@ export interface MessageDryRuns {
  * Returns the inputs to dry-run for `explainMessage`, in the order of the fields of `MessageDryRuns`. Empty if the message has
  * already been delivered, lost or removed.
  */
-export function dryRunInputsForMessage(events: EventWindow, envelope: Envelope, status: MessageStatus): readonly HypotheticalInput[] {
+export function dryRunInputsForMessage(
+  events: EventWindow,
+  envelope: Envelope,
+  status: MessageDeliveryStatus,
+): readonly HypotheticalInput[] {
   if (status.kind !== 'inFlight' && status.kind !== 'inbox' && status.kind !== 'notSent') return NO_INPUTS;
   const refused = refusalBehind(events, envelope)?.event.message ?? null;
   const arrival: HypotheticalInput = { kind: 'message', envelope, from: status.kind === 'inbox' ? 'inbox' : 'network' };
@@ -41,7 +45,7 @@ export function explainMessage(
   frame: Frame,
   events: EventWindow,
   envelope: Envelope,
-  status: MessageStatus,
+  status: MessageDeliveryStatus,
   { arrival, again }: MessageDryRuns,
 ): Explanation | null {
   switch (status.kind) {
@@ -106,7 +110,7 @@ function explainRefusal(
     { kind: 'event', asks: 'why', event, only: note },
     agrees ? ruleChecksOfDryRun(again) : [],
     withArrival(envelope, buildCauseChain(events, event, 5), arrival),
-    agrees ? [dryRunRemark(frame, again)] : [],
+    agrees ? [dryRunClosingRemark(frame, again)] : [],
   );
 }
 
@@ -120,9 +124,13 @@ function explainArrival(frame: Frame, events: EventWindow, envelope: Envelope, a
   return makeExplanation(
     frame,
     { kind: 'arrives', dryRun: arrival },
-    [...ruleChecksOfDryRun(arrival), ...stateChangeChecks(arrival)],
-    withArrival(envelope, [...buildCauseChain(events, eventAt(events, envelope.sentBy), 4), messageSentLink(envelope, 'now')], arrival),
-    [dryRunRemark(frame, arrival)],
+    [...ruleChecksOfDryRun(arrival), ...dryRunStateChanges(arrival)],
+    withArrival(
+      envelope,
+      [...buildCauseChain(events, eventAt(events, envelope.sentBy), 4), messageSentCauseLink(envelope, 'now')],
+      arrival,
+    ),
+    [dryRunClosingRemark(frame, arrival)],
   );
 }
 
@@ -136,8 +144,12 @@ function markEarlierLinksPast(chain: readonly CauseChainLink[]): CauseChainLink[
 }
 
 function explainLostMessage(frame: Frame, events: EventWindow, envelope: Envelope, event: TraceEvent | null): Explanation {
-  const gone: CauseChainLink = event === null ? { kind: 'lostOnItsWay', state: 'now', time: null } : eventLink(event, 'now');
-  const chain = markEarlierLinksPast([...buildCauseChain(events, eventAt(events, envelope.sentBy), 4), messageSentLink(envelope), gone]);
+  const gone: CauseChainLink = event === null ? { kind: 'lostOnItsWay', state: 'now', time: null } : eventCauseLink(event, 'now');
+  const chain = markEarlierLinksPast([
+    ...buildCauseChain(events, eventAt(events, envelope.sentBy), 4),
+    messageSentCauseLink(envelope),
+    gone,
+  ]);
   const { message } = envelope;
   const to = findNode(frame, message.to);
   const entries = message.type === 'AppendEntries' && to !== null ? message.entries : [];

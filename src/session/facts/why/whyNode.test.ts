@@ -3,7 +3,7 @@ import { note } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../contract/frame.ts';
-import { questionKeyOf, explainNode } from './whyNode.ts';
+import { whyQuestionKeyOf, explainNode } from './whyNode.ts';
 import { cutBetween, exampleFrame, makeProgress } from './manualCluster.testkit.ts';
 import type { Explanation } from './whyQuestions.ts';
 
@@ -37,8 +37,8 @@ describe('the questions about a node', () => {
         lastLogIndex: 17,
       });
     const event = (term: number) => traceEvent({ id: 1, node: 'S2', notes: [voted(term)] });
-    expect(asked(exampleFrame(), 'S2', [event(4)]).map(questionKeyOf)).toEqual(['follows', 'waits', 'vote']);
-    expect(asked(exampleFrame(), 'S2', [event(3)]).map(questionKeyOf)).toEqual(['follows', 'waits']);
+    expect(asked(exampleFrame(), 'S2', [event(4)]).map(whyQuestionKeyOf)).toEqual(['follows', 'waits', 'vote']);
+    expect(asked(exampleFrame(), 'S2', [event(3)]).map(whyQuestionKeyOf)).toEqual(['follows', 'waits']);
   });
 
   it('a leader whose voters have gone on to a later term gets no copies from them', () => {

@@ -8,7 +8,7 @@ import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Frame, NodeFrame, LeaderTransferFrame } from '../../contract/frame.ts';
 import {
-  committedIndex,
+  highestCommittedIndex,
   firstDoomedIndex,
   highestTerm,
   isLinkCut,
@@ -18,23 +18,23 @@ import {
   findNode,
 } from '../clusterFacts.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
-import { type EventWindow, findEventBackward, lastEventWithNote, findNote } from '../eventWindow.ts';
-import { clusterConfig, membershipStatus } from '../members/memberFacts.ts';
-import { reachabilityOf } from '../whoLeads.ts';
+import { type EventWindow, findEventBackward, lastEventWithNote, findEventDecisionNote } from '../eventWindow.ts';
+import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
+import { quorumReachabilityOf } from '../whoLeads.ts';
 import {
   deliverableMessages,
   canCommunicate,
   buildCauseChain,
-  expectedArrivalLinks,
+  expectedArrivalCauseLinks,
   highestCommittableIndex,
   isWaitingInInbox,
   explainEvent,
 } from './causeChain.ts';
-import { factCheck, numberComparison, ruleCheck } from './check.ts';
+import { buildSupportingFactCheck, buildNumberComparison, buildRaftRuleCheck } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
-import { entryCopyStates, entryWorthExplaining, explainEntry } from './whyEntry.ts';
+import { entryReplicationByVoter, entryWorthExplaining, explainEntry } from './whyEntry.ts';
 import { explainFollower, explainUnavailableNode, explainSnapshotTransfer } from './whyFollower.ts';
-import type { CauseChainLink, MissingVotes, NodeQuestions, Explanation } from './whyQuestions.ts';
+import type { CauseChainLink, MissingVotes, NodeWhyQuestions, Explanation } from './whyQuestions.ts';
 
 /** For this many virtual ms, a rejection or a step-down remains a prominent question about a node. */
 const RECENT_DECISION_MS = 250;
@@ -43,7 +43,7 @@ const RECENT_DECISION_MS = 250;
  * Returns a key for the question that an explanation answers. It distinguishes the questions about one node, and stays the same
  * when the answer changes.
  */
-export function questionKeyOf({ about }: Explanation): string {
+export function whyQuestionKeyOf({ about }: Explanation): string {
   return about.kind === 'event' ? about.asks : about.kind;
 }
 
@@ -141,15 +141,15 @@ function isStepDown({ what, values }: Note): boolean {
 /** Explains why a leader in a joint configuration needs two majorities (paper §6). */
 function explainJointConfig(frame: Frame, events: EventWindow, leader: NodeFrame): Explanation {
   const { id, config, configIndex: index, commitIndex } = leader;
-  const { tally } = entryCopyStates(frame, events, leader, index);
+  const { tally } = entryReplicationByVoter(frame, events, leader, index);
   const committed = index <= commitIndex;
   return makeExplanation(
     frame,
     { kind: 'joint', node: id, index, config, tally: committed ? null : tally },
     [
-      ruleCheck('configTakesEffect', 'decides', { config }),
-      ruleCheck('leavesJoint', committed ? 'passes' : 'moot'),
-      factCheck('copies', tally, index),
+      buildRaftRuleCheck('configTakesEffect', 'decides', { config }),
+      buildRaftRuleCheck('leavesJoint', committed ? 'passes' : 'moot'),
+      buildSupportingFactCheck('copies', tally, index),
     ],
     inForceSince(frame, events, id, index),
   );
@@ -171,8 +171,8 @@ function explainCatchUp(frame: Frame, events: EventWindow, leader: NodeFrame): E
     frame,
     { kind: 'catchesUp', joining, round, target },
     [
-      ...joining.map(({ match }) => ruleCheck('isCaughtUp', 'decides', numberComparison(match, target))),
-      factCheck('members', { config: { voters, votersOutgoing: [], learners } }),
+      ...joining.map(({ match }) => buildRaftRuleCheck('isCaughtUp', 'decides', buildNumberComparison(match, target))),
+      buildSupportingFactCheck('members', { config: { voters, votersOutgoing: [], learners } }),
     ],
     buildCauseChain(events, lastEventWithNote(events, frame.eventCount, leader.id, 'catchUpStarted'), 3),
   );
@@ -185,26 +185,30 @@ function explainNonMember(frame: Frame, events: EventWindow, node: NodeFrame): E
   const joins = leader !== null && leader.change?.voters.includes(id) === true && !leader.config.voters.includes(id);
   const catchingUp = joins ? explainCatchUp(frame, events, leader) : null;
   if (catchingUp !== null) return catchingUp;
-  const { config } = clusterConfig(frame);
+  const { config } = displayedClusterMembership(frame);
   if (membershipStatus(config, id) !== 'outside') return null;
-  const members = factCheck('members', { config });
+  const members = buildSupportingFactCheck('members', { config });
   const index = removalIndex(frame, events, leader ?? node, id);
   const campaigns = node.electionAt !== null;
   if (membershipStatus(node.config, id) !== 'outside') {
     if (index === 'never')
       return makeExplanation(frame, { kind: 'mistaken', node: id, index: node.configIndex, leader: leader?.id ?? null }, [
-        ruleCheck('configTakesEffect', 'decides'),
+        buildRaftRuleCheck('configTakesEffect', 'decides'),
         members,
-        factCheck('goesBy', { config: node.config }),
+        buildSupportingFactCheck('goesBy', { config: node.config }),
       ]);
-    const checks = [ruleCheck('configTakesEffect', 'decides'), members, factCheck('goesBy', { config: node.config })];
+    const checks = [
+      buildRaftRuleCheck('configTakesEffect', 'decides'),
+      members,
+      buildSupportingFactCheck('goesBy', { config: node.config }),
+    ];
     return makeExplanation(
       frame,
       { kind: 'notTold', node: id, index, sends: leader?.progress[id] === undefined ? null : leader.id, campaigns },
       checks,
     );
   }
-  const checks = [ruleCheck('mayCampaign', 'decides'), members];
+  const checks = [buildRaftRuleCheck('mayCampaign', 'decides'), members];
   const isNew = node.configIndex === 0 && node.entries.length === 0 && node.snapshotIndex === 0;
   if (isNew || index === 'never') return makeExplanation(frame, { kind: 'new', node: id }, checks);
   return makeExplanation(frame, { kind: 'removed', node: id, index, campaigns }, checks, inForceSince(frame, events, id, node.configIndex));
@@ -224,7 +228,7 @@ function removalIndex(frame: Frame, events: EventWindow, holder: NodeFrame, id: 
       ? null
       : lastEventWithNote(events, frame.eventCount, holder.id, 'configInForce', ({ index }) => index === first.index);
   if (holder.configIndex === 0) return 'never';
-  const start = holder.snapshot?.config ?? (before === null ? undefined : findNote(before, 'configInForce')?.values.before);
+  const start = holder.snapshot?.config ?? (before === null ? undefined : findEventDecisionNote(before, 'configInForce')?.values.before);
   let isMember = start === undefined || membershipStatus(start, id) !== 'outside';
   let removed: LogIndex | null | 'never' = isMember || holder.snapshot !== null ? null : 'never';
   for (const { index, config } of changes) {
@@ -253,12 +257,12 @@ function explainCandidate(frame: Frame, events: EventWindow, node: NodeFrame): E
   return makeExplanation(
     frame,
     { kind: 'notElected', node: id, term, tally, missing: missingVotes(frame, events, node), ownVote: ownVoteOf(frame, events, node) },
-    [ruleCheck('quorumSize', 'decides', tally)],
-    [...buildCauseChain(events, began, 3), ...expectedArrivalLinks(frame, (message) => isVoteReply(message, node, message.from))],
+    [buildRaftRuleCheck('quorumSize', 'decides', tally)],
+    [...buildCauseChain(events, began, 3), ...expectedArrivalCauseLinks(frame, (message) => isVoteReply(message, node, message.from))],
   );
 }
 
-function ownVoteOf(frame: Frame, events: EventWindow, { id, votes, currentTerm }: NodeFrame): NodeQuestions['notElected']['ownVote'] {
+function ownVoteOf(frame: Frame, events: EventWindow, { id, votes, currentTerm }: NodeFrame): NodeWhyQuestions['notElected']['ownVote'] {
   if (votes[id] === true) return 'counts';
   return lastEventWithNote(events, frame.eventCount, id, 'ownVoteWaits', ({ term }) => term === currentTerm) === null
     ? 'isWritten'
@@ -273,8 +277,8 @@ function explainPreCandidate(frame: Frame, events: EventWindow, node: NodeFrame)
   return makeExplanation(
     frame,
     { kind: 'asks', node: id, term: term + 1, tally, missing: missingVotes(frame, events, node) },
-    [ruleCheck('preVote', 'decides', tally)],
-    [...buildCauseChain(events, began, 3), ...expectedArrivalLinks(frame, (message) => isVoteReply(message, node, message.from))],
+    [buildRaftRuleCheck('preVote', 'decides', tally)],
+    [...buildCauseChain(events, began, 3), ...expectedArrivalCauseLinks(frame, (message) => isVoteReply(message, node, message.from))],
   );
 }
 
@@ -326,7 +330,7 @@ function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFr
     return last(({ sent }) => sent.some(({ message }) => isVoteRequest(message, requester, voter))) === null ? null : 'lost';
   // The request was queued while the voter was paused, and is about to be handled.
   if (came.kind === 'inbox') return 'asked';
-  if (findNote(came, 'voteIgnored') !== null || findNote(came, 'preVoteDropped') !== null) return 'ignores';
+  if (findEventDecisionNote(came, 'voteIgnored') !== null || findEventDecisionNote(came, 'preVoteDropped') !== null) return 'ignores';
   const gone = last(
     ({ id, node, command, sent }) =>
       id >= came.id &&
@@ -340,8 +344,8 @@ function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFr
 function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
   const { id, currentTerm: term } = node;
   const event = lastEventWithNote(events, frame.eventCount, id, 'becameLeader', (values) => values.term === term);
-  const won = event === null ? null : findNote(event, 'becameLeader');
-  const committed = lastLogIndex(node) > 0 && lastLogIndex(node) === committedIndex(frame) ? committedIndex(frame) : null;
+  const won = event === null ? null : findEventDecisionNote(event, 'becameLeader');
+  const committed = lastLogIndex(node) > 0 && lastLogIndex(node) === highestCommittedIndex(frame) ? highestCommittedIndex(frame) : null;
   const followers = frame.nodes.filter(
     (each) => each.leaderId === id && each !== node && each.currentTerm === term && each.status === 'up' && !isLinkCut(frame, id, each.id),
   );
@@ -356,12 +360,12 @@ function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Expl
       timed: frame.network.mode === 'timed',
       ...(node.timerRunsFreely && { timerRunsFreely: true }),
       latest: (frame.ledTerm ?? term) <= term,
-      enough: reachabilityOf(frame, node).majority,
+      enough: quorumReachabilityOf(frame, node).majority,
       committed,
     },
     [
-      ruleCheck('quorumSize', 'decides', won === null ? null : { left: won.values.votes, is: '≥', right: won.values.needed }),
-      ruleCheck('sendsHeartbeats', 'passes'),
+      buildRaftRuleCheck('quorumSize', 'decides', won === null ? null : { left: won.values.votes, is: '≥', right: won.values.needed }),
+      buildRaftRuleCheck('sendsHeartbeats', 'passes'),
     ],
     buildCauseChain(events, event),
   );
@@ -377,7 +381,7 @@ function explainStaleLeader(frame: Frame, events: EventWindow, node: NodeFrame):
   const ignored = findEventBackward(
     events,
     frame.eventCount,
-    (event) => event.node === id && (findNote(event, 'voteIgnored')?.values.messageTerm ?? 0) > term,
+    (event) => event.node === id && (findEventDecisionNote(event, 'voteIgnored')?.values.messageTerm ?? 0) > term,
   );
   return makeExplanation(
     frame,
@@ -394,12 +398,12 @@ function explainStaleLeader(frame: Frame, events: EventWindow, node: NodeFrame):
       commits: highestCommittableIndex(frame, node),
     },
     [
-      ruleCheck('stepsDown', 'decides', numberComparison(newerTerm, term)),
-      factCheck('reached', reached, id),
-      factCheck('notBeyond', believers),
+      buildRaftRuleCheck('stepsDown', 'decides', buildNumberComparison(newerTerm, term)),
+      buildSupportingFactCheck('reached', reached, id),
+      buildSupportingFactCheck('notBeyond', believers),
     ],
     // A pre-vote carries a term that no node has entered yet, so it does not make the leader step down.
-    expectedArrivalLinks(frame, (message) => message.to === id && message.term > term && !message.type.startsWith('PreVote'), 2).map(
+    expectedArrivalCauseLinks(frame, (message) => message.to === id && message.term > term && !message.type.startsWith('PreVote'), 2).map(
       (link) => ({
         ...link,
         brings: link.envelope.message.term,
@@ -423,12 +427,12 @@ function explainLeaderTransfer(
     frame,
     { kind: 'handsOver', node: id, target, told, match, last },
     [
-      ruleCheck('transfersLeadership', 'decides', numberComparison(match, last)),
-      ...(until === null ? [] : [ruleCheck('givesUpTransfer', 'passes', { time: until })]),
+      buildRaftRuleCheck('transfersLeadership', 'decides', buildNumberComparison(match, last)),
+      ...(until === null ? [] : [buildRaftRuleCheck('givesUpTransfer', 'passes', { time: until })]),
     ],
     [
       ...buildCauseChain(events, began, 3),
-      ...expectedArrivalLinks(frame, ({ type, from, to }) => type === 'TimeoutNow' && from === id && to === target),
+      ...expectedArrivalCauseLinks(frame, ({ type, from, to }) => type === 'TimeoutNow' && from === id && to === target),
     ],
   );
 }

@@ -8,7 +8,7 @@ import type { VirtualMs } from '../../../trace/ids.ts';
 import type { DryRunResult } from '../../contract/dryRun.ts';
 import type { VoteCount } from '../entryCopies.ts';
 import type { VoterSet } from '../members/memberFacts.ts';
-import type { ExplanationCheck } from './check.ts';
+import type { ExplanationEvidenceCheck } from './check.ts';
 
 /** The question of kind `K`, with the data for its answer. */
 export type WhyQuestionOf<K extends keyof WhyQuestions> = { readonly kind: K } & Readonly<WhyQuestions[K]>;
@@ -16,10 +16,10 @@ export type WhyQuestionOf<K extends keyof WhyQuestions> = { readonly kind: K } &
 export type WhyQuestion = { [K in keyof WhyQuestions]: WhyQuestionOf<K> }[keyof WhyQuestions];
 
 /** Maps every kind of "why?" question to the data for its answer. */
-export interface WhyQuestions extends NodeQuestions, MemberQuestions, EntryQuestions, EventQuestions {}
+export interface WhyQuestions extends NodeWhyQuestions, MembershipWhyQuestions, LogEntryWhyQuestions, EventWhyQuestions {}
 
 /** Maps each question about a node's role or status to the data for its answer. */
-export interface NodeQuestions {
+export interface NodeWhyQuestions {
   /**
    * Why is this node the leader?
    * - `votes`: the votes that it won, or null if its election is outside the event window.
@@ -177,7 +177,7 @@ export interface MissingVotes {
 }
 
 /** Maps each question about cluster membership to the data for its answer (paper §6, dissertation chapter 4). */
-export interface MemberQuestions {
+export interface MembershipWhyQuestions {
   /**
    * Why does this leader need two majorities? `tally` counts the copies of the joint configuration's entry, and is null once that
    * is committed.
@@ -205,7 +205,7 @@ export interface ExplainedEntry {
 }
 
 /** Maps each question about a log entry to the data for its answer. */
-export interface EntryQuestions {
+export interface LogEntryWhyQuestions {
   compacted: { node: NodeId; index: LogIndex; through: LogIndex };
   /**
    * Why is the entry not committed yet? `older` is set if it is from an earlier term than the leader's, so that copies alone do
@@ -213,10 +213,10 @@ export interface EntryQuestions {
    */
   waits: ExplainedEntry & {
     leader: NodeId;
-    copies: EntryCopyStates;
+    copies: EntryReplicationByVoter;
     older: Readonly<{ term: Term; leaderTerm: Term; later: boolean }> | null;
     paused: boolean;
-    stuck: BlockedVoterSet | null;
+    stuck: VoterSetWithoutQuorum | null;
   };
   /**
    * Why is the entry committed?
@@ -266,7 +266,7 @@ export interface EntryQuestions {
  * - `down`, `paused`, `cut`: the voter is unavailable or unreachable.
  * - `missing`: none of these; the voter does not have it yet.
  */
-export type EntryCopyState =
+export type EntryReplicationState =
   | 'counted'
   | 'answering'
   | 'unheard'
@@ -279,21 +279,21 @@ export type EntryCopyState =
   | 'missing';
 
 /** The replication state of one entry on every voter. */
-export interface EntryCopyStates {
-  readonly states: ReadonlyMap<NodeId, EntryCopyState>;
+export interface EntryReplicationByVoter {
+  readonly states: ReadonlyMap<NodeId, EntryReplicationState>;
   /** The copies that the leader counts, separately for the old and new voters of a joint configuration (paper §6). */
   readonly tally: VoteCount;
 }
 
 /** A set of voters in which too few can reply to form a majority. `left` of its `voters` can. */
-export interface BlockedVoterSet {
+export interface VoterSetWithoutQuorum {
   readonly half: VoterSet['name'];
   readonly left: number;
   readonly voters: number;
 }
 
 /** Maps each question about a real or hypothetical event to the data for its answer. */
-export interface EventQuestions {
+export interface EventWhyQuestions {
   /** A recorded event, which is explained by its own sentence. `only` restricts that sentence to one of its notes. */
   event: { asks: 'why' | 'did' | 'where' | 'stepDown' | 'refuse' | 'ignore' | 'vote'; event: TraceEvent; only?: Note };
   /** A lost message. `lacks` lists the entries in it that its receiver does not have. */
@@ -309,17 +309,17 @@ export type WhatIfStep = 'crash' | 'restart' | 'campaign' | 'heartbeat' | 'hear'
 /** The answer to one "why?" question, as data: the question with its values, the rules that were checked, and the chain of causes. */
 export interface Explanation {
   readonly about: WhyQuestion;
-  readonly checks: readonly ExplanationCheck[];
+  readonly checks: readonly ExplanationEvidenceCheck[];
   /** Further consequences, beyond what `about` states. */
   readonly remarks: readonly ExplanationRemark[];
   /** The chain of causes, oldest first. */
   readonly chain: readonly CauseChainLink[];
   /** Why Raft's guarantees cannot be assumed in this run, or null if they can. */
-  readonly uncertainty: UncertaintyReason | null;
+  readonly uncertainty: NoRaftGuaranteeReason | null;
 }
 
 /** Why Raft's guarantees cannot be assumed: a bug is switched on, an invariant has been violated (`broken`), or user code runs. */
-export type UncertaintyReason = 'bug' | 'broken' | 'code';
+export type NoRaftGuaranteeReason = 'bug' | 'broken' | 'code';
 
 /** An additional statement at the end of an explanation. */
 export type ExplanationRemark =

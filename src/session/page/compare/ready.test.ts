@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { optionComparisonPresets } from '../../../scenarios/comparisons.ts';
-import { committedIndex, highestTerm, currentLeader } from '../../facts/clusterFacts.ts';
+import { highestCommittedIndex, highestTerm, currentLeader } from '../../facts/clusterFacts.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../fakeBrowser.testkit.ts';
 
@@ -33,8 +33,8 @@ describe('a ready-made comparison shows what it says', () => {
 
   it('no-op: entries of an earlier term commit without a client', async () => {
     const { a, b } = await ends('no-op');
-    expect(committedIndex(a)).toBe(4);
-    expect(committedIndex(b)).toBe(5);
+    expect(highestCommittedIndex(a)).toBe(4);
+    expect(highestCommittedIndex(b)).toBe(5);
   });
 
   it('PreVote: a node that returns deposes nobody', async () => {
@@ -55,16 +55,16 @@ describe('a ready-made comparison shows what it says', () => {
     const { a, b } = await ends('membership');
     expect(currentLeader(a)?.config.voters).toEqual(['S1', 'S2', 'S3']);
     expect(currentLeader(b)?.config.voters).toEqual(['S1', 'S2', 'S3', 'S4', 'S5']);
-    expect(committedIndex(b)).toBeGreaterThan(committedIndex(a));
+    expect(highestCommittedIndex(b)).toBeGreaterThan(highestCommittedIndex(a));
     expect(a.requests.map(({ status }) => status)).toEqual(['refused', 'pending']);
     expect(b.requests.map(({ status }) => status)).toEqual(['ok', 'ok']);
   });
 
   it('pipelining: commits don’t wait for one another', async () => {
     const { a, b } = await ends('pipelining');
-    expect(committedIndex(b)).toBe(13);
-    expect(committedIndex(a)).toBeGreaterThan(1);
-    expect(committedIndex(a)).toBeLessThan(committedIndex(b) / 2 + 1);
+    expect(highestCommittedIndex(b)).toBe(13);
+    expect(highestCommittedIndex(a)).toBeGreaterThan(1);
+    expect(highestCommittedIndex(a)).toBeLessThan(highestCommittedIndex(b) / 2 + 1);
   });
 
   it('covers every comparison there is', () => {

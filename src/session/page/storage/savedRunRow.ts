@@ -5,7 +5,7 @@ import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import type { SavedRunName, RunCursorPosition } from '../../contract/notice.ts';
-import { thumbnailLayers, type ThumbnailPath } from '../../facts/thumbnail.ts';
+import { thumbnailLayers, type ThumbnailSvgPath } from '../../facts/thumbnail.ts';
 import { firstVisitSetup } from '../initialRun.ts';
 
 /**
@@ -53,7 +53,7 @@ export interface SavedRunSummary {
 
 /** A small drawing of a saved run's timeline. */
 export interface RunThumbnail {
-  readonly paths: readonly ThumbnailPath[];
+  readonly paths: readonly ThumbnailSvgPath[];
   /** The cursor position as a fraction of the thumbnail's width. */
   readonly playhead: number;
 }
@@ -225,7 +225,7 @@ function parseThumbnail(value: unknown): RunThumbnail | null {
   return Array.isArray(paths) && isNumber(playhead) ? { paths: paths.filter(isPath), playhead } : null;
 }
 
-function isPath(value: unknown): value is ThumbnailPath {
+function isPath(value: unknown): value is ThumbnailSvgPath {
   if (!Array.isArray(value)) return false;
   const [mark, term, path] = value as unknown[];
   return thumbnailLayers.some((each) => each === mark) && isNumber(term) && typeof path === 'string';

@@ -7,10 +7,10 @@ import { createSameThreadSimulation } from '../../../session/engine/inlineWorld.
 import { NodeRoleChangeTracker, currentNodeRoles } from '../../../session/engine/nodeChanges.ts';
 import type { NodeRoleChange } from '../../../session/contract/dryRun.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
+import { clusterHeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
 import { summarizeTimeline } from '../../../session/facts/timeline/timelineDescriptions.ts';
-import { committedIndex, currentLeaders, leadershipInFrame, displayedTerm } from '../../../session/facts/clusterFacts.ts';
-import { axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
+import { highestCommittedIndex, currentLeaders, leadershipInFrame, displayedClusterTerm } from '../../../session/facts/clusterFacts.ts';
+import { eventAxisPosition } from '../../../session/facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../../session/facts/timeline/timelineBuilder.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -58,7 +58,7 @@ function untrue(run: ReplayableRun): string[] {
     last = answer;
     moments.push({
       event,
-      at: axisPositionOf(setup.network.mode === 'manual' ? 'events' : 'time', { id: event, time: simulation.now }),
+      at: eventAxisPosition(setup.network.mode === 'manual' ? 'events' : 'time', { id: event, time: simulation.now }),
       frame,
     });
 
@@ -108,7 +108,7 @@ function pastUntrue(
       if (live !== past) found.push(`event ${event}: the lane of ${node} is ${past}, and was ${live}`);
     }
     const term = timeline.terms.findLast((mark) => mark.at <= at)?.term;
-    if (term !== displayedTerm(frame)) found.push(`event ${event}: the strip has term ${term}, not ${displayedTerm(frame)}`);
+    if (term !== displayedClusterTerm(frame)) found.push(`event ${event}: the strip has term ${term}, not ${displayedClusterTerm(frame)}`);
     const reigning = led
       .filter(({ from, to }) => from <= at && at < to)
       .map(({ name }) => name)
@@ -149,10 +149,10 @@ it('a leader with three of five leads for as long as you like while the other tw
   let commit = 0;
   for (const { frame } of momentsOf({ setup, commands: simulation.toRun().commands, events: simulation.eventCount }, () => true)) {
     if (frame.time <= 300) continue;
-    const { title } = buildClusterStatusHeadline(headlineFacts(frame, setup.cluster.options));
+    const { title } = buildClusterStatusHeadline(clusterHeadlineFacts(frame, setup.cluster.options));
     said.add(plainText(title[0]?.text ?? []));
     for (const { currentTerm } of frame.nodes) terms.add(currentTerm);
-    commit = committedIndex(frame);
+    commit = highestCommittedIndex(frame);
   }
   expect([...said]).toEqual(['S4 leads term 1.', 'S4 leads term 1, with three of five.']);
   expect([terms.size > 10, commit]).toEqual([true, 2]);

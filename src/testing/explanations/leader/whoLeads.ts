@@ -1,9 +1,15 @@
 /** Extracts who each view of the page presents as leader, by parsing the same text and labels that the user sees. */
 import type { NodeId, RaftOptions } from '../../../raft/types.ts';
 import { compareMetrics } from '../../../session/facts/comparedMetrics.ts';
-import { documentTitleFacts, isLeaderBlocked, isStaleLeader, currentLeaders, displayedTerm } from '../../../session/facts/clusterFacts.ts';
-import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
-import { buildNodeView } from '../../../session/facts/stageFacts.ts';
+import {
+  documentTitleFacts,
+  isLeaderBlocked,
+  isStaleLeader,
+  currentLeaders,
+  displayedClusterTerm,
+} from '../../../session/facts/clusterFacts.ts';
+import { clusterHeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
+import { buildNodeDisplayData } from '../../../session/facts/stageFacts.ts';
 import { nodesForGlossaryTerm } from '../../../session/facts/ruleFacts.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { fingerprintRun } from '../../../session/links/linkContents.ts';
@@ -23,7 +29,7 @@ export type LeaderText = string;
 /** Returns the leader according to each view. Views that don't mention the leader at this moment are left out. */
 export function leaderByView(frame: Frame, options: RaftOptions): Readonly<Record<string, LeaderText>> {
   const leaders = currentLeaders(frame).map(({ id }) => id);
-  const title = buildClusterStatusHeadline(headlineFacts(frame, options))
+  const title = buildClusterStatusHeadline(clusterHeadlineFacts(frame, options))
     .title.map(({ text }) => plainText(text))
     .join(' ');
   const tab = appWords.documentTitle(documentTitleFacts({ phase: 'ready', trouble: null, frame: { ...frame, invariants: [] } }));
@@ -36,7 +42,7 @@ export function leaderByView(frame: Frame, options: RaftOptions): Readonly<Recor
     'the table of the comparison': row === undefined ? '' : clusterComparisonWords.figures.value(row),
   };
   const [first = 'none'] = leaders;
-  if ((leader ?? 'none') !== first || term !== displayedTerm(frame)) throw new Error(`a link says ${leader} of term ${term}`);
+  if ((leader ?? 'none') !== first || term !== displayedClusterTerm(frame)) throw new Error(`a link says ${leader} of term ${term}`);
   return Object.fromEntries(Object.entries(views).filter(([, leaderText]) => leaderText !== ''));
 }
 
@@ -54,7 +60,7 @@ export function roleByView(frame: Frame, id: NodeId): Readonly<Record<string, st
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) throw new Error(`no node ${id}`);
   const old = isStaleLeader(node, frame);
-  const view = buildNodeView(frame, node, null);
+  const view = buildNodeDisplayData(frame, node, null);
   const called = (text: string): string => /old leader|leader|down|crashed|stopped|paused/.exec(text)?.[0] ?? 'other';
   const glossary = nodesForGlossaryTerm('oldLeader', frame)?.includes(id)
     ? 'old leader'

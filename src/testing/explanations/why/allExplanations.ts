@@ -1,6 +1,6 @@
 /** Enumerates all "Why?" explanations that the page can give at one moment of a run. */
 import { dryRunHypotheticalInput } from '../../../session/engine/dryRun.ts';
-import { messageStatus, type MessageStatus } from '../../../session/facts/messageStatus.ts';
+import { messageDeliveryStatus, type MessageDeliveryStatus } from '../../../session/facts/messageStatus.ts';
 import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
 import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
@@ -40,7 +40,7 @@ export function* explainEventAndWhatIfs(frame: Frame, events: Events, simulation
 
 export interface ExplainedMessage {
   readonly envelope: Envelope;
-  readonly fate: MessageStatus;
+  readonly fate: MessageDeliveryStatus;
   readonly why: Explanation | null;
 }
 
@@ -62,7 +62,7 @@ export function* explainMessages(frame: Frame, events: Events, simulation: Simul
   for (const envelope of [...frame.inFlight, ...recent, ...lost]) {
     if (seen.has(envelope.id)) continue;
     seen.add(envelope.id);
-    const fate = messageStatus(frame, events, envelope);
+    const fate = messageDeliveryStatus(frame, events, envelope);
     const dryRunOf = (what: HypotheticalInput) => dryRunHypotheticalInput(simulation, what, frame.time);
     const [arrival = null, again = null] = dryRunInputsForMessage(events, envelope, fate).map(dryRunOf);
     yield { envelope, fate, why: explainMessage(frame, events, envelope, fate, { arrival, again }) };

@@ -1,5 +1,11 @@
 /** Verifies the details shown beside an explanation: its named values, its remarks and its chain of causes. */
-import type { ExplanationCheck, CheckComparison, FactCheck, FactCheckName, CheckOperand } from '../../../session/facts/why/check.ts';
+import type {
+  ExplanationEvidenceCheck,
+  ExplanationCheckComparison,
+  SupportingFactCheck,
+  SupportingFactName,
+  ExplanationCheckOperand,
+} from '../../../session/facts/why/check.ts';
 import type { CauseChainLink, ExplanationRemark, Explanation, WhyQuestion } from '../../../session/facts/why/whyQuestions.ts';
 import type { Configuration, NodeId } from '../../../raft/types.ts';
 import type { DryRunResult, DryRunNodeState } from '../../../session/contract/dryRun.ts';
@@ -10,15 +16,15 @@ import { happensAsPredicted, isSameJson, actualNodeState } from './whatIfChecks.
 import { knownMatchIndex } from './memberChecks.ts';
 import type { GroundTruth } from './groundTruth.ts';
 
-type FactVerifier = (fact: FactCheck, now: GroundTruth, about: WhyQuestion) => boolean;
+type FactVerifier = (fact: SupportingFactCheck, now: GroundTruth, about: WhyQuestion) => boolean;
 
 /** Returns the left side of a comparison, or the value itself if it isn't one. */
-function leftOperand({ value }: FactCheck): CheckOperand {
-  return typeof value === 'object' && value !== null && 'left' in value ? value.left : (value as CheckOperand);
+function leftOperand({ value }: SupportingFactCheck): ExplanationCheckOperand {
+  return typeof value === 'object' && value !== null && 'left' in value ? value.left : (value as ExplanationCheckOperand);
 }
 
-function rightOperand({ value }: FactCheck): CheckOperand {
-  return (value as CheckComparison).right;
+function rightOperand({ value }: SupportingFactCheck): ExplanationCheckOperand {
+  return (value as ExplanationCheckComparison).right;
 }
 
 function nodeOf(about: WhyQuestion): NodeId {
@@ -26,7 +32,7 @@ function nodeOf(about: WhyQuestion): NodeId {
 }
 
 /** Checks a tally: in each voter set, the stated number of voters must satisfy `is`, and the stated majority must be right. */
-function isTallyCorrect({ value }: FactCheck, is: (id: NodeId) => boolean): boolean {
+function isTallyCorrect({ value }: SupportingFactCheck, is: (id: NodeId) => boolean): boolean {
   return (value as VoteCount).halves.every(
     ({ voters, have, majority }) => have === voters.filter(is).length && majority === Math.floor(voters.length / 2) + 1,
   );
@@ -34,7 +40,7 @@ function isTallyCorrect({ value }: FactCheck, is: (id: NodeId) => boolean): bool
 
 /** Builds the check for a before-and-after value of a what-if. `checkWhatIf` verifies that the predicted state really results. */
 const checkBeforeAndAfter =
-  (of: (state: DryRunNodeState) => CheckOperand): FactVerifier =>
+  (of: (state: DryRunNodeState) => ExplanationCheckOperand): FactVerifier =>
   (fact, now, about) =>
     'dryRun' in about &&
     isSameJson(leftOperand(fact), of(actualNodeState(now, nodeOf(about)))) &&
@@ -42,7 +48,7 @@ const checkBeforeAndAfter =
 
 const ofLeader = (about: WhyQuestion): NodeId => ('leader' in about && typeof about.leader === 'string' ? about.leader : nodeOf(about));
 
-const facts: { readonly [F in FactCheckName]: FactVerifier } = {
+const facts: { readonly [F in SupportingFactName]: FactVerifier } = {
   role: checkBeforeAndAfter(({ status, role }) => ({ role: status === 'down' ? 'down' : role })),
   currentTerm: checkBeforeAndAfter(({ term }) => term),
   votedFor: checkBeforeAndAfter(({ votedFor }) => (votedFor === null ? null : { nodes: [votedFor] })),
@@ -111,12 +117,12 @@ function unanswered({ simulation }: GroundTruth, node: NodeId): readonly Request
   return simulation.requests.filter(({ to, status }) => to === node && status === 'pending');
 }
 
-function sameMembers(config: Configuration | undefined, { value }: FactCheck): boolean {
+function sameMembers(config: Configuration | undefined, { value }: SupportingFactCheck): boolean {
   return JSON.stringify(config) === JSON.stringify((value as { readonly config: Configuration }).config);
 }
 
 /** Checks whether a displayed comparison is true for its operator. */
-function isComparisonTrue({ left, is, right }: CheckComparison): boolean {
+function isComparisonTrue({ left, is, right }: ExplanationCheckComparison): boolean {
   const order = is === '→' || is === '=' || is === '≠' ? 0 : compareOperands(left, right);
   return {
     '<': order < 0,
@@ -130,18 +136,18 @@ function isComparisonTrue({ left, is, right }: CheckComparison): boolean {
 }
 
 /** Orders two operands. Log positions compare by term first and then by index (paper §5.4.1). */
-function compareOperands(left: CheckOperand, right: CheckOperand): number {
+function compareOperands(left: ExplanationCheckOperand, right: ExplanationCheckOperand): number {
   const [[a, lower = 0], [b, upper = 0]] = [numbersOf(left), numbersOf(right)];
   return a === b ? lower - upper : a - b;
 }
 
-function numbersOf(of: CheckOperand): readonly [number, number?] {
+function numbersOf(of: ExplanationCheckOperand): readonly [number, number?] {
   if (typeof of === 'number') return [of];
   if (of !== null && 'term' in of) return [of.term, of.at ?? 0];
   return of !== null && 'ms' in of ? [of.ms] : [NaN];
 }
 
-function checkHolds(check: ExplanationCheck, now: GroundTruth, about: WhyQuestion): boolean {
+function checkHolds(check: ExplanationEvidenceCheck, now: GroundTruth, about: WhyQuestion): boolean {
   const { value } = check;
   if (typeof value === 'object' && value !== null && 'left' in value && !isComparisonTrue(value)) return false;
   return !('fact' in check) || facts[check.fact](check, now, about);

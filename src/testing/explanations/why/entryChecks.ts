@@ -1,11 +1,11 @@
 /** Verifies explanations of log entries: which nodes have the entry, what its leader knows, and whether it can survive. */
 import type { Message } from '../../../raft/messages.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
-import type { EntryCopyState, EntryQuestions, ExplainedEntry } from '../../../session/facts/why/whyQuestions.ts';
+import type { EntryReplicationState, LogEntryWhyQuestions, ExplainedEntry } from '../../../session/facts/why/whyQuestions.ts';
 import type { ExplanationChecks, ClaimResults } from './claims.ts';
 import type { GroundTruth } from './groundTruth.ts';
 
-export const entryChecks: ExplanationChecks<EntryQuestions> = {
+export const entryChecks: ExplanationChecks<LogEntryWhyQuestions> = {
   compacted: ({ node, index, through }, now) => ({
     is: {
       'it is compacted there': now.log(node).snapshotIndex === through && index <= through,
@@ -170,7 +170,12 @@ function entryExistsClaim({ node, index, command }: ExplainedEntry, now: GroundT
 }
 
 /** Verifies the state that the explanation gives for each voter's copy of an entry, such as counted, in flight or being written. */
-function copyStateClaims(now: GroundTruth, leader: NodeId, index: LogIndex, states: ReadonlyMap<NodeId, EntryCopyState>): ClaimResults {
+function copyStateClaims(
+  now: GroundTruth,
+  leader: NodeId,
+  index: LogIndex,
+  states: ReadonlyMap<NodeId, EntryReplicationState>,
+): ClaimResults {
   const { config, progress = {} } = now.memory(leader);
   const term = now.termAt(leader, index);
   const acknowledged = (voter: NodeId) => (message: Message) =>
@@ -185,7 +190,7 @@ function copyStateClaims(now: GroundTruth, leader: NodeId, index: LogIndex, stat
     message.to === voter &&
     message.from === leader &&
     message.entries.some((entry) => entry.index === index);
-  const is: { readonly [S in EntryCopyState]: (voter: NodeId) => boolean } = {
+  const is: { readonly [S in EntryReplicationState]: (voter: NodeId) => boolean } = {
     counted: (voter) => (voter === leader ? (now.memory(voter).durableIndex ?? 0) : (progress[voter]?.matchIndex ?? 0)) >= index,
     answering: (voter) =>
       (now.isInFlight(acknowledged(voter)) || now.isInInbox(leader, acknowledged(voter))) && now.hasOnDisk(voter, index, term),

@@ -1,5 +1,5 @@
 /** Verifies explanations of events, of messages, and of what would happen if the user intervened. */
-import type { EventQuestions } from '../../../session/facts/why/whyQuestions.ts';
+import type { EventWhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import type { ExplanationChecks } from './claims.ts';
@@ -14,7 +14,7 @@ function isDown(now: GroundTruth, event: EventId, id: NodeId): boolean {
 }
 
 /** The kinds of note that can answer each question about an event. An empty list accepts any note. */
-const answeringNotes: { readonly [A in EventQuestions['event']['asks']]: readonly string[] } = {
+const answeringNotes: { readonly [A in EventWhyQuestions['event']['asks']]: readonly string[] } = {
   why: [],
   did: [],
   where: [],
@@ -24,7 +24,7 @@ const answeringNotes: { readonly [A in EventQuestions['event']['asks']]: readonl
   vote: ['voteGranted'],
 };
 
-export const eventChecks: ExplanationChecks<EventQuestions> = {
+export const eventChecks: ExplanationChecks<EventWhyQuestions> = {
   event: ({ asks, event, only }, now) => {
     const { node, message } = event;
     const state = now.run.before(event.id - 1, (_, each) => each?.node === node);

@@ -1,10 +1,10 @@
 /** Verifies explanations of membership: joint configurations, and nodes that are joining or have been removed. */
 import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
-import type { MemberQuestions } from '../../../session/facts/why/whyQuestions.ts';
+import type { MembershipWhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { ExplanationChecks } from './claims.ts';
 import type { GroundTruth } from './groundTruth.ts';
 
-export const memberChecks: ExplanationChecks<MemberQuestions> = {
+export const memberChecks: ExplanationChecks<MembershipWhyQuestions> = {
   joint: ({ node, index, config, tally }, now) => {
     const { config: own, configIndex, commitIndex = 0 } = now.memory(node);
     return {

@@ -1,12 +1,12 @@
 /** Verifies explanations of a node's state: why it leads, follows, campaigns, lags behind, or is frozen or down. */
 import type { Message } from '../../../raft/messages.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
-import type { MissingVotes, NodeQuestions } from '../../../session/facts/why/whyQuestions.ts';
+import type { MissingVotes, NodeWhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { ExplanationChecks, ClaimResults } from './claims.ts';
 import type { GroundTruth } from './groundTruth.ts';
 
-export const nodeChecks: ExplanationChecks<NodeQuestions> = {
+export const nodeChecks: ExplanationChecks<NodeWhyQuestions> = {
   leads: ({ node, term, votes, followers, timed, latest, enough, committed }, now) => {
     const { votes: given = {}, config } = now.memory(node);
     return {

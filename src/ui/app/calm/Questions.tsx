@@ -6,7 +6,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
-import { suggestQuestion, type SuggestedAction, suggestActions } from '../../../session/facts/suggestions.ts';
+import { suggestWhyQuestion, type SuggestedAction, suggestActions } from '../../../session/facts/suggestions.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
@@ -61,12 +61,12 @@ function QuestionButton() {
   const cluster = useCluster();
   const words = useAllWords().yourTurn;
   const text = useClusterState(({ frame }) => {
-    const question = suggestQuestion(frame);
+    const question = suggestWhyQuestion(frame);
     return question === null ? null : words.question(question);
   });
   if (text === null) return null;
   const ask = () => {
-    const question = suggestQuestion(cluster.store.getState().frame);
+    const question = suggestWhyQuestion(cluster.store.getState().frame);
     if (question === null) return;
     // Pause, because the question is about this moment, which would pass before the user has read the answer.
     page.pause();

@@ -4,7 +4,7 @@
  */
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { entryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
+import { logEntryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
 import { workingLeader } from './driverState.ts';
 import { explainNoLeader } from './obstacles.ts';
 
@@ -64,7 +64,7 @@ function describeLogEnd(node: NodeFrame): string {
  */
 function firstDifference(node: NodeFrame, other: NodeFrame): LogIndex | null {
   const differing = node.entries.find(({ index, term, command }) => {
-    const theirs = entryAt(other, index);
+    const theirs = logEntryAt(other, index);
     return theirs !== null && (theirs.term !== term || JSON.stringify(theirs.command) !== JSON.stringify(command));
   });
   return differing?.index ?? null;

@@ -2,7 +2,7 @@
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow, DriverNodeState } from '../../../session/driving/drivingContract.ts';
-import { leadershipInFrame, displayedTerm } from '../../../session/facts/clusterFacts.ts';
+import { leadershipInFrame, displayedClusterTerm } from '../../../session/facts/clusterFacts.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 
@@ -27,7 +27,7 @@ export function toClusterNow(frame: Frame): ClusterNow {
     nodes: Object.fromEntries(frame.nodes.map((node) => [node.id, toDriverNode(node)])),
     leader: workingLeader(frame)?.id ?? null,
     leaders: frame.nodes.filter(({ role, status }) => role === 'leader' && status !== 'down').map(({ id }) => id),
-    term: displayedTerm(frame),
+    term: displayedClusterTerm(frame),
     inFlight: frame.inFlight.map(({ id, message: { type, from, to, term } }) => ({ id, type, from, to, term })),
     requests: frame.requests.map(toDriverAnswer),
     // While a lesson asks a question, `invariants` is empty, so prefer `judged`.

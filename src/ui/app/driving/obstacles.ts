@@ -3,8 +3,8 @@ import { escapeAndTruncate } from '../../../base/quote.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { HiddenClusterFaults } from '../../../session/contract/inspection.ts';
-import { isLinkCut, leadershipInFrame, findNode, displayedTerm } from '../../../session/facts/clusterFacts.ts';
-import { reachabilityOf, type LeaderBlockReason } from '../../../session/facts/whoLeads.ts';
+import { isLinkCut, leadershipInFrame, findNode, displayedClusterTerm } from '../../../session/facts/clusterFacts.ts';
+import { quorumReachabilityOf, type LeaderCannotCommitReason } from '../../../session/facts/whoLeads.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 import { formatNodeError } from '../../../i18n/en/scenarioReport.ts';
@@ -12,7 +12,7 @@ import { formatNodeError } from '../../../i18n/en/scenarioReport.ts';
 const MAX_LISTED_REQUESTS = 5;
 const MAX_COMMAND_LENGTH = 80;
 
-const leaderBlockTexts: Readonly<Record<LeaderBlockReason, string>> = {
+const leaderBlockTexts: Readonly<Record<LeaderCannotCommitReason, string>> = {
   paused: 'it is paused',
   reach: 'it can’t reach a majority',
   terms: 'a majority is in a later term',
@@ -22,7 +22,7 @@ export function explainNoLeader(frame: Frame): string {
   const { leader, blockedBy } = leadershipInFrame(frame);
   if (leader !== null && blockedBy !== null)
     return `${leader.id} thinks it leads term ${leader.currentTerm}, but ${leaderBlockTexts[blockedBy]}.`;
-  const canElect = frame.nodes.some((node) => node.status === 'up' && reachabilityOf(frame, node).majority);
+  const canElect = frame.nodes.some((node) => node.status === 'up' && quorumReachabilityOf(frame, node).majority);
   return canElect ? 'No node leads, though a majority is up and connected.' : 'No node leads, and none can reach a majority.';
 }
 
@@ -46,7 +46,7 @@ function subjectOf(request: RequestRecord): string {
 export function describePendingRequests(frame: Frame, pending: readonly RequestRecord[]): string[] {
   const lines = pending.slice(0, MAX_LISTED_REQUESTS).map((request) => {
     const node = findNode(frame, request.to);
-    const why = node === null || reachabilityOf(frame, node).majority ? '' : `, and ${node.id} can’t reach a majority`;
+    const why = node === null || quorumReachabilityOf(frame, node).majority ? '' : `, and ${node.id} can’t reach a majority`;
     return `Request ${request.id}, ${describeRequest(request)}, is pending since ${request.submittedAt} ms${why}.`;
   });
   return pending.length > MAX_LISTED_REQUESTS ? [...lines, `${pending.length - MAX_LISTED_REQUESTS} more requests are pending.`] : lines;
@@ -124,5 +124,5 @@ export function summarizeCluster(frame: Frame): string {
   const each = frame.nodes.map(
     ({ id, status, role, commitIndex }) => `${id}: ${status === 'up' ? role : status}, committed ${commitIndex}`,
   );
-  return `At ${(frame.time / 1000).toFixed(3)} s, event ${frame.eventCount}, term ${displayedTerm(frame)}. ${each.join('; ')}.`;
+  return `At ${(frame.time / 1000).toFixed(3)} s, event ${frame.eventCount}, term ${displayedClusterTerm(frame)}. ${each.join('; ')}.`;
 }

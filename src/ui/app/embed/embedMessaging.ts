@@ -15,10 +15,10 @@ import {
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../../session/contract/pageState.ts';
-import { violationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
-import { canPlay } from '../../../session/facts/clusterFacts.ts';
-import { headlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
-import { storyPosition, storyRows, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
+import { latestViolationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
+import { canPlaybackAdvance } from '../../../session/facts/clusterFacts.ts';
+import { clusterHeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
+import { storyPosition, storyOutlineRows, type StoryOutlineRow } from '../../../session/facts/story/storyFacts.ts';
 import { isPastMoment, hasReachedMoment } from '../../../session/facts/story/storyMoments.ts';
 import { EVENTS_MAX } from '../../../trace/inputLimits.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
@@ -108,16 +108,16 @@ function executeCommand(page: PageController, command: EmbedCommand): void {
   }
 }
 
-function chaptersOf({ first }: PageController): Extract<StoryRow, { kind: 'chapter' }>[] {
+function chaptersOf({ first }: PageController): Extract<StoryOutlineRow, { kind: 'chapter' }>[] {
   const { story } = first.store.getState();
-  return story === null ? [] : storyRows(story).filter((row) => row.kind === 'chapter');
+  return story === null ? [] : storyOutlineRows(story).filter((row) => row.kind === 'chapter');
 }
 
 function momentOf({ first, store, clock }: PageController, words: FirstWords): Extract<EmbedMessage, { type: 'moment' }> {
   const { frame, setup, story } = first.store.getState();
   const { playing } = store.getState();
   const place = story === null ? null : storyPosition(story, frame);
-  const { title } = words.headline(headlineFacts(frame, setup.cluster.options), violationBeforeCursor(frame), !playing);
+  const { title } = words.headline(clusterHeadlineFacts(frame, setup.cluster.options), latestViolationBeforeCursor(frame), !playing);
   return {
     type: 'moment',
     ms: clock.now(),
@@ -130,7 +130,7 @@ function momentOf({ first, store, clock }: PageController, words: FirstWords): E
 
 function isAtEnd(state: ClusterState): boolean {
   const { story, frame } = state;
-  if (story === null) return !canPlay(state);
+  if (story === null) return !canPlaybackAdvance(state);
   return hasReachedMoment(frame, story.end) && !isPastMoment(frame, story.end);
 }
 

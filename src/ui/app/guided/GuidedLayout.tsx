@@ -4,7 +4,7 @@
  */
 import type { LessonSidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
-import { showsLesson, showsHomework } from '../../../session/facts/story/storyMoments.ts';
+import { isLessonRun, isHomeworkRun } from '../../../session/facts/story/storyMoments.ts';
 import { lazyComponent } from '../../components/lazyComponent.tsx';
 import { StoryPage } from '../../features/story/StoryPage.tsx';
 import { useStory } from '../../features/story/StoryText.tsx';
@@ -22,8 +22,8 @@ const GuidedLesson = lazyComponent(async () => (await import('./GuidedLesson.tsx
 
 /** Renders the open lesson, task or story, at any screen width. */
 export function GuidedLayout(place: GuidedLayoutProps) {
-  const lesson = useClusterState(showsLesson);
-  const task = useClusterState(showsHomework);
+  const lesson = useClusterState(isLessonRun);
+  const task = useClusterState(isHomeworkRun);
   return (
     <CalmPageContext value>
       {lesson ? <GuidedLesson {...place} /> : task ? <GuidedTask {...place} /> : <GuidedStory {...place} />}

@@ -5,9 +5,9 @@ import { type ReactNode, useContext, useRef, useState } from 'react';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
 import { findNode } from '../../../session/facts/clusterFacts.ts';
-import { buildDictTable } from '../../../session/facts/dictTable.ts';
-import { showsStory } from '../../../session/facts/story/storyMoments.ts';
-import { cursorAxisPosition, recordedEndPosition, axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
+import { buildKeyValueTable } from '../../../session/facts/dictTable.ts';
+import { hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
+import { cursorAxisPosition, recordedEndPosition, eventAxisPosition } from '../../../session/facts/timeline/timelineData.ts';
 import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -122,9 +122,9 @@ function StageHeadline() {
 
 /** Describes the latest violation in one sentence. Null if there is none, and in stories, whose text describes it. */
 function describeViolation(state: ClusterState, { told, breach }: CoreUiWords): string | null {
-  const violation = showsStory(state) ? null : latestViolation(state.frame);
+  const violation = hasStoryToShow(state) ? null : latestViolation(state.frame);
   if (violation === null) return null;
-  const { conflicts, columns } = buildDictTable(state.frame.nodes);
+  const { conflicts, columns } = buildKeyValueTable(state.frame.nodes);
   const [key] = conflicts;
   if (key === undefined) return plainText(breach(violation.detail));
   const sides = columns.filter(({ wrong }) => wrong).map(({ node, dict }) => ({ node, value: dict.get(key) }));
@@ -233,7 +233,7 @@ export function SegmentPlaybackBar({ instead, moments }: SegmentPlaybackProps) {
     'shallow',
   );
   const px = ({ event, time }: StoryMoment): number =>
-    axisToMiniTimelineX({ left: 0, right: width }, span, axisPositionOf(timelineOf(cluster).axis, { id: event, time }));
+    axisToMiniTimelineX({ left: 0, right: width }, span, eventAxisPosition(timelineOf(cluster).axis, { id: event, time }));
   const inOrder = moments.toSorted((a, b) => a.event - b.event);
   return (
     <div className={styles.time}>

@@ -5,7 +5,7 @@ import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react';
 import { lazy, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
-import { showsLesson, showsStory } from '../../../session/facts/story/storyMoments.ts';
+import { isLessonRun, hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
 import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
@@ -220,7 +220,7 @@ function usePresentedContent(): PresentedContent {
   const all = useAllWords();
   const lesson = useLessonContent();
   const story = useStory();
-  const isGuided = useClusterState((state) => showsStory(state) || showsLesson(state));
+  const isGuided = useClusterState((state) => hasStoryToShow(state) || isLessonRun(state));
   const title = useClusterState((state) => state.title);
   if (lesson !== null) return lesson;
   if (story !== null && isGuided) return { slide: buildStorySlide(story, all), told: buildStoryNotes(story, all) };

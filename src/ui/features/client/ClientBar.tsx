@@ -4,7 +4,7 @@ import { Check, ChevronUp, CircleHelp, Hourglass, RotateCcw, UserRoundPlus, X } 
 import { useState } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
-import { logIndexOfRequest, type RequestSummary, summarizeRequest } from '../../../session/facts/eventWindow.ts';
+import { logIndexOfRequest, type ClientRequestSummary, summarizeClientRequest } from '../../../session/facts/eventWindow.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import { requestFromRecord } from '../../../trace/request.ts';
 import { IconButton } from '../../components/Controls.tsx';
@@ -19,7 +19,7 @@ import requestsStyles from './Requests.module.css';
 import styles from './ClientBar.module.css';
 
 /** Shows a request's state as an icon: an hourglass (waiting), a check (done), a cross (refused) or a question mark (unknown). */
-export function RequestStateIcon({ state }: { state: RequestSummary['state'] }) {
+export function RequestStateIcon({ state }: { state: ClientRequestSummary['state'] }) {
   const label = useWords().client.states[state];
   switch (state) {
     case 'waiting':
@@ -120,7 +120,7 @@ function RequestHistory({ client }: { client: ClientBarState }) {
               <RequestList client={client} />
             </LazyBoundary>
           </Popover>
-          <RedirectButton request={newest} to={summarizeRequest(newest).redirect} client={client} />
+          <RedirectButton request={newest} to={summarizeClientRequest(newest).redirect} client={client} />
           <RetryMenu request={newest} client={client} />
         </>
       )}
@@ -132,7 +132,7 @@ function NewestRequestSummary({ request }: { request: RequestRecord }) {
   const words = useWords().client;
   const index = useClusterState((state) => logIndexOfRequest(request, state.events));
   const repeated = useClusterState((state) => wasDeduplicated(request, index, state.events));
-  const { state, tookMs } = summarizeRequest(request);
+  const { state, tookMs } = summarizeClientRequest(request);
   const command = words.asked(request);
   const outcome = `${words.outcome(request, index)}${repeated ? words.notAgain : ''}`;
   const whole = [command, outcome, words.took(tookMs)].filter((part) => part !== '').join(' · ');

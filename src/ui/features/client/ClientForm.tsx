@@ -4,8 +4,8 @@ import { UserRound } from 'lucide-react';
 import { type FormEvent, type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
 import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { ClientId, ClientRequest, NodeId, ReadMode } from '../../../raft/types.ts';
-import { entryAt, currentLeader } from '../../../session/facts/clusterFacts.ts';
-import { showsLesson } from '../../../session/facts/story/storyMoments.ts';
+import { logEntryAt, currentLeader } from '../../../session/facts/clusterFacts.ts';
+import { isLessonRun } from '../../../session/facts/story/storyMoments.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import { ruleByReadMode } from '../../../session/facts/readModeRules.ts';
 import { Button } from '../../components/Button.tsx';
@@ -139,7 +139,7 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   const [tried, setTried] = useState(false);
   const setup = useClusterState((state) => state.openedAs);
   // Clear the draft when a lesson opens another run, since input for one task is of no use in the next.
-  const inLesson = useClusterState(showsLesson);
+  const inLesson = useClusterState(isLessonRun);
   const [draftedIn, setDraftedIn] = useState(setup);
   if (draftedIn !== setup) {
     setDraftedIn(setup);
@@ -234,7 +234,7 @@ function useSelectedKey(onKey: (key: string, before: string) => void): void {
   const selected = useClusterState(({ selection, frame }) => {
     if (selection?.kind !== 'entry') return null;
     const node = frame.nodes.find(({ id }) => id === selection.node);
-    const entry = node === undefined ? null : entryAt(node, selection.index);
+    const entry = node === undefined ? null : logEntryAt(node, selection.index);
     return entry === null ? null : keyOfCommand(entry.command);
   });
   const put = useRef('');

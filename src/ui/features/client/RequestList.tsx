@@ -1,6 +1,6 @@
 /** Lists the requests that the user sent by hand with their outcomes, either in the client bar's popover or in the Clients panel. */
 import { predictClientReply } from '../../../session/facts/requestAttempts.ts';
-import { logIndexOfRequest, summarizeRequest } from '../../../session/facts/eventWindow.ts';
+import { logIndexOfRequest, summarizeClientRequest } from '../../../session/facts/eventWindow.ts';
 import { Switch } from '../../components/Field.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
@@ -47,7 +47,7 @@ function RecentRequests({ client }: { client: ClientBarState }) {
     <ol aria-label={words.recent}>
       {newestFirst.map((request) => {
         const index = logIndexOfRequest(request, events);
-        const story = summarizeRequest(request);
+        const story = summarizeClientRequest(request);
         const command = words.asked(request);
         const ahead = predictClientReply(request, state);
         return (

@@ -2,7 +2,7 @@
 
 import { Square } from 'lucide-react';
 import { type KeyboardEvent, useId, useMemo, useRef } from 'react';
-import { attemptsByOperation, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
+import { requestAttemptsByOperation, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
 import type { ClientActor, ClientOperation } from '../../../trace/client.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { reachedByKeyboard } from '../../state/focus.ts';
@@ -78,7 +78,7 @@ function ScrollingLanes({
   const clip = useId();
   const scale = useMemo<TimeScale>(() => ({ now, span, width }), [now, span, width]);
   const bars = lanes.map((lane) => layOutBars(lane, scale, labels));
-  const tries = attemptsByOperation(
+  const tries = requestAttemptsByOperation(
     bars.flatMap((lane) => lane.map(({ operation }) => operation)),
     events,
     until,

@@ -2,7 +2,7 @@
 
 import { UserRoundPlus } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { attemptsByOperation, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
+import { requestAttemptsByOperation, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { stopClients } from '../../state/clusterActions.ts';
@@ -23,7 +23,7 @@ function OperationDetail() {
   const events = useClusterState((state) => state.events);
   const until = useClusterState((state) => state.frame.eventCount);
   const tries = useMemo(
-    () => (operation === undefined ? undefined : attemptsByOperation([operation], events, until).get(operation)),
+    () => (operation === undefined ? undefined : requestAttemptsByOperation([operation], events, until).get(operation)),
     [operation, events, until],
   );
   const section = useRef<HTMLElement>(null);

@@ -3,8 +3,8 @@
 import { SlidersHorizontal, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
-import { compareMetrics, diffSetups, metricsCacheKey, type MetricValue } from '../../../session/facts/comparedMetrics.ts';
-import { differingOptions } from '../../../session/facts/optionTable.ts';
+import { compareMetrics, diffSetups, metricsCacheKey, type ComparisonMetricValue } from '../../../session/facts/comparedMetrics.ts';
+import { differingClusterOptions } from '../../../session/facts/optionTable.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
@@ -53,7 +53,7 @@ function MetricsTable({ second }: { second: ClusterHandle }) {
 }
 
 /** Renders one metric. Terms and leaders get their term's colour. */
-function Cell({ value }: { value: MetricValue }) {
+function Cell({ value }: { value: ComparisonMetricValue }) {
   const words = useOnDemandWords().compare.figures;
   return <td style={'term' in value ? { color: termColors(value.term).ink } : undefined}>{words.value(value)}</td>;
 }
@@ -91,7 +91,7 @@ export function ComparePanel({ second, onChange, exports }: { second: ClusterHan
           <X size={16} />
         </IconButton>
       </header>
-      {differingOptions(a, b).map(({ key, section }) => (
+      {differingClusterOptions(a, b).map(({ key, section }) => (
         <p key={key} className={styles.sentence}>
           {options.table[key].sentence} <PaperSectionTag sections={[section]} />
         </p>

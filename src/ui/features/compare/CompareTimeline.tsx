@@ -3,7 +3,7 @@
 import { useEffect, useRef } from 'react';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { axisOf, cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
+import { timelineAxisOf, cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
@@ -61,7 +61,7 @@ function RowName({ letter, title, top, height, width }: { letter: string; title:
 }
 
 function goTo(page: PageController, at: number): void {
-  if (axisOf(page.first.store.getState()) === 'time') page.seekTime(at);
+  if (timelineAxisOf(page.first.store.getState()) === 'time') page.seekTime(at);
   else page.first.seekEvent(Math.round(at));
 }
 
@@ -79,7 +79,7 @@ function rowsOf(
     return { timeline: timelineOf(of), cursor: cursorAxisPosition(state, clock.now()), end: recordedEndPosition(state) };
   };
   const [a, b] = [facts(first), facts(second)];
-  if (axisOf(first.store.getState()) === 'time') {
+  if (timelineAxisOf(first.store.getState()) === 'time') {
     const start = Math.min(a.timeline.start, b.timeline.start);
     const end = Math.max(a.end, b.end);
     const span = visibleSpan(start, end, a.cursor, windowMs);
@@ -112,7 +112,7 @@ function paint(
   { page, second, box, gutter, view, words }: TimelineCanvasContext,
 ): void {
   const [a, b] = rowsOf(page, second, box, gutter, view.windowMs);
-  const timed = axisOf(page.first.store.getState()) === 'time';
+  const timed = timelineAxisOf(page.first.store.getState()) === 'time';
   ctx.clearRect(0, 0, box.width, box.height);
   if (timed) paintAxis(ctx, palette, a, box.height);
   paintCommands(ctx, palette, a, timed ? b.box.bottom : a.box.bottom, words.timeline.flag);
@@ -142,7 +142,7 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
     const cursor = cursorAxisPosition(state, page.clock.now());
     slider.setAttribute('aria-valuemax', String(Math.ceil(Math.max(recordedEndPosition(state), cursor))));
     slider.setAttribute('aria-valuenow', String(Math.round(cursor)));
-    slider.setAttribute('aria-valuetext', words.ui.place(axisOf(state), cursor));
+    slider.setAttribute('aria-valuetext', words.ui.place(timelineAxisOf(state), cursor));
   };
   const soon = oncePerFrame<null>(frameLoop, 'paint', draw);
   const onWheel = (event: WheelEvent): void => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { LaneSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
+import type { NodeRoleSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { pxToAxis, axisToPx, findLeaderPeriods, rowBoxes, visibleSpan, axisTicks } from './compareLayout.ts';
 
-const leads = (lane: number, term: number, from: number, to: number | null): LaneSegment => ({
+const leads = (lane: number, term: number, from: number, to: number | null): NodeRoleSegment => ({
   lane,
   role: 'leader',
   term,
@@ -11,7 +11,7 @@ const leads = (lane: number, term: number, from: number, to: number | null): Lan
   to,
   old: false,
 });
-const timeline = (...all: LaneSegment[]): Timeline =>
+const timeline = (...all: NodeRoleSegment[]): Timeline =>
   ({ lanes: ['S1', 'S2', 'S3'], segments: [0, 1, 2].map((lane) => all.filter((each) => each.lane === lane)) }) as unknown as Timeline;
 
 describe('the comparison’s timeline', () => {

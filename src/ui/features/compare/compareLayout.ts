@@ -1,6 +1,6 @@
 /** Lays out the timeline of a comparison: the row of each cluster, the visible span, the ticks and the periods of leadership. */
 import type { Term } from '../../../raft/types.ts';
-import type { LaneSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
+import type { NodeRoleSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
 
 /** The visible range of the timeline's axis. */
 export type AxisSpan = readonly [from: number, to: number];
@@ -68,13 +68,13 @@ export function findLeaderPeriods({ segments, lanes }: Timeline, end: number): L
   });
 }
 
-type LeaderSpan = Pick<LaneSegment, 'lane' | 'term' | 'from' | 'to'>;
+type LeaderSpan = Pick<NodeRoleSegment, 'lane' | 'term' | 'from' | 'to'>;
 
 /**
  * Merges a lane's adjacent leader segments of the same term. A freeze, or a partition that blocks commits, splits a segment but
  * doesn't end the leadership.
  */
-function mergeLeaderSegments(segments: readonly LaneSegment[]): LeaderSpan[] {
+function mergeLeaderSegments(segments: readonly NodeRoleSegment[]): LeaderSpan[] {
   const found: LeaderSpan[] = [];
   for (const { lane, role, term, from, to } of segments) {
     if (role !== 'leader') continue;

@@ -5,8 +5,13 @@ import { Copy, Download } from 'lucide-react';
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import { isStaleLeader } from '../../../session/facts/clusterFacts.ts';
-import { type ConsoleLine, type ConsoleLinesByNode, createConsoleReader } from '../../../session/facts/console/consoleLines.ts';
-import { type NodeFileName, buildNodeFile, formatNodeFile, type NodeFile } from '../../../session/facts/console/nodeFiles.ts';
+import { type ConsoleLine, type ConsoleLinesByNode, createConsoleLineBuilder } from '../../../session/facts/console/consoleLines.ts';
+import {
+  type NodeFileName,
+  buildNodeStateFile,
+  formatNodeStateFile,
+  type NodeStateFile,
+} from '../../../session/facts/console/nodeFiles.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
@@ -136,7 +141,7 @@ const NO_LINES = [] as const;
  * new events.
  */
 function useConsoles(): ConsoleLinesByNode {
-  const [reader] = useState(createConsoleReader);
+  const [reader] = useState(createConsoleLineBuilder);
   const events = useClusterState((state) => state.events);
   const frame = useClusterState((state) => state.frame);
   return reader.read(events, frame);
@@ -185,7 +190,7 @@ function FileView({ id, name }: { id: NodeId; name: NodeFileName }) {
   const node = useClusterState(({ frame }) => frame.nodes.find((each) => each.id === id) ?? null);
   const words = useOnDemandWords().console;
   if (node === null) return null;
-  const file = buildNodeFile(node, name);
+  const file = buildNodeStateFile(node, name);
   const hasBothParts = file.volatile.length > 0 && file.durable.length > 0;
   const inMemory = name === '.state_machine' ? words.inMemory : words.notOnDisk;
   const count = file.durable.length + (file.volatile.length > 0 ? 1 : 0) + file.volatile.length;
@@ -210,7 +215,7 @@ function FileView({ id, name }: { id: NodeId; name: NodeFileName }) {
   );
 }
 
-function FileLine({ file, index, divider }: { file: NodeFile; index: number; divider: string }) {
+function FileLine({ file, index, divider }: { file: NodeStateFile; index: number; divider: string }) {
   const onDisk = file.durable[index];
   if (onDisk !== undefined) return <div className={styles.line}>{onDisk}</div>;
   if (index === file.durable.length) return file.name === '.state_machine' ? null : <div className={styles.divider}>{divider}</div>;
@@ -222,11 +227,11 @@ function FileLine({ file, index, divider }: { file: NodeFile; index: number; div
   );
 }
 
-function FileActions({ file }: { file: NodeFile }) {
+function FileActions({ file }: { file: NodeStateFile }) {
   const page = usePage();
   const { ui } = useWords();
   const words = useOnDemandWords().console;
-  const text = formatNodeFile(file, words.notOnDisk);
+  const text = formatNodeStateFile(file, words.notOnDisk);
   const copy = async (): Promise<void> => {
     try {
       await copyToClipboard(text);

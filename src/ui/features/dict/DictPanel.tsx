@@ -6,11 +6,11 @@ import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import {
-  dictValueStatus,
-  type DictValueStatus,
-  summarizeDictTable,
-  buildDictTable,
-  type DictTable,
+  keyValueFreshness,
+  type KeyValueFreshness,
+  summarizeKeyValueAgreement,
+  buildKeyValueTable,
+  type KeyValueTable,
   formatDictValue,
 } from '../../../session/facts/dictTable.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -40,7 +40,7 @@ export function DictPanel() {
   const shared = mobile || table.columns.length > 5;
   const restored = useClusterState(restoredSnapshotIndexes, 'shallow');
   const calm = useIsCalmPage();
-  const summary = summarizeDictTable(table);
+  const summary = summarizeKeyValueAgreement(table);
   return (
     <section className={styles.panel} aria-labelledby="dict-title">
       <header className={styles.header}>
@@ -82,7 +82,7 @@ function VirtualRows({
   gate,
   scroller,
 }: {
-  table: DictTable;
+  table: KeyValueTable;
   shared: boolean;
   gate: AnimationGate;
   scroller: RefObject<HTMLDivElement | null>;
@@ -105,7 +105,7 @@ function VirtualRows({
   );
 }
 
-function HeaderRow({ table, shared }: { table: DictTable; shared: boolean }) {
+function HeaderRow({ table, shared }: { table: KeyValueTable; shared: boolean }) {
   const words = useAllWords().dict;
   const calm = useIsCalmPage();
   return (
@@ -136,7 +136,7 @@ function pendingWriteKey({ requests, hidesConclusions }: Frame): string | null {
 }
 
 /** Renders a note under each column: how far the node is behind, whether its data was just restored from a snapshot, or why it is empty. */
-function FooterRow({ table, shared, restored }: { table: DictTable; shared: boolean; restored: readonly (LogIndex | null)[] }) {
+function FooterRow({ table, shared, restored }: { table: KeyValueTable; shared: boolean; restored: readonly (LogIndex | null)[] }) {
   const words = useAllWords().dict;
   const pendingKey = useClusterState(({ frame }) => pendingWriteKey(frame));
   const footers = table.columns.map((column, i) => words.foot(column, restored[i] ?? null));
@@ -159,10 +159,10 @@ function FooterRow({ table, shared, restored }: { table: DictTable; shared: bool
 }
 
 /** Returns the table of all dicts. The object stays the same until a node's dict, lastApplied or status changes. */
-function useDictTable({ nodes, hidesConclusions = false }: Frame): DictTable {
-  const last = useRef<{ nodes: readonly NodeFrame[]; table: DictTable } | null>(null);
+function useDictTable({ nodes, hidesConclusions = false }: Frame): KeyValueTable {
+  const last = useRef<{ nodes: readonly NodeFrame[]; table: KeyValueTable } | null>(null);
   if (last.current?.table.hidesConclusions !== hidesConclusions || !sameDicts(last.current.nodes, nodes)) {
-    last.current = { nodes, table: buildDictTable(nodes, last.current?.table ?? null, hidesConclusions) };
+    last.current = { nodes, table: buildKeyValueTable(nodes, last.current?.table ?? null, hidesConclusions) };
   }
   return last.current.table;
 }
@@ -185,16 +185,16 @@ interface DictCellValue {
   readonly node: NodeId;
   readonly down: boolean;
   readonly value: string;
-  readonly mark: DictValueStatus;
+  readonly mark: KeyValueFreshness;
 }
 
 /** Returns the cells of one key's row, one per node. */
-function dictCells(table: DictTable, key: string): DictCellValue[] {
+function dictCells(table: KeyValueTable, key: string): DictCellValue[] {
   return table.columns.map((column) => ({
     node: column.node,
     down: column.down,
     value: column.down ? '' : formatDictValue(column.dict.get(key)),
-    mark: dictValueStatus(table, column, key),
+    mark: keyValueFreshness(table, column, key),
   }));
 }
 

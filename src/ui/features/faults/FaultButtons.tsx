@@ -3,7 +3,7 @@
 
 import { Gauge, Split, Zap } from 'lucide-react';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
-import { partitionShapes, planPartition } from '../../../session/facts/partitionShapes.ts';
+import { partitionPresets, planPartition } from '../../../session/facts/partitionShapes.ts';
 import { crashLeader } from '../../../session/page/faultActions.ts';
 import { Button } from '../../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
@@ -113,7 +113,7 @@ function usePartitionEntries(): readonly MenuEntry[] {
   const cluster = useCluster();
   const words = useWords().faults.partition;
   const frame = useClusterState((state) => state.frame);
-  const shapes = partitionShapes.map((shape) => {
+  const shapes = partitionPresets.map((shape) => {
     const plan = planPartition(frame, shape);
     return typeof plan === 'string'
       ? { shape, sides: '', reason: plan, commands: [] }

@@ -4,7 +4,7 @@ import {
   type PartitionAssignment,
   partitionFromCuts,
   listPartitionGroups,
-  countGroupVoters,
+  countPartitionGroupVoters,
   isolateNode,
   partitionAroundLeader,
 } from '../../../session/facts/partitionGroups.ts';
@@ -106,7 +106,7 @@ export function PartitionDialog({ onClose }: { onClose: () => void }) {
             <span className={styles.members}>{members.join(' ')}</span>
             {!asked && (
               <span className={styles.role}>
-                {words.verdict(countGroupVoters(members, voters, enough === undefined ? {} : { enough }))}
+                {words.verdict(countPartitionGroupVoters(members, voters, enough === undefined ? {} : { enough }))}
               </span>
             )}
           </li>

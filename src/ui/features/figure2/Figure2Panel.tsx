@@ -15,7 +15,7 @@ import {
   rulesWithExampleRun,
 } from '../../../session/facts/ruleFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
-import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
+import { timelineAxisOf } from '../../../session/facts/timeline/timelineData.ts';
 import { LatestOnlyQueue } from '../../../session/page/channel/latestOnlyQueue.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
@@ -70,7 +70,7 @@ function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firin
   const words = useOnDemandWords().figure2;
   const { ruled } = useAllWords();
   const events = useClusterState((state) => state.events);
-  const timed = useClusterState((state) => axisOf(state) === 'time');
+  const timed = useClusterState((state) => timelineAxisOf(state) === 'time');
   const eventCount = useClusterState(({ frame }) => frame.eventCount);
   const event = eventAt(events, id);
   const result = event === null ? null : ruled(event, rule);
@@ -240,7 +240,7 @@ const RuleRow = memo(function RuleRow({ rule, lit, chosen }: RuleRowProps) {
     const firing = firings[rule];
     if (firing === undefined) return null;
     if (firing.event === eventCount && firing.time === time) return words.now;
-    return axisOf(state) === 'time' ? formatMsAsSeconds(firing.time) : `#${firing.event}`;
+    return timelineAxisOf(state) === 'time' ? formatMsAsSeconds(firing.time) : `#${firing.event}`;
   });
   return (
     <li>

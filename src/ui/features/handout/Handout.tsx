@@ -2,7 +2,7 @@
 import { useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
 import type { Term } from '../../../raft/types.ts';
-import { termColorsAt, printedLogsAt, type PrintedLog } from '../../../session/facts/handout.ts';
+import { termColorsAt, handoutLogsAt, type HandoutNodeLog } from '../../../session/facts/handout.ts';
 import { isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { termColorVars } from '../../components/termColors.ts';
@@ -44,7 +44,7 @@ function HandoutSheet() {
       </header>
       <div className={styles.pictures}>
         {pictures.map(({ event, letter, name, text }) => {
-          const logs = printedLogsAt(state, event);
+          const logs = handoutLogsAt(state, event);
           return (
             <section key={`${letter} ${event}`}>
               {logs !== null && <Logs logs={logs} coloured={termColorsAt(state, event)} />}
@@ -104,7 +104,7 @@ function useLightTheme(): void {
   }, []);
 }
 
-function Logs({ logs, coloured }: { logs: readonly PrintedLog[]; coloured: readonly Term[] }) {
+function Logs({ logs, coloured }: { logs: readonly HandoutNodeLog[]; coloured: readonly Term[] }) {
   const { handout: words } = useAllWords();
   return (
     <table className={styles.logs}>

@@ -5,11 +5,11 @@ import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { entryAt, entryStatus, isLinkCut } from '../../../session/facts/clusterFacts.ts';
+import { logEntryAt, entryCommitStatus, isLinkCut } from '../../../session/facts/clusterFacts.ts';
 import { eventAt, findEventBackward } from '../../../session/facts/eventWindow.ts';
 import { predictClientReply, requestsWaitingForEntry } from '../../../session/facts/requestAttempts.ts';
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
-import { locateEntry, explainEntry } from '../../../session/facts/why/whyEntry.ts';
+import { locateEntryOnNodes, explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { significanceOf } from '../../../trace/stepUnit.ts';
 import type { EventId } from '../../../trace/ids.ts';
@@ -37,11 +37,11 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
   const waiting = useMemo(() => requestsWaitingForEntry(id, index, { events, frame }), [id, index, events, frame]);
   const kicker = labels.kicker(index, id);
   if (node === null || why === null) return <MissingSelection kicker={kicker} {...labels.gone(index, id)} />;
-  const entry = entryAt(node, index);
+  const entry = logEntryAt(node, index);
   const title = entry === null ? labels.inSnapshot(index) : labels.title(words.command(entry.command), entry.term);
   return (
     <>
-      <InspectorHeader kicker={`${kicker}, ${labels.fates[entryStatus(frame, node, index)]}`} title={title} />
+      <InspectorHeader kicker={`${kicker}, ${labels.fates[entryCommitStatus(frame, node, index)]}`} title={title} />
       <div className={styles.block}>
         <ExplanationView why={why} />
         {waiting.map((request) => {
@@ -60,7 +60,7 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
           <FactTable
             title={labels.index(index)}
             columns={[labels.there, labels.term]}
-            rows={locateEntry(frame, node, index).map((place) => ({
+            rows={locateEntryOnNodes(frame, node, index).map((place) => ({
               label: place.node,
               values: [
                 labels.holds[place.holds],

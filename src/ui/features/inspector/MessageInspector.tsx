@@ -1,7 +1,7 @@
 /** The inspector's view of a message, with buttons to drop, delay, duplicate, deliver or hold it. */
 import { useMemo } from 'react';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { messageStatus, findEnvelope, type MessageStatus } from '../../../session/facts/messageStatus.ts';
+import { messageDeliveryStatus, findEnvelope, type MessageDeliveryStatus } from '../../../session/facts/messageStatus.ts';
 import { dryRunInputsForMessage, explainMessage } from '../../../session/facts/why/whyMessage.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId } from '../../../trace/ids.ts';
@@ -22,7 +22,7 @@ export function MessageInspector({ id }: { id: MessageId }) {
   const events = useClusterState((state) => state.events);
   const found = useMemo(() => {
     const envelope = findEnvelope(frame, events, id);
-    return envelope === null ? null : { envelope, fate: messageStatus(frame, events, envelope) };
+    return envelope === null ? null : { envelope, fate: messageDeliveryStatus(frame, events, envelope) };
   }, [frame, events, id]);
   const hypothetical = useMemo(() => {
     const what = found === null ? [] : dryRunInputsForMessage(events, found.envelope, found.fate);
@@ -71,7 +71,7 @@ export function MessageInspector({ id }: { id: MessageId }) {
 }
 
 /** Warns that the node state shown is newer than the message's delivery or loss, and links to that earlier moment. */
-function NewerStateNotice({ frame, envelope, fate }: { frame: Frame; envelope: Envelope; fate: MessageStatus }) {
+function NewerStateNotice({ frame, envelope, fate }: { frame: Frame; envelope: Envelope; fate: MessageDeliveryStatus }) {
   const { message: labels } = useAllWords().inspector;
   const cluster = useCluster();
   const decided =
@@ -95,7 +95,7 @@ function SenderAndReceiver({ frame, envelope }: { frame: Frame; envelope: Envelo
   return <PairTables frame={frame} left={sender} right={receiver} />;
 }
 
-function DeliveryStatus({ envelope, fate }: { envelope: Envelope; fate: MessageStatus }) {
+function DeliveryStatus({ envelope, fate }: { envelope: Envelope; fate: MessageDeliveryStatus }) {
   const { message: labels } = useAllWords().inspector;
   const { from, to } = envelope.message;
   const route = labels.way(from, to, envelope.copyOf !== null);

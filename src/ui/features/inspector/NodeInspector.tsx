@@ -5,9 +5,9 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
-import { isFreePlay } from '../../../session/facts/story/storyMoments.ts';
+import { isFreePlayRun } from '../../../session/facts/story/storyMoments.ts';
 import { messagesInFlightTo, availableWhatIfSteps, toHypotheticalInput, explainWhatIf } from '../../../session/facts/why/whatIf.ts';
-import { questionKeyOf, explainNode } from '../../../session/facts/why/whyNode.ts';
+import { whyQuestionKeyOf, explainNode } from '../../../session/facts/why/whyNode.ts';
 import type { WhatIfStep, Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId } from '../../../trace/ids.ts';
@@ -125,7 +125,7 @@ export function NodeInspector({ id }: { id: NodeId }) {
   const wanted = useUiState(({ chosenQuestion }) => (chosenQuestion?.about === selection ? chosenQuestion.question : null));
   const want = (question: string) => selectAndAskWhy(cluster, { kind: 'node', node: id }, question);
   if (node === null || whys === null) return <MissingSelection kicker={labels.kicker} title={id} text={labels.gone} />;
-  const why = whys.find((each) => questionKeyOf(each) === wanted) ?? whys[0];
+  const why = whys.find((each) => whyQuestionKeyOf(each) === wanted) ?? whys[0];
   return (
     <>
       <InspectorHeader
@@ -192,8 +192,8 @@ function OtherQuestions({ whys, onAsk }: { whys: readonly Explanation[]; onAsk: 
   return (
     <ul className={inspectorStyles.questions} aria-label={others}>
       {whys.map((why) => (
-        <li key={questionKeyOf(why)}>
-          <button type="button" className={inspectorStyles.link} onClick={() => onAsk(questionKeyOf(why))}>
+        <li key={whyQuestionKeyOf(why)}>
+          <button type="button" className={inspectorStyles.link} onClick={() => onAsk(whyQuestionKeyOf(why))}>
             <RichTextView text={question(why)} noLinks />
           </button>
         </li>
@@ -231,7 +231,7 @@ function NodeActions({ node }: { node: NodeFrame }) {
   const { node: words } = useAllWords().inspector;
   const { more } = useAllWords().yourTurn;
   // Collapse the rarer actions only in free play, because a lesson may ask the user for any of them.
-  const free = useClusterState(isFreePlay);
+  const free = useClusterState(isFreePlayRun);
   const folds = useIsCalmPage() && free;
   const [open, setOpen] = useState(false);
   const cluster = useCluster();

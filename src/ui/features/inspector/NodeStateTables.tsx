@@ -4,8 +4,8 @@
 import type { ReactNode } from 'react';
 import { allVoters } from '../../../raft/quorum.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
-import { votesNeeded } from '../../../session/facts/clusterFacts.ts';
-import { nodeConfig, voterSetsOf, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
+import { votesForMajority } from '../../../session/facts/clusterFacts.ts';
+import { membershipSeenByNode, voterSetsOf, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
@@ -184,7 +184,7 @@ function VotesTable({ node }: { node: NodeFrame }) {
   return (
     <FactTable
       title={node.role === 'candidate' ? words.candidate : words.preCandidate}
-      columns={[words.needs(votesNeeded(node.config))]}
+      columns={[words.needs(votesForMajority(node.config))]}
       rows={allVoters(node.config).map((id) => ({ label: words.voteOf(id), values: [words.vote(node.votes[id])] }))}
     />
   );
@@ -236,7 +236,7 @@ function SessionsTable({ node: { sessions } }: { node: NodeFrame }) {
 function ConfigTable({ node }: { node: NodeFrame }) {
   const { config: words } = useAllWords().inspector;
   const { members } = useOnDemandWords();
-  const { config, index, committed } = nodeConfig(node);
+  const { config, index, committed } = membershipSeenByNode(node);
   return (
     <FactTable
       title={words.title}

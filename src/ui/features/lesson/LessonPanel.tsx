@@ -4,7 +4,7 @@ import { ChevronLeft, ChevronRight, Presentation, RotateCcw } from 'lucide-react
 import { type KeyboardEvent, useEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { TaskLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { pointerToSelection } from '../../../session/facts/story/storyPointer.ts';
+import { storyPointerToSelection } from '../../../session/facts/story/storyPointer.ts';
 import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
@@ -249,7 +249,7 @@ function PracticeStep({ view: { lesson, at }, step }: { view: LessonView; step: 
   const ask = (kind: LessonHelpLevel): void => {
     if (kind === 'solve') void playStepSolution(page, lesson, at);
     else updateLessonAttempt(lesson.id, at, { help: [...help.filter((each) => each !== kind), kind] });
-    if (kind === 'show' && step.show.look !== null) page.first.select(pointerToSelection(step.show.look));
+    if (kind === 'show' && step.show.look !== null) page.first.select(storyPointerToSelection(step.show.look));
   };
   return (
     <>

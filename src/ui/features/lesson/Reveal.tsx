@@ -4,7 +4,7 @@
 import { type CSSProperties, useId, useMemo } from 'react';
 import { createPortal } from 'react-dom';
 import type { PredictionLessonStep, RevealAnswerLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
+import { eventAxisPosition } from '../../../session/facts/timeline/timelineData.ts';
 import {
   type RevealedRule,
   evaluateRevealedRules,
@@ -67,7 +67,7 @@ function RuleMarkers({ rules }: { rules: readonly RevealedRule[] }) {
             className={styles.momentsMoment}
             style={
               {
-                '--at': axisPositionOf(axis, { id: moment.event, time: moment.time }),
+                '--at': eventAxisPosition(axis, { id: moment.event, time: moment.time }),
                 '--aside': before * (size + 1),
                 top: y,
                 width: size,

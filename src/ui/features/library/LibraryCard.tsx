@@ -4,7 +4,7 @@ import { Check, CircleAlert } from 'lucide-react';
 import { type CSSProperties, memo } from 'react';
 import { sketches } from 'virtual:sketches';
 import { colorTermsInOrder } from '../../../session/facts/termColorSlots.ts';
-import { type ThumbnailPath, thumbnailSize } from '../../../session/facts/thumbnail.ts';
+import { type ThumbnailSvgPath, thumbnailSize } from '../../../session/facts/thumbnail.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { termColors } from '../../components/termColors.ts';
@@ -27,7 +27,7 @@ export function DifficultyLevel({ level }: { level: StoryLevel }) {
 }
 
 interface TimelineThumbnailProps {
-  readonly paths: readonly ThumbnailPath[];
+  readonly paths: readonly ThumbnailSvgPath[];
   readonly small?: boolean;
   /** The cursor's position as a fraction of the width. Null draws no cursor, as for a run that hasn't been opened. */
   readonly playhead?: number | null;

@@ -18,8 +18,8 @@ import {
 } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { committedIndex, highestTerm, lastLogIndex, currentLeader } from '../../../session/facts/clusterFacts.ts';
-import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
+import { highestCommittedIndex, highestTerm, lastLogIndex, currentLeader } from '../../../session/facts/clusterFacts.ts';
+import type { ReplicaCountingMode } from '../../../session/facts/entryCopies.ts';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useAnimationGate } from '../../state/motion.ts';
@@ -60,7 +60,7 @@ export function LogMatrix({
 }: {
   frame: Frame;
   sizes: MatrixSizes;
-  view: CopyCountSource;
+  view: ReplicaCountingMode;
   plain?: boolean;
 }) {
   const words = useAllWords().logs;
@@ -341,7 +341,7 @@ function stepOf(key: string, page: number): { rows: number; columns: number } | 
  */
 function initialCell(frame: Frame): CellPosition | null {
   const leader = currentLeader(frame);
-  const index = Math.max(1, committedIndex(frame));
+  const index = Math.max(1, highestCommittedIndex(frame));
   for (const node of leader === null ? frame.nodes : [leader, ...frame.nodes]) {
     const place = nearestCell(node, index);
     if (place !== null) return place;

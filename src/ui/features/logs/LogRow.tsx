@@ -3,7 +3,7 @@
 import { memo, useState } from 'react';
 import type { Entry, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
-import { type LogCellStatus, entryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
+import { type LogCellStatus, logEntryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
 import { Animated, type StyleAnimation } from '../../components/Animated.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
@@ -150,7 +150,7 @@ export const LogCells = memo(function LogCells(props: LogCellsProps) {
   const brokenAt = new Set(broken.split(','));
   const cells = [];
   for (let index = first; index <= last; index += 1) {
-    const entry = entryAt(node, index);
+    const entry = logEntryAt(node, index);
     const fate = decodeCellStatus(statuses, index - first);
     if (entry === null || fate === null) continue;
     cells.push(

@@ -4,7 +4,7 @@
 import { useLayoutEffect } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { committedIndex, entryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
+import { highestCommittedIndex, logEntryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
 import { keepMomentsThatOccurred, type RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
 import type { GoalPreview } from '../../../session/lessons/practice.ts';
 import { termColorVars } from '../../components/termColors.ts';
@@ -74,7 +74,7 @@ function GoalCommitLine({ index, matrix: { frame, axis, sizes, height } }: { ind
   const { goal: words } = useLessonWords();
   const x = xAfterColumn(axis, sizes, index);
   // Extend the label back to the real commit line, to cover that line's own caption.
-  const covered = x - xAfterColumn(axis, sizes, committedIndex(frame)) - 4;
+  const covered = x - xAfterColumn(axis, sizes, highestCommittedIndex(frame)) - 4;
   return (
     <div data-testid="goal" className={styles.line} style={{ left: x, height }}>
       <span style={{ left: -covered, paddingLeft: covered + 7 }}>{words.committed}</span>
@@ -101,7 +101,7 @@ function GoalEntry({
     height: sizes.cellHeight,
   };
   return (
-    <div data-testid="goal" data-over={entryAt(node, index) !== null || undefined} className={styles.cell} style={at}>
+    <div data-testid="goal" data-over={logEntryAt(node, index) !== null || undefined} className={styles.cell} style={at}>
       {term !== null && <span>{cellTerm(term)}</span>}
       <span>{words.entry}</span>
     </div>

@@ -1,9 +1,9 @@
 /** The Logs panel: the log matrix with its header, sized to the available space. */
 import { useMemo, useRef, useState, type ReactNode } from 'react';
-import { clusterConfig, voterSetsOf } from '../../../session/facts/members/memberFacts.ts';
+import { displayedClusterMembership, voterSetsOf } from '../../../session/facts/members/memberFacts.ts';
 import { tolerableNodeFailures } from '../../../session/facts/faultTolerance.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
-import type { CopyCountSource } from '../../../session/facts/entryCopies.ts';
+import type { ReplicaCountingMode } from '../../../session/facts/entryCopies.ts';
 import { GlossaryWord } from '../../components/GlossaryText.tsx';
 import { useLayoutName, useMediaQuery } from '../../state/layoutStore.ts';
 import { logColumnsOf, chooseCellWidth, matrixSizesFor } from './geometry.ts';
@@ -26,7 +26,7 @@ const FULL_HEADER_PX = 490;
 export function LogsPanel() {
   const words = useAllWords().logs;
   const frame = useFrameIgnoringTimers();
-  const [chosen, setChosen] = useState<CopyCountSource>('leader');
+  const [chosen, setChosen] = useState<ReplicaCountingMode>('leader');
   const layout = useLayoutName();
   const mobile = layout === 'mobile';
   const tall = useMediaQuery('(min-height: 960px)');
@@ -67,7 +67,7 @@ export function LogsPanel() {
           </div>
           {frame.hidesConclusions !== true && (
             <span className={styles.majority}>
-              <GlossaryWord entry="majority">{words.majority(voterSetsOf(clusterConfig(frame).config, frame))}</GlossaryWord>
+              <GlossaryWord entry="majority">{words.majority(voterSetsOf(displayedClusterMembership(frame).config, frame))}</GlossaryWord>
               {spare !== null && (
                 <span className={styles.spare} title={words.spareTitle(spare)}>
                   {words.spare(spare)}

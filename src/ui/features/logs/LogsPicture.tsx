@@ -3,7 +3,7 @@
 import { type CSSProperties, useMemo } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { committedIndex, highestTerm } from '../../../session/facts/clusterFacts.ts';
+import { highestCommittedIndex, highestTerm } from '../../../session/facts/clusterFacts.ts';
 import type { CommitBlocker } from '../../../session/facts/entryCopies.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { AnimationGate } from '../../state/motion.ts';
@@ -128,7 +128,7 @@ export function layOutLogsPicture(
     buildMatrixModel(frame, sizes, formatCommitBlocker, 'leader', { base, last, hasSnapshot: all.hasSnapshot && base === all.base });
   const fits = (model: MatrixModel): boolean => sizes.rowHeaderWidth + model.width <= width;
   // The latest start that still includes the last committed entry.
-  const latest = Math.max(all.base, committedIndex(frame) - 1);
+  const latest = Math.max(all.base, highestCommittedIndex(frame) - 1);
   let base = Math.min(latest, Math.max(all.base, all.last - maxColumns));
   while (base < latest && !fits(modelOf(base, all.last))) base += 1;
   let last = Math.min(all.last, base + maxColumns);

@@ -3,8 +3,8 @@
 import { memo } from 'react';
 import type { LogIndex, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { committedIndex, entryAt, lastLogIndex, votesNeeded } from '../../../session/facts/clusterFacts.ts';
-import { type CopyCountSource, votersOf } from '../../../session/facts/entryCopies.ts';
+import { highestCommittedIndex, logEntryAt, lastLogIndex, votesForMajority } from '../../../session/facts/clusterFacts.ts';
+import { type ReplicaCountingMode, votersOf } from '../../../session/facts/entryCopies.ts';
 import type { DoomedEntryBlock } from '../../../session/facts/logFacts.ts';
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
@@ -112,7 +112,7 @@ export function MatrixOverlay({
           <DoomedEntriesNote
             key={`${run.fromRow} ${run.from}`}
             run={run}
-            term={node === undefined ? 0 : (entryAt(node, run.from)?.term ?? 0)}
+            term={node === undefined ? 0 : (logEntryAt(node, run.from)?.term ?? 0)}
             x={doomedBracketX(model.axis, sizes, run)}
             top={rowTop(run.fromRow)}
             height={rowTop(run.toRow) - rowTop(run.fromRow) + sizes.cellHeight}
@@ -185,7 +185,7 @@ export function ColumnHeaders({
   plain = false,
 }: {
   frame: Frame;
-  view: CopyCountSource;
+  view: ReplicaCountingMode;
   leader: NodeFrame | null;
   axis: LogColumns;
   sizes: MatrixSizes;
@@ -194,7 +194,7 @@ export function ColumnHeaders({
   plain?: boolean;
 }) {
   const words = useAllWords().logs;
-  const commit = committedIndex(frame);
+  const commit = highestCommittedIndex(frame);
   const known = view === 'leader' ? leader : null;
   const heads = [];
   for (let index = first; index <= last; index += 1) {
@@ -234,6 +234,6 @@ function copiesOf(frame: Frame, index: LogIndex, copies: string, known: NodeFram
     knower: known?.id ?? null,
     holders,
     voters: voters.length,
-    needed: config === undefined || frame.hidesConclusions === true ? null : votesNeeded(config, frame),
+    needed: config === undefined || frame.hidesConclusions === true ? null : votesForMajority(config, frame),
   };
 }

@@ -5,7 +5,7 @@ import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { isStaleLeader, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
-import { clusterConfig, type MembershipStatus, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
+import { displayedClusterMembership, type MembershipStatus, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import { GlossaryWord } from '../../components/GlossaryText.tsx';
 import { NodeName, RoleIcon } from '../../components/InlineMarks.tsx';
 import { termColorVars } from '../../components/termColors.ts';
@@ -174,7 +174,7 @@ export function MatrixRow({
         <RowHeader
           node={node}
           oldLeader={isStaleLeader(node, frame)}
-          membership={membershipStatus(clusterConfig(frame).config, node.id)}
+          membership={membershipStatus(displayedClusterMembership(frame).config, node.id)}
           selected={selection?.kind === 'node' && selection.node === node.id}
           onSelect={select}
         />

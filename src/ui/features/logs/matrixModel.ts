@@ -5,16 +5,16 @@ import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import {
-  nodesAssumingCommit,
+  nodesAtHighestCommit,
   type LogCellStatus,
-  committedIndex,
-  entryAt,
-  entryStatus,
+  highestCommittedIndex,
+  logEntryAt,
+  entryCommitStatus,
   lastLogIndex,
   currentLeader,
   termAt,
 } from '../../../session/facts/clusterFacts.ts';
-import { findCommitBlocker, type CommitBlocker, votersHoldingEntry, type CopyCountSource } from '../../../session/facts/entryCopies.ts';
+import { findCommitBlocker, type CommitBlocker, votersHoldingEntry, type ReplicaCountingMode } from '../../../session/facts/entryCopies.ts';
 import { type DoomedEntryBlock, findDoomedEntryBlocks } from '../../../session/facts/logFacts.ts';
 import { logColumnsOf, columnX, xAfterColumn, type LogColumns, type MatrixSizes } from './geometry.ts';
 
@@ -46,10 +46,10 @@ export function buildMatrixModel(
   frame: Frame,
   sizes: MatrixSizes,
   formatCommitBlocker: (need: CommitBlocker) => string,
-  view: CopyCountSource,
+  view: ReplicaCountingMode,
   axis: LogColumns = logColumnsOf(frame.nodes),
 ): MatrixModel {
-  const commit = committedIndex(frame);
+  const commit = highestCommittedIndex(frame);
   const line = xAfterColumn(axis, sizes, commit);
   const need = formatCommitBlocker(findCommitBlocker(frame, view));
   const runs = findDoomedEntryBlocks(frame).flatMap((run) =>
@@ -65,7 +65,7 @@ export function buildMatrixModel(
     commit,
     commitLineX: line,
     commitCaption: need,
-    believers: nodesAssumingCommit(frame),
+    believers: nodesAtHighestCommit(frame),
     leader: currentLeader(frame),
     doomedBlocks: runs,
     width: Math.ceil(Math.max(...ends)),
@@ -78,8 +78,8 @@ export function doomedBracketX(axis: LogColumns, sizes: MatrixSizes, run: Doomed
 }
 
 /** Returns one character per voter: `1` if it has the entry at `index`, else `0`. Returns an empty string if no node has an entry there. */
-export function encodeCopies(frame: Frame, index: LogIndex, view: CopyCountSource): string {
-  const some = index <= committedIndex(frame) || frame.nodes.some((node) => entryAt(node, index) !== null);
+export function encodeCopies(frame: Frame, index: LogIndex, view: ReplicaCountingMode): string {
+  const some = index <= highestCommittedIndex(frame) || frame.nodes.some((node) => logEntryAt(node, index) !== null);
   if (!some) return '';
   return votersHoldingEntry(frame, index, view)
     .map((copy) => (copy ? '1' : '0'))
@@ -144,7 +144,7 @@ export function decodeCellStatus(statuses: string, at: number): LogCellStatus | 
 }
 
 function cellStatus(frame: Frame, node: NodeFrame, index: LogIndex): LogCellStatus {
-  const status = entryStatus(frame, node, index);
+  const status = entryCommitStatus(frame, node, index);
   return status === 'committed' && index > node.durableIndex ? 'committedHere' : status;
 }
 
@@ -194,7 +194,7 @@ export function visibleLegendItems(frame: Frame, rows: readonly string[], leader
 
 /** Returns whether any node has a no-op entry between indexes `first` and `last`. */
 export function showsNoOp({ nodes }: Frame, first: LogIndex, last: LogIndex): boolean {
-  for (let index = first; index <= last; index += 1) if (nodes.some((node) => entryAt(node, index)?.command === null)) return true;
+  for (let index = first; index <= last; index += 1) if (nodes.some((node) => logEntryAt(node, index)?.command === null)) return true;
   return false;
 }
 

@@ -4,7 +4,7 @@ import type { RaftOptions } from '../../../raft/types.ts';
 import type { ClientRequestRefusal } from '../../../session/contract/refusalReason.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import {
-  clusterConfig,
+  displayedClusterMembership,
   membershipStatus,
   type MemberRole,
   type MemberRoles,
@@ -12,7 +12,7 @@ import {
   targetMembersOf,
 } from '../../../session/facts/members/memberFacts.ts';
 import { symmetricDifference, type ConfigChangePlan, planConfigChange } from '../../../session/facts/members/configChangePlan.ts';
-import { describeRequestRefusal } from '../../../session/facts/members/requestRefusal.ts';
+import { describeClientRequestRefusal } from '../../../session/facts/members/requestRefusal.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
@@ -38,7 +38,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
   const membership = useClusterState((state) => state.setup.cluster.options.membership);
   const starting = useUiState((state) => state.startingNode);
   const leader = currentLeader(frame);
-  const activeConfig = clusterConfig(frame);
+  const activeConfig = displayedClusterMembership(frame);
   const nodes = frame.nodes.map((node) => node.id);
   const now = memberRolesOf(nodes, activeConfig.config);
   // Store only the user's choices. All other nodes follow the current configuration, even if it changes while the dialog is open.
@@ -61,7 +61,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
     if (answer?.status !== 'refused') return;
     // An immediate refusal is shown in the dialog. A later one, such as for a node that never caught up, becomes a notice,
     // because the dialog has closed.
-    const refusal = describeRequestRefusal(answer, cluster.store.getState().events);
+    const refusal = describeClientRequestRefusal(answer, cluster.store.getState().events);
     setRefused(refusal);
     if (answer.resolvedAt !== answer.submittedAt) page.notify('info', { kind: 'requestRefused', ...refusal });
   };

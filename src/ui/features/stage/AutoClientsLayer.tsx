@@ -2,7 +2,7 @@
 
 import { memo, useRef } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { type ClientView, buildClientViews } from '../../../session/facts/clientFacts.ts';
+import { type AutoClientDisplayData, buildAutoClientDisplays } from '../../../session/facts/clientFacts.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
@@ -20,7 +20,7 @@ import { truncateText } from './requestLabels.ts';
 import styles from './AutoClientsLayer.module.css';
 
 export interface AutoClientMarkProps {
-  readonly view: ClientView;
+  readonly view: AutoClientDisplayData;
   readonly place: AutoClientPlacement;
   /** The node that the client is sending its request to, or null if there is none. */
   readonly node: PlacedNode | null;
@@ -166,7 +166,7 @@ export function AutoClientsLayer({
   reducedMotion: boolean;
 }) {
   const events = useClusterState((state) => state.events);
-  const views = buildClientViews(frame, events);
+  const views = buildAutoClientDisplays(frame, events);
   return views.map((view, i) => {
     const place = places[i];
     if (place === undefined) return null;

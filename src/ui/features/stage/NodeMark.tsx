@@ -4,7 +4,7 @@ import { memo, useRef } from 'react';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { findNode } from '../../../session/facts/clusterFacts.ts';
 import type { MembershipStatus } from '../../../session/facts/members/memberFacts.ts';
-import { type NodeView, timerArcFraction } from '../../../session/facts/stageFacts.ts';
+import { type NodeDisplayData, electionTimerArcFraction } from '../../../session/facts/stageFacts.ts';
 import { NodeShape } from '../../components/StageShapes.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
@@ -19,7 +19,7 @@ import { fineHatchFill, hatchFill } from './HatchPatterns.tsx';
 import styles from './NodeMark.module.css';
 
 /** Draws a node's shape, plus what is known only in a simulated run: its election timer and whether it is frozen. */
-function NodeDisc({ view, radius }: { view: NodeView; radius: number }) {
+function NodeDisc({ view, radius }: { view: NodeDisplayData; radius: number }) {
   const { form, term, paused } = view;
   const computer = useIsCalmPage() && term === 0 && !paused;
   const hatched = form === 'oldLeader';
@@ -74,14 +74,14 @@ function RestartBadge({ radius }: { radius: number }) {
  * Draws the remaining election timeout as an arc that shrinks towards 12 o'clock. A full circle is the longest timeout that any
  * node can have.
  */
-function TimerArc({ radius, timer }: { radius: number; timer: NonNullable<NodeView['timer']> }) {
+function TimerArc({ radius, timer }: { radius: number; timer: NonNullable<NodeDisplayData['timer']> }) {
   const circleMs = useClusterState(({ setup, frame }) =>
     Math.max(setup.cluster.options.electionTimeoutMs[1], ...frame.nodes.map((node) => node.electionTimeoutMs)),
   );
   const arc = useRef<SVGCircleElement>(null);
   const circumference = 2 * Math.PI * radius;
   useClockAnimation((now) => {
-    arc.current?.setAttribute('stroke-dasharray', `${(timerArcFraction(timer, now, circleMs) * circumference).toFixed(1)} 999`);
+    arc.current?.setAttribute('stroke-dasharray', `${(electionTimerArcFraction(timer, now, circleMs) * circumference).toFixed(1)} 999`);
   }, circumference / circleMs);
   return (
     <g className={styles.timer}>
@@ -92,7 +92,7 @@ function TimerArc({ radius, timer }: { radius: number; timer: NonNullable<NodeVi
 }
 
 export interface NodeMarkProps {
-  readonly view: NodeView;
+  readonly view: NodeDisplayData;
   readonly place: PlacedNode;
   readonly geometry: StageGeometry;
   readonly selected: boolean;
@@ -150,7 +150,7 @@ function MemberBadge({ membership, radius }: { membership: MembershipStatus; rad
 }
 
 /** Draws a candidate's votes around its disc, each facing the voter that it comes from. The candidate's own vote faces outwards. */
-function VoteIndicators({ view, geometry }: { view: NodeView; geometry: StageGeometry }) {
+function VoteIndicators({ view, geometry }: { view: NodeDisplayData; geometry: StageGeometry }) {
   const words = useWords().stage.node;
   const self = geometry.nodes.find((node) => node.id === view.id);
   if (self === undefined) return null;
@@ -186,7 +186,7 @@ const DETAIL_FONT = { size: 11, strong: true } as const;
  * Draws a node's name, role, activity and miniature log, as far as there is space. The role can be omitted, because the disc
  * shows it too.
  */
-function NodeLabel({ view, label, rows }: { view: NodeView; label: NodeLabelPlacement; rows: LabelRowCount }) {
+function NodeLabel({ view, label, rows }: { view: NodeDisplayData; label: NodeLabelPlacement; rows: LabelRowCount }) {
   const words = useWords().stage.node;
   const type = rows === 1 ? COMPACT_NODE_NAME_FONT : NODE_NAME_FONT;
   const name = truncateMiddleToWidth(view.id, label.room, type);
@@ -211,7 +211,7 @@ function NodeLabel({ view, label, rows }: { view: NodeView; label: NodeLabelPlac
   );
 }
 
-function ActivityText({ doing, label }: { doing: NodeView['doing']; label: NodeLabelPlacement }) {
+function ActivityText({ doing, label }: { doing: NodeDisplayData['doing']; label: NodeLabelPlacement }) {
   const words = useWords().stage.node;
   const line = useRef<SVGTextElement>(null);
   const calm = useIsCalmPage();
@@ -244,7 +244,7 @@ function onlyValue(dict: NodeFrame['dict'] | undefined): string | null {
  * Draws a node's last six log entries as squares styled by status, followed by the last index. If they directly follow a
  * snapshot, that is drawn first.
  */
-function MiniLog({ view, label }: { view: NodeView; label: NodeLabelPlacement }) {
+function MiniLog({ view, label }: { view: NodeDisplayData; label: NodeLabelPlacement }) {
   const words = useWords().stage.node;
   const { squares, compacted, lastIndex } = view;
   const before = compacted === null ? 0 : 1;

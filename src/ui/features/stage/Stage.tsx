@@ -11,8 +11,8 @@ import { type ComponentType, type KeyboardEvent, useEffect, useLayoutEffect, use
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { buildNodeView, type NodeView, pausedSince } from '../../../session/facts/stageFacts.ts';
-import { isFreePlay } from '../../../session/facts/story/storyMoments.ts';
+import { buildNodeDisplayData, type NodeDisplayData, nodePausedSince } from '../../../session/facts/stageFacts.ts';
+import { isFreePlayRun } from '../../../session/facts/story/storyMoments.ts';
 import { frameLoop } from '../../../session/page/frameLoop.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
@@ -132,7 +132,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   });
   useClockAnimation(() => undefined, geometry.scale * Math.max(0, ...paces));
 
-  const free = useClusterState(isFreePlay);
+  const free = useClusterState(isFreePlayRun);
   const explainsLinks = useIsCalmPage() && free;
   const actions = useStageActions({ svg, geometry, tracks, cuts, stationary, onCanvas, tool, explainsLinks, openMenu });
   const { slice, drag, handlers } = useStageGestures(actions);
@@ -343,11 +343,11 @@ function useStageGestures(delegate: StageGestureDelegate) {
 }
 
 /** Returns each node's display data. An unchanged node keeps the same object, so that it isn't rendered again. */
-function useNodeViews(frame: Frame, events: readonly TraceEvent[]): readonly NodeView[] {
-  const known = useRef(new Map<NodeId, { text: string; view: NodeView }>());
+function useNodeViews(frame: Frame, events: readonly TraceEvent[]): readonly NodeDisplayData[] {
+  const known = useRef(new Map<NodeId, { text: string; view: NodeDisplayData }>());
   const pauses = useRef(new Map<NodeId, { node: NodeFrame; at: number }>());
   return frame.nodes.map((node) => {
-    const view = buildNodeView(frame, node, frozenSince(node, frame, events, pauses.current));
+    const view = buildNodeDisplayData(frame, node, frozenSince(node, frame, events, pauses.current));
     const text = JSON.stringify(view);
     const before = known.current.get(node.id);
     if (before?.text === text) return before.view;
@@ -366,7 +366,7 @@ function frozenSince(
   if (node.status !== 'paused') return null;
   const before = known.get(node.id);
   if (before?.node === node) return before.at;
-  const at = pausedSince(node.id, events, frame.eventCount) ?? frame.time;
+  const at = nodePausedSince(node.id, events, frame.eventCount) ?? frame.time;
   known.set(node.id, { node, at });
   return at;
 }

@@ -1,8 +1,8 @@
 // The headline above the stage, which summarises the state of the cluster in a sentence or two.
 
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import { violationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
-import { headlineFacts, type HeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
+import { latestViolationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
+import { clusterHeadlineFacts, type ClusterHeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
 import { type LastWriteStatus, lastWriteStatus } from '../../../session/facts/headline/leaderFacts.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
@@ -44,13 +44,13 @@ export function useHeadline(): ReturnType<FirstWords['headline']> {
   // Select the facts as a JSON string, so that the many frames with the same headline cause no render.
   const facts = useClusterState((state) =>
     JSON.stringify([
-      headlineFacts(state.frame, state.setup.cluster.options),
-      violationBeforeCursor(state.frame),
+      clusterHeadlineFacts(state.frame, state.setup.cluster.options),
+      latestViolationBeforeCursor(state.frame),
       calm ? lastWriteStatus(state.frame) : null,
     ]),
   );
   const isPaused = usePageState((state) => !state.playing);
-  const [now, broken, log] = JSON.parse(facts) as [HeadlineFacts, Violation | null, LastWriteStatus | null];
+  const [now, broken, log] = JSON.parse(facts) as [ClusterHeadlineFacts, Violation | null, LastWriteStatus | null];
   return useWords().headline(now, broken, isPaused, log);
 }
 

@@ -4,8 +4,8 @@ import { memo, type ReactNode, useMemo } from 'react';
 import type { Message } from '../../../raft/messages.ts';
 import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import type { LegendMark } from '../../../session/facts/messageKind.ts';
-import { hasRoomForLabels, messageLabelFacts, type NodeView } from '../../../session/facts/stageFacts.ts';
+import type { MessageLegendSymbol } from '../../../session/facts/messageKind.ts';
+import { hasRoomForLabels, messageLabelFacts, type NodeDisplayData } from '../../../session/facts/stageFacts.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
@@ -53,7 +53,7 @@ function legendSlots(centre: Point, taken: readonly Box[], bottom: number | null
 
 /** Draws the legend of the message symbols, one entry per slot. */
 const Legend = memo(
-  function Legend({ marks, slots }: { marks: readonly LegendMark[]; slots: readonly Point[] }) {
+  function Legend({ marks, slots }: { marks: readonly MessageLegendSymbol[]; slots: readonly Point[] }) {
     const words = useWords().stage.message.legend;
     return (
       <g className={styles.legend} aria-hidden>
@@ -71,7 +71,7 @@ const Legend = memo(
   (before, after) => before.slots === after.slots && before.marks.join() === after.marks.join(),
 );
 
-function LegendSymbol({ mark }: { mark: LegendMark }): ReactNode {
+function LegendSymbol({ mark }: { mark: MessageLegendSymbol }): ReactNode {
   switch (mark) {
     case 'request':
       return <path d={diamondPath(6)} className={styles.hollow} />;
@@ -144,7 +144,7 @@ export function NodesLayer({
   geometry,
   selection,
 }: {
-  views: readonly NodeView[];
+  views: readonly NodeDisplayData[];
   geometry: StageGeometry;
   selection: ClusterSelection | null;
 }) {

@@ -5,7 +5,7 @@ import { useState } from 'react';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { PageState } from '../../../session/contract/pageState.ts';
 import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
-import { canPlay, isStaleLeader, findNode } from '../../../session/facts/clusterFacts.ts';
+import { canPlaybackAdvance, isStaleLeader, findNode } from '../../../session/facts/clusterFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { isLessonQuestionOpen } from '../../../session/facts/story/storyMoments.ts';
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
@@ -170,7 +170,7 @@ export function ViolationBar() {
   const violation = useClusterState((state) => latestViolation(state.frame));
   const playing = usePageState((state) => state.playing);
   const bugs = useClusterState((state) => state.setup.cluster.bugs.length);
-  const more = useClusterState(canPlay);
+  const more = useClusterState(canPlaybackAdvance);
   const compared = usePageState((state) => state.second !== null);
   if (violation === null) return null;
   const { property, detail, event } = violation;

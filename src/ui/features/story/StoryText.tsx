@@ -8,8 +8,14 @@ import { bugZoo, findKnownBug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { pointerToSelection } from '../../../session/facts/story/storyPointer.ts';
-import { adjacentStoryRows, storyPosition, storyRows, type StoryPosition, type StoryRow } from '../../../session/facts/story/storyFacts.ts';
+import { storyPointerToSelection } from '../../../session/facts/story/storyPointer.ts';
+import {
+  adjacentStoryRows,
+  storyPosition,
+  storyOutlineRows,
+  type StoryPosition,
+  type StoryOutlineRow,
+} from '../../../session/facts/story/storyFacts.ts';
 import type { Chapter, NextRun, StoryMoment, StoryPointer, ParsedStory as StoryDocument } from '../../../trace/scenario.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
@@ -37,7 +43,9 @@ import styles from './StoryText.module.css';
  */
 function LookLink({ look, until, onClick }: { look: StoryPointer; until: StoryMoment; onClick: () => void }) {
   const { first } = usePage();
-  const ringing = useHighlightOnHover(() => (first.store.getState().frame.eventCount === until.event ? pointerToSelection(look) : null));
+  const ringing = useHighlightOnHover(() =>
+    first.store.getState().frame.eventCount === until.event ? storyPointerToSelection(look) : null,
+  );
   return (
     <button type="button" className={styles.link} onClick={onClick} {...ringing}>
       <Crosshair size={13} aria-hidden />
@@ -53,7 +61,7 @@ export function ChapterText({ chapter: { text, look, until } }: { chapter: Chapt
   const show = (each: StoryPointer) => {
     // The text describes the end of the chapter, so seek there first.
     if (page.first.store.getState().frame.eventCount !== until.event) goToStoryMoment(page, until);
-    page.first.select(pointerToSelection(each));
+    page.first.select(storyPointerToSelection(each));
   };
   return (
     <div className={styles.text}>
@@ -117,12 +125,12 @@ async function openSuggestedRun(page: PageController, words: FirstWords, chosen:
 /** A story and the user's current position in it. */
 export interface StoryView {
   readonly story: RunStory;
-  readonly rows: readonly StoryRow[];
+  readonly rows: readonly StoryOutlineRow[];
   readonly place: StoryPosition;
   /** The row whose text is expanded, or null if none is. */
-  readonly open: StoryRow | null;
+  readonly open: StoryOutlineRow | null;
   /** The row that the Next button leads to, or null if none is left. */
-  readonly next: StoryRow | null;
+  readonly next: StoryOutlineRow | null;
   /** True if the story has no further stop to play to. */
   readonly reachedLastStop: boolean;
   /** True if the story's ending is being shown. */
@@ -135,7 +143,7 @@ export interface StoryView {
  */
 export function useStory(): StoryView | null {
   const story = useClusterState((state) => state.story);
-  const rows = useMemo(() => (story === null ? [] : storyRows(story)), [story]);
+  const rows = useMemo(() => (story === null ? [] : storyOutlineRows(story)), [story]);
   const place = useClusterState(({ frame }) => (story === null ? null : storyPosition(story, frame, rows)), 'shallow');
   const next = useClusterState(({ frame }) => adjacentStoryRows(rows, frame).next);
   const toldOut = useClusterState(isAtLastStoryStop);
@@ -167,7 +175,7 @@ export function StoryText({ view }: { view: StoryView }) {
   );
 }
 
-function Row({ row, open }: { row: StoryRow; open: boolean }) {
+function Row({ row, open }: { row: StoryOutlineRow; open: boolean }) {
   const page = usePage();
   const { story: words, breach } = useAllWords();
   const item = useRef<HTMLLIElement>(null);

@@ -1,7 +1,7 @@
 // Paints the marks on and above the timeline's lanes: commits, elections, crashes, violations, milestones such as snapshots, and
 // flags for commands.
 
-import type { MilestoneMark } from '../../../session/facts/timeline/timelineData.ts';
+import type { NodeMilestoneMark } from '../../../session/facts/timeline/timelineData.ts';
 import type { TimelineMarkKind } from '../../state/timelineStore.ts';
 import { canvasColorsOf } from '../../viz/canvasPalette.ts';
 import {
@@ -144,7 +144,7 @@ function paintViolationsAhead({ ctx, palette }: Pick<TimelinePaintContext, 'ctx'
 const MARK_OFFSET = 8;
 const MILESTONE_GAP = 3;
 
-const legendKinds: Record<MilestoneMark['kind'], TimelineMarkKind> = {
+const legendKinds: Record<NodeMilestoneMark['kind'], TimelineMarkKind> = {
   preVote: 'preVote',
   snapshot: 'snapshot',
   installed: 'snapshot',
@@ -157,7 +157,7 @@ const legendKinds: Record<MilestoneMark['kind'], TimelineMarkKind> = {
  * Returns how far above its lane a milestone mark is drawn, in px. Pre-votes and leadership transfers are above the lane, and the
  * others on it.
  */
-export function milestoneOffset(kind: MilestoneMark['kind']): number {
+export function milestoneOffset(kind: NodeMilestoneMark['kind']): number {
   return kind === 'preVote' || kind === 'handover' ? MARK_OFFSET : 0;
 }
 

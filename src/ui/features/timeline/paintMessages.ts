@@ -1,7 +1,7 @@
 // Paints messages on the timeline as lines between lanes. Lines with the same colour and opacity are painted as one path. When
 // too many are visible to tell apart, overlapping lines are painted only once.
 
-import { drawnMessageFraction } from '../../../session/facts/timeline/timelineCauses.ts';
+import { drawnMessagePathFraction } from '../../../session/facts/timeline/timelineCauses.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
 import type { TimelineMessageFilter } from '../../state/timelineStore.ts';
 import { addCrossToPath, type MessageLine, paintMessageLines } from '../../viz/lanePainting.ts';
@@ -55,7 +55,7 @@ export function messageStrokeOf(scene: TimelineScene, message: TimelineMessage):
     // The message is waiting for manual delivery, so draw only a stub.
     return x0 < layout.left - 20 ? null : { term: message.term, x0, y0, x1: x0 + 12, y1: y0 + (y1 - y0) * 0.3, endsInLoss: false };
   }
-  const gone = drawnMessageFraction(message);
+  const gone = drawnMessagePathFraction(message);
   const now = Math.max(cursor, knownEnd);
   const way = message.to - message.from;
   const known = message.endEvent !== null && message.end !== 'lost' ? 1 : (now - message.from) / (way || 1);

@@ -8,10 +8,15 @@
  * pointer, because the engine answers each seek a little later.
  */
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
-import { tooltipFacts, type TooltipFacts } from '../../../session/facts/timeline/timelineDescriptions.ts';
+import { timelineTooltipFacts, type TimelineTooltipFacts } from '../../../session/facts/timeline/timelineDescriptions.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { axisOf, cursorAxisPosition, recordedEndPosition, axisPositionOf } from '../../../session/facts/timeline/timelineData.ts';
+import {
+  timelineAxisOf,
+  cursorAxisPosition,
+  recordedEndPosition,
+  eventAxisPosition,
+} from '../../../session/facts/timeline/timelineData.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { goToStoryMoment } from '../../state/storyNavigation.ts';
 import { pixelRatio } from '../../state/layoutStore.ts';
@@ -197,7 +202,7 @@ export class TimelineController {
   }
 
   #limits(): [number, number] {
-    return scaleLimits(axisOf(this.#cluster.store.getState()), this.#layout);
+    return scaleLimits(timelineAxisOf(this.#cluster.store.getState()), this.#layout);
   }
 
   #cursor(): number {
@@ -231,14 +236,14 @@ export class TimelineController {
 
   #defaultScale(speed: number): number {
     const { setup, story, frame } = this.#cluster.store.getState();
-    const axis = axisOf({ setup });
+    const axis = timelineAxisOf({ setup });
     // A short test ends long before its timers fire, so the election timeout says nothing about its length.
     if (story?.passing === true && story.speed !== null) {
       return scaleToFitStory(axis, defaultTimelineScale(axis, this.#layout, speed, 0), this.#layout, frame.endTime * 1.2);
     }
     const usual = defaultTimelineScale(axis, this.#layout, speed, setup.cluster.options.electionTimeoutMs[1]);
     if (story === null || story.changed) return usual;
-    return scaleToFitStory(axis, usual, this.#layout, axisPositionOf(axis, { id: story.end.event, time: story.end.time }));
+    return scaleToFitStory(axis, usual, this.#layout, eventAxisPosition(axis, { id: story.end.event, time: story.end.time }));
   }
 
   /**
@@ -322,7 +327,7 @@ export class TimelineController {
   }
 
   #goTo(at: number): void {
-    if (axisOf(this.#cluster.store.getState()) === 'time') this.#page.seekTime(at);
+    if (timelineAxisOf(this.#cluster.store.getState()) === 'time') this.#page.seekTime(at);
     else this.#cluster.seekEvent(Math.round(at));
   }
 
@@ -353,11 +358,11 @@ export class TimelineController {
     const facts =
       hit === null || point === null || scene === null
         ? null
-        : tooltipFacts(scene.timeline, this.#cluster.store.getState().events, hit, scene.view.invertX(point.x));
+        : timelineTooltipFacts(scene.timeline, this.#cluster.store.getState().events, hit, scene.view.invertX(point.x));
     this.#showTooltip(facts, point);
   }
 
-  #showTooltip(facts: TooltipFacts | null, point: { readonly x: number; readonly y: number } | null): void {
+  #showTooltip(facts: TimelineTooltipFacts | null, point: { readonly x: number; readonly y: number } | null): void {
     const { tip } = this.#el;
     tip.hidden = facts === null;
     if (facts === null || point === null) return;

@@ -13,7 +13,7 @@ import {
   type InitialElectionTimer,
   initialElectionTimers,
   recordedEndPosition,
-  axisPositionOf,
+  eventAxisPosition,
   type Timeline,
   type TimelineMessage,
 } from '../../../session/facts/timeline/timelineData.ts';
@@ -151,11 +151,11 @@ export class TimelineSceneBuilder {
           ? []
           : state.events
               .filter((event) => ruleFiredIn(event, rule))
-              .map((event) => ({ at: axisPositionOf(timeline.axis, event), lane: timeline.lanes.indexOf(event.node ?? '') })),
+              .map((event) => ({ at: eventAxisPosition(timeline.axis, event), lane: timeline.lanes.indexOf(event.node ?? '') })),
       ),
       // The numbered events belong to the first branch. On another branch, the same ids mean different events.
       numbered: (frame.branch === 0 ? numbered : []).map((event) => ({
-        at: axisPositionOf(timeline.axis, event),
+        at: eventAxisPosition(timeline.axis, event),
         lane: timeline.lanes.indexOf(event.node ?? ''),
       })),
       lanesEnd: complete ? knownEnd : Math.max(cursor, timeline.lastEvent),

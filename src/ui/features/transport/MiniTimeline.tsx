@@ -6,7 +6,7 @@ import type { Term } from '../../../raft/types.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
-import { axisOf, cursorAxisPosition, recordedEndPosition, type Timeline } from '../../../session/facts/timeline/timelineData.ts';
+import { timelineAxisOf, cursorAxisPosition, recordedEndPosition, type Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
@@ -21,7 +21,7 @@ import styles from './MobileTransport.module.css';
 const PADDING = 16;
 
 function goTo(page: PageController, cluster: ClusterHandle, at: number): void {
-  if (axisOf(cluster.store.getState()) === 'time') page.seekTime(at);
+  if (timelineAxisOf(cluster.store.getState()) === 'time') page.seekTime(at);
   else cluster.seekEvent(Math.round(at));
 }
 

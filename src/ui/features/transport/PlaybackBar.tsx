@@ -5,7 +5,7 @@ import { useRef } from 'react';
 import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
 import type { RunBranchInfo } from '../../../session/contract/frame.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { axisOf } from '../../../session/facts/timeline/timelineData.ts';
+import { timelineAxisOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { TimelineLegend, MessageFilterControl } from '../../components/TimelineLegend.tsx';
@@ -79,11 +79,11 @@ export function VirtualTimeDisplay() {
   const { clock } = usePage();
   const words = useWords().transport;
   const digits = useRef<HTMLSpanElement>(null);
-  const manual = useClusterState((state) => axisOf(state) === 'events');
-  const count = useClusterState((state) => (axisOf(state) === 'events' ? state.frame.eventCount : 0));
+  const manual = useClusterState((state) => timelineAxisOf(state) === 'events');
+  const count = useClusterState((state) => (timelineAxisOf(state) === 'events' ? state.frame.eventCount : 0));
   useClockAnimation((now) => {
     const place = digits.current;
-    if (place === null || axisOf(store.getState()) === 'events') return;
+    if (place === null || timelineAxisOf(store.getState()) === 'events') return;
     const text = formatMsAsSeconds(now);
     const { firstChild } = place;
     if (!(firstChild instanceof Text) || firstChild.data === text) return;

@@ -1,5 +1,5 @@
 /** Decides what the play button does at the current moment. */
-import { canPlay } from '../../../session/facts/clusterFacts.ts';
+import { canPlaybackAdvance } from '../../../session/facts/clusterFacts.ts';
 import { useClusterState, usePage, usePageState, useStateOfCluster } from '../../state/PageProvider.tsx';
 import { isStoryFinished } from '../../state/storyNavigation.ts';
 
@@ -11,8 +11,8 @@ export function usePlayButtonAction(): 'pause' | 'play' | 'again' | 'off' {
   const page = usePage();
   const playing = usePageState((state) => state.playing);
   const second = usePageState((state) => state.second);
-  const more = useClusterState(canPlay);
-  const moreInSecond = useStateOfCluster(second ?? page.first, canPlay);
+  const more = useClusterState(canPlaybackAdvance);
+  const moreInSecond = useStateOfCluster(second ?? page.first, canPlaybackAdvance);
   const storyEnded = useClusterState(isStoryFinished) && second === null;
   if (playing) return 'pause';
   if (storyEnded) return 'again';

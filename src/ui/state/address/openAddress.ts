@@ -3,7 +3,7 @@
  * the hash itself.
  */
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
-import { storyRows } from '../../../session/facts/story/storyFacts.ts';
+import { storyOutlineRows } from '../../../session/facts/story/storyFacts.ts';
 import { type LinkContents, LinkError, fingerprintRun } from '../../../session/links/linkContents.ts';
 import { isLinkHash, linkKindOf, readRunLink } from '../../../session/links/link.ts';
 import type { PageController } from '../../../session/contract/page.ts';
@@ -46,7 +46,7 @@ async function openRun(page: PageController, runId: BuiltInRunId, at: string | n
   else if (!(await openBuiltInRun(page, await loadWords('first'), runId))) return false;
   const { story, frame } = page.first.store.getState();
   if (at === null || story === null) return true;
-  const chapter = storyRows(story).find((row) => row.kind === 'chapter' && row.letter === at);
+  const chapter = storyOutlineRows(story).find((row) => row.kind === 'chapter' && row.letter === at);
   const event = /^\d{1,9}$/.test(at) ? Number(at) : Infinity;
   const [, seconds] = /^(\d+(?:\.\d+)?)s$/.exec(at) ?? [];
   if (chapter !== undefined) page.first.seekEvent(chapter.at.event, chapter.at.time);

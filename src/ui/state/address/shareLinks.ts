@@ -2,7 +2,7 @@
 // encoded in full.
 
 import type { PageController } from '../../../session/contract/page.ts';
-import { storyRows } from '../../../session/facts/story/storyFacts.ts';
+import { storyOutlineRows } from '../../../session/facts/story/storyFacts.ts';
 import { isPastMoment, hasReachedMoment, isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import { writeRunLink } from '../../../session/links/link.ts';
 import { type LinkContents, fingerprintRun } from '../../../session/links/linkContents.ts';
@@ -72,7 +72,9 @@ export function currentShortAddress(page: PageController): ShortAddress | null {
   const key = openBuiltInStoryKey({ story });
   const offered = key === null ? null : parseBuiltInRunKey(key);
   if (offered === null || story === null || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
-  const chapter = storyRows(story).find((row) => row.kind === 'chapter' && row.at.event === frame.eventCount && row.at.time === frame.time);
+  const chapter = storyOutlineRows(story).find(
+    (row) => row.kind === 'chapter' && row.at.event === frame.eventCount && row.at.time === frame.time,
+  );
   if (chapter?.kind === 'chapter') return { offered, at: chapter.letter };
   return { offered, at: frame.eventCount === 0 && frame.time === 0 ? null : currentPosition(page) };
 }
@@ -89,7 +91,7 @@ export function addressBarHash(page: PageController): string | null {
   const named = currentShortAddress(page);
   const { story, frame } = page.first.store.getState();
   if (named === null || story === null) return null;
-  const reached = storyRows(story).findLast((row) => row.kind === 'chapter' && hasReachedMoment(frame, row.at));
+  const reached = storyOutlineRows(story).findLast((row) => row.kind === 'chapter' && hasReachedMoment(frame, row.at));
   return formatShortAddress({ ...named, at: reached?.kind === 'chapter' ? reached.letter : null });
 }
 

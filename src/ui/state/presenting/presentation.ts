@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import { type CourseLesson, type LecturePlan, lecturePlans } from '../../../scenarios/course.ts';
 import type { LessonStep, PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { isPlayingLessonOutcome, showsStory } from '../../../session/facts/story/storyMoments.ts';
+import { isPlayingLessonOutcome, hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
 import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
 import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
@@ -277,7 +277,7 @@ function next(page: PageController): Promise<void> | void {
   if (clicker !== null) return clicker.next();
   const shown = currentLessonStep(page);
   if (shown !== null) return nextInLesson(page, shown);
-  if (showsStory(page.first.store.getState())) goToNextChapter(page);
+  if (hasStoryToShow(page.first.store.getState())) goToNextChapter(page);
   else stepForward(page);
 }
 
@@ -285,7 +285,7 @@ function previous(page: PageController): Promise<void> | void {
   if (clicker !== null) return clicker.previous();
   const shown = currentLessonStep(page);
   if (shown !== null) return previousInLesson(page, shown);
-  if (showsStory(page.first.store.getState())) goToPreviousChapter(page);
+  if (hasStoryToShow(page.first.store.getState())) goToPreviousChapter(page);
   else stepBack(page);
 }
 
@@ -294,7 +294,7 @@ function again(page: PageController): void {
   const state = page.first.store.getState();
   if (currentLessonStep(page) !== null) {
     if (state.story?.lesson?.asks === false) replayLessonStep(page);
-  } else if (showsStory(state)) {
+  } else if (hasStoryToShow(state)) {
     goToPreviousChapter(page);
     page.play();
   }

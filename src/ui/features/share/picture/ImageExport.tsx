@@ -3,7 +3,7 @@
 
 import { Copy, Download } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
-import { axisOf, cursorAxisPosition } from '../../../../session/facts/timeline/timelineData.ts';
+import { timelineAxisOf, cursorAxisPosition } from '../../../../session/facts/timeline/timelineData.ts';
 import { embedRunInPng } from '../../../../session/links/runInImage.ts';
 import { Button } from '../../../components/Button.tsx';
 import { SegmentedControl } from '../../../components/Controls.tsx';
@@ -189,7 +189,7 @@ function useImageMetadata(held: ShareLinkOptions) {
     const state = page.first.store.getState();
     const { title, setup } = state;
     const name = title ?? words.untitled;
-    const time = all.ui.place(axisOf(state), cursorAxisPosition(state, page.clock.now()));
+    const time = all.ui.place(timelineAxisOf(state), cursorAxisPosition(state, page.clock.now()));
     return {
       name,
       time,
