@@ -14,7 +14,7 @@ import { runWith } from '../cli/parser/command.testkit.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { unpackArchives } from '../session/importedLogs/archives.ts';
 import { decodeFileBytes } from '../session/importedLogs/decodeBytes.ts';
-import { gradeBatch } from '../session/homework/batch.ts';
+import { gradeClassSubmissions } from '../session/homework/batch.ts';
 import { findSubmissions } from '../session/homework/submissions.ts';
 import { makeAnswer, answerUrl, makeTask } from '../session/homework/class.testkit.ts';
 import { sweep } from './sweep.ts';
@@ -153,7 +153,7 @@ describe('damaged', () => {
   it('tables and links give a verdict for each row', async () => {
     const text = `sep=;\nname;answer\n"Jürgen";${answerUrl(await makeAnswer(await makeTask(), 'Jürgen'))}\nZoë;\n`;
     for (const bytes of damaged([ansi(text), Buffer.from(text, 'utf16le')]))
-      expect(runToCompletion(gradeBatch(decodeFileBytes(bytes), null)).rows).toHaveLength(
+      expect(runToCompletion(gradeClassSubmissions(decodeFileBytes(bytes), null)).rows).toHaveLength(
         findSubmissions(decodeFileBytes(bytes)).submissions.length,
       );
   });

@@ -2,12 +2,12 @@
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { describeShareLinkError } from '../../i18n/en/shareWords.ts';
 import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
-import { gradeBatch } from '../../session/homework/batch.ts';
+import { gradeClassSubmissions } from '../../session/homework/batch.ts';
 import { formatCsv } from '../../session/homework/submissions.ts';
-import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
+import { parseClassCodeAnswers } from '../../session/homework/codeBatch.ts';
 import { randomSeed, type GradingOptions } from '../../session/homework/codeGrading.ts';
 import { readCodeTaskLink } from '../../session/homework/codeHomework.ts';
-import { isCountedRow } from '../../session/homework/duplicates.ts';
+import { isCountedSubmission } from '../../session/homework/duplicates.ts';
 import { readTaskLink } from '../../session/homework/taskLinks.ts';
 import { linkKindOf } from '../../session/links/link.ts';
 import { LinkError } from '../../session/links/linkContents.ts';
@@ -54,7 +54,7 @@ export const gradeHomeworkCommand = defineCommand(
     const text = readTextFile(file);
     const hash = task === undefined ? null : task.slice(Math.max(0, task.indexOf('#')));
     const isCode = hash === null || linkKindOf(hash) === 'w';
-    const codeBatch = isCode ? parseCodeBatch(text, hash === null ? null : parseTask(hash, readCodeTaskLink)) : null;
+    const codeBatch = isCode ? parseClassCodeAnswers(text, hash === null ? null : parseTask(hash, readCodeTaskLink)) : null;
     if (codeBatch !== null) {
       if (!runsCode) throw new UsageError(writeRaftCourseWords.homework.needsFlag);
       const { start = startUserCodeProcess, patienceMs } = context;
@@ -62,13 +62,13 @@ export const gradeHomeworkCommand = defineCommand(
       return (await gradeAllSubmissions(codeBatch, format, grading, context)) ? EXIT_CODES.ok : EXIT_CODES.failed;
     }
     if (seed !== undefined) throw new ArgumentError('--seed is for answers that are code.');
-    const work = gradeBatch(text, hash === null || isCode ? null : parseTask(hash, readTaskLink));
+    const work = gradeClassSubmissions(text, hash === null || isCode ? null : parseTask(hash, readTaskLink));
     const batch = runWithProgress(work, context, ({ done, of }) => `Grading answer ${done + 1} of ${of}`);
     if (batch.rows.length === 0) throw new UsageError(words.answers.none);
     context.print(
       format === 'json' ? homeworkJson(batch) : format === 'csv' ? formatCsv(words.table(batch.rows)) : homeworkTable(batch, context.style),
     );
-    return batch.rows.filter(isCountedRow).every(({ verdict }) => verdict.kind === 'passed') ? EXIT_CODES.ok : EXIT_CODES.failed;
+    return batch.rows.filter(isCountedSubmission).every(({ verdict }) => verdict.kind === 'passed') ? EXIT_CODES.ok : EXIT_CODES.failed;
   },
 );
 

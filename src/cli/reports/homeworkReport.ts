@@ -1,8 +1,8 @@
 /** Formats the grades of answers that are runs. Answers that are code are printed by ../userCode/gradeClass.ts. */
 import { escapeAndTruncate } from '../../base/quote.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
-import { type GradedBatch, batchTotals } from '../../session/homework/batch.ts';
-import { isCountedRow } from '../../session/homework/duplicates.ts';
+import { type GradedClassSubmissions, classResultTotals } from '../../session/homework/batch.ts';
+import { isCountedSubmission } from '../../session/homework/duplicates.ts';
 import type { AnsiTextStyles } from '../io/style.ts';
 
 export const MAX_CELL_LENGTH = 80;
@@ -10,7 +10,7 @@ export const MAX_CELL_LENGTH = 80;
 /** The right-aligned columns: actions, time and row. */
 const NUMBER_COLUMNS = [2, 3, 4];
 
-export function homeworkTable(batch: GradedBatch, style: AnsiTextStyles): string {
+export function homeworkTable(batch: GradedClassSubmissions, style: AnsiTextStyles): string {
   const { task, rows } = batch;
   // The CSV ends with the row's number. Here the long note comes last.
   const all = words.table(rows).map((row) => [...row.slice(0, -2), ...row.slice(-2).reverse()]);
@@ -25,12 +25,12 @@ export function homeworkTable(batch: GradedBatch, style: AnsiTextStyles): string
       .trimEnd(),
   );
   const colored = lines.map((line, i) => (i === 0 ? style.dim(line) : colorByVerdict(line, rows[i - 1], style)));
-  const { passed, students } = batchTotals(batch);
+  const { passed, students } = classResultTotals(batch);
   const head = task === null ? '' : `${escapeAndTruncate(task.title, MAX_CELL_LENGTH)}: `;
   return `${head}${words.answers.of(passed, students)} ${words.answers.passed}\n\n${colored.join('\n')}\n`;
 }
 
-export function homeworkJson({ task, rows }: GradedBatch): string {
+export function homeworkJson({ task, rows }: GradedClassSubmissions): string {
   const answers = rows.map((graded) => {
     const { row, name, verdict, linkNames, same } = graded;
     return {
@@ -53,9 +53,9 @@ export function homeworkJson({ task, rows }: GradedBatch): string {
 /** Colours a row green if it passed, and dims it if it doesn't count, such as a duplicate. */
 export function colorByVerdict(
   line: string,
-  row: (Parameters<typeof isCountedRow>[0] & { readonly verdict: { readonly kind: string } }) | undefined,
+  row: (Parameters<typeof isCountedSubmission>[0] & { readonly verdict: { readonly kind: string } }) | undefined,
   style: AnsiTextStyles,
 ): string {
-  if (row === undefined || !isCountedRow(row)) return style.dim(line);
+  if (row === undefined || !isCountedSubmission(row)) return style.dim(line);
   return row.verdict.kind === 'passed' ? style.green(line) : line;
 }

@@ -1,6 +1,6 @@
 /** Tests the handling of duplicate code submissions. No code runs here: each submission's source is just the name of its grade. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
+import { parseClassCodeAnswers } from '../../session/homework/codeBatch.ts';
 import * as grading from '../../session/homework/codeGrading.ts';
 import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { silentContext } from '../parser/command.testkit.ts';
@@ -16,11 +16,11 @@ async function graded(form: GradeOutputFormat, ...handed: readonly Handed[]): Pr
   const task = { title: 'Task', text: '', stage: 'vote' } as const;
   const table = handed.map(([name, code, author = name]) => `${name},${writeCodeAnswerLink({ task, name: author, code })}`);
   const log: string[] = [];
-  vi.spyOn(grading, 'gradeAnswer').mockImplementation((_, code) => {
+  vi.spyOn(grading, 'gradeCodeAnswer').mockImplementation((_, code) => {
     log.push(`grades ${code}`);
     return Promise.resolve({ kind: code.startsWith('right') ? 'passed' : 'notYet', passed: 1, of: 1, first: null });
   });
-  const batch = parseCodeBatch(['name,link', ...table].join('\n'), null) ?? expect.unreachable();
+  const batch = parseClassCodeAnswers(['name,link', ...table].join('\n'), null) ?? expect.unreachable();
   const options = { start: () => expect.unreachable(), seed: 1, version: '1' };
   return { allPassed: await gradeAllSubmissions(batch, form, options, { ...silentContext, print: (text) => void log.push(text) }), log };
 }

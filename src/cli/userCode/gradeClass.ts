@@ -3,10 +3,10 @@ import { escapeAndTruncate } from '../../base/quote.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
 import { formatCsv } from '../../session/homework/submissions.ts';
-import { type CodeAnswerBatch, type CodeAnswerRow, codeBatchTotals } from '../../session/homework/codeBatch.ts';
+import { type ClassCodeAnswers, type CodeAnswerRow, classCodeResultTotals } from '../../session/homework/codeBatch.ts';
 import { type GradingConditions, INCONCLUSIVE_GRADES } from '../../session/homework/codeGrade.ts';
-import { gradeAnswer, type GradingOptions } from '../../session/homework/codeGrading.ts';
-import { isCountedRow, isSameStudent, markDuplicates } from '../../session/homework/duplicates.ts';
+import { gradeCodeAnswer, type GradingOptions } from '../../session/homework/codeGrading.ts';
+import { isCountedSubmission, isSameStudent, markDuplicateSubmissions } from '../../session/homework/duplicates.ts';
 import type { AnsiTextStyles } from '../io/style.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { colorByVerdict, MAX_CELL_LENGTH } from '../reports/homeworkReport.ts';
@@ -23,7 +23,7 @@ interface RowPrinter {
 const isGraded = ({ verdict }: CodeAnswerRow): boolean => !INCONCLUSIVE_GRADES.includes(verdict.kind);
 
 /** Prints a table. Column widths are computed in advance, so that rows can be printed before all verdicts are known. */
-function tablePrinter({ task, rows: all }: CodeAnswerBatch, conditions: GradingConditions, style: AnsiTextStyles): RowPrinter {
+function tablePrinter({ task, rows: all }: ClassCodeAnswers, conditions: GradingConditions, style: AnsiTextStyles): RowPrinter {
   const { columns, name, verdict, verdicts, tests, note } = writeRaftCourseWords.homework;
   const widest = (texts: readonly string[]): number =>
     texts.reduce((max, text) => Math.max(max, escapeAndTruncate(text, MAX_CELL_LENGTH).length), 0);
@@ -44,20 +44,20 @@ function tablePrinter({ task, rows: all }: CodeAnswerBatch, conditions: GradingC
     row: (row) =>
       `${colorByVerdict(line({ row: `${row.row}`, name: name(row), verdict: verdict(row), tests: tests(row), note: note(row) }), row, style)}\n`,
     foot(marked) {
-      const { passed, students, notJudged } = codeBatchTotals(marked);
+      const { passed, students, notJudged } = classCodeResultTotals(marked);
       const rest = notJudged === 0 ? '' : `, ${notJudged} ${writeRaftCourseWords.homework.notJudged}`;
       return `\n${escapeAndTruncate(task.title, MAX_CELL_LENGTH)}: ${words.answers.of(passed, students)} ${words.answers.passed}${rest}\n`;
     },
   };
 }
 
-function csvPrinter(_batch: CodeAnswerBatch, conditions: GradingConditions): RowPrinter {
+function csvPrinter(_batch: ClassCodeAnswers, conditions: GradingConditions): RowPrinter {
   const { table } = writeRaftCourseWords.homework;
   return { head: formatCsv(table([], conditions)), row: (row) => formatCsv(table([row], conditions).slice(1)), foot: () => '' };
 }
 
 /** Prints a single JSON document at the end. */
-function jsonPrinter({ task }: CodeAnswerBatch, conditions: GradingConditions): RowPrinter {
+function jsonPrinter({ task }: ClassCodeAnswers, conditions: GradingConditions): RowPrinter {
   const answer = (each: CodeAnswerRow): object => {
     const { row, name, verdict, linkNames, same } = each;
     const tests =
@@ -97,7 +97,7 @@ const PROGRESS_MS = 200;
 
 /** Grades and prints all submissions. Returns whether every student passed. */
 export async function gradeAllSubmissions(
-  batch: CodeAnswerBatch,
+  batch: ClassCodeAnswers,
   format: GradeOutputFormat,
   { version, ...options }: GradingOptions & GradingConditions,
   { print, progress, style }: Terminal,
@@ -110,17 +110,17 @@ export async function gradeAllSubmissions(
     // The timer is needed because one answer can take many seconds.
     const ticker = setInterval(() => progress(`Grading answer ${at + 1} of ${rows.length}`), PROGRESS_MS);
     const grading =
-      row.answer !== null && row.verdict.kind === 'notRun' ? gradeAnswer(batch.task, row.answer.code, options) : Promise.resolve(null);
+      row.answer !== null && row.verdict.kind === 'notRun' ? gradeCodeAnswer(batch.task, row.answer.code, options) : Promise.resolve(null);
     const grade = await grading.finally(() => clearInterval(ticker));
     rows[at] = { ...row, verdict: grade ?? row.verdict };
     // Which of a student's rows counts is known only when all of them are graded.
-    for (const marked of markDuplicates(rows).slice(printed, at + 1)) {
+    for (const marked of markDuplicateSubmissions(rows).slice(printed, at + 1)) {
       if (rows.slice(at + 1).some((later) => isSameStudent(later, marked))) break;
       print(printer.row(marked));
       printed += 1;
     }
   }
-  const marked = markDuplicates(rows);
+  const marked = markDuplicateSubmissions(rows);
   print(printer.foot(marked));
-  return marked.filter(isCountedRow).every(({ verdict }) => verdict.kind === 'passed');
+  return marked.filter(isCountedSubmission).every(({ verdict }) => verdict.kind === 'passed');
 }

@@ -4,8 +4,8 @@
  */
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import type { GradedRow, UngradableAnswer } from '../../session/homework/batch.ts';
-import { type DuplicateRef, isCountedRow } from '../../session/homework/duplicates.ts';
+import type { GradedSubmissionRow, UngradableAnswer } from '../../session/homework/batch.ts';
+import { type DuplicateSubmissionRef, isCountedSubmission } from '../../session/homework/duplicates.ts';
 import type { StudentActionKind, TaskGoal } from '../../session/homework/task.ts';
 import type { GoalProgress, TaskProgress, TaskVerdict } from '../../session/homework/gradeRunAnswer.ts';
 import { plainText, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
@@ -66,7 +66,7 @@ const verdictNotes: SentenceBuildersByKind<TaskVerdict | UngradableAnswer> = {
   missing: () => say`no link`,
 };
 
-function copyNote({ same, mayBeCopied, verdict }: GradedRow): string | null {
+function copyNote({ same, mayBeCopied, verdict }: GradedSubmissionRow): string | null {
   if (same === null || !mayBeCopied) return null;
   const count = 'actions' in verdict ? countWithNoun(verdict.actions, 'action') : 'actions';
   return same.times ? `same ${count} at the same times as ${shortName(same.as)}` : `same ${count} as ${shortName(same.as)}`;
@@ -94,17 +94,17 @@ const nameless = (row: number): string => `row ${row}`;
 /** The verdict shown for a duplicate answer, so that a spreadsheet that counts "passed" gets the same total as the page. */
 export const DUPLICATE_HOMEWORK_LABEL = 'not counted';
 
-const rowVerdict = (row: GradedRow): string => (isCountedRow(row) ? verdicts[row.verdict.kind] : DUPLICATE_HOMEWORK_LABEL);
+const rowVerdict = (row: GradedSubmissionRow): string => (isCountedSubmission(row) ? verdicts[row.verdict.kind] : DUPLICATE_HOMEWORK_LABEL);
 
 /** Explains that a row isn't counted because it duplicates another row. Null if it isn't a duplicate. */
-export function describeDuplicateHomework(duplicateOf: DuplicateRef | undefined): string | null {
+export function describeDuplicateHomework(duplicateOf: DuplicateSubmissionRef | undefined): string | null {
   return duplicateOf === undefined
     ? null
     : `${DUPLICATE_HOMEWORK_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
 }
 
 /** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
-function note(graded: GradedRow): string {
+function note(graded: GradedSubmissionRow): string {
   const { verdict, linkNames } = graded;
   return [
     describeDuplicateHomework(graded.duplicateOf),
@@ -127,7 +127,7 @@ export const homeworkWords = {
   note,
   columns,
   /** Builds the table for export, with a header row first. */
-  table: (rows: readonly GradedRow[]): (string | number | null)[][] => [
+  table: (rows: readonly GradedSubmissionRow[]): (string | number | null)[][] => [
     Object.values(columns),
     ...rows.map((graded) => {
       const { verdict, name, row } = graded;

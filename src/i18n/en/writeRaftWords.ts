@@ -15,7 +15,7 @@ import type { CodeAnswerRow } from '../../session/homework/codeBatch.ts';
 import type { GradingConditions } from '../../session/homework/codeGrade.ts';
 import type { CodeTestResult } from '../../session/homework/codeHomework.ts';
 import { say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
-import { isCountedRow } from '../../session/homework/duplicates.ts';
+import { isCountedSubmission } from '../../session/homework/duplicates.ts';
 import { coursePartSummaries, courseStepInstructions } from './courseTasks.ts';
 import { describeFuzzFailure } from './fuzzWords.ts';
 import { describeShareLinkError } from './shareWords.ts';
@@ -129,7 +129,7 @@ function rowNote({ verdict, linkNames, same, duplicateOf }: CodeAnswerRow): stri
     .join('; ');
 }
 
-const rowVerdict = (row: CodeAnswerRow): string => (isCountedRow(row) ? rowVerdicts[row.verdict.kind] : DUPLICATE_HOMEWORK_LABEL);
+const rowVerdict = (row: CodeAnswerRow): string => (isCountedSubmission(row) ? rowVerdicts[row.verdict.kind] : DUPLICATE_HOMEWORK_LABEL);
 const rowName = ({ name, row }: CodeAnswerRow): string => name ?? `row ${row}`;
 const rowTests = ({ verdict }: CodeAnswerRow): string => ('of' in verdict ? `${verdict.passed} of ${verdict.of}` : '');
 const columns = { row: 'row', name: 'name', verdict: 'verdict', tests: 'tests', note: 'to look at' };

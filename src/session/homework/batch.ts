@@ -5,8 +5,8 @@ import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/resumable.ts';
 import { linkKindOf } from '../links/link.ts';
 import { LinkError, type LinkErrorReason } from '../links/linkContents.ts';
-import { taskStartWithSeed, isStudentSeed, normalizeStudentName } from './taskStart.ts';
-import { type DuplicateRef, isCountedRow, markDuplicates } from './duplicates.ts';
+import { startingRunWithSeed, isStudentSeed, normalizeStudentName } from './taskStart.ts';
+import { type DuplicateSubmissionRef, isCountedSubmission, markDuplicateSubmissions } from './duplicates.ts';
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
 import { readAnswerLink, readTaskLink } from './taskLinks.ts';
@@ -14,7 +14,7 @@ import { type Submission, findSubmissions } from './submissions.ts';
 import { mostCommonTask } from './mostCommonTask.ts';
 
 /** One student's submission with its verdict, as a row of the results table. */
-export interface GradedRow {
+export interface GradedSubmissionRow {
   readonly row: number;
   /** The student's name from the table, or else from the link. Null if neither has one. */
   readonly name: string | null;
@@ -29,7 +29,7 @@ export interface GradedRow {
   /** True if the similarity in `same` is unlikely to be a coincidence. */
   readonly mayBeCopied: boolean;
   /** The row that is counted in place of this one. Absent if this row is counted. */
-  readonly duplicateOf?: DuplicateRef;
+  readonly duplicateOf?: DuplicateSubmissionRef;
 }
 
 /** Why a submission cannot be graded. */
@@ -40,23 +40,23 @@ export type UngradableAnswer =
   | { readonly kind: 'missing' };
 
 /** The graded answers of a class. */
-export interface GradedBatch {
+export interface GradedClassSubmissions {
   /**
    * The task that the answers are graded against: the given one, else one linked in the text, else the one that most answers
    * refer to. Null if there is none.
    */
   readonly task: HomeworkTask | null;
-  readonly rows: readonly GradedRow[];
+  readonly rows: readonly GradedSubmissionRow[];
 }
 
 /**
  * Grades all answers found in `text`, against the task `given` if there is one. Yields its progress before each answer, so that
  * the caller can pause or cancel.
  */
-export function* gradeBatch(
+export function* gradeClassSubmissions(
   text: string,
   given: HomeworkTask | null,
-): Resumable<{ readonly done: number; readonly of: number }, GradedBatch> {
+): Resumable<{ readonly done: number; readonly of: number }, GradedClassSubmissions> {
   const { submissions, tasks } = findSubmissions(text);
   const read = submissions.map(parseSubmission);
   const answers = read.flatMap(({ answer }) => (answer === null ? [] : [answer]));
@@ -67,31 +67,33 @@ export function* gradeBatch(
       answers.map((answer) => answer.task),
       taskIdentityKey,
     );
-  const rows: GradedRow[] = [];
-  const before = new Map<string, GradedRow>();
+  const rows: GradedSubmissionRow[] = [];
+  const before = new Map<string, GradedSubmissionRow>();
   for (const each of read) {
     yield { done: rows.length, of: read.length };
     if (each.answer === null) rows.push({ ...each, ...NOT_SIMILAR });
     else rows.push(gradeRow(each, each.answer, assertDefined(task, 'the task of some answer'), answers, before));
   }
-  return { task, rows: markDuplicates(rows) };
+  return { task, rows: markDuplicateSubmissions(rows) };
 }
 
 /** Counts a class's results by outcome, for the page and the command line. Each student is counted once. */
-export function batchTotals({ rows }: GradedBatch): Record<'students' | 'passed' | 'notYet' | 'invalid' | 'notCounted', number> {
-  const kinds = rows.filter(isCountedRow).map(({ verdict }) => verdict.kind);
+export function classResultTotals({
+  rows,
+}: GradedClassSubmissions): Record<'students' | 'passed' | 'notYet' | 'invalid' | 'notCounted', number> {
+  const kinds = rows.filter(isCountedSubmission).map(({ verdict }) => verdict.kind);
   const passed = kinds.filter((kind) => kind === 'passed').length;
   const notYet = kinds.filter((kind) => kind === 'notYet' || kind === 'overLimit').length;
   return { students: kinds.length, passed, notYet, invalid: kinds.length - passed - notYet, notCounted: rows.length - kinds.length };
 }
 
-type Similarity = Pick<GradedRow, 'same' | 'mayBeCopied'>;
+type Similarity = Pick<GradedSubmissionRow, 'same' | 'mayBeCopied'>;
 
 const NOT_SIMILAR: Similarity = { same: null, mayBeCopied: false };
 /** Identical answers with fewer actions, such as a crash and a restart, are often just the obvious solution. */
 const MIN_ACTIONS_FOR_COPY = 3;
 
-type ParsedRow = Omit<GradedRow, 'verdict' | 'answer' | keyof Similarity> &
+type ParsedRow = Omit<GradedSubmissionRow, 'verdict' | 'answer' | keyof Similarity> &
   ({ readonly answer: HomeworkAnswer } | { readonly answer: null; readonly verdict: UngradableAnswer });
 
 function parseSubmission({ row, name, link, empty }: Submission): ParsedRow {
@@ -109,12 +111,12 @@ function parseSubmission({ row, name, link, empty }: Submission): ParsedRow {
 }
 
 function gradeRow(
-  row: Omit<GradedRow, 'verdict' | keyof Similarity>,
+  row: Omit<GradedSubmissionRow, 'verdict' | keyof Similarity>,
   answer: HomeworkAnswer,
   task: HomeworkTask,
   all: readonly HomeworkAnswer[],
-  before: Map<string, GradedRow>,
-): GradedRow {
+  before: Map<string, GradedSubmissionRow>,
+): GradedSubmissionRow {
   const found = gradeRunAnswer(answer, task);
   const verdict = found.kind === 'otherSeed' ? { ...found, of: findSeedOwner(answer, task, all) } : found;
   const graded = { ...row, verdict, ...NOT_SIMILAR };
@@ -144,8 +146,13 @@ function findSeedOwner({ name, run }: HomeworkAnswer, task: HomeworkTask, others
 }
 
 /** Finds the first earlier answer with the same actions, and records this answer's actions in `before`. */
-function findSimilarAnswer(graded: GradedRow, { run }: HomeworkAnswer, task: HomeworkTask, before: Map<string, GradedRow>): Similarity {
-  const begins = taskStartWithSeed(task, run.run.setup.seed);
+function findSimilarAnswer(
+  graded: GradedSubmissionRow,
+  { run }: HomeworkAnswer,
+  task: HomeworkTask,
+  before: Map<string, GradedSubmissionRow>,
+): Similarity {
+  const begins = startingRunWithSeed(task, run.run.setup.seed);
   const studentCommands = run.run.branches[0]?.commands.slice(begins?.commands.length) ?? [];
   if (begins === null || studentCommands.length === 0) return NOT_SIMILAR;
   const withTimes = JSON.stringify(studentCommands.map(({ time, command }) => [time, command]));

@@ -8,7 +8,7 @@ import { findSubmissions, type Submission } from './submissions.ts';
 import { normalizeStudentName } from './taskStart.ts';
 import { type CodeGrade, type GradingConditions, INCONCLUSIVE_GRADES } from './codeGrade.ts';
 import { type CodeAnswer, type CodeTask, readCodeAnswerLink, readCodeTaskLink } from './codeHomework.ts';
-import { type DuplicateRef, isCountedRow } from './duplicates.ts';
+import { type DuplicateSubmissionRef, isCountedSubmission } from './duplicates.ts';
 import { mostCommonTask } from './mostCommonTask.ts';
 
 /** One student's code submission with its grade, as a row of the results table. */
@@ -33,11 +33,11 @@ export interface CodeAnswerRow {
    */
   readonly same: { readonly as: string | null } | null;
   /** The row that is counted in place of this one. This depends on the grades, so `markDuplicates` sets it when the rows are displayed. */
-  readonly duplicateOf?: DuplicateRef;
+  readonly duplicateOf?: DuplicateSubmissionRef;
 }
 
 /** The answers of a class to one coding task. */
-export interface CodeAnswerBatch {
+export interface ClassCodeAnswers {
   readonly task: CodeTask;
   readonly rows: readonly CodeAnswerRow[];
   /** The seed and version with which the rows were graded. Absent if grading has not started. */
@@ -48,7 +48,7 @@ export interface CodeAnswerBatch {
  * Parses the code answers in `text` into ungraded rows. The task is the given one, else one linked in the text, else the one that
  * most answers refer to. Null if the text is not about a coding task.
  */
-export function parseCodeBatch(text: string, given: CodeTask | null): CodeAnswerBatch | null {
+export function parseClassCodeAnswers(text: string, given: CodeTask | null): ClassCodeAnswers | null {
   const { submissions, tasks } = findSubmissions(text);
   const isCode = (link: string | null): boolean => link !== null && linkKindOf(link) === 'c';
   const linked = tasks.flatMap((link) =>
@@ -91,8 +91,8 @@ type CodeTotal = 'students' | 'passed' | 'notYet' | 'notJudged' | 'invalid' | 'n
  * Counts a class's results by outcome, for the page and the command line. `rows` must have been through `markDuplicates`, so that
  * each student is counted once.
  */
-export function codeBatchTotals(rows: readonly CodeAnswerRow[]): Record<CodeTotal, number> {
-  const kinds = rows.filter(isCountedRow).map(({ verdict }) => verdict.kind);
+export function classCodeResultTotals(rows: readonly CodeAnswerRow[]): Record<CodeTotal, number> {
+  const kinds = rows.filter(isCountedSubmission).map(({ verdict }) => verdict.kind);
   const count = (...wanted: readonly string[]): number => kinds.filter((kind) => wanted.includes(kind)).length;
   return {
     students: kinds.length,

@@ -43,7 +43,7 @@ const RETRY_TIMEOUT_FACTOR = 3;
  * Runs a task's tests against a student's code, and returns the grade. Never rejects; resolves to null if `signal` aborts. Grade
  * one answer at a time, so that a second attempt has the machine to itself.
  */
-export async function gradeAnswer(task: CodeTask, code: string, options: GradingOptions): Promise<CodeGrade | null> {
+export async function gradeCodeAnswer(task: CodeTask, code: string, options: GradingOptions): Promise<CodeGrade | null> {
   const { patienceMs = GRADING_TIMEOUT_MS } = options;
   const grade = await attemptGrading(task, code, options, patienceMs);
   return grade !== null && INCONCLUSIVE_GRADES.includes(grade.kind)

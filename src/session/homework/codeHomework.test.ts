@@ -3,8 +3,8 @@ import { runToCompletion } from '../../base/resumable.ts';
 import { coursePartSolutionSource, coursePartStarterSource } from '../../grader/course/stepSources.ts';
 import type { TestVerdict } from '../../grader/testVerdict.ts';
 import { LinkError } from '../links/linkContents.ts';
-import { gradeBatch } from './batch.ts';
-import { type CodeAnswerBatch, parseCodeBatch } from './codeBatch.ts';
+import { gradeClassSubmissions } from './batch.ts';
+import { type ClassCodeAnswers, parseClassCodeAnswers } from './codeBatch.ts';
 import {
   type CodeTask,
   readCodeAnswerLink,
@@ -38,7 +38,7 @@ describe('many answers', () => {
       'Flo,',
       `Ann,${link('Ann')}`,
     ];
-    const batch = parseCodeBatch(`\uFEFF${table.join('\r\n')}`, null);
+    const batch = parseClassCodeAnswers(`\uFEFF${table.join('\r\n')}`, null);
     expect(batch?.task).toEqual(task);
     expect(batch?.rows.map(({ verdict, same, linkNames }) => [verdict.kind, same, linkNames])).toEqual([
       ['notRun', null, null],
@@ -53,7 +53,7 @@ describe('many answers', () => {
 
   it('are held against the task that is linked among them', () => {
     const other = { ...task, title: 'Another' };
-    expect(parseCodeBatch([writeCodeTaskLink(other), link('Ann')].join('\n'), null)?.rows[0]?.verdict).toEqual({
+    expect(parseClassCodeAnswers([writeCodeTaskLink(other), link('Ann')].join('\n'), null)?.rows[0]?.verdict).toEqual({
       kind: 'otherTask',
       title: 'Votes',
     });
@@ -61,8 +61,8 @@ describe('many answers', () => {
 
   it('are no batch of code when most are runs, and one among those is never run', () => {
     const text = ['#v1.a.AAAAAAAA', '#v1.a.BBBBBBBB', link('Ann')].join('\n');
-    expect(parseCodeBatch(text, null)).toBeNull();
-    expect(runToCompletion(gradeBatch(text, null)).rows[2]?.verdict).toEqual({ kind: 'unreadable', trouble: null });
+    expect(parseClassCodeAnswers(text, null)).toBeNull();
+    expect(runToCompletion(gradeClassSubmissions(text, null)).rows[2]?.verdict).toEqual({ kind: 'unreadable', trouble: null });
   });
 });
 
@@ -84,9 +84,9 @@ it('passes no stage whose work was taken out', () => {
 it('saves each grade for its own link and seed, and the answer under way as interrupted', () => {
   let saved: string | null = null;
   const storage = { read: () => saved, write: (text: string) => ((saved = text), true) };
-  const read = (...links: string[]): CodeAnswerBatch =>
-    withSavedGrades(storage, parseCodeBatch(links.join('\n'), null) ?? expect.unreachable());
-  const kinds = ({ rows }: CodeAnswerBatch): string[] => rows.map(({ verdict }) => verdict.kind);
+  const read = (...links: string[]): ClassCodeAnswers =>
+    withSavedGrades(storage, parseClassCodeAnswers(links.join('\n'), null) ?? expect.unreachable());
+  const kinds = ({ rows }: ClassCodeAnswers): string[] => rows.map(({ verdict }) => verdict.kind);
   const terms = { seed: 7, version: '1.0.0' };
   const links = [link('Ann'), link('Ben'), link('Cy')];
   const passed = { kind: 'passed', passed: 1, of: 1, first: null } as const;

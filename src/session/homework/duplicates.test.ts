@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { markDuplicates, type HomeworkResultRow } from './duplicates.ts';
+import { markDuplicateSubmissions, type HomeworkResultRow } from './duplicates.ts';
 
 type Handed = readonly [name: string | null, link: string | null, verdict: string, linkNames?: string];
 
@@ -12,7 +12,7 @@ function duplicatesIn(...handed: readonly Handed[]): (number | null)[] {
     linkNames,
     verdict: { kind },
   }));
-  return markDuplicates(rows).map(({ duplicateOf }) => duplicateOf?.row ?? null);
+  return markDuplicateSubmissions(rows).map(({ duplicateOf }) => duplicateOf?.row ?? null);
 }
 
 it('counts a link that was pasted twice once', () => {

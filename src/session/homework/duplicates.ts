@@ -10,14 +10,14 @@ export interface HomeworkResultRow {
   readonly linkNames: string | null;
   readonly verdict: { readonly kind: string };
   /** The row that is counted in place of this one. Set by `markDuplicates`, and absent if this row is counted. */
-  readonly duplicateOf?: DuplicateRef;
+  readonly duplicateOf?: DuplicateSubmissionRef;
 }
 
 /**
  * Points from a duplicate row to the row that is counted instead. `same` is `answer` if both have the same link, and `student` if
  * only the name is the same.
  */
-export interface DuplicateRef {
+export interface DuplicateSubmissionRef {
   readonly row: number;
   readonly same: 'answer' | 'student';
 }
@@ -27,7 +27,7 @@ export interface DuplicateRef {
  * student is named in the link counts. Among a student's rows, a passing one is preferred, then a graded one. Ties go to the
  * first row.
  */
-export function markDuplicates<Row extends HomeworkResultRow>(rows: readonly Row[]): Row[] {
+export function markDuplicateSubmissions<Row extends HomeworkResultRow>(rows: readonly Row[]): Row[] {
   const byLink = bestOfEach(
     rows,
     ({ link }) => link,
@@ -44,7 +44,7 @@ export function markDuplicates<Row extends HomeworkResultRow>(rows: readonly Row
 }
 
 /** Returns whether a row from `markDuplicates` is counted in the totals. */
-export function isCountedRow({ duplicateOf }: HomeworkResultRow): boolean {
+export function isCountedSubmission({ duplicateOf }: HomeworkResultRow): boolean {
   return duplicateOf === undefined;
 }
 

@@ -17,17 +17,17 @@ import { RUN_VERSION } from '../../trace/run.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { hashRecentEvents } from '../links/linkContents.ts';
-import { MAX_TASK_START_EVENTS, taskStartWithSeed, isStudentSeed } from './taskStart.ts';
+import { MAX_TASK_START_EVENTS, startingRunWithSeed, isStudentSeed } from './taskStart.ts';
 import {
   type StudentActionKind,
-  actionKindOf,
+  studentActionKindOf,
   type HomeworkRun,
   type HomeworkAnswer,
   isGoalMet,
   type HomeworkTask,
   type TaskGoal,
 } from './task.ts';
-import { writeTaskV1 } from './taskLinks.ts';
+import { encodeTaskLinkV1 } from './taskLinks.ts';
 
 /** A student's progress on a task at the moment when grading stopped. */
 export interface TaskProgress {
@@ -72,7 +72,7 @@ const taskKeyCache = new WeakMap<HomeworkTask, string>();
 
 /** Serialises a task into a string that is equal only for equal tasks. The result is cached. */
 export function taskIdentityKey(task: HomeworkTask): string {
-  const text = taskKeyCache.get(task) ?? JSON.stringify(writeTaskV1(task));
+  const text = taskKeyCache.get(task) ?? JSON.stringify(encodeTaskLinkV1(task));
   taskKeyCache.set(task, text);
   return text;
 }
@@ -90,7 +90,7 @@ export function gradeRunAnswer({ task, name, run }: HomeworkAnswer, assigned: Ho
   const refused = (verdict: TaskVerdict): TaskVerdict =>
     core !== RUN_VERSION && startsDifferently(assigned, run) ? { kind: 'otherCore', core } : verdict;
   if (!isStudentSeed(assigned, name, setup.seed)) return refused({ kind: 'otherSeed', of: null });
-  const begins = taskStartWithSeed(assigned, setup.seed);
+  const begins = startingRunWithSeed(assigned, setup.seed);
   if (begins === null) return refused({ kind: 'otherStart' });
   const before = commands.slice(0, begins.commands.length);
   const isChanged = JSON.stringify([setup, before]) !== JSON.stringify([begins.setup, begins.commands]);
@@ -154,7 +154,7 @@ class AnswerReplay {
     for (;;) {
       for (; done < simulation.commandsDone; done += 1) {
         const command = commands[done]?.command;
-        const action = command === undefined ? null : actionKindOf(command);
+        const action = command === undefined ? null : studentActionKindOf(command);
         if (action === null) continue;
         this.#actions += 1;
         if (!allowed.includes(action)) return { kind: 'notAllowed', number: this.#actions, action };

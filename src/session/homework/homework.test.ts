@@ -3,7 +3,7 @@ import { runToCompletion } from '../../base/resumable.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { LinkError } from '../links/linkContents.ts';
 import { prependChecksum } from '../links/link.ts';
-import { gradeBatch } from './batch.ts';
+import { gradeClassSubmissions } from './batch.ts';
 import { findSubmissions, formatCsv } from './submissions.ts';
 import { gradeRunAnswer } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
@@ -184,7 +184,7 @@ describe('many answers', () => {
       `Ada Lovelace,${answerUrl(ada)}`,
       'Mei,none',
     ].join('\n');
-    const { task: asked, rows } = runToCompletion(gradeBatch(text, null));
+    const { task: asked, rows } = runToCompletion(gradeClassSubmissions(text, null));
     expect(asked).toEqual(fixed);
     expect(rows.map(({ name, verdict, linkNames, same }) => [name, verdict.kind, linkNames, same])).toEqual([
       ['Amina', 'passed', null, null],
@@ -206,7 +206,7 @@ describe('many answers', () => {
         for (const node of ['S1', 'S2', 'S3'].slice(0, actions)) await desk.act({ type: 'pause', node });
         links.push(answerUrl({ task, name, run: desk.run }));
       }
-      return runToCompletion(gradeBatch(links.join('\n'), task)).rows.map(({ mayBeCopied }) => mayBeCopied);
+      return runToCompletion(gradeClassSubmissions(links.join('\n'), task)).rows.map(({ mayBeCopied }) => mayBeCopied);
     };
     expect(await suspects([0, 0, 40, 40])).toEqual([false, false, false, true]);
     expect(await suspects([0, 0, 40], 3)).toEqual([false, true, true]);
@@ -214,7 +214,7 @@ describe('many answers', () => {
 
   it('name whose seed somebody has used', async () => {
     const ben = await makeAnswer(task, 'Ben');
-    const { rows } = runToCompletion(gradeBatch([ada, ben, { ...ada, name: 'Hugo' }].map(answerUrl).join('\n'), task));
+    const { rows } = runToCompletion(gradeClassSubmissions([ada, ben, { ...ada, name: 'Hugo' }].map(answerUrl).join('\n'), task));
     expect(rows.map(({ verdict }) => verdict)).toMatchObject([
       { kind: 'passed' },
       { kind: 'passed' },

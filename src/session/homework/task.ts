@@ -102,7 +102,7 @@ const actionKindByCommand: Readonly<Record<CommandType, StudentActionKind>> = {
  * Returns the kind of student action that a command counts as. Null for a crash that was recorded because a node's process died,
  * which no student issued.
  */
-export function actionKindOf(command: RunCommand): StudentActionKind | null {
+export function studentActionKindOf(command: RunCommand): StudentActionKind | null {
   return command.type === 'crash' && command.reason !== undefined ? null : actionKindByCommand[command.type];
 }
 
@@ -111,8 +111,8 @@ export function forbiddenCommands({ allowed }: Pick<HomeworkTask, 'allowed'>): r
   return Object.entries(actionKindByCommand).flatMap(([type, kind]) => (allowed.includes(kind) ? [] : [type]));
 }
 
-export function actionKindsOf(commands: readonly RecordedCommand[]): readonly StudentActionKind[] {
-  return commands.map(({ command }) => actionKindOf(command)).filter((action) => action !== null);
+export function studentActionKindsOf(commands: readonly RecordedCommand[]): readonly StudentActionKind[] {
+  return commands.map(({ command }) => studentActionKindOf(command)).filter((action) => action !== null);
 }
 
 // A condition on the cluster that a student must bring about. `goalToCondition` translates it into a lesson condition, and

@@ -30,7 +30,7 @@ import {
 } from './task.ts';
 
 export function writeTaskLink(task: HomeworkTask): string {
-  return packLink('t', writeTaskV1(task));
+  return packLink('t', encodeTaskLinkV1(task));
 }
 
 export function writeAnswerLink(answer: HomeworkAnswer): string {
@@ -77,7 +77,7 @@ const goalFields = {
 const goalKinds = Object.keys(goalFields) as TaskGoal['kind'][];
 
 /** Encodes a task as the JSON array of version 1 of the link format. */
-export function writeTaskV1({ title, text, start, allowed, goals, most, ownSeeds }: HomeworkTask): readonly unknown[] {
+export function encodeTaskLinkV1({ title, text, start, allowed, goals, most, ownSeeds }: HomeworkTask): readonly unknown[] {
   const micros = most.ms === null ? null : Math.round(most.ms * 1000);
   return trimTrailingDefaults(
     [title, text, writeRun(start), allowed, goals.map(writeGoal), most.actions, micros, ownSeeds ? 1 : null],
@@ -110,7 +110,7 @@ function readTaskV1(place: JsonValueWithPath): HomeworkTask {
 }
 
 function writeAnswerV1({ task, name, run }: HomeworkAnswer): readonly unknown[] {
-  return [writeTaskV1(task), name, writeRun(run)];
+  return [encodeTaskLinkV1(task), name, writeRun(run)];
 }
 
 /** @throws `ScenarioError` with the path of the invalid part */

@@ -21,7 +21,7 @@ import { singleBranch } from '../contract/singleBranch.ts';
 import { forbiddenCommands, type HomeworkRun, type HomeworkAnswer, type HomeworkTask } from './task.ts';
 
 /** The run up to the moment at which a student takes over. */
-export interface TaskStart {
+export interface TaskStartingRun {
   readonly setup: RunSetup;
   readonly commands: readonly RecordedCommand[];
   readonly time: VirtualMs;
@@ -36,21 +36,21 @@ const SEED_SEARCH_EVENTS = 10_000;
 const MAX_SEEDS_TRIED = 40;
 
 /** Returns the start of the task for the student called `name`. Null if the teacher's run is too long to be the start of a task. */
-export function taskStartForStudent(task: HomeworkTask, name: string): TaskStart | null {
+export function startingRunForStudent(task: HomeworkTask, name: string): TaskStartingRun | null {
   if (task.ownSeeds) {
     for (let nth = 0; nth < seedsTried(task); nth += 1) {
-      const found = taskStartWithSeed(task, deriveSeed(task, name, nth));
+      const found = startingRunWithSeed(task, deriveSeed(task, name, nth));
       if (found !== null) return found;
     }
   }
-  return taskStartWithSeed(task, task.start.run.setup.seed);
+  return startingRunWithSeed(task, task.start.run.setup.seed);
 }
 
 /**
  * Returns the start of the task with this seed. Null if the seed does not lead to the same roles, terms and logs as in the
  * teacher's run.
  */
-export function taskStartWithSeed(task: HomeworkTask, seed: number): TaskStart | null {
+export function startingRunWithSeed(task: HomeworkTask, seed: number): TaskStartingRun | null {
   const original = cachedStart(task, task.start.run.setup.seed);
   if (original === null || seed === task.start.run.setup.seed) return original?.beginning ?? null;
   const other = cachedStart(task, seed);
@@ -59,7 +59,7 @@ export function taskStartWithSeed(task: HomeworkTask, seed: number): TaskStart |
 
 /** Returns whether `seed` is one that the task may assign to the student called `name`. */
 export function isStudentSeed(task: HomeworkTask, name: string, seed: number): boolean {
-  if (seed === task.start.run.setup.seed) return !task.ownSeeds || taskStartForStudent(task, name)?.setup.seed === seed;
+  if (seed === task.start.run.setup.seed) return !task.ownSeeds || startingRunForStudent(task, name)?.setup.seed === seed;
   return task.ownSeeds && Array.from({ length: seedsTried(task) }, (_, nth) => deriveSeed(task, name, nth)).includes(seed);
 }
 
@@ -84,7 +84,7 @@ function deriveSeed({ title, text, start: { run } }: HomeworkTask, name: string,
 }
 
 interface SimulatedStart {
-  readonly beginning: TaskStart;
+  readonly beginning: TaskStartingRun;
   /** The roles, terms and logs as a string, which must be the same for every student. */
   readonly fingerprint: string;
 }
@@ -145,7 +145,7 @@ function simulateStart({ start: { run } }: HomeworkTask, seed: number): Simulate
  * cannot be simulated.
  */
 export function taskToSavedRun(task: HomeworkTask, link: string, name: string | null): SavedRun | null {
-  const begins = taskStartForStudent(name === null ? { ...task, ownSeeds: false } : task, name ?? '');
+  const begins = startingRunForStudent(name === null ? { ...task, ownSeeds: false } : task, name ?? '');
   if (begins === null) return null;
   const { setup, commands, time, events } = begins;
   const branches = singleBranch({ endTime: time, endEvents: events, commands });
@@ -166,7 +166,7 @@ export function answerToSavedRun({ task, name, run: { run } }: HomeworkAnswer, t
 
 function homeworkStory(
   { title }: HomeworkTask,
-  { events: event, time, commands }: Omit<TaskStart, 'setup'>,
+  { events: event, time, commands }: Omit<TaskStartingRun, 'setup'>,
   mark: Omit<HomeworkRunInfo, 'begins'>,
 ): Pick<SavedRun, 'title' | 'story'> {
   return { title, story: { ...emptyStory(title, { event, time }, null), task: { ...mark, begins: { event, commands: commands.length } } } };

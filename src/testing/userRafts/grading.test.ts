@@ -14,8 +14,8 @@ import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { UserCodeRun, editReferenceRaft } from '../../userCode/code.testkit.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
-import { parseCodeBatch } from '../../session/homework/codeBatch.ts';
-import { gradeAnswer, type GradingOptions, GRADING_TIMEOUT_MS } from '../../session/homework/codeGrading.ts';
+import { parseClassCodeAnswers } from '../../session/homework/codeBatch.ts';
+import { gradeCodeAnswer, type GradingOptions, GRADING_TIMEOUT_MS } from '../../session/homework/codeGrading.ts';
 import { summarizeTestVerdicts, writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
 import { fullOnly, sampleOf, sweep } from '../sweep.ts';
@@ -118,7 +118,7 @@ describe('one answer', () => {
   ])('that is silent in %i tries comes to %s, and leaves no thread', async (silent, kind) => {
     vi.useFakeTimers();
     const start = threads(silent);
-    const grade = gradeAnswer(task, WHOLE_RAFT, { start, seed: 5 });
+    const grade = gradeCodeAnswer(task, WHOLE_RAFT, { start, seed: 5 });
     await vi.advanceTimersByTimeAsync(4 * GRADING_TIMEOUT_MS);
     expect([(await grade)?.kind, start.tries, start.alive]).toEqual([kind, 2, 0]);
   });
@@ -135,7 +135,7 @@ describe('one answer', () => {
       ).match(/<(0\.\d+)>/)?.[1] ?? expect.unreachable();
     const failsWith = (seed: number): string =>
       editReferenceRaft('  node.currentTerm += 1;', `if (node.random() === ${first(seed)}) return; node.currentTerm += 1;`);
-    const grade = (text: string, seed: number): Promise<unknown> => gradeAnswer(task, text, { start: threads(), seed });
+    const grade = (text: string, seed: number): Promise<unknown> => gradeCodeAnswer(task, text, { start: threads(), seed });
     expect(await grade(failsWith(77), 77)).toMatchObject({ kind: 'notYet', needsSeed: true });
     expect(await grade(failsWith(77), 78)).toMatchObject({ kind: 'passed' });
     expect(await grade(failsWith(1), 78)).toMatchObject({ kind: 'notYet' });
@@ -158,7 +158,7 @@ fullOnly(it)('says in a row’s note and in the CSV which tests a pass doesn’t
   const verdicts = 'verdicts' in report ? report.verdicts : expect.unreachable();
   const link = writeCodeAnswerLink({ task: { title: 'Task', text: '', stage: 'holdOut' }, name: 'Ann', code });
   const row = {
-    ...(parseCodeBatch(link, null)?.rows[0] ?? expect.unreachable()),
+    ...(parseClassCodeAnswers(link, null)?.rows[0] ?? expect.unreachable()),
     verdict: summarizeTestVerdicts('holdOut', code, verdicts),
   };
   const { skipped } = countTestStatuses(direct(request).verdicts);

@@ -15,7 +15,7 @@ import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import type { NumberedEngineRequest } from '../../session/contract/engineProtocol.ts';
 import type { InvariantStatus } from '../../session/contract/frame.ts';
 import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
-import { parseCodeBatch, type CodeAnswerRow } from '../../session/homework/codeBatch.ts';
+import { parseClassCodeAnswers, type CodeAnswerRow } from '../../session/homework/codeBatch.ts';
 import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { trustCode } from '../../session/page/code/consent.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
@@ -265,7 +265,8 @@ it('code homework counts as passed only the graded answers that are no duplicate
     ['Ed', link('Ed', 'f'), { kind: 'outOfMemory' }, 'not yet'],
     ['Flo', link('Flo', 'g'), { kind: 'notRun' }, 'not run'],
   ];
-  const read = parseCodeBatch(`name,link\n${handed.map(([name, hash]) => `${name},${hash}`).join('\n')}`, null) ?? expect.unreachable();
+  const read =
+    parseClassCodeAnswers(`name,link\n${handed.map(([name, hash]) => `${name},${hash}`).join('\n')}`, null) ?? expect.unreachable();
   const rows = read.rows.map((row, i) => ({ ...row, verdict: handed[i]?.[2] ?? expect.unreachable() }));
   const drawButton = vi.spyOn(buttons, 'Button');
   const save = vi.spyOn(files, 'downloadTextFile').mockReturnValue();

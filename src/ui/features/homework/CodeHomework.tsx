@@ -8,8 +8,8 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { courseParts } from '../../../grader/testList.ts';
 import { formatCsv } from '../../../session/homework/submissions.ts';
-import { isCountedRow, markDuplicates } from '../../../session/homework/duplicates.ts';
-import { type CodeAnswerBatch, type CodeAnswerRow, codeBatchTotals } from '../../../session/homework/codeBatch.ts';
+import { isCountedSubmission, markDuplicateSubmissions } from '../../../session/homework/duplicates.ts';
+import { type ClassCodeAnswers, type CodeAnswerRow, classCodeResultTotals } from '../../../session/homework/codeBatch.ts';
 import { INCONCLUSIVE_GRADES, parseSeed } from '../../../session/homework/codeGrade.ts';
 import { randomSeed } from '../../../session/homework/codeGrading.ts';
 import { type CodeTask, writeCodeTaskLink } from '../../../session/homework/codeHomework.ts';
@@ -93,16 +93,16 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
 const VERSION = String(import.meta.env.PLAYGROUND_VERSION);
 
 /** Shows a batch of submitted code as a table, with controls for grading it and exporting the results as CSV. */
-export function CodeSubmissionsTable({ batch }: { batch: CodeAnswerBatch }) {
+export function CodeSubmissionsTable({ batch }: { batch: ClassCodeAnswers }) {
   const { answers } = useHomeworkWords();
   const words = useWriteWords().homework;
   const { progress } = usePastedAnswers();
   const { isSaved } = useStore(gradesSavedStore);
   const { task, terms } = batch;
-  const rows = markDuplicates(batch.rows);
+  const rows = markDuplicateSubmissions(batch.rows);
   const [typed, setTyped] = useState(() => String(terms?.seed ?? randomSeed()));
   const seed = parseSeed(typed);
-  const totals = codeBatchTotals(rows);
+  const totals = classCodeResultTotals(rows);
   const rare = [
     [totals.notJudged, words.notJudged],
     [totals.invalid, answers.invalid],
@@ -210,9 +210,9 @@ function SubmissionRow({ row, retry }: { row: CodeAnswerRow; retry: (() => void)
       </th>
       <td
         className={styles.verdict}
-        data-is={!isCountedRow(row) ? 'other' : verdict.kind === 'passed' ? 'passed' : isOpen ? 'notYet' : 'other'}
+        data-is={!isCountedSubmission(row) ? 'other' : verdict.kind === 'passed' ? 'passed' : isOpen ? 'notYet' : 'other'}
       >
-        {verdict.kind === 'passed' && isCountedRow(row) && <Check size={14} aria-hidden />}
+        {verdict.kind === 'passed' && isCountedSubmission(row) && <Check size={14} aria-hidden />}
         {words.verdict(row)}
       </td>
       <td className={styles.tableNumber}>{words.tests(row)}</td>

@@ -2,9 +2,9 @@
 
 import { Check, X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useMemo, useState } from 'react';
-import { type GradedBatch, type GradedRow, batchTotals } from '../../../session/homework/batch.ts';
+import { type GradedClassSubmissions, type GradedSubmissionRow, classResultTotals } from '../../../session/homework/batch.ts';
 import { formatCsv } from '../../../session/homework/submissions.ts';
-import { isCountedRow } from '../../../session/homework/duplicates.ts';
+import { isCountedSubmission } from '../../../session/homework/duplicates.ts';
 import { MAX_TASK_START_EVENTS } from '../../../session/homework/taskStart.ts';
 import {
   studentActionKinds,
@@ -257,16 +257,16 @@ function LimitsField({ draft: { actions, seconds } }: { draft: TaskDraft }) {
 }
 
 /** Shows one row per answer, each with a button that opens its run. */
-function AnswerTable({ batch }: { batch: GradedBatch }) {
+function AnswerTable({ batch }: { batch: GradedClassSubmissions }) {
   const { answers: words, columns } = useHomeworkWords();
   const { rows } = batch;
-  const totals = batchTotals(batch);
+  const totals = classResultTotals(batch);
   const counts = [
     [words.of(totals.passed, totals.students), words.passed],
     [totals.notYet, words.notYet],
     ...(['invalid', 'notCounted'] as const).flatMap((key) => (totals[key] > 0 ? [[totals[key], words[key]] as const] : [])),
   ] as const;
-  const passed = rows.filter((row) => isCountedRow(row) && row.verdict.kind === 'passed');
+  const passed = rows.filter((row) => isCountedSubmission(row) && row.verdict.kind === 'passed');
   const actions = passed.flatMap(({ verdict }) => ('actions' in verdict ? [verdict.actions] : []));
   const sorted = actions.sort((a, b) => a - b);
   const [lower, upper] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
@@ -305,7 +305,7 @@ function AnswerTable({ batch }: { batch: GradedBatch }) {
   );
 }
 
-function Row({ judged }: { judged: GradedRow }) {
+function Row({ judged }: { judged: GradedSubmissionRow }) {
   const page = usePage();
   const words = useHomeworkWords();
   const { verdict, answer, link, row } = judged;
@@ -323,9 +323,9 @@ function Row({ judged }: { judged: GradedRow }) {
       </th>
       <td
         className={styles.verdict}
-        data-is={!isCountedRow(judged) ? 'other' : kind === 'passed' ? 'passed' : kind === 'notYet' ? 'notYet' : 'other'}
+        data-is={!isCountedSubmission(judged) ? 'other' : kind === 'passed' ? 'passed' : kind === 'notYet' ? 'notYet' : 'other'}
       >
-        {kind === 'passed' && isCountedRow(judged) && <Check size={14} aria-hidden />}
+        {kind === 'passed' && isCountedSubmission(judged) && <Check size={14} aria-hidden />}
         {words.rowVerdict(judged)}
       </td>
       <td className={styles.tableNumber}>{'actions' in verdict && verdict.actions}</td>
@@ -370,7 +370,7 @@ function SubmittedAnswers() {
   );
 }
 
-function SaveButton({ batch }: { batch: GradedBatch }) {
+function SaveButton({ batch }: { batch: GradedClassSubmissions }) {
   const { answers: words, table } = useHomeworkWords();
   return <Button onClick={() => downloadTextFile(formatCsv(table(batch.rows)), words.fileName, 'text/csv')}>{words.save}</Button>;
 }

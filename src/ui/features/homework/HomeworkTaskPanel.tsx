@@ -5,7 +5,7 @@ import type { HomeworkRunInfo } from '../../../session/contract/runStory.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import {
   studentActionKinds,
-  actionKindsOf,
+  studentActionKindsOf,
   goalToCondition,
   type HomeworkAnswer,
   MAX_STUDENT_NAME_LENGTH,
@@ -276,7 +276,7 @@ function BudgetUsage({ view: { task, mark } }: { view: TaskView }) {
   const given = useClusterState(({ frame }) => frame.moment.commands);
   const ms = useClusterState(({ frame }) => (most.ms === null ? null : Math.max(0, Math.floor(frame.time - start.run.time))));
   const run = page.toSavedRun();
-  const actions = actionKindsOf(run?.branches.find(({ id }) => id === run.branch)?.commands.slice(commands, given) ?? []);
+  const actions = studentActionKindsOf(run?.branches.find(({ id }) => id === run.branch)?.commands.slice(commands, given) ?? []);
   return (
     <div className={styles.small}>
       <p className={styles.counts}>

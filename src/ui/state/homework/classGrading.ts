@@ -1,8 +1,8 @@
 /** Grades a class's pasted code answers one at a time, each in its own sandboxed workers, and saves the grades as it goes. */
 import { createStore } from 'zustand/vanilla';
-import type { CodeAnswerBatch, CodeAnswerRow } from '../../../session/homework/codeBatch.ts';
+import type { ClassCodeAnswers, CodeAnswerRow } from '../../../session/homework/codeBatch.ts';
 import type { GradingConditions } from '../../../session/homework/codeGrade.ts';
-import { gradeAnswer } from '../../../session/homework/codeGrading.ts';
+import { gradeCodeAnswer } from '../../../session/homework/codeGrading.ts';
 import { saveGrades, withGradingConditions } from '../../../session/homework/savedGrades.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { startSandboxThread } from '../../../session/sandbox/sandboxThread.ts';
@@ -18,7 +18,7 @@ export function stopGrading(): void {
 }
 
 /** Grades the answers that haven't been run under `terms` yet, or regrades the row `only`. Cancels any grading in progress. */
-export async function gradeCodeAnswers(given: CodeAnswerBatch, terms: GradingConditions, only?: CodeAnswerRow): Promise<void> {
+export async function gradeCodeAnswers(given: ClassCodeAnswers, terms: GradingConditions, only?: CodeAnswerRow): Promise<void> {
   running.abort();
   const { signal } = (running = new AbortController());
   let batch = withGradingConditions(given, terms);
@@ -38,7 +38,7 @@ export async function gradeCodeAnswers(given: CodeAnswerBatch, terms: GradingCon
     save(row);
     // The consent to grade this code also covers "Open code".
     trustCode(code);
-    const verdict = await gradeAnswer(batch.task, code, { start: startSandboxThread, seed: terms.seed, signal });
+    const verdict = await gradeCodeAnswer(batch.task, code, { start: startSandboxThread, seed: terms.seed, signal });
     if (verdict === null || pastedAnswersStore.getState().codeBatch !== batch) break;
     batch = { ...batch, rows: batch.rows.map((each) => (each === row ? { ...row, verdict } : each)) };
     pastedAnswersStore.setState({ codeBatch: batch });

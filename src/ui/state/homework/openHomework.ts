@@ -5,15 +5,15 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { type GradedBatch, gradeBatch } from '../../../session/homework/batch.ts';
+import { type GradedClassSubmissions, gradeClassSubmissions } from '../../../session/homework/batch.ts';
 import {
-  taskStartForStudent,
+  startingRunForStudent,
   truncateRunAtCursor,
   answerToSavedRun,
   taskToSavedRun,
-  type TaskStart,
+  type TaskStartingRun,
 } from '../../../session/homework/taskStart.ts';
-import type { CodeAnswerBatch } from '../../../session/homework/codeBatch.ts';
+import type { ClassCodeAnswers } from '../../../session/homework/codeBatch.ts';
 import { gradeRunAnswer } from '../../../session/homework/gradeRunAnswer.ts';
 import {
   type StudentActionKind,
@@ -87,9 +87,9 @@ export interface PastedAnswers {
   /** The pasted text. */
   readonly text: string;
   /** The grades. Null if nothing has been graded yet, or new answers are being pasted. */
-  readonly batch: GradedBatch | null;
+  readonly batch: GradedClassSubmissions | null;
   /** Replaces `batch` if the answers are code. */
-  readonly codeBatch: CodeAnswerBatch | null;
+  readonly codeBatch: ClassCodeAnswers | null;
   /** How long grading took, in real ms. */
   readonly tookMs: number;
   /** Null unless grading is in progress. */
@@ -108,8 +108,8 @@ export function usePastedAnswers(): PastedAnswers {
 /** Storage for a class's code answers and their grades so far (see classGrading.ts). */
 export const codeAnswersStorage = { text: deviceStorage('codeAnswers'), grades: deviceStorage('codeGrades') };
 
-async function readCodeAnswers(text: string): Promise<CodeAnswerBatch | null> {
-  const [{ parseCodeBatch: codeBatchOf }, { withSavedGrades }] = await Promise.all([
+async function readCodeAnswers(text: string): Promise<ClassCodeAnswers | null> {
+  const [{ parseClassCodeAnswers: codeBatchOf }, { withSavedGrades }] = await Promise.all([
     import('../../../session/homework/codeBatch.ts'),
     import('../../../session/homework/savedGrades.ts'),
   ]);
@@ -133,7 +133,7 @@ export async function gradePastedAnswers(text: string, task: HomeworkTask | null
   pastedAnswersStore.setState({ text, batch: null, codeBatch });
   if (codeBatch !== null) return;
   const began = performance.now();
-  const grading = gradeBatch(text, task);
+  const grading = gradeClassSubmissions(text, task);
   let turn = began;
   pastedAnswersStore.setState({ progress: { done: 0, of: 0 } });
   for (;;) {
@@ -229,7 +229,7 @@ export function validateTaskDraft({ actions, seconds, ...draft }: TaskDraft): Ta
 }
 
 interface Start {
-  readonly begins: TaskStart | null;
+  readonly begins: TaskStartingRun | null;
   readonly hasSeeds: boolean;
 }
 
@@ -241,8 +241,8 @@ function startOf(start: HomeworkRun): Start {
   let known = starts.get(start);
   if (known === undefined) {
     const task: HomeworkTask = { title: '', text: '', start, allowed: [], goals: [], most: { actions: null, ms: null }, ownSeeds: true };
-    const begins = taskStartForStudent({ ...task, ownSeeds: false }, '');
-    known = { begins, hasSeeds: begins !== null && taskStartForStudent(task, '')?.setup.seed !== begins.setup.seed };
+    const begins = startingRunForStudent({ ...task, ownSeeds: false }, '');
+    known = { begins, hasSeeds: begins !== null && startingRunForStudent(task, '')?.setup.seed !== begins.setup.seed };
     starts.set(start, known);
   }
   return known;
