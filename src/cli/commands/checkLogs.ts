@@ -16,12 +16,12 @@ import { logFormats } from '../../importers/sniff.ts';
 import { type NamedFile, unpackArchives } from '../../session/importedLogs/archives.ts';
 import { decodeBytes } from '../../session/importedLogs/decodeBytes.ts';
 import {
-  type LogRange,
+  type LogSelectionRange,
   parseLogRange,
-  READING_LIMITS,
+  LOG_IMPORT_SIZE_LIMITS,
   formatLogTime,
   type OversizedLogs,
-  findFullRange,
+  findFullLogRange,
 } from '../../session/importedLogs/fileRanges.ts';
 import { inspectLogFile, type InspectedLogFile, loadLogSources } from '../../session/importedLogs/sources.ts';
 import { listFilesRecursively, openSliceableFile } from '../io/fileSlices.ts';
@@ -116,9 +116,9 @@ async function filesNamed(name: string): Promise<NamedFile[]> {
 }
 
 /** Returns the range of the logs that `--from` and `--to` select, or null if neither is given. */
-async function chosenRange(files: readonly InspectedLogFile[], from?: string, to?: string): Promise<LogRange | null> {
+async function chosenRange(files: readonly InspectedLogFile[], from?: string, to?: string): Promise<LogSelectionRange | null> {
   if (from === undefined && to === undefined) return null;
-  const whole = await findFullRange(files);
+  const whole = await findFullLogRange(files);
   const [first, last] = endsOf(whole);
   const range = parseLogRange(whole, from ?? first, to ?? last);
   if (range !== null) return range;
@@ -132,10 +132,10 @@ async function chosenRange(files: readonly InspectedLogFile[], from?: string, to
 
 function tooLargeMessage({ bytes, lines, offered }: OversizedLogs): string {
   const [from, to] = endsOf(offered);
-  return `${importDialogWords.range.detail(bytes, lines, READING_LIMITS.bytes, READING_LIMITS.lines)} Choose a part, such as their end: --from ${shellQuoted(from)} --to ${shellQuoted(to)}`;
+  return `${importDialogWords.range.detail(bytes, lines, LOG_IMPORT_SIZE_LIMITS.bytes, LOG_IMPORT_SIZE_LIMITS.lines)} Choose a part, such as their end: --from ${shellQuoted(from)} --to ${shellQuoted(to)}`;
 }
 
-function endsOf({ of, from, to }: LogRange): [from: string, to: string] {
+function endsOf({ of, from, to }: LogSelectionRange): [from: string, to: string] {
   return of === 'time' ? [formatLogTime(from), formatLogTime(to)] : [String(from), String(to)];
 }
 

@@ -3,9 +3,9 @@
  * narration says so.
  */
 import { escapeAndTruncate } from '../../base/quote.ts';
-import type { ReplayDeviation, ElectionReplay } from '../../session/importedLogs/replay/replayElections.ts';
+import type { ElectionReplayDeviation, ElectionReplay } from '../../session/importedLogs/replay/replayElections.ts';
 import type {
-  DownNode,
+  NodeDownAtElection,
   ReplayNodeIndex,
   LoggedElection,
   LoggedElectionHistory,
@@ -36,7 +36,7 @@ function describeBefore(story: LoggedElectionHistory, at: number, resigned: read
   const wasDown = (last?.down ?? []).filter(({ back }) => back === null);
   const fresh = election.down.filter(({ node }) => !wasDown.some((each) => each.node === node));
   const back = wasDown.filter(({ node }) => !election.down.some((each) => each.node === node));
-  const listNames = (some: readonly DownNode[]): string =>
+  const listNames = (some: readonly NodeDownAtElection[]): string =>
     namesOf(
       story,
       some.map(({ node }) => node),
@@ -92,7 +92,7 @@ function describeAfter(story: LoggedElectionHistory, { written, down, unheard, h
   ];
 }
 
-const deviationReasons: Readonly<Record<ReplayDeviation, (who: string) => string>> = {
+const deviationReasons: Readonly<Record<ElectionReplayDeviation, (who: string) => string>> = {
   noMajority: (who) => `according to the lines, too few nodes can be reached for ${who} to win. Changes of members aren’t followed.`,
   refused: (who) => `according to the lines, the log of ${who} is behind, so it isn’t elected here.`,
   laterTerm: (who) => `${who} is in a later term here already.`,
@@ -118,7 +118,7 @@ export const importedLogReplayWords = {
     'Made from other systems’ logs: the same nodes campaign, win, fail and come back in the same order. Times, delays and the entries’ contents are made up.',
   ending: 'The run followed the logs up to here. From now on the nodes act on their own.',
   /** Explains why the replay stopped following the logs at the log position `where`. */
-  stopped: (story: LoggedElectionHistory, logged: LoggedElection, why: ReplayDeviation, where: string) =>
+  stopped: (story: LoggedElectionHistory, logged: LoggedElection, why: ElectionReplayDeviation, where: string) =>
     `Not followed from ${where} on: ${deviationReasons[why](namesOf(story, logged.candidates.slice(0, 1)))}`,
   twoLeaders: (term: number, where: string) => `Not followed from ${where} on: two nodes lead term ${term}, which no correct Raft does.`,
   leftOut: (before: number, after: number) =>

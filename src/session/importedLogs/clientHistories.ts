@@ -5,26 +5,26 @@ import type { LineRef } from '../../importers/references.ts';
 import type { LogImportData } from './workerProtocol.ts';
 
 /** A client operation from imported logs, with its index. */
-export interface HistoryOperation extends ImportedOperation {
+export interface ClientHistoryOperation extends ImportedOperation {
   /** The operation's index in the trace's `operations`. */
   readonly id: number;
 }
 
 /** The client operations on one key in one imported file, and the linearizability violation among them, if any. */
-export interface ImportedHistory {
+export interface ImportedClientHistory {
   readonly file: number;
   /** Empty if the history has a single register. */
   readonly key: string;
   /** In the order of invocation. */
-  readonly operations: readonly HistoryOperation[];
+  readonly operations: readonly ClientHistoryOperation[];
   /** The linearizability violation. Null if none was found. */
   readonly found: NonLinearizableHistory | null;
   readonly lastLine: number;
 }
 
 /** Groups the trace's client operations by file and key. Histories that aren't linearizable come first. */
-export function groupClientHistories({ trace, verdicts }: Pick<LogImportData, 'trace' | 'verdicts'>): ImportedHistory[] {
-  const groups = new Map<string, HistoryOperation[]>();
+export function groupClientHistories({ trace, verdicts }: Pick<LogImportData, 'trace' | 'verdicts'>): ImportedClientHistory[] {
+  const groups = new Map<string, ClientHistoryOperation[]>();
   trace.operations.forEach((operation, id) => {
     const name = `${operation.asked.file} ${operation.key}`;
     const group = groups.get(name);
@@ -38,7 +38,7 @@ export function groupClientHistories({ trace, verdicts }: Pick<LogImportData, 't
       if (each.kind === 'notLinearizable')
         found.set(`${trace.operations[each.history.operation]?.asked.file} ${each.history.key}`, each.history);
   }
-  const histories = [...groups].map(([name, operations]): ImportedHistory => ({
+  const histories = [...groups].map(([name, operations]): ImportedClientHistory => ({
     file: operations[0]?.asked.file ?? 0,
     key: operations[0]?.key ?? '',
     operations,
@@ -49,7 +49,7 @@ export function groupClientHistories({ trace, verdicts }: Pick<LogImportData, 't
 }
 
 /** Returns the history that has an operation on this line, or else the first history of the line's file, or else the first of all. */
-export function historyAtLine(histories: readonly ImportedHistory[], place: LineRef): ImportedHistory | null {
+export function clientHistoryAtLine(histories: readonly ImportedClientHistory[], place: LineRef): ImportedClientHistory | null {
   return (
     histories.find((history) => history.operations.some((operation) => isLineOfOperation(operation, place))) ??
     histories.find(({ file }) => file === place.file) ??
@@ -64,7 +64,7 @@ export function isLineOfOperation({ asked, answered }: ImportedOperation, { file
 }
 
 /** Returns the outcome to display. A compare-and-set that found another value changed nothing, so it counts as `refused`. */
-export function displayedOutcomeOf({ outcome, answer }: ImportedOperation): ImportedOperation['outcome'] {
+export function displayedOperationOutcome({ outcome, answer }: ImportedOperation): ImportedOperation['outcome'] {
   return outcome === 'ok' && answer === false ? 'refused' : outcome;
 }
 
@@ -75,7 +75,7 @@ export function sortedClientNames(operations: readonly ImportedOperation[]): str
 }
 
 /** Merges consecutive lines over which the register could hold the same set of values into spans. */
-export function possibleValueSpans({
+export function possibleRegisterValueSpans({
   held,
   line,
 }: NonLinearizableHistory): { readonly from: number; readonly to: number; readonly values: readonly (string | null)[] }[] {

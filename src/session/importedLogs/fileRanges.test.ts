@@ -1,7 +1,14 @@
 import { expect, it } from 'vitest';
 import { parseDateTimeAt, parseTimestamp } from '../../importers/timestamps.ts';
 import type { TextEncoding } from '../../importers/importedTrace.ts';
-import { type SeekableLogFile, type LogRange, selectFileRanges, parseLogRange, formatLogTime, findFullRange } from './fileRanges.ts';
+import {
+  type SeekableLogFile,
+  type LogSelectionRange,
+  selectFileByteRanges,
+  parseLogRange,
+  formatLogTime,
+  findFullLogRange,
+} from './fileRanges.ts';
 
 /** Counts what is read at once, as a file of gigabytes must never be held. */
 class Watched extends Blob {
@@ -28,8 +35,8 @@ function file(text: string, encoding: TextEncoding = 'utf-8'): SeekableLogFile &
 
 const limits = { bytes: 1e6, lines: 10_000 };
 
-async function chosen(from: ReturnType<typeof file>, range: LogRange): Promise<unknown> {
-  const parts = await selectFileRanges([from], range, limits);
+async function chosen(from: ReturnType<typeof file>, range: LogSelectionRange): Promise<unknown> {
+  const parts = await selectFileByteRanges([from], range, limits);
   if (!Array.isArray(parts)) return parts;
   const text = new TextDecoder(from.encoding)
     .decode(await new Blob([from.blob]).slice(parts[0].from, parts[0].to).arrayBuffer())
@@ -38,14 +45,14 @@ async function chosen(from: ReturnType<typeof file>, range: LogRange): Promise<u
 }
 
 it('what is small is read whole, and of what isn’t a range is offered that may be read', async () => {
-  expect(await selectFileRanges([file('a\nb')], null, limits)).toBeNull();
+  expect(await selectFileByteRanges([file('a\nb')], null, limits)).toBeNull();
   const large = file(`${lines.join('\n')}\n`);
-  const asked = await selectFileRanges([large], null, limits);
+  const asked = await selectFileByteRanges([large], null, limits);
   expect(asked).toMatchObject({
     lines: LINES,
     whole: { of: 'time', from: Date.parse(`${second(1)}Z`), to: Date.parse(`${second(LINES - 1)}Z`) },
   });
-  const offered = asked !== null && 'offered' in asked ? await selectFileRanges([large], asked.offered, limits) : null;
+  const offered = asked !== null && 'offered' in asked ? await selectFileByteRanges([large], asked.offered, limits) : null;
   expect(offered).toMatchObject([{ to: large.blob.size }]);
   expect(Watched.most).toBeLessThanOrEqual(1 << 22);
 });
@@ -57,12 +64,12 @@ it.each(['utf-8', 'utf-16le'] as const)('by time and by line the same lines are 
   expect(await chosen(large, { of: 'time', from, to })).toEqual(same);
   expect(await chosen(large, { of: 'line', from: 1000, to: 1999 })).toEqual(same);
   // Beyond its ends there is nothing, and too much is asked about again.
-  expect(await selectFileRanges([large], { of: 'time', from: to * 2, to: to * 3 }, limits)).toMatchObject([{ lines: 0 }]);
-  expect(await selectFileRanges([large], { of: 'line', from: 1, to: LINES }, limits)).toMatchObject({ lines: LINES });
+  expect(await selectFileByteRanges([large], { of: 'time', from: to * 2, to: to * 3 }, limits)).toMatchObject([{ lines: 0 }]);
+  expect(await selectFileByteRanges([large], { of: 'line', from: 1, to: LINES }, limits)).toMatchObject({ lines: LINES });
 });
 
 it('without times lines are offered', async () => {
-  expect(await selectFileRanges([file('line\n'.repeat(LINES))], null, limits)).toMatchObject({
+  expect(await selectFileByteRanges([file('line\n'.repeat(LINES))], null, limits)).toMatchObject({
     offered: { of: 'line', from: LINES - 9000 + 1, to: LINES },
   });
 });
@@ -72,7 +79,7 @@ it.each(['2026-11-27 17:44:19.074', '17:44:19.074', '1234'])('a time is offered 
 });
 
 it('an end is written as the logs have it: a time, of their day if it names none, or the number of a line', async () => {
-  const day = await findFullRange([file(lines.slice(0, 9).join('\n'))]);
+  const day = await findFullLogRange([file(lines.slice(0, 9).join('\n'))]);
   expect(day).toEqual({ of: 'time', from: Date.parse(`${second(1)}Z`), to: Date.parse(`${second(8)}Z`) });
   // Who gives a second means all of it.
   const range = { of: 'time', from: Date.parse(`${second(2)}Z`), to: Date.parse(`${second(4)}Z`) + 999 };
@@ -84,7 +91,7 @@ it('an end is written as the logs have it: a time, of their day if it names none
   ]);
   // Of several days it has to be said which.
   expect(parseLogRange({ ...day, to: day.to + 86_400_000 }, '00:00:02', '00:00:04')).toBeNull();
-  const numbered = await findFullRange([file('line\n'.repeat(5))]);
+  const numbered = await findFullLogRange([file('line\n'.repeat(5))]);
   expect([parseLogRange(numbered, '2', ' 4 '), parseLogRange(numbered, '0', '4'), parseLogRange(numbered, '00:00:02', '4')]).toEqual([
     { of: 'line', from: 2, to: 4 },
     null,

@@ -12,21 +12,21 @@ import type { TextEncoding } from '../../importers/importedTrace.ts';
 import { decodeBytes } from './decodeBytes.ts';
 
 /** The maximum number of bytes and lines to read, for all files of an import together. */
-export interface ReadingLimits {
+export interface LogImportSizeLimits {
   readonly bytes: number;
   readonly lines: number;
 }
-export const READING_LIMITS: ReadingLimits = { bytes: 1e9, lines: MAX_IMPORTED_LINES };
+export const LOG_IMPORT_SIZE_LIMITS: LogImportSizeLimits = { bytes: 1e9, lines: MAX_IMPORTED_LINES };
 
 /** An inclusive range of times or line numbers that selects a part of the logs. A range of lines applies to every file. */
-export interface LogRange {
+export interface LogSelectionRange {
   readonly of: 'time' | 'line';
   readonly from: number;
   readonly to: number;
 }
 
 /** The part of one file to read, from byte offset `from` up to but excluding `to`. */
-export interface FileRange {
+export interface FileByteRange {
   readonly from: number;
   readonly to: number;
   /** The number of the part's first line. */
@@ -39,9 +39,9 @@ export interface OversizedLogs {
   readonly bytes: number;
   readonly lines: number;
   /** The full range of the logs. */
-  readonly whole: LogRange;
+  readonly whole: LogSelectionRange;
   /** The suggested range: as much of the end of the logs as the limits allow. */
-  readonly offered: LogRange;
+  readonly offered: LogSelectionRange;
 }
 
 /** A file that can be read in slices, so that gigabytes needn't be held in memory. A browser's `Blob` satisfies this interface. */
@@ -83,7 +83,7 @@ export function formatLogTime(ms: LogTimeMs): string {
  * Parses the two ends of a range that the user typed. They are times or line numbers, depending on `whole.of`. A time without a
  * date is accepted if the logs cover a single day. Returns null if an end is invalid, or if the range ends before it starts.
  */
-export function parseLogRange(whole: LogRange, from: string, to: string): LogRange | null {
+export function parseLogRange(whole: LogSelectionRange, from: string, to: string): LogSelectionRange | null {
   const [first, last] = [from, to].map((text) =>
     whole.of === 'time' ? parseRangeTime(whole, text) : { ms: /^\s*[1-9]\d*\s*$/.test(text) ? Number(text) : NaN, resolution: 1 },
   ) as [Timestamp, Timestamp];
@@ -94,7 +94,7 @@ export function parseLogRange(whole: LogRange, from: string, to: string): LogRan
 
 const DAY_MS = 86_400_000;
 
-function parseRangeTime(whole: LogRange, text: string): Timestamp {
+function parseRangeTime(whole: LogSelectionRange, text: string): Timestamp {
   const { ms, resolution } = parseTimestamp(text) ?? { ms: NaN, resolution: 1 };
   const [clock, wanted] = [timestampCompletenessOf(ms), timestampCompletenessOf(whole.from)];
   if (clock === wanted) return { ms, resolution };
@@ -103,7 +103,7 @@ function parseRangeTime(whole: LogRange, text: string): Timestamp {
 }
 
 /** Returns the range that covers all of the logs: times if all files have comparable timestamps, else line numbers. */
-export async function findFullRange(files: readonly SeekableLogFile[]): Promise<LogRange> {
+export async function findFullLogRange(files: readonly SeekableLogFile[]): Promise<LogSelectionRange> {
   return (await suggestRanges(files, wholeFileRanges(files, await Promise.all(files.map(LineIndex.count))), 1)).whole;
 }
 
@@ -112,11 +112,11 @@ export async function findFullRange(files: readonly SeekableLogFile[]): Promise<
  * range is given and the whole files fit.
  * @param range null if the user hasn't chosen a range
  */
-export async function selectFileRanges(
+export async function selectFileByteRanges(
   files: readonly SeekableLogFile[],
-  range: LogRange | null,
-  limits: ReadingLimits = READING_LIMITS,
-): Promise<readonly FileRange[] | OversizedLogs | null> {
+  range: LogSelectionRange | null,
+  limits: LogImportSizeLimits = LOG_IMPORT_SIZE_LIMITS,
+): Promise<readonly FileByteRange[] | OversizedLogs | null> {
   const size = files.reduce((sum, { blob }) => sum + blob.size, 0);
   // Each line has at least one byte, so small files fit without counting their lines.
   if (range === null && size <= Math.min(limits.bytes, limits.lines)) return null;
@@ -131,13 +131,13 @@ export async function selectFileRanges(
   return { bytes, lines, ...(await suggestRanges(files, all, share)) };
 }
 
-function wholeFileRanges(files: readonly SeekableLogFile[], counts: readonly LineIndex[]): FileRange[] {
+function wholeFileRanges(files: readonly SeekableLogFile[], counts: readonly LineIndex[]): FileByteRange[] {
   return counts.map(({ lines }, i) => ({ from: 0, to: files[i]?.blob.size ?? 0, firstLine: 1, lines }));
 }
 
 async function suggestRanges(
   files: readonly SeekableLogFile[],
-  all: readonly FileRange[],
+  all: readonly FileByteRange[],
   share: number,
 ): Promise<Pick<OversizedLogs, 'whole' | 'offered'>> {
   const nonEmpty = files.filter(({ blob }) => blob.size > 0);
@@ -159,7 +159,7 @@ async function suggestRanges(
   return { whole: { of: 'line', from: 1, to }, offered: { of: 'line', from: to - Math.floor(to * share) + 1, to } };
 }
 
-async function selectFileRange(file: SeekableLogFile, lineIndex: LineIndex, range: LogRange): Promise<FileRange> {
+async function selectFileRange(file: SeekableLogFile, lineIndex: LineIndex, range: LogSelectionRange): Promise<FileByteRange> {
   if (range.of === 'line') {
     const firstLine = Math.min(range.from, lineIndex.lines + 1);
     const end = Math.max(firstLine, Math.min(range.to, lineIndex.lines) + 1);

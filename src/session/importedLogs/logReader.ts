@@ -5,16 +5,16 @@
 // report. A second worker then repeats the unfinished block line by line, to find the line to name in the error.
 
 import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
-import type { LogRange, OversizedLogs } from './fileRanges.ts';
+import type { LogSelectionRange, OversizedLogs } from './fileRanges.ts';
 import type { LoggedElectionHistory } from './replay/electionsFromLogs.ts';
 import type { ElectionReplay } from './replay/replayElections.ts';
 import type {
   LogFormatChoice,
   LogWorkerRequest,
   LogImportMessage,
-  ExpressionPreviewMessage,
+  RegexPreviewMessage,
   ElectionReplayMessage,
-  ExpressionPreview,
+  LogRegexPreview,
   LogImportData,
 } from './workerProtocol.ts';
 
@@ -36,7 +36,7 @@ export interface LogImportJob {
 export interface LogImportRequest {
   readonly files: readonly File[];
   readonly choices: readonly LogFormatChoice[];
-  readonly range: LogRange | null;
+  readonly range: LogSelectionRange | null;
 }
 
 /**
@@ -53,7 +53,7 @@ export function importLogsInWorker(
   let at = { file: 0, bytes: 0, line: 0 };
   const startOfFile = (file: number): typeof at =>
     parts[file]?.size === 0 ? startOfFile(file + 1) : { file, bytes: 0, line: (parts[file]?.firstLine ?? 1) - 1 };
-  let slowLineSearch: ExpressionPreviewJob | null = null;
+  let slowLineSearch: RegexPreviewJob | null = null;
   const usesExpression = choices.some(({ expression }) => expression !== undefined);
   const thread = startWorker<LogImportMessage, LogImportResult>({ kind: 'read', files, choices, range }, (message, { resolve, watch }) => {
     switch (message.kind) {
@@ -67,7 +67,7 @@ export function importLogsInWorker(
           const { file, bytes, line } = at;
           const from = (parts[file]?.from ?? 0) + bytes;
           // Repeat the unfinished block line by line, to find the slow line.
-          slowLineSearch = previewExpression(
+          slowLineSearch = previewRegexInWorker(
             files[file]?.slice(from, from + SLOW_LINE_SEARCH_BYTES) ?? new Blob(),
             choices[file]?.expression ?? '',
           );
@@ -101,16 +101,16 @@ export function importLogsInWorker(
 const SLOW_LINE_SEARCH_BYTES = 1 << 21;
 
 /** A running preview of a user's regular expression, which can be cancelled. */
-export interface ExpressionPreviewJob {
+export interface RegexPreviewJob {
   /** Resolves to `slowAt`, a line number in the text, if the expression had to be stopped on that line. */
-  readonly done: Promise<ExpressionPreview | { readonly slowAt: number }>;
+  readonly done: Promise<LogRegexPreview | { readonly slowAt: number }>;
   readonly cancel: () => void;
 }
 
 /** Starts testing a valid regular expression in a new worker, on a text of at most a few thousand lines. */
-export function previewExpression(text: Blob, expression: string): ExpressionPreviewJob {
+export function previewRegexInWorker(text: Blob, expression: string): RegexPreviewJob {
   let at = 0;
-  return startWorker<ExpressionPreviewMessage, ExpressionPreview | { readonly slowAt: number }>(
+  return startWorker<RegexPreviewMessage, LogRegexPreview | { readonly slowAt: number }>(
     { kind: 'try', text, expression },
     (message, { resolve, watch }) => {
       if (message.kind === 'tried') return resolve(message.preview);

@@ -11,15 +11,15 @@ import { LogFileLayout } from '../../importers/wrappers/fileLayout.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import {
   readBytes,
-  type FileRange,
+  type FileByteRange,
   type SeekableLogFile,
-  type LogRange,
-  selectFileRanges,
-  READING_LIMITS,
+  type LogSelectionRange,
+  selectFileByteRanges,
+  LOG_IMPORT_SIZE_LIMITS,
   type SliceableFile,
   type OversizedLogs,
 } from './fileRanges.ts';
-import type { ExpressionPreview, LogFormatChoice } from './workerProtocol.ts';
+import type { LogRegexPreview, LogFormatChoice } from './workerProtocol.ts';
 
 /** A log file whose format, encoding and layout have been detected, but which hasn't been loaded yet. */
 export interface InspectedLogFile extends SeekableLogFile {
@@ -46,7 +46,7 @@ export async function inspectLogFile(name: string, file: SliceableFile, choice: 
   const blob = archive === null ? file : new Blob();
   let detected = detectFormat(bytes, decodeBytes);
   // Keep looking further in, since Raft may be silent for days while the rest of the program logs.
-  const maxBytes = choice.expression === undefined && choice.format === undefined ? Math.min(blob.size, READING_LIMITS.bytes) : 0;
+  const maxBytes = choice.expression === undefined && choice.format === undefined ? Math.min(blob.size, LOG_IMPORT_SIZE_LIMITS.bytes) : 0;
   for (let seen = INITIAL_READ_BYTES; detected === null && seen < maxBytes; seen *= 32)
     detected = detectFormat(await readBytes(blob, 0, 32 * seen), decodeBytes);
   const expression = choice.expression === undefined ? undefined : new LogLineRegex(choice.expression);
@@ -71,7 +71,7 @@ export async function inspectLogFile(name: string, file: SliceableFile, choice: 
 export interface LoadedLogSources {
   readonly sources: readonly LogInputFile[];
   /** The range that was loaded from each file. Null if the files were loaded whole. */
-  readonly parts: readonly FileRange[] | null;
+  readonly parts: readonly FileByteRange[] | null;
 }
 
 /**
@@ -80,9 +80,9 @@ export interface LoadedLogSources {
  */
 export async function loadLogSources(
   files: readonly InspectedLogFile[],
-  range: LogRange | null,
+  range: LogSelectionRange | null,
 ): Promise<LoadedLogSources | OversizedLogs> {
-  const parts = await selectFileRanges(files, range);
+  const parts = await selectFileByteRanges(files, range);
   if (parts !== null && 'offered' in parts) return parts;
   const sources = files.map(async ({ name, blob, head, expression, choice, detected, archive }, i): Promise<LogInputFile> => ({
     name,
@@ -104,9 +104,9 @@ const MAX_SAMPLE_LENGTH = 400;
  * Applies a user's regular expression to each line of `bytes`, and returns counts and sample matches.
  * @param onLine is called before each line is matched, so that the line is known if the expression hangs
  */
-export function runExpressionPreview(bytes: Uint8Array, source: string, onLine: (line: number) => void): ExpressionPreview {
+export function runRegexPreview(bytes: Uint8Array, source: string, onLine: (line: number) => void): LogRegexPreview {
   const expression = new LogLineRegex(source);
-  const sampleLines: ExpressionPreview['sampleLines'][number][] = [];
+  const sampleLines: LogRegexPreview['sampleLines'][number][] = [];
   let [lines, parsedLines] = [0, 0];
   const line = (text: string, number: number): void => {
     onLine(number);

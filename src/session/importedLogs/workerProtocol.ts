@@ -5,7 +5,7 @@ import type { LogRegexGroupMatch } from '../../importers/formats/expression.ts';
 import type { DetectedFormat } from '../../importers/sniff.ts';
 import type { LogFormatId } from '../../importers/references.ts';
 import type { TimeAxis } from './axis.ts';
-import type { LogRange, OversizedLogs } from './fileRanges.ts';
+import type { LogSelectionRange, OversizedLogs } from './fileRanges.ts';
 import type { LoggedElectionHistory } from './replay/electionsFromLogs.ts';
 import type { ElectionReplay } from './replay/replayElections.ts';
 
@@ -23,7 +23,7 @@ export type LogWorkerRequest =
       readonly kind: 'read';
       readonly files: readonly File[];
       readonly choices: readonly LogFormatChoice[];
-      readonly range: LogRange | null;
+      readonly range: LogSelectionRange | null;
     }
   /** Preview a regular expression on these lines. */
   | { readonly kind: 'try'; readonly text: Blob; readonly expression: string }
@@ -43,9 +43,9 @@ export type LogImportMessage =
   | { readonly kind: 'read'; readonly logs: LogImportData };
 
 /** A message from the log worker while it previews a regular expression. */
-export type ExpressionPreviewMessage =
+export type RegexPreviewMessage =
   /** `line` is sent before each line is matched, so that the page knows where a slow expression got stuck. */
-  { readonly kind: 'line'; readonly line: number } | { readonly kind: 'tried'; readonly preview: ExpressionPreview };
+  { readonly kind: 'line'; readonly line: number } | { readonly kind: 'tried'; readonly preview: LogRegexPreview };
 
 /** The log worker's reply to a `follow` request. */
 export interface ElectionReplayMessage {
@@ -53,7 +53,7 @@ export interface ElectionReplayMessage {
 }
 
 /** The result of testing a user's regular expression on some lines. */
-export interface ExpressionPreview {
+export interface LogRegexPreview {
   readonly lines: number;
   /** The number of lines from which the expression extracted an event. */
   readonly parsedLines: number;

@@ -21,7 +21,7 @@ export interface LoggedElection {
   readonly at: number;
   /** True if the previous leader transferred leadership to the winner. */
   readonly isHandedOver: boolean;
-  readonly down: readonly DownNode[];
+  readonly down: readonly NodeDownAtElection[];
   /**
    * The nodes that heard of this term late or not at all. `heard` is the event at which they did, or null if not before the next
    * election.
@@ -32,7 +32,7 @@ export interface LoggedElection {
 }
 
 /** A node that was down when an election started. */
-export interface DownNode {
+export interface NodeDownAtElection {
   readonly node: ReplayNodeIndex;
   /**
    * How its process ended. `file` means that its log ends and no other node hears from it again. `unborn` means that it hadn't
@@ -250,7 +250,7 @@ class ClusterLogs {
   #downAt(
     node: ReplayNodeIndex,
     { began, at, until }: { readonly began: number; readonly at: number; readonly until: number },
-  ): DownNode | null {
+  ): NodeDownAtElection | null {
     const lives = this.#lanes[node]?.lives ?? [];
     const lastOf = (life: number): number => this.#lastEventOfLifetime[node]?.[life] ?? -1;
     const isOver = ({ until: end }: ProcessLifetime, life: number): boolean =>

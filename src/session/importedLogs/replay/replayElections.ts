@@ -36,11 +36,11 @@ export interface ElectionReplay {
   /** The maximum number of entries that the scenario writes per term. */
   readonly writes: number;
   /** The reason why the next election couldn't be replayed. Null if all elections were. */
-  readonly stopped: ReplayDeviation | null;
+  readonly stopped: ElectionReplayDeviation | null;
 }
 
 /** The reason why a logged election can't be reproduced in the simulation. */
-export type ReplayDeviation =
+export type ElectionReplayDeviation =
   /** Too few nodes are up and reachable, or the real membership differs from what the logs suggest. */
   | 'noMajority'
   /** A node whose vote was needed has a more up-to-date log. */
@@ -89,7 +89,7 @@ interface DraftScenario extends Pick<ElectionReplay, 'document' | 'ends' | 'coun
 
 interface DeviatingElection {
   readonly election: number;
-  readonly why: ReplayDeviation;
+  readonly why: ElectionReplayDeviation;
 }
 
 function writeScenario(history: LoggedElectionHistory, count: number): DraftScenario {
@@ -140,7 +140,7 @@ class ScenarioWriter {
   }
 
   /** Appends the steps for one election. Returns null on success, or the reason why its candidates can't campaign in that term. */
-  addElection({ term, candidates, hasWinner, isHandedOver, down, unheard, written }: LoggedElection): ReplayDeviation | null {
+  addElection({ term, candidates, hasWinner, isHandedOver, down, unheard, written }: LoggedElection): ElectionReplayDeviation | null {
     const from = this.steps.length;
     this.#setDown(new Set(down.map(({ node }) => node)));
     this.#setPartitioned(new Set(unheard.map(({ node }) => node)));
@@ -250,7 +250,7 @@ function compareElection(
   { term, candidates, hasWinner, down, unheard }: LoggedElection,
   nodes: readonly NodeId[],
   observed: readonly ObservedNode[],
-): ReplayDeviation | null {
+): ElectionReplayDeviation | null {
   if (!hasWinner) return observed.some(({ node }) => node?.role === 'leader' && node.currentTerm === term) ? 'wins' : null;
   const first = observed.find(({ id }) => id === nodes[candidates[0] ?? -1])?.node;
   if (first?.role === 'leader' && first.currentTerm === term) return null;

@@ -7,8 +7,8 @@ import { checkImportedTrace } from '../../../importers/checks/checkImportedTrace
 import { type ImportProgress, importLogs } from '../../../importers/read.ts';
 import { buildTimeAxis } from '../axis.ts';
 import { decodeBytes } from '../decodeBytes.ts';
-import type { ElectionReplayMessage, LogImportMessage, LogWorkerRequest, ExpressionPreviewMessage } from '../workerProtocol.ts';
-import { inspectLogFile, loadLogSources, runExpressionPreview } from '../sources.ts';
+import type { ElectionReplayMessage, LogImportMessage, LogWorkerRequest, RegexPreviewMessage } from '../workerProtocol.ts';
+import { inspectLogFile, loadLogSources, runRegexPreview } from '../sources.ts';
 import { termsAfterEvents } from '../logs.ts';
 
 /** The interval between two progress messages, in real ms. */
@@ -20,7 +20,7 @@ self.onmessage = ({ data: call }: MessageEvent<LogWorkerRequest>) => {
 };
 
 async function handlePreview({ text, expression }: Extract<LogWorkerRequest, { readonly kind: 'try' }>): Promise<void> {
-  const preview = runExpressionPreview(new Uint8Array(await text.arrayBuffer()), expression, (line) => post({ kind: 'line', line }));
+  const preview = runRegexPreview(new Uint8Array(await text.arrayBuffer()), expression, (line) => post({ kind: 'line', line }));
   post({ kind: 'tried', preview });
 }
 
@@ -52,7 +52,7 @@ async function handleImport({ files, choices, range }: Extract<LogWorkerRequest,
   post({ kind: 'read', logs }, [...texts.map(({ buffer }) => buffer), logs.axis.at.buffer, logs.terms.buffer]);
 }
 
-function post(message: LogImportMessage | ExpressionPreviewMessage | ElectionReplayMessage, transfer: Transferable[] = []): void {
+function post(message: LogImportMessage | RegexPreviewMessage | ElectionReplayMessage, transfer: Transferable[] = []): void {
   self.postMessage(message, transfer);
 }
 

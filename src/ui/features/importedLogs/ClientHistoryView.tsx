@@ -5,10 +5,10 @@ import { useMemo, useRef } from 'react';
 import {
   sortedClientNames,
   groupClientHistories,
-  historyAtLine,
-  displayedOutcomeOf,
-  type ImportedHistory,
-  type HistoryOperation,
+  clientHistoryAtLine,
+  displayedOperationOutcome,
+  type ImportedClientHistory,
+  type ClientHistoryOperation,
 } from '../../../session/importedLogs/clientHistories.ts';
 import { selectLogLine, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
@@ -22,13 +22,13 @@ import styles from './ClientHistoryView.module.css';
  * Shows the linearizability result: a small set of operations that no order can explain, if there is one, and how much of the
  * history was checked.
  */
-export function LinearizabilityResult({ history }: { history: ImportedHistory }) {
+export function LinearizabilityResult({ history }: { history: ImportedClientHistory }) {
   const { history: words, ...all } = useImportedLogWords();
   const { verdicts } = useOpenLogs().read;
   const { found, operations, lastLine } = history;
   const verdict = verdicts.find(({ check }) => check === 'linearizability');
   const counts = (['ok', 'refused', 'unknown'] as const).map(
-    (outcome) => operations.filter((each) => displayedOutcomeOf(each) === outcome).length,
+    (outcome) => operations.filter((each) => displayedOperationOutcome(each) === outcome).length,
   );
   return (
     <section className={styles.proof} aria-label={all.checks.linearizability}>
@@ -78,7 +78,7 @@ export function LinearizabilityResult({ history }: { history: ImportedHistory })
   );
 }
 
-function CounterexampleOperation({ operation, isMisfit }: { operation: HistoryOperation; isMisfit: boolean }) {
+function CounterexampleOperation({ operation, isMisfit }: { operation: ClientHistoryOperation; isMisfit: boolean }) {
   const { history: words } = useImportedLogWords();
   const line = useImportedLogsState((state) => state.selectedLine.line);
   const { asked, answered } = operation;
@@ -103,7 +103,7 @@ const LEFT = 16;
 const ROW = 7;
 
 /** Draws an overview of the whole history, with one stroke per operation. A click selects the log line at that position. */
-function HistoryOverview({ history }: { history: ImportedHistory }) {
+function HistoryOverview({ history }: { history: ImportedClientHistory }) {
   const words = useImportedLogWords().history;
   const area = useRef<HTMLDivElement>(null);
   const box = useElementSize(area);
@@ -114,7 +114,7 @@ function HistoryOverview({ history }: { history: ImportedHistory }) {
   const width = (box?.width ?? 0) - 2 * LEFT;
   const pitch = Math.min(ROW, ((box?.height ?? 0) - 8) / Math.max(1, clients.length));
   const x = (line: number): number => LEFT + ((line - 1) / Math.max(1, lastLine - 1)) * width;
-  const strokes = (of: readonly HistoryOperation[]): string =>
+  const strokes = (of: readonly ClientHistoryOperation[]): string =>
     of
       .map(
         ({ client, asked, answered }) =>
@@ -153,8 +153,8 @@ function HistoryOverview({ history }: { history: ImportedHistory }) {
 
 /** The client history being shown, and all histories in the logs. */
 export interface SelectedHistory {
-  readonly all: readonly ImportedHistory[];
-  readonly history: ImportedHistory;
+  readonly all: readonly ImportedClientHistory[];
+  readonly history: ImportedClientHistory;
 }
 
 /** Returns the client history that the selected line belongs to, or null if the logs contain no client operations. */
@@ -162,7 +162,7 @@ export function useSelectedHistory(): SelectedHistory | null {
   const { read } = useOpenLogs();
   const place = useImportedLogsState((state) => state.selectedLine);
   const all = useMemo(() => groupClientHistories(read), [read]);
-  const history = useMemo(() => historyAtLine(all, place), [all, place]);
+  const history = useMemo(() => clientHistoryAtLine(all, place), [all, place]);
   return history === null ? null : { all, history };
 }
 

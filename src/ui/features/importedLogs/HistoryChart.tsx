@@ -6,11 +6,11 @@ import { ticks } from 'd3';
 import { useRef } from 'react';
 import {
   sortedClientNames,
-  possibleValueSpans,
+  possibleRegisterValueSpans,
   isLineOfOperation,
-  displayedOutcomeOf,
-  type ImportedHistory,
-  type HistoryOperation,
+  displayedOperationOutcome,
+  type ImportedClientHistory,
+  type ClientHistoryOperation,
 } from '../../../session/importedLogs/clientHistories.ts';
 import { selectLogLine, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
@@ -24,7 +24,7 @@ const BAR_HEIGHT = 18;
 const VALUE_ROW_HEIGHT = 24;
 
 /** Draws the operations near the selected line and, under them, the values that the register could hold. */
-export function HistoryChart({ history }: { history: ImportedHistory }) {
+export function HistoryChart({ history }: { history: ImportedClientHistory }) {
   const words = useImportedLogWords().history;
   const area = useRef<HTMLDivElement>(null);
   const box = useElementSize(area);
@@ -34,7 +34,7 @@ export function HistoryChart({ history }: { history: ImportedHistory }) {
   const { found } = history;
   const shown = history.operations.filter((operation) => operation.asked.line <= scale.to && endOf(operation, history) >= scale.from);
   const clients = sortedClientNames(shown);
-  const spans = found === null ? [] : possibleValueSpans(found).filter(({ from, to }) => from <= scale.to && to >= scale.from);
+  const spans = found === null ? [] : possibleRegisterValueSpans(found).filter(({ from, to }) => from <= scale.to && to >= scale.from);
   const depth = Math.max(0, ...spans.map(({ values }) => Math.min(values.length, 4)));
   const heldHeight = depth === 0 ? 0 : depth * VALUE_ROW_HEIGHT + 20;
   const pitch = Math.max(34, Math.min(72, (box.height - AXIS_HEIGHT - heldHeight) / Math.max(1, clients.length)));
@@ -127,7 +127,7 @@ export function HistoryChart({ history }: { history: ImportedHistory }) {
  * Returns the line at which an operation ends. An operation without a reply may take effect at any later time, so it extends past
  * the last line.
  */
-function endOf({ answered }: HistoryOperation, { lastLine }: ImportedHistory): number {
+function endOf({ answered }: ClientHistoryOperation, { lastLine }: ImportedClientHistory): number {
   return answered?.line ?? lastLine + 1;
 }
 
@@ -138,8 +138,8 @@ function OperationBar({
   y,
   isSelected,
 }: {
-  operation: HistoryOperation;
-  history: ImportedHistory;
+  operation: ClientHistoryOperation;
+  history: ImportedClientHistory;
   scale: LineScale;
   y: number;
   isSelected: boolean;
@@ -153,7 +153,7 @@ function OperationBar({
   return (
     <g
       className={styles.operation}
-      data-outcome={displayedOutcomeOf(operation)}
+      data-outcome={displayedOperationOutcome(operation)}
       data-part={part}
       data-selected={isSelected || undefined}
       role="button"
@@ -169,7 +169,7 @@ function OperationBar({
     >
       <title>{words.spoken(operation)}</title>
       <rect x={from} y={y} width={width} height={BAR_HEIGHT} rx={3} />
-      {displayedOutcomeOf(operation) === 'refused' && (
+      {displayedOperationOutcome(operation) === 'refused' && (
         <line x1={from + 4} x2={from + width - 4} y1={y + BAR_HEIGHT / 2} y2={y + BAR_HEIGHT / 2} />
       )}
       <text x={Math.max(scale.left + 2, from)} y={y - 5}>
@@ -180,7 +180,7 @@ function OperationBar({
 }
 
 /** Draws an arrow from each operation of the counterexample to the next, if that one was invoked after the first had returned. */
-function OrderArrows({ part, scale, yOf }: { part: readonly HistoryOperation[]; scale: LineScale; yOf: (client: string) => number }) {
+function OrderArrows({ part, scale, yOf }: { part: readonly ClientHistoryOperation[]; scale: LineScale; yOf: (client: string) => number }) {
   return part.slice(1).map((next, i) => {
     const before = part[i];
     if (before === undefined || before.answered === null || before.answered.line >= next.asked.line) return null;
@@ -242,7 +242,7 @@ const LINE_PX = 24;
 const LEFT = 78;
 
 /** Returns a scale that shows the selected line and, if it fits, the whole counterexample. */
-function scaleOf({ found, operations, lastLine }: ImportedHistory, line: number, width: number): LineScale {
+function scaleOf({ found, operations, lastLine }: ImportedClientHistory, line: number, width: number): LineScale {
   const first = operations[0]?.asked.line ?? 1;
   const count = Math.min(lastLine - first + 2, Math.max(8, Math.floor((width - LEFT - 16) / LINE_PX)));
   const proofFrom =

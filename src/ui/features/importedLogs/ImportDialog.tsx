@@ -4,9 +4,9 @@
 import { useEffect, useState } from 'react';
 import { LOG_REGEX_GROUP_NAMES, validateLogRegex } from '../../../importers/formats/expression.ts';
 import type { LogFormatId } from '../../../importers/references.ts';
-import { parseLogRange, READING_LIMITS, formatLogTime, type OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
-import { previewExpression } from '../../../session/importedLogs/logReader.ts';
-import type { ExpressionPreview } from '../../../session/importedLogs/workerProtocol.ts';
+import { parseLogRange, LOG_IMPORT_SIZE_LIMITS, formatLogTime, type OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
+import { previewRegexInWorker } from '../../../session/importedLogs/logReader.ts';
+import type { LogRegexPreview } from '../../../session/importedLogs/workerProtocol.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import {
@@ -134,7 +134,7 @@ function ExpressionForm({ file, before, onDone }: { file: File; before: string |
 
 interface PreviewState {
   /** The result of the last expression that finished in time. */
-  readonly trial: ExpressionPreview | null;
+  readonly trial: LogRegexPreview | null;
   readonly slowAt: number | null;
 }
 
@@ -145,7 +145,7 @@ function useExpressionPreview(file: File, source: string | null): PreviewState {
     if (source === null) return;
     let cancel = (): void => undefined;
     const timer = setTimeout(() => {
-      const trying = previewExpression(file.slice(0, PREVIEW_BYTES), source);
+      const trying = previewRegexInWorker(file.slice(0, PREVIEW_BYTES), source);
       ({ cancel } = trying);
       trying.done
         .then((result) =>
@@ -164,7 +164,7 @@ function useExpressionPreview(file: File, source: string | null): PreviewState {
   return { trial: tried.trial, slowAt: tried.of === source ? tried.slowAt : null };
 }
 
-function Preview({ trial: { sampleLines } }: { trial: ExpressionPreview }) {
+function Preview({ trial: { sampleLines } }: { trial: LogRegexPreview }) {
   const { preview } = useImportedLogWords().reading.expression;
   return (
     <ol className={styles.preview} aria-label={preview} tabIndex={0}>
@@ -267,7 +267,7 @@ function headOf(
   if ('tooMuch' in state)
     return {
       title: words.range.title,
-      detail: words.range.detail(state.tooMuch.bytes, state.tooMuch.lines, READING_LIMITS.bytes, READING_LIMITS.lines),
+      detail: words.range.detail(state.tooMuch.bytes, state.tooMuch.lines, LOG_IMPORT_SIZE_LIMITS.bytes, LOG_IMPORT_SIZE_LIMITS.lines),
     };
   return { title: 'unread' in state ? words.unread : words.stopped, detail: words.unreadDetail };
 }

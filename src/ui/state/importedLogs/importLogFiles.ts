@@ -8,7 +8,7 @@ import type { LineRef } from '../../../importers/references.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { isJunkFile, unpackArchives } from '../../../session/importedLogs/archives.ts';
 import { decodeBytes, decodeFileBytes } from '../../../session/importedLogs/decodeBytes.ts';
-import type { LogRange } from '../../../session/importedLogs/fileRanges.ts';
+import type { LogSelectionRange } from '../../../session/importedLogs/fileRanges.ts';
 import { type LogImportRequest, importLogsInWorker } from '../../../session/importedLogs/logReader.ts';
 import type { LogFormatChoice } from '../../../session/importedLogs/workerProtocol.ts';
 import { deviceStorage, tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
@@ -264,7 +264,7 @@ export function reimportFileAs(file: number, choice: LogFormatChoice): void {
   reimport({ choices: importedLogsStore.getState().importState?.choices.map((before, i) => (i === file ? choice : before)) ?? [] });
 }
 
-export function reimportRange(range: LogRange): void {
+export function reimportRange(range: LogSelectionRange): void {
   reimport({ range });
 }
 
