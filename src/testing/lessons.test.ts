@@ -14,13 +14,13 @@ import type {
   RevealAnswerLessonStep,
 } from '../scenarios/lesson/lessonDocument.ts';
 import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptionIndexes } from '../session/lessons/lessonAnswers.ts';
-import { conditionHolds, type ConditionContext } from '../session/lessons/conditions.ts';
-import { simulateLessonActions, type LessonSegment, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
+import { conditionHolds, type LessonConditionContext } from '../session/lessons/conditions.ts';
+import { simulateLessonActions, type LessonRunSegment, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
 import { isPracticeStepDone } from '../session/lessons/practice.ts';
 import { sampleOf } from './sweep.ts';
 
 /** The texts of those that hold. */
-const right = (options: readonly MultipleChoiceOption[], seen: ConditionContext): string[] =>
+const right = (options: readonly MultipleChoiceOption[], seen: LessonConditionContext): string[] =>
   correctOptionIndexes(options, seen).map((i) => options[i]?.text ?? '');
 
 function checkPrediction(step: PredictionLessonStep): void {
@@ -43,7 +43,7 @@ function checkReveal(step: RevealAnswerLessonStep): void {
 
 function checkGoals(step: TaskLessonStep): void {
   const { run, at, goals, title, solve, ways, misses } = step;
-  const after = (steps: TaskLessonStep['solve']): LessonSegment => {
+  const after = (steps: TaskLessonStep['solve']): LessonRunSegment => {
     const seen = simulateLessonActions(run, at, steps);
     expect(seen.ineffectiveSteps, `${title}: steps that had nothing to do`).toBe(0);
     return seen;

@@ -9,7 +9,7 @@ import type {
   PredictionLessonStep,
   RevealAnswerLessonStep,
 } from '../../scenarios/lesson/lessonDocument.ts';
-import type { ConditionContext } from '../../session/lessons/conditions.ts';
+import type { LessonConditionContext } from '../../session/lessons/conditions.ts';
 import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptionIndexes } from '../../session/lessons/lessonAnswers.ts';
 import { simulateLessonActions, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { fewestActionsToSolve, goalStatus, isPracticeStepDone } from '../../session/lessons/practice.ts';
@@ -78,7 +78,7 @@ function practice(step: TaskLessonStep): string[] {
   ];
 }
 
-function formatOptions(options: readonly MultipleChoiceOption[], seen: ConditionContext): string[] {
+function formatOptions(options: readonly MultipleChoiceOption[], seen: LessonConditionContext): string[] {
   const right = correctOptionIndexes(options, seen);
   return options.map(({ text }, i) => `  ${right.includes(i) ? 'x' : ' '} ${text}`);
 }
@@ -92,7 +92,7 @@ function eventsOf({ events }: { readonly events: readonly TraceEvent[] }): strin
     );
 }
 
-function nodesOf({ nodes }: Pick<ConditionContext, 'nodes'>): string[] {
+function nodesOf({ nodes }: Pick<LessonConditionContext, 'nodes'>): string[] {
   return nodes.map(
     ({ id, status, role, currentTerm, entries, commitIndex }) =>
       `  ${id} ${status === 'up' ? role : status}, term ${currentTerm}, log ${entries.map(({ term }) => term).join(' ') || 'empty'}, committed ${commitIndex}`,

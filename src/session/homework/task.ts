@@ -11,7 +11,7 @@ import type {
 import type { CommandType, RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { conditionHolds, type ConditionContext } from '../lessons/conditions.ts';
+import { conditionHolds, type LessonConditionContext } from '../lessons/conditions.ts';
 import { type GoalStatus, goalStatus } from '../lessons/practice.ts';
 import type { LinkContents } from '../links/linkContents.ts';
 
@@ -165,16 +165,16 @@ export function goalToCondition(goal: TaskGoal): LessonCondition {
 }
 
 /** Returns false if the goal names a node that has not been added to the cluster yet. Such a goal does not hold. */
-function goalNodeExists(goal: TaskGoal, { nodes }: ConditionContext): boolean {
+function goalNodeExists(goal: TaskGoal, { nodes }: LessonConditionContext): boolean {
   return !('node' in goal) || nodes.some(({ id }) => id === goal.node);
 }
 
-export function isGoalMet(goal: TaskGoal, context: ConditionContext): boolean {
+export function isGoalMet(goal: TaskGoal, context: LessonConditionContext): boolean {
   return goalNodeExists(goal, context) && conditionHolds(goalToCondition(goal), context);
 }
 
 /** Evaluates a goal for the student's checklist, where it is labelled `text`. */
-export function taskGoalStatus(goal: TaskGoal, text: string, context: ConditionContext): GoalStatus {
+export function taskGoalStatus(goal: TaskGoal, text: string, context: LessonConditionContext): GoalStatus {
   if (!goalNodeExists(goal, context)) return { text, reached: false, figures: null };
   return goalStatus({ text, when: goalToCondition(goal), figures: goalComparison(goal) }, context);
 }
@@ -204,7 +204,7 @@ const MAX_SUGGESTED_KEYS = 4;
 export const CONDITION_OPERATORS: readonly string[] = ['least', 'most', 'not', 'in'];
 
 /** The current state, with the values from which goals are suggested. */
-interface GoalContext extends Pick<ConditionContext, 'nodes' | 'broken'> {
+interface GoalContext extends Pick<LessonConditionContext, 'nodes' | 'broken'> {
   readonly term: Term;
   /** The highest and the lowest commitIndex of any node. */
   readonly highest: LogIndex;
@@ -243,7 +243,7 @@ function distinctIndexes(...indexes: readonly LogIndex[]): readonly LogIndex[] {
 }
 
 /** Suggests goals for a new task from the cluster's current state, divided into those that hold already and those that do not. */
-export function suggestGoals(context: ConditionContext): SuggestedGoals {
+export function suggestGoals(context: LessonConditionContext): SuggestedGoals {
   const { nodes } = context;
   const committed = nodes.map(({ commitIndex }) => commitIndex);
   const term = Math.max(0, ...nodes.map(({ currentTerm }) => currentTerm));

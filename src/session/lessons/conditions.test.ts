@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
 import type { ConditionValuePattern } from '../../scenarios/lesson/lessonDocument.ts';
 import { readLessonCondition, readConstantOrMeasurement } from '../../scenarios/lesson/readCondition.ts';
-import { matchesExpected, conditionHolds, evaluateNumber } from './conditions.ts';
+import { matchesExpectedPattern, conditionHolds, evaluateNumericExpression } from './conditions.ts';
 import { simulateLessonSegment } from './lessonRun.ts';
 
 describe('what a value has to be', () => {
@@ -23,7 +23,7 @@ describe('what a value has to be', () => {
     [{ 2: 1 }, { 1: 1, 2: 1 }, true],
     [{ 3: 1 }, { 1: 1, 2: 1 }, false],
   ])('%j of %j: %s', (wanted, actual, expected) => {
-    expect(matchesExpected(wanted, actual)).toBe(expected);
+    expect(matchesExpectedPattern(wanted, actual)).toBe(expected);
   });
 });
 
@@ -67,7 +67,7 @@ describe('what is so of a moment', () => {
     [{ requests: { status: 'ok' } }, 0],
     [{ times: { note: 'voteRefused' } }, 3],
   ])('%j reads %d', (reading, expected) => {
-    expect(evaluateNumber(readConstantOrMeasurement(at(reading), ids), seen)).toBe(expected);
+    expect(evaluateNumericExpression(readConstantOrMeasurement(at(reading), ids), seen)).toBe(expected);
   });
 
   it('leaves out what was before it, and what is done by hand at its end', () => {

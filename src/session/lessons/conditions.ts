@@ -14,7 +14,7 @@ import type { ClusterState } from '../contract/cluster.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 
 /** The data on which a lesson's condition is evaluated: the nodes at one moment, and the events since the lesson's step began. */
-export interface ConditionContext {
+export interface LessonConditionContext {
   readonly nodes: readonly NodeFrame[];
   readonly events: readonly TraceEvent[];
   /** The client requests of the whole run, not only of this step. */
@@ -24,22 +24,22 @@ export interface ConditionContext {
 }
 
 /** Returns whether every clause of a lesson's condition is true. */
-export function conditionHolds(condition: LessonCondition, context: ConditionContext): boolean {
+export function conditionHolds(condition: LessonCondition, context: LessonConditionContext): boolean {
   return condition.every((clause) => clauseHolds(clause, context));
 }
 
-function clauseHolds(clause: LessonConditionClause, context: ConditionContext): boolean {
+function clauseHolds(clause: LessonConditionClause, context: LessonConditionContext): boolean {
   switch (clause.is) {
     case 'node':
-      return matchesExpected(clause.facts, nodeFieldsById(context, clause.node));
+      return matchesExpectedPattern(clause.facts, nodeFieldsById(context, clause.node));
     case 'count':
-      return matchesExpected(clause.nodes, findMatchingNodes(clause.facts, context).length);
+      return matchesExpectedPattern(clause.nodes, findMatchingNodes(clause.facts, context).length);
     case 'every':
       return findMatchingNodes(clause.facts, context).length === context.nodes.length;
     case 'did':
-      return matchesExpected(clause.times, findMatchingEvents(clause.event, context).length);
+      return matchesExpectedPattern(clause.times, findMatchingEvents(clause.event, context).length);
     case 'request':
-      return context.requests.some((request) => matchesExpected(clause.facts, request));
+      return context.requests.some((request) => matchesExpectedPattern(clause.facts, request));
     case 'broken':
       return context.broken.includes(clause.property);
     case 'any':
@@ -50,14 +50,14 @@ function clauseHolds(clause: LessonConditionClause, context: ConditionContext): 
 }
 
 /** Evaluates a lesson's numeric expression: a constant, a node's field, or a count of matching nodes, requests or events. */
-export function evaluateNumber(reading: ConstantOrRunMeasurement, context: ConditionContext): number {
+export function evaluateNumericExpression(reading: ConstantOrRunMeasurement, context: LessonConditionContext): number {
   switch (reading.is) {
     case 'number':
       return reading.number;
     case 'nodes':
       return findMatchingNodes(reading.facts, context).length;
     case 'requests':
-      return context.requests.filter((request) => matchesExpected(reading.facts, request)).length;
+      return context.requests.filter((request) => matchesExpectedPattern(reading.facts, request)).length;
     case 'times':
       return findMatchingEvents(reading.event, context).length;
     case 'field': {
@@ -70,11 +70,11 @@ export function evaluateNumber(reading: ConstantOrRunMeasurement, context: Condi
 }
 
 /** Returns the ids of the nodes whose fields match `facts`. */
-export function findMatchingNodes(facts: ConditionValuePattern, { nodes }: Pick<ConditionContext, 'nodes'>): string[] {
-  return nodes.filter((node) => matchesExpected(facts, conditionFieldsOf(node))).map(({ id }) => id);
+export function findMatchingNodes(facts: ConditionValuePattern, { nodes }: Pick<LessonConditionContext, 'nodes'>): string[] {
+  return nodes.filter((node) => matchesExpectedPattern(facts, nodeFieldsForConditions(node))).map(({ id }) => id);
 }
 
-export function findMatchingEvents(pattern: EventPattern, { events }: Pick<ConditionContext, 'events'>): TraceEvent[] {
+export function findMatchingEvents(pattern: EventPattern, { events }: Pick<LessonConditionContext, 'events'>): TraceEvent[] {
   return events.filter((event) => matchEventPattern(event, pattern) !== null);
 }
 
@@ -83,7 +83,7 @@ export function findMatchingEvents(pattern: EventPattern, { events }: Pick<Condi
  * matching note, or null if it does not match.
  */
 export function matchEventPattern(event: TraceEvent, { node, note, command, message, with: expected }: EventPattern): object | null {
-  if (node !== null && !matchesExpected(node, event.node)) return null;
+  if (node !== null && !matchesExpectedPattern(node, event.node)) return null;
   if (command !== null && event.command?.type !== command) return null;
   const handled = event.kind === 'deliver' ? event.message?.message : undefined;
   if (message !== null && handled?.type !== message) return null;
@@ -92,7 +92,7 @@ export function matchEventPattern(event: TraceEvent, { node, note, command, mess
     // Typed as plain objects, because a spread would make TypeScript compute every combination of message, command and note.
     const sources: readonly object[] = [{ time: event.time }, handled ?? {}, event.command ?? {}, each?.values ?? {}];
     const values = Object.assign({}, ...sources) as object;
-    if (matchesExpected(expected, values)) return values;
+    if (matchesExpectedPattern(expected, values)) return values;
   }
   return null;
 }
@@ -103,22 +103,22 @@ export function matchEventPattern(event: TraceEvent, { node, note, command, mess
  *
  *   matchesExpected({ term: { least: 2 } }, { term: 3, role: 'leader' }) // → true
  */
-export function matchesExpected(expected: ConditionValuePattern, actual: unknown): boolean {
+export function matchesExpectedPattern(expected: ConditionValuePattern, actual: unknown): boolean {
   if (Array.isArray(expected)) {
     const all = expected as readonly ConditionValuePattern[];
-    return Array.isArray(actual) && actual.length === all.length && all.every((each, i) => matchesExpected(each, actual[i]));
+    return Array.isArray(actual) && actual.length === all.length && all.every((each, i) => matchesExpectedPattern(each, actual[i]));
   }
   if (typeof expected !== 'object' || expected === null) return expected === actual;
   const { least, most, not, in: some, ...others } = expected as Readonly<Record<string, ConditionValuePattern>>;
   if (least !== undefined && !(typeof actual === 'number' && actual >= Number(least))) return false;
   if (most !== undefined && !(typeof actual === 'number' && actual <= Number(most))) return false;
-  if (not !== undefined && matchesExpected(not, actual)) return false;
-  if (Array.isArray(some) && !some.some((each: ConditionValuePattern) => matchesExpected(each, actual))) return false;
-  return Object.entries(others).every(([key, value]) => matchesExpected(value, fieldOf(actual, key)));
+  if (not !== undefined && matchesExpectedPattern(not, actual)) return false;
+  if (Array.isArray(some) && !some.some((each: ConditionValuePattern) => matchesExpectedPattern(each, actual))) return false;
+  return Object.entries(others).every(([key, value]) => matchesExpectedPattern(value, fieldOf(actual, key)));
 }
 
-function nodeFieldsById({ nodes }: ConditionContext, id: string): LessonNodeFacts {
-  return conditionFieldsOf(
+function nodeFieldsById({ nodes }: LessonConditionContext, id: string): LessonNodeFacts {
+  return nodeFieldsForConditions(
     assertDefined(
       nodes.find((node) => node.id === id),
       `node ${id}`,
@@ -136,7 +136,7 @@ function fieldOf(value: unknown, key: string): unknown {
 const fieldsCache = new WeakMap<NodeFrame, LessonNodeFacts>();
 
 /** Returns a node's state under the field names that lesson conditions use. */
-export function conditionFieldsOf(node: NodeFrame): LessonNodeFacts {
+export function nodeFieldsForConditions(node: NodeFrame): LessonNodeFacts {
   const known = fieldsCache.get(node);
   if (known !== undefined) return known;
   const fields = buildConditionFields(node);
@@ -176,7 +176,7 @@ function buildConditionFields(node: NodeFrame): LessonNodeFacts {
  * Builds the context for evaluating conditions at the cursor. It includes only the events since the lesson's step or the homework
  * task began.
  */
-export function conditionContextOf({ frame, events, story }: Pick<ClusterState, 'frame' | 'events' | 'story'>): ConditionContext {
+export function conditionContextOf({ frame, events, story }: Pick<ClusterState, 'frame' | 'events' | 'story'>): LessonConditionContext {
   const begun = (story?.lesson ?? story?.task)?.begins.event ?? 0;
   const { nodes, requests, invariants, unmaskedInvariants = invariants, eventCount } = frame;
   return {

@@ -19,8 +19,8 @@ import {
   findMatchingEvents,
   conditionHolds,
   findMatchingNodes,
-  evaluateNumber,
-  type ConditionContext,
+  evaluateNumericExpression,
+  type LessonConditionContext,
   matchEventPattern,
 } from './conditions.ts';
 import { simulateLessonSegment } from './lessonRun.ts';
@@ -48,7 +48,7 @@ export function correctAnswerOf({ run, at, until, asks }: PredictionLessonStep):
 }
 
 /** Returns the indexes of the multiple-choice options whose condition holds. The lessons' tests ensure that there is exactly one. */
-export function correctOptionIndexes(options: readonly MultipleChoiceOption[], segment: ConditionContext): number[] {
+export function correctOptionIndexes(options: readonly MultipleChoiceOption[], segment: LessonConditionContext): number[] {
   return options.flatMap(({ when }, i) => (conditionHolds(when, segment) ? [i] : []));
 }
 
@@ -71,12 +71,12 @@ function matchesMistake(mistake: AnticipatedWrongAnswer, given: readonly number[
     : given.includes(mistake.with);
 }
 
-function numberOf({ value, of }: NumberToPredict, segment: ConditionContext): number {
-  return evaluateNumber(value, of === null ? segment : simulateLessonSegment(of.run, of.at, of.until));
+function numberOf({ value, of }: NumberToPredict, segment: LessonConditionContext): number {
+  return evaluateNumericExpression(value, of === null ? segment : simulateLessonSegment(of.run, of.at, of.until));
 }
 
 /** A Raft rule that a lesson points out after a prediction, with the event that it decided and the values that it compared. */
-export interface RevealedRule extends Pick<OutcomeDecidingRaftRule, 'names' | 'so' | 'cites'> {
+export interface RevealedRaftRule extends Pick<OutcomeDecidingRaftRule, 'names' | 'so' | 'cites'> {
   /** The rule's position in the reveal step, starting at 1. */
   readonly number: number;
   readonly event: EventId;
@@ -96,14 +96,14 @@ type Operand = string | number | null;
  * Finds, for each rule of a reveal step, the first matching event and the values that the rule compared there.
  * @throws Error if no event matches, or the comparison that the lesson states is false
  */
-export function evaluateRevealedRules({ run, at, until, rules }: RevealAnswerLessonStep): RevealedRule[] {
+export function evaluateRevealedRules({ run, at, until, rules }: RevealAnswerLessonStep): RevealedRaftRule[] {
   const segment = simulateLessonSegment(run, at, until);
   return rules.map(({ event: pattern, compares, names, so, cites }, i) => {
     const [event] = findMatchingEvents(pattern, segment);
     if (event === undefined) throw new Error(`nothing like ${JSON.stringify(pattern)} happens between ${at} and ${until} ms`);
     const values = new Map<string, unknown>(Object.entries(matchEventPattern(event, pattern) ?? {}));
     const side = (compared: string | ConstantOrRunMeasurement): Operand => {
-      if (typeof compared !== 'string') return evaluateNumber(compared, segment);
+      if (typeof compared !== 'string') return evaluateNumericExpression(compared, segment);
       const value = values.get(compared);
       if (value === null || typeof value === 'string' || typeof value === 'number') return value;
       throw new Error(`the event has no ${compared}; it has ${[...values.keys()].join(', ')}`);
@@ -157,7 +157,7 @@ export function keepMomentsThatOccurred<T extends LessonMoment>(moments: readonl
 }
 
 /** A log entry that existed at the start of a lesson's reveal step and was truncated during it. */
-export interface RemovedEntry {
+export interface TruncatedLogEntry {
   readonly node: NodeId;
   readonly entry: Entry;
   /** The event that removed the entry, and its time. */
@@ -166,9 +166,9 @@ export interface RemovedEntry {
 }
 
 /** Returns the entries that are truncated from the nodes' logs during a reveal step, in the order of their removal. */
-export function findRemovedEntries({ run, at, until }: RevealAnswerLessonStep): RemovedEntry[] {
+export function findTruncatedLogEntries({ run, at, until }: RevealAnswerLessonStep): TruncatedLogEntry[] {
   const { nodes } = simulateLessonSegment(run, at, at);
-  const gone = new Map<string, RemovedEntry>();
+  const gone = new Map<string, TruncatedLogEntry>();
   for (const { id: event, time, node, notes } of simulateLessonSegment(run, at, until).events) {
     for (const note of notes) {
       if (note.what !== 'truncated' || node === null) continue;

@@ -15,10 +15,10 @@ import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import { emptyStory } from '../facts/story/emptyStory.ts';
 import { singleBranch } from '../contract/singleBranch.ts';
 import { roundSpeed } from '../facts/story/playbackSpeed.ts';
-import type { ConditionContext } from './conditions.ts';
+import type { LessonConditionContext } from './conditions.ts';
 
 /** A simulated part of a lesson's run: its events, the state at its end, and all commands needed to replay it. */
-export interface LessonSegment extends ConditionContext {
+export interface LessonRunSegment extends LessonConditionContext {
   readonly commands: readonly RecordedCommand[];
   /** The run's event counts at the start and at the end of the segment. */
   readonly from: EventId;
@@ -46,16 +46,16 @@ function commandsOf(scenario: Scenario): readonly RecordedCommand[] {
  * Simulates the scenario up to `until`, and returns the segment that starts at `from`. Each of the two moments comes after the
  * events that are due at that time, but before any command issued at exactly that time.
  */
-export function simulateLessonSegment(scenario: Scenario, from: VirtualMs, until: VirtualMs): LessonSegment {
+export function simulateLessonSegment(scenario: Scenario, from: VirtualMs, until: VirtualMs): LessonRunSegment {
   return simulate(scenario, from, until, []);
 }
 
 /** Simulates the scenario up to time `at`, then carries out `steps` in place of the rest of the scenario. */
-export function simulateLessonActions(scenario: Scenario, at: VirtualMs, steps: readonly ScenarioStep[]): LessonSegment {
+export function simulateLessonActions(scenario: Scenario, at: VirtualMs, steps: readonly ScenarioStep[]): LessonRunSegment {
   return simulate(scenario, at, at, steps);
 }
 
-function simulate(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: readonly ScenarioStep[]): LessonSegment {
+function simulate(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: readonly ScenarioStep[]): LessonRunSegment {
   const commands = commandsOf(scenario).filter(({ time }) => time < until);
   const events: TraceEvent[] = [];
   const world = createSameThreadSimulation(scenario.setup, { commands, listener: (event) => events.push(event) });
@@ -95,14 +95,14 @@ const OUTCOME_PLAYBACK_MS = 3700;
  * How a lesson's step is displayed. `asks` poses a question and hides conclusions, `outcome` plays the result of that question,
  * and `plain` does neither.
  */
-export type StepDisplayMode = 'asks' | 'outcome' | 'plain';
+export type LessonStepDisplayMode = 'asks' | 'outcome' | 'plain';
 
 /** The arguments of `lessonStepToSavedRun`. `at` is the index of the step in the lesson. */
-export interface OpenStepOptions {
+export interface OpenLessonStepOptions {
   readonly lesson: CourseLesson;
   readonly at: number;
-  readonly segment: LessonSegment;
-  readonly shown: StepDisplayMode;
+  readonly segment: LessonRunSegment;
+  readonly shown: LessonStepDisplayMode;
   /** If true, the run opens at the end of the step instead of its start. */
   readonly ended?: boolean;
 }
@@ -111,7 +111,7 @@ export interface OpenStepOptions {
  * Builds the run that the page opens for a lesson's step. The run ends where the step ends, so that the timeline cannot reveal
  * what comes next.
  */
-export function lessonStepToSavedRun({ lesson: { id, name, steps }, at, segment, shown, ended = false }: OpenStepOptions): SavedRun {
+export function lessonStepToSavedRun({ lesson: { id, name, steps }, at, segment, shown, ended = false }: OpenLessonStepOptions): SavedRun {
   const step = steps[at];
   if (step === undefined) throw new RangeError(`lesson ${id} has no step ${at + 1}`);
   const { commands, from, to, time, commandsBeforeStart } = segment;

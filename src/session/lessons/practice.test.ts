@@ -4,10 +4,10 @@ import type { TaskLessonStep, ConditionValuePattern, RevealAnswerLessonStep } fr
 import { readLessonCondition } from '../../scenarios/lesson/readCondition.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { conditionHolds } from './conditions.ts';
-import { evaluateRevealedRules, keepMomentsThatOccurred, findRemovedEntries } from './lessonAnswers.ts';
+import { evaluateRevealedRules, keepMomentsThatOccurred, findTruncatedLogEntries } from './lessonAnswers.ts';
 import { simulateLessonActions, simulateLessonSegment } from './lessonRun.ts';
-import { goalPreviews, type GoalPreview } from './practice.ts';
-import { stepUiNeeds, type StepUiNeeds } from './stepUiNeeds.ts';
+import { unmetGoalPreviews, type UnmetGoalPreview } from './practice.ts';
+import { lessonStepUiNeeds, type LessonStepUiNeeds } from './stepUiNeeds.ts';
 
 const figure8 = courseLessons.find(({ id }) => id === 'figure-8')?.steps ?? [];
 const save = figure8.find((step): step is TaskLessonStep => step.kind === 'do');
@@ -19,7 +19,7 @@ const goals = save.goals.map(({ when }) => when);
 const after = (count: number) => simulateLessonActions(save.run, save.at, save.solve.slice(0, count));
 
 describe('what the goals of Figure 8 want', () => {
-  it.each<[string, number, GoalPreview[]]>([
+  it.each<[string, number, UnmetGoalPreview[]]>([
     [
       'an entry of its own term, and the commit line after entry 2',
       0,
@@ -40,14 +40,14 @@ describe('what the goals of Figure 8 want', () => {
     ['nothing that has a picture, once S1 is down', 3, []],
     ['nothing, once all is done', 5, []],
   ])('%s', (_what, steps, expected) => {
-    expect(goalPreviews(goals, after(steps))).toEqual(expected);
+    expect(unmetGoalPreviews(goals, after(steps))).toEqual(expected);
   });
 });
 
 describe('a condition’s picture', () => {
   const seen = after(0);
   const ids = seen.nodes.map(({ id }) => id);
-  it.each<[ConditionValuePattern, GoalPreview[]]>([
+  it.each<[ConditionValuePattern, UnmetGoalPreview[]]>([
     [{ S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
     [{ S1: { role: 'leader' } }, []],
     [{ S4: { lastIndex: { least: 3 } } }, [{ is: 'entry', node: 'S4', index: 3, term: null }]],
@@ -69,11 +69,11 @@ describe('a condition’s picture', () => {
     [{ some: { commitIndex: { least: 1 } }, S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
     [{ never: { note: 'commitAdvanced', with: { to: { least: 2 } } }, S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
   ])('%j', (condition, expected) => {
-    expect(goalPreviews([readLessonCondition({ path: 'when', value: condition }, ids)], seen)).toEqual(expected);
+    expect(unmetGoalPreviews([readLessonCondition({ path: 'when', value: condition }, ids)], seen)).toEqual(expected);
   });
 
   it('is none of a node that isn’t there', () => {
-    expect(goalPreviews([[{ is: 'node', node: 'S9', facts: { role: 'leader' } }]], seen)).toEqual([]);
+    expect(unmetGoalPreviews([[{ is: 'node', node: 'S9', facts: { role: 'leader' } }]], seen)).toEqual([]);
   });
 });
 
@@ -83,7 +83,7 @@ it('has nothing left of any goal that is reached', () => {
       if (step.kind !== 'do') continue;
       const solved = simulateLessonActions(step.run, step.at, step.solve);
       expect(
-        goalPreviews(
+        unmetGoalPreviews(
           step.goals.map(({ when }) => when).filter((when) => conditionHolds(when, solved)),
           solved,
         ),
@@ -94,7 +94,7 @@ it('has nothing left of any goal that is reached', () => {
 });
 
 it('knows what a reveal’s stretch took out of the logs', () => {
-  expect(findRemovedEntries(reveal).map(({ node, entry: { index, term } }) => [node, index, term])).toEqual([
+  expect(findTruncatedLogEntries(reveal).map(({ node, entry: { index, term } }) => [node, index, term])).toEqual([
     ['S3', 2, 2],
     ['S2', 2, 2],
   ]);
@@ -111,7 +111,7 @@ it('finds the rules’ moments in the lesson’s own run, and not where somebody
 });
 
 /** Where the calm page has each command. A task that takes another one needs a place for it first. */
-const places: Partial<Record<CommandType, keyof StepUiNeeds>> = {
+const places: Partial<Record<CommandType, keyof LessonStepUiNeeds>> = {
   crash: 'acts',
   restart: 'acts',
   campaign: 'acts',
@@ -127,7 +127,7 @@ const places: Partial<Record<CommandType, keyof StepUiNeeds>> = {
 };
 
 describe.each(courseLessons)('$name', (lesson) => {
-  const needs = lesson.steps.map((_, at) => stepUiNeeds(lesson, at));
+  const needs = lesson.steps.map((_, at) => lessonStepUiNeeds(lesson, at));
 
   it('has on the page what solves its task, and no tools where it asks or tells', () => {
     for (const [at, step] of lesson.steps.entries()) {
@@ -152,6 +152,6 @@ it.each([
 ])('beside every step of %s: %s', (id, side) => {
   const sides = courseLessons
     .filter((lesson) => lesson.id === id)
-    .flatMap((lesson) => lesson.steps.map((_, at) => stepUiNeeds(lesson, at).side));
+    .flatMap((lesson) => lesson.steps.map((_, at) => lessonStepUiNeeds(lesson, at).side));
   expect(new Set(sides)).toEqual(new Set([side]));
 });

@@ -10,7 +10,13 @@ import type {
   LessonCondition,
   ComparisonOperator,
 } from '../../scenarios/lesson/lessonDocument.ts';
-import { matchesExpected, conditionHolds, evaluateNumber, type ConditionContext, conditionFieldsOf } from './conditions.ts';
+import {
+  matchesExpectedPattern,
+  conditionHolds,
+  evaluateNumericExpression,
+  type LessonConditionContext,
+  nodeFieldsForConditions,
+} from './conditions.ts';
 
 // The current status of one goal, as shown in the checklist of a lesson or a homework task.
 
@@ -21,8 +27,8 @@ export interface GoalStatus {
   readonly figures: { readonly left: number; readonly sign: ComparisonOperator | 'of'; readonly right: number } | null;
 }
 
-export function goalStatus({ text, when, figures }: LessonGoal, context: ConditionContext): GoalStatus {
-  const [left, right] = figures?.of.map((each) => evaluateNumber(each, context)) ?? [];
+export function goalStatus({ text, when, figures }: LessonGoal, context: LessonConditionContext): GoalStatus {
+  const [left, right] = figures?.of.map((each) => evaluateNumericExpression(each, context)) ?? [];
   const compared = figures !== null && left !== undefined && right !== undefined;
   return {
     text,
@@ -32,7 +38,7 @@ export function goalStatus({ text, when, figures }: LessonGoal, context: Conditi
 }
 
 /** Returns whether a hands-on step is complete: its `done` condition holds or, if it has none, all its goals do. */
-export function isPracticeStepDone({ goals, done }: TaskLessonStep, context: ConditionContext): boolean {
+export function isPracticeStepDone({ goals, done }: TaskLessonStep, context: LessonConditionContext): boolean {
   return done === null ? goals.every(({ when }) => conditionHolds(when, context)) : conditionHolds(done, context);
 }
 
@@ -53,7 +59,7 @@ function signOf(left: number, right: number): ComparisonOperator {
 // The desired state of an unmet goal, which the page draws as a placeholder where it would appear: for example, an entry that a
 // node should have.
 
-export type GoalPreview =
+export type UnmetGoalPreview =
   | { readonly is: 'leader' | 'down'; readonly node: NodeId }
   /** `term` is null if the goal does not require one particular term. */
   | { readonly is: 'entry'; readonly node: NodeId; readonly index: LogIndex; readonly term: Term | null }
@@ -64,8 +70,8 @@ export type GoalPreview =
 const MAX_PREVIEWED_GOALS = 2;
 
 /** Returns the previews for the first unmet goals that can be drawn, at most `MAX_PREVIEWED_GOALS` of them. */
-export function goalPreviews(goals: readonly LessonCondition[], context: ConditionContext): readonly GoalPreview[] {
-  const drawn = new Map<string, GoalPreview>();
+export function unmetGoalPreviews(goals: readonly LessonCondition[], context: LessonConditionContext): readonly UnmetGoalPreview[] {
+  const drawn = new Map<string, UnmetGoalPreview>();
   let count = 0;
   for (const goal of goals) {
     const fresh = previewsOfGoal(goal, context).filter((preview) => !drawn.has(JSON.stringify(preview)));
@@ -78,13 +84,13 @@ export function goalPreviews(goals: readonly LessonCondition[], context: Conditi
 }
 
 /** Returns no previews for a goal that is met, or for a clause with alternatives, where a preview would have to pick one. */
-function previewsOfGoal(goal: LessonCondition, context: ConditionContext): readonly GoalPreview[] {
+function previewsOfGoal(goal: LessonCondition, context: LessonConditionContext): readonly UnmetGoalPreview[] {
   // A condition on a node can be evaluated only if the node exists.
   if (goal.some((clause) => clause.is === 'node' && context.nodes.every(({ id }) => id !== clause.node))) return [];
   return conditionHolds(goal, context) ? [] : goal.flatMap((clause) => previewsOfClause(clause, context));
 }
 
-function previewsOfClause(clause: LessonConditionClause, context: ConditionContext): readonly GoalPreview[] {
+function previewsOfClause(clause: LessonConditionClause, context: LessonConditionContext): readonly UnmetGoalPreview[] {
   switch (clause.is) {
     case 'node':
       return [...nodePreviews(clause.node, clause.facts, context), ...commitPreviews(clause.facts, 'commitIndex', context)];
@@ -95,9 +101,9 @@ function previewsOfClause(clause: LessonConditionClause, context: ConditionConte
       ];
     // The user has to work out which nodes to use. Only the commit index, which concerns all nodes, is previewed.
     case 'count':
-      return matchesExpected(clause.nodes, 0) ? [] : commitPreviews(clause.facts, 'commitIndex', context);
+      return matchesExpectedPattern(clause.nodes, 0) ? [] : commitPreviews(clause.facts, 'commitIndex', context);
     case 'did':
-      return clause.event.note === 'commitAdvanced' && !matchesExpected(clause.times, 0)
+      return clause.event.note === 'commitAdvanced' && !matchesExpectedPattern(clause.times, 0)
         ? commitPreviews(clause.event.with, 'to', context)
         : [];
     case 'request':
@@ -108,11 +114,11 @@ function previewsOfClause(clause: LessonConditionClause, context: ConditionConte
   }
 }
 
-function nodePreviews(id: NodeId, facts: ConditionValuePattern, { nodes }: ConditionContext): readonly GoalPreview[] {
+function nodePreviews(id: NodeId, facts: ConditionValuePattern, { nodes }: LessonConditionContext): readonly UnmetGoalPreview[] {
   const node = nodes.find((each) => each.id === id);
   if (node === undefined) return [];
-  const { role, up, lastIndex, lastTerm, snapshotIndex, entries } = conditionFieldsOf(node);
-  const previews: GoalPreview[] = [];
+  const { role, up, lastIndex, lastTerm, snapshotIndex, entries } = nodeFieldsForConditions(node);
+  const previews: UnmetGoalPreview[] = [];
   if (expectedField(facts, 'role') === 'leader' && role !== 'leader') previews.push({ is: 'leader', node: id });
   if (expectedField(facts, 'up') === false && up) previews.push({ is: 'down', node: id });
   const term = expectedField(facts, 'lastTerm');
@@ -125,7 +131,7 @@ function nodePreviews(id: NodeId, facts: ConditionValuePattern, { nodes }: Condi
     // Skip entries that are compacted or already match, and conditions that cannot be drawn, such as "not term 2" or "no entry".
     if (
       index <= snapshotIndex ||
-      matchesExpected(wanted as ConditionValuePattern, entries[index]) ||
+      matchesExpectedPattern(wanted as ConditionValuePattern, entries[index]) ||
       (ofTerm === null && lowerBoundOf(wanted as ConditionValuePattern) === null)
     )
       continue;
@@ -135,7 +141,7 @@ function nodePreviews(id: NodeId, facts: ConditionValuePattern, { nodes }: Condi
 }
 
 /** Previews the commit index that the goal requires, unless some node has already reached it. */
-function commitPreviews(facts: ConditionValuePattern, field: string, { nodes }: ConditionContext): readonly GoalPreview[] {
+function commitPreviews(facts: ConditionValuePattern, field: string, { nodes }: LessonConditionContext): readonly UnmetGoalPreview[] {
   const index = lowerBoundOf(expectedField(facts, field));
   return index === null || nodes.some(({ commitIndex }) => commitIndex >= index) ? [] : [{ is: 'committed', index }];
 }

@@ -4,7 +4,7 @@ import type { TaskLessonStep, Lesson, LessonQuestion, LessonStep, LessonSidePane
 import type { CommandType } from '../../trace/command.ts';
 import { simulateLessonActions, simulateLessonSegment } from './lessonRun.ts';
 
-export interface StepUiNeeds {
+export interface LessonStepUiNeeds {
   /** The panel to open beside the diagram, if any. */
   readonly side: LessonSidePanel | null;
   /** Whether to show each node's key-value data under the logs. */
@@ -21,7 +21,7 @@ const CLIENT_COMMANDS: readonly CommandType[] = ['propose', 'read', 'startClient
 const TOOL_COMMANDS: readonly CommandType[] = ['partition', 'cut', 'heal', 'network', 'disk', 'addNode', 'change'];
 
 /** Infers which parts of the UI the step at index `at` needs, from keywords in its text and from the commands in its solution. */
-export function stepUiNeeds({ steps }: Lesson, at: number): StepUiNeeds {
+export function lessonStepUiNeeds({ steps }: Lesson, at: number): LessonStepUiNeeds {
   const step = steps[at];
   if (step === undefined) throw new RangeError(`the lesson has no step ${at + 1}`);
   if (step.kind === 'play') return { side: step.panel, data: true, acts: true, client: true, tools: true };

@@ -3,7 +3,7 @@
 
 import { CircleDot, Ellipsis, PanelBottom, PanelRight, X } from 'lucide-react';
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { StepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
+import type { LessonStepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, IconMenu } from '../../components/Controls.tsx';
@@ -146,7 +146,7 @@ interface GuidedFrameProps extends GuidedLayoutProps {
   readonly scene: string;
   readonly head: GuidedHeader;
   /** The panels and tools that the step needs. Defaults to all of them. */
-  readonly needs?: StepUiNeeds | undefined;
+  readonly needs?: LessonStepUiNeeds | undefined;
   /** Whether the logs start with the leader's view of them (nextIndex and matchIndex) shown. */
   readonly knows?: boolean;
   readonly time: ReactNode;
@@ -154,7 +154,7 @@ interface GuidedFrameProps extends GuidedLayoutProps {
   readonly children: ReactNode;
 }
 
-const allNeeds: StepUiNeeds = { side: 'logs', data: true, acts: true, client: true, tools: true };
+const allNeeds: LessonStepUiNeeds = { side: 'logs', data: true, acts: true, client: true, tools: true };
 
 /**
  * Renders the text, the stage and the panels that the step needs. From 1024 px the text is on the left; below that, it is under
@@ -258,7 +258,7 @@ function useTemporaryPart(part: CalmPart, shown: boolean, name: string): boolean
  * Resets the tool, tabs and side panel whenever `scene` changes. Returns whether the side panel is `open`, and whether the user
  * has asked for all tools (`free`).
  */
-function useScene(scene: string, side: StepUiNeeds['side'], phone: boolean) {
+function useScene(scene: string, side: LessonStepUiNeeds['side'], phone: boolean) {
   const page = usePage();
   const [freeIn, setFreeIn] = useState<string | null>(null);
   const beside = useIsCalmPartShown('logs');

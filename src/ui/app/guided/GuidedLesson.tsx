@@ -3,7 +3,7 @@ import { Play, RotateCcw } from 'lucide-react';
 import { useMemo } from 'react';
 import { nextStoryStop } from '../../../session/facts/story/storyMoments.ts';
 import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
-import { stepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
+import { lessonStepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
 import { LessonContent } from '../../features/lesson/LessonPanel.tsx';
 import { type LessonView, useLesson } from '../../features/lesson/useLesson.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
@@ -33,7 +33,7 @@ function Step({ place, view }: { place: GuidedLayoutProps; view: LessonView }) {
   const { lesson, at, step } = view;
   const card = useIsSummaryShown(lesson.id);
   const kind = lessonKindOf(lesson.id);
-  const needs = useMemo(() => stepUiNeeds(lesson, at), [lesson, at]);
+  const needs = useMemo(() => lessonStepUiNeeds(lesson, at), [lesson, at]);
   // In a challenge or a find-the-bug exercise, showing only some panels would hint at where to look.
   const free = kind === 'challenge' && needs.acts;
   return (

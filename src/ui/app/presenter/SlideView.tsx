@@ -4,7 +4,7 @@ import { Check, Minus } from 'lucide-react';
 import { type CSSProperties, useMemo } from 'react';
 import type { TaskLessonStep, RevealAnswerLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { conditionContextOf } from '../../../session/lessons/conditions.ts';
-import { evaluateRevealedRules, findRemovedEntries } from '../../../session/lessons/lessonAnswers.ts';
+import { evaluateRevealedRules, findTruncatedLogEntries } from '../../../session/lessons/lessonAnswers.ts';
 import { type GoalStatus, goalStatus } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
@@ -137,7 +137,7 @@ function SlideAsideView({ beside }: { beside: SlideAside }) {
 /** Lists the rules that decided the outcome. It also marks in the panels where they fired and which entries were removed. */
 function Rules({ step }: { step: RevealAnswerLessonStep }) {
   const rules = useMemo(() => evaluateRevealedRules(step), [step]);
-  const gone = useMemo(() => findRemovedEntries(step), [step]);
+  const gone = useMemo(() => findTruncatedLogEntries(step), [step]);
   useRevealAnnotations(rules, gone);
   return (
     <ol className={styles.rules}>

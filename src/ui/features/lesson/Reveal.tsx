@@ -6,10 +6,10 @@ import { createPortal } from 'react-dom';
 import type { PredictionLessonStep, RevealAnswerLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { eventAxisPosition } from '../../../session/facts/timeline/timelineData.ts';
 import {
-  type RevealedRule,
+  type RevealedRaftRule,
   evaluateRevealedRules,
   keepMomentsThatOccurred,
-  findRemovedEntries,
+  findTruncatedLogEntries,
   correctOptionIndexes,
 } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
@@ -39,7 +39,7 @@ const MAX_MARKER_PX = 18;
 const MIN_MARKER_PX = 14;
 
 /** Places each rule's number on the timeline, at the event that the rule decided. A click seeks to that event. */
-function RuleMarkers({ rules }: { rules: readonly RevealedRule[] }) {
+function RuleMarkers({ rules }: { rules: readonly RevealedRaftRule[] }) {
   const cluster = useCluster();
   const words = useLessonWords();
   const picture = useTimelineState((state) => state.picture);
@@ -122,18 +122,18 @@ function RevealHighlights({
   step,
   asked,
 }: {
-  rules: readonly RevealedRule[];
+  rules: readonly RevealedRaftRule[];
   step: RevealAnswerLessonStep;
   asked: PredictionLessonStep;
 }) {
   // If the user drew a log, it is shown beside the actual log, which says more than marking removed entries.
   const isDrawn = asked.asks.by === 'drawing';
-  const gone = useMemo(() => (isDrawn ? [] : findRemovedEntries(step)), [step, isDrawn]);
+  const gone = useMemo(() => (isDrawn ? [] : findTruncatedLogEntries(step)), [step, isDrawn]);
   useRevealAnnotations(rules, gone);
   return <RuleMarkers rules={rules} />;
 }
 
-function Rule({ rule: { number, event, left, sign, right, terms, names, so, cites } }: { rule: RevealedRule }) {
+function Rule({ rule: { number, event, left, sign, right, terms, names, so, cites } }: { rule: RevealedRaftRule }) {
   const page = usePage();
   const words = useLessonWords();
   const calm = useIsCalmPage();
@@ -162,7 +162,7 @@ function Rule({ rule: { number, event, left, sign, right, terms, names, so, cite
 }
 
 /** Renders a compared value, in its term's colour if it is a term. */
-function ComparedValue({ value, isTerm }: { value: RevealedRule['left']; isTerm: boolean }) {
+function ComparedValue({ value, isTerm }: { value: RevealedRaftRule['left']; isTerm: boolean }) {
   return <span style={isTerm && typeof value === 'number' ? { color: termColors(value).ink } : undefined}>{value ?? '–'}</span>;
 }
 

@@ -5,8 +5,8 @@ import { useLayoutEffect } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { highestCommittedIndex, logEntryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
-import { keepMomentsThatOccurred, type RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
-import type { GoalPreview } from '../../../session/lessons/practice.ts';
+import { keepMomentsThatOccurred, type TruncatedLogEntry } from '../../../session/lessons/lessonAnswers.ts';
+import type { UnmetGoalPreview } from '../../../session/lessons/practice.ts';
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords, useLessonWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
@@ -86,7 +86,7 @@ function GoalEntry({
   ghost: { node: id, index, term },
   matrix: { frame, axis, sizes },
 }: {
-  ghost: Extract<GoalPreview, { is: 'entry' }>;
+  ghost: Extract<UnmetGoalPreview, { is: 'entry' }>;
   matrix: MatrixLayout;
 }) {
   const { cellTerm } = useAllWords().logs;
@@ -121,7 +121,7 @@ function RemovedEntries({
 }: {
   node: NodeFrame;
   row: number;
-  lost: readonly RemovedEntry[];
+  lost: readonly TruncatedLogEntry[];
   matrix: MatrixLayout;
 }) {
   const words = useLessonWords();

@@ -10,14 +10,14 @@ import { translateLesson } from '../../../scenarios/translation.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { conditionContextOf } from '../../../session/lessons/conditions.ts';
-import type { RevealedRule, LessonAnswer, RemovedEntry } from '../../../session/lessons/lessonAnswers.ts';
+import type { RevealedRaftRule, LessonAnswer, TruncatedLogEntry } from '../../../session/lessons/lessonAnswers.ts';
 import {
   simulateLessonActions,
   lessonStepToSavedRun,
   simulateLessonSegment,
-  type OpenStepOptions,
+  type OpenLessonStepOptions,
 } from '../../../session/lessons/lessonRun.ts';
-import { goalPreviews, type GoalPreview } from '../../../session/lessons/practice.ts';
+import { unmetGoalPreviews, type UnmetGoalPreview } from '../../../session/lessons/practice.ts';
 import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
 import { pageTranslation } from '../language.tsx';
 import { useClusterState } from '../PageProvider.tsx';
@@ -289,7 +289,7 @@ function prefersReducedMotion(): boolean {
 }
 
 /** Opens a step's segment of the run, at its start or, if `ended`, at its end. Playback stops at the segment's end. */
-async function open(page: PageController, step: OpenStepOptions): Promise<void> {
+async function open(page: PageController, step: OpenLessonStepOptions): Promise<void> {
   // Clear the selection first, or the inspector would appear between the two steps and take the focus.
   page.first.select(null);
   const failure = await page.openSavedRun(lessonStepToSavedRun(step));
@@ -316,7 +316,7 @@ function phaseNow({ story }: ClusterState): QuestionPhase {
 }
 
 /** Marks in the panels where `rules` fired and which entries were removed, for as long as the component is mounted. */
-export function useRevealAnnotations(rules: readonly RevealedRule[], gone: readonly RemovedEntry[]): void {
+export function useRevealAnnotations(rules: readonly RevealedRaftRule[], gone: readonly TruncatedLogEntry[]): void {
   useEffect(() => {
     setLessonAnnotations({ ghosts: [], rules, gone });
     return () => setLessonAnnotations(null);
@@ -326,7 +326,7 @@ export function useRevealAnnotations(rules: readonly RevealedRule[], gone: reado
 /** Draws previews of the unmet `goals` in the panels, until `done` is true or the component unmounts. */
 export function useGoalPreviews(goals: readonly LessonCondition[], done: boolean): void {
   // Select a JSON string, so that frames with the same previews don't cause a re-render.
-  const ghosts = useClusterState((state) => (done ? '[]' : JSON.stringify(goalPreviews(goals, conditionContextOf(state)))));
-  useEffect(() => setLessonAnnotations({ ghosts: JSON.parse(ghosts) as GoalPreview[], rules: [], gone: [] }), [ghosts]);
+  const ghosts = useClusterState((state) => (done ? '[]' : JSON.stringify(unmetGoalPreviews(goals, conditionContextOf(state)))));
+  useEffect(() => setLessonAnnotations({ ghosts: JSON.parse(ghosts) as UnmetGoalPreview[], rules: [], gone: [] }), [ghosts]);
   useEffect(() => () => setLessonAnnotations(null), []);
 }
