@@ -13,10 +13,10 @@ import type { VirtualMs } from '../../trace/ids.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { conditionHolds, type LessonConditionContext } from '../lessons/conditions.ts';
 import { type GoalStatus, goalStatus } from '../lessons/practice.ts';
-import type { LinkContents } from '../links/linkContents.ts';
+import type { RunLinkContents } from '../links/linkContents.ts';
 
 /** The run inside a task or an answer: a single branch with a cursor position, and the simulation version that produced it. */
-export type HomeworkRun = Pick<LinkContents, 'run' | 'made'>;
+export type HomeworkRun = Pick<RunLinkContents, 'run' | 'made'>;
 
 /** A homework task: starting from `start`, reach all `goals` using only the `allowed` actions. */
 export interface HomeworkTask {

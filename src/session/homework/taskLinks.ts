@@ -15,7 +15,7 @@ import {
 } from '../../scenarios/decode/reader.ts';
 import { KEY_MAX, NODES_MAX, VALUE_MAX } from '../../trace/inputLimits.ts';
 import { packLink, unpackLink } from '../links/link.ts';
-import { readTuple, nodeIdsAfterCommands, readRunV1, trimTrailingDefaults, writeRunV1 } from '../links/version1.ts';
+import { readTuple, nodeIdsAfterCommands, decodeRunLinkV1, trimTrailingDefaults, encodeRunLinkV1 } from '../links/version1.ts';
 import {
   studentActionKinds,
   MAX_TASK_GOALS,
@@ -124,11 +124,11 @@ function readAnswerV1(place: JsonValueWithPath): HomeworkAnswer {
 }
 
 function writeRun({ run, made }: HomeworkRun): readonly unknown[] {
-  return writeRunV1({ run, made, view: null, told: null });
+  return encodeRunLinkV1({ run, made, view: null, told: null });
 }
 
 function readRun(place: JsonValueWithPath): HomeworkRun {
-  const { run, made } = readRunV1(place);
+  const { run, made } = decodeRunLinkV1(place);
   return run.branches.length === 1
     ? { run, made }
     : throwUnexpectedValue({ path: place.path, value: null }, 'a run with one branch', `${run.branches.length}`);

@@ -6,7 +6,7 @@ import { setupToScenarioFields } from '../../scenarios/export/writeRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { fullOnly, sweep } from '../../testing/sweep.ts';
 import type { ClusterCode } from '../../trace/run.ts';
-import type { LinkContents } from './linkContents.ts';
+import type { RunLinkContents } from './linkContents.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
@@ -14,7 +14,7 @@ import type { Json } from '../../trace/scenario.ts';
 import { LinkError, type LinkErrorReason } from './linkContents.ts';
 import { readRunLink, prependChecksum, compressPayload, decompressPayload, writeRunLink } from './link.ts';
 import { allScenarioDocuments, linkOfScenario, linkOfLongLecture } from './runs.testkit.ts';
-import { readRunV1 } from './version1.ts';
+import { decodeRunLinkV1 } from './version1.ts';
 import { rejectionFacts } from '../../scenarios/decode/rejection.testkit.ts';
 
 /** Why `hash` can't be opened; null: it can. Anything but a LinkError is thrown on. */
@@ -182,7 +182,7 @@ describe('whatever stands in an address', () => {
       let json = parseJson(goldenJson);
       for (let changes = 1 + nextIntBelow(prng, 3); changes > 0; changes -= 1) json = mutated(json);
       try {
-        readRunV1({ path: 'link', value: json });
+        decodeRunLinkV1({ path: 'link', value: json });
         runs += 1;
       } catch (error) {
         if (!(error instanceof ScenarioError)) throw new Error(`thrown for ${JSON.stringify(json)}`, { cause: error });
@@ -209,7 +209,7 @@ describe('whatever stands in an address', () => {
 });
 
 describe('a run with code', () => {
-  const withCode = (code: ClusterCode): LinkContents => {
+  const withCode = (code: ClusterCode): RunLinkContents => {
     const link = readRunLink(golden);
     const { setup } = link.run;
     return { ...link, run: { ...link.run, setup: { ...setup, cluster: { ...setup.cluster, code } } } };

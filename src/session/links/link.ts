@@ -15,8 +15,8 @@ import { createHash, hashDigest, addTextToHash } from '../../base/hash.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
 import { type JsonValueWithPath, ScenarioError } from '../../scenarios/decode/reader.ts';
-import { type LinkContents, LinkError } from './linkContents.ts';
-import { readRunV1, writeRunV1 } from './version1.ts';
+import { type RunLinkContents, LinkError } from './linkContents.ts';
+import { decodeRunLinkV1, encodeRunLinkV1 } from './version1.ts';
 
 const CURRENT_VERSION = 1;
 const LINK_PATTERN = /^#v(\d{1,6})\.([a-z]+)\.([\s\S]*)$/;
@@ -40,16 +40,16 @@ export function linkKindOf(hash: string): LinkKind | null {
 }
 
 /** Encodes a run as a URL fragment starting with `#`. */
-export function writeRunLink(link: LinkContents): string {
-  return packLink('r', writeRunV1(link));
+export function writeRunLink(link: RunLinkContents): string {
+  return packLink('r', encodeRunLinkV1(link));
 }
 
 /**
  * Decodes the URL fragment of a link to a run.
  * @throws LinkError if the link is damaged or invalid
  */
-export function readRunLink(hash: string): LinkContents {
-  return unpackLink(hash, 'r', readRunV1);
+export function readRunLink(hash: string): RunLinkContents {
+  return unpackLink(hash, 'r', decodeRunLinkV1);
 }
 
 /** Compresses `contents` into a URL fragment of the given kind, in the newest format version. */

@@ -35,10 +35,10 @@ export class LinkError extends Error {
 
 // The contents of a link to a run.
 
-export interface LinkContents {
+export interface RunLinkContents {
   /** The run with its branches and cursor position. Its story is not included; `told` refers to that. */
   readonly run: SavedRun;
-  readonly made: LinkOrigin;
+  readonly made: ShareLinkProvenance;
   /** The view settings to restore, or null to leave the page's view as it is. */
   readonly view: LinkViewSettings | null;
   /** The name of the built-in run that supplies this run's story, such as `scenario/figure-7`. Null if it has no story. */
@@ -46,7 +46,7 @@ export interface LinkContents {
 }
 
 /** Records which version of the simulation made a link, and the state that the run reached there. */
-export interface LinkOrigin {
+export interface ShareLinkProvenance {
   /** The `RUN_VERSION` of the simulation that made the link. */
   readonly core: number;
   /** The fingerprint of the run at its cursor, or null if the link has none. */

@@ -13,7 +13,7 @@ import { TestPage } from '../engine/page.testkit.ts';
 import { RunRecorder } from '../page/runRecorder.ts';
 import { firstVisitSetup } from '../page/initialRun.ts';
 import { readRunLink, writeRunLink } from './link.ts';
-import { type LinkContents, fingerprintRun } from './linkContents.ts';
+import { type RunLinkContents, fingerprintRun } from './linkContents.ts';
 
 /** Every built-in scenario: the library, the known bugs and the comparisons. */
 export const allScenarioDocuments = [...libraryScenarios, ...knownBugScenarios, ...optionComparisonPresets];
@@ -29,7 +29,7 @@ export class LinkTestPage extends TestPage {
   }
 
   /** The link contents that the Share action would produce now. */
-  get link(): LinkContents {
+  get link(): RunLinkContents {
     const { frame, events, selection } = this.state;
     const run = this.#keeper.toSavedRun({ frame, story: null }, frame.time);
     if (run === null) throw new Error('no run was opened');
@@ -45,7 +45,7 @@ export class LinkTestPage extends TestPage {
 }
 
 /** Plays a scenario document to its end, and returns the contents of a link to that run. */
-export async function linkOfScenario(text: string): Promise<LinkContents> {
+export async function linkOfScenario(text: string): Promise<RunLinkContents> {
   const page = new LinkTestPage();
   page.applyUpdate(await openScenario(page.engine, text, reasonKindOnlyFormatter));
   page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
@@ -53,7 +53,7 @@ export async function linkOfScenario(text: string): Promise<LinkContents> {
 }
 
 /** Returns the link contents for a simulated lecture: 60 actions over 15 minutes at 1/20 speed, one of which starts a branch. */
-export async function linkOfLongLecture(): Promise<LinkContents> {
+export async function linkOfLongLecture(): Promise<RunLinkContents> {
   const page = new LinkTestPage();
   await page.open(firstVisitSetup);
   const prng = createPrng(15);

@@ -33,11 +33,11 @@ import type { ClusterSelection } from '../contract/cluster.ts';
 import type { ComparisonSetupChange } from '../contract/comparison.ts';
 import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../contract/pageState.ts';
-import type { RunFingerprint, LinkContents, LinkViewSettings } from './linkContents.ts';
+import type { RunFingerprint, RunLinkContents, LinkViewSettings } from './linkContents.ts';
 
 const MAX_TEXT_LENGTH = 200;
 
-export function writeRunV1({ run, made, view, told }: LinkContents): readonly unknown[] {
+export function encodeRunLinkV1({ run, made, view, told }: RunLinkContents): readonly unknown[] {
   const { setup, title, branches, branch, events, time } = run;
   const { mark = null, term = null, leader = null, commitIndex = null } = made.seen ?? {};
   const moment = trimTrailingDefaults([branch, events, Math.round(time * 1000), mark, term, commitIndex, leader], 0);
@@ -51,7 +51,7 @@ export function writeRunV1({ run, made, view, told }: LinkContents): readonly un
  * Parses and validates the JSON of a version 1 link to a run.
  * @throws `ScenarioError` with the path of the invalid part
  */
-export function readRunV1(place: JsonValueWithPath): LinkContents {
+export function decodeRunLinkV1(place: JsonValueWithPath): RunLinkContents {
   const { at } = readTuple(place, 'a run', 7);
   const setup = readRunSetup(readObjectFields(at(2, 'setup'), RUN_SETUP_JSON_KEYS));
   const branches = readBranches(at(3, 'branches'), setup);

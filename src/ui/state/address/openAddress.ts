@@ -4,7 +4,7 @@
  */
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import { storyOutlineRows } from '../../../session/facts/story/storyFacts.ts';
-import { type LinkContents, LinkError, fingerprintRun } from '../../../session/links/linkContents.ts';
+import { type RunLinkContents, LinkError, fingerprintRun } from '../../../session/links/linkContents.ts';
 import { isLinkHash, linkKindOf, readRunLink } from '../../../session/links/link.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { restoreView } from '../../../session/page/savedView.ts';
@@ -91,14 +91,14 @@ async function openLink(page: PageController, hash: string): Promise<boolean> {
  * Returns the story that a link refers to. Its built-in run must be opened first, because the ends of its chapters are found by
  * playing it.
  */
-async function storyOf(page: PageController, { told }: LinkContents): Promise<RunStory | null> {
+async function storyOf(page: PageController, { told }: RunLinkContents): Promise<RunStory | null> {
   const runId = told === null ? null : parseBuiltInRunKey(told);
   if (runId === null || !(await openBuiltInRun(page, await loadWords('first'), runId))) return null;
   return page.first.store.getState().story;
 }
 
 /** Warns if the link plays differently than it did for its author, which can happen with another version of the Raft core. */
-function warnIfDiverged(page: PageController, { made: { core, seen } }: LinkContents, words: OnDemandWords['share']): void {
+function warnIfDiverged(page: PageController, { made: { core, seen } }: RunLinkContents, words: OnDemandWords['share']): void {
   const { frame, events } = page.first.store.getState();
   if (seen !== null && fingerprintRun(frame, events).mark !== seen.mark)
     page.notify('info', words.playsDifferently(core, RUN_VERSION, seen));

@@ -5,7 +5,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { storyOutlineRows } from '../../../session/facts/story/storyFacts.ts';
 import { isPastMoment, hasReachedMoment, isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import { writeRunLink } from '../../../session/links/link.ts';
-import { type LinkContents, fingerprintRun } from '../../../session/links/linkContents.ts';
+import { type RunLinkContents, fingerprintRun } from '../../../session/links/linkContents.ts';
 import { captureView } from '../../../session/page/savedView.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
@@ -122,7 +122,7 @@ export function encodedRunHashOf(page: PageController, parts: ShareLinkOptions):
 }
 
 /** Collects the contents of a link to the current run, with the requested parts. */
-export function linkContentsOf(page: PageController, { branches, moment, view }: ShareLinkOptions): LinkContents {
+export function linkContentsOf(page: PageController, { branches, moment, view }: ShareLinkOptions): RunLinkContents {
   const run = page.toSavedRun();
   if (run === null) throw new Error('a run is on show');
   const { frame, events, story } = page.first.store.getState();
