@@ -47,7 +47,7 @@ export async function registerServiceWorker(): Promise<void> {
  * Unregisters the site's service worker and deletes its caches. Used at addresses where nothing should be cached but an earlier
  * version may have left a copy.
  */
-export async function removeOfflineCopy(): Promise<void> {
+export async function removeOfflineSiteCache(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration();
   if (registration?.active?.scriptURL === new URL(SERVICE_WORKER_SCRIPT, document.baseURI).href) await registration.unregister();
   const own = cacheNamePrefix(new URL('./', document.baseURI).href);

@@ -3,7 +3,12 @@
  * updates without the user's click.
  */
 import { isLoopbackHost } from '../../base/loopback.ts';
-import { removeOfflineCopy, registerServiceWorker, offlineStatusStore, reloadWithNewVersion } from '../../session/offline/offlineStatus.ts';
+import {
+  removeOfflineSiteCache,
+  registerServiceWorker,
+  offlineStatusStore,
+  reloadWithNewVersion,
+} from '../../session/offline/offlineStatus.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import { whenBrowserIdle } from '../../session/page/idle.ts';
 
@@ -12,7 +17,7 @@ const IDLE_TIMEOUT_MS = 2000;
 
 export async function watchForUpdates(page: PageController): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
-  if (isLoopbackHost(location.hostname)) return removeOfflineCopy();
+  if (isLoopbackHost(location.hostname)) return removeOfflineSiteCache();
   if (savesData()) return;
   // Let the page's own pending work finish first.
   do await whenBrowserIdle(IDLE_TIMEOUT_MS);
