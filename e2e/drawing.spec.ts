@@ -1,5 +1,5 @@
 // Browser tests of rendering cost: a paused page draws no frames, and large numbers of messages are drawn on a canvas during playback.
-import type { FrameTiming } from '../src/session/page/frameLoop.ts';
+import type { AnimationFrameTiming } from '../src/session/page/frameLoop.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { Playground } from './support/playground.ts';
 import { expect, type Page, test } from './support/test.ts';
@@ -8,7 +8,7 @@ test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
 /** Runs in the page. Resolves after ten screen refreshes in a row in which the page drew nothing and no animation ran. */
 async function untilQuiet(): Promise<void> {
-  const newestFrame = () => (window as unknown as { frameTimings(): FrameTiming[] }).frameTimings().at(-1);
+  const newestFrame = () => (window as unknown as { frameTimings(): AnimationFrameTiming[] }).frameTimings().at(-1);
   for (let quiet = 0, before = newestFrame(); quiet < 10; before = newestFrame()) {
     await new Promise(requestAnimationFrame);
     quiet = newestFrame() === before && document.getAnimations().every(({ playState }) => playState !== 'running') ? quiet + 1 : 0;

@@ -8,7 +8,7 @@ import { isEmbedded } from './session/page/storage/deviceStorage.ts';
 import { openLastRun } from './session/page/storage/lastRun.ts';
 import { createPageWithRun } from './session/page/browserPage.ts';
 import type { PageController } from './session/contract/page.ts';
-import { frameLoop } from './session/page/frameLoop.ts';
+import { animationFrameLoop } from './session/page/frameLoop.ts';
 import { App } from './ui/app/App.tsx';
 import { ErrorPanel } from './ui/app/ErrorBoundary.tsx';
 import { preloadFirstLayout } from './ui/app/lazyLayouts.ts';
@@ -21,7 +21,7 @@ import './ui/styles/base.css';
 const rootElement = document.getElementById('root');
 if (rootElement === null) throw new Error('index.html has no #root');
 // Used by the benchmarks, and handy in the browser console.
-Object.assign(window, { frameTimings: () => frameLoop.timings });
+Object.assign(window, { frameTimings: () => animationFrameLoop.timings });
 document.documentElement.lang = pageLanguage().tag;
 tagChunkLoadErrors();
 void start(rootElement);

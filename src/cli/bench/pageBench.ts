@@ -7,7 +7,7 @@ import { serveSite } from '../../../tools/serve.mjs';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { writeRunLink } from '../../session/links/link.ts';
 import { LinkTestPage } from '../../session/links/runs.testkit.ts';
-import { framePhases } from '../../session/page/frameLoop.ts';
+import { animationFramePhases } from '../../session/page/frameLoop.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { RaftCluster } from '../playwright/raftCluster.ts';
 import { showEverything } from '../playwright/showEverything.ts';
@@ -59,7 +59,7 @@ export async function benchmarkWebPage(browser: Browser): Promise<BenchRow[]> {
   const all = await benchPlaying(browser, 'everything', url);
   const crowd = await benchPlaying(browser, 'everything', url + (await busyClusterLink()));
   const moments = await benchUiInteractionLatency(browser, url);
-  const phases = (of: keyof MedianAndP95): string[] => framePhases.map((phase) => all.phaseMs[phase][of].toFixed(1));
+  const phases = (of: keyof MedianAndP95): string[] => animationFramePhases.map((phase) => all.phaseMs[phase][of].toFixed(1));
   return [
     ...starts,
     loadRow('calm page, five nodes at 1/20×', calm.playing, 'target: 20 %'),

@@ -1,7 +1,7 @@
 // Measures the page's cost while it is playing or paused. It uses processor time, which other programs on the machine hardly affect.
 
 import type { Browser, Page } from 'playwright';
-import { type FramePhase, framePhases, type FrameTiming } from '../../session/page/frameLoop.ts';
+import { type AnimationFramePhase, animationFramePhases, type AnimationFrameTiming } from '../../session/page/frameLoop.ts';
 import { median } from './benchTable.ts';
 import { type ChromeTraceEvent, cpuMsPerFrame } from './frameWork.ts';
 
@@ -17,10 +17,10 @@ export function medianAndP95(values: readonly number[]): MedianAndP95 {
 
 /** The function that main.tsx exposes on `window` for this benchmark. */
 interface TimedPage {
-  frameTimings(): readonly FrameTiming[];
+  frameTimings(): readonly AnimationFrameTiming[];
 }
 
-function framesSince(page: Page, since: number): Promise<FrameTiming[]> {
+function framesSince(page: Page, since: number): Promise<AnimationFrameTiming[]> {
   return page.evaluate((from) => (window as unknown as TimedPage).frameTimings().filter(({ at }) => at >= from), since);
 }
 
@@ -50,7 +50,7 @@ export interface AnimationFrameStats {
   readonly frameMs: MedianAndP95;
   readonly framesPerSecond: number;
   /** Wall time in the callbacks of each phase of the page's frame loop. */
-  readonly phaseMs: Readonly<Record<FramePhase, MedianAndP95>>;
+  readonly phaseMs: Readonly<Record<AnimationFramePhase, MedianAndP95>>;
 }
 
 export async function measureAnimationFrames(browser: Browser, page: Page, watchMs: number): Promise<AnimationFrameStats> {
@@ -64,11 +64,11 @@ export async function measureAnimationFrames(browser: Browser, page: Page, watch
   const timings = await framesSince(page, since);
   const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: ChromeTraceEvent[] };
   const starts = timings.map(({ at }) => at);
-  const phaseMs = Object.fromEntries(framePhases.map((phase) => [phase, medianAndP95(timings.map((each) => each[phase]))]));
+  const phaseMs = Object.fromEntries(animationFramePhases.map((phase) => [phase, medianAndP95(timings.map((each) => each[phase]))]));
   const framesPerSecond = (1000 * (starts.length - 1)) / ((starts.at(-1) ?? NaN) - (starts[0] ?? NaN));
   return {
     frameMs: medianAndP95(cpuMsPerFrame(traceEvents, starts, since)),
     framesPerSecond,
-    phaseMs: phaseMs as Record<FramePhase, MedianAndP95>,
+    phaseMs: phaseMs as Record<AnimationFramePhase, MedianAndP95>,
   };
 }

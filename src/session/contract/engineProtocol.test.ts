@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { sweep } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
-import { Autopilot } from '../page/autopilot.ts';
+import { RandomFaultAutopilot } from '../page/autopilot.ts';
 import type { EngineUpdate, EncodedUpdate } from './engineProtocol.ts';
 import { EngineUpdateCodec } from './updateCodec.ts';
 
@@ -13,7 +13,7 @@ async function updates(snapshotThreshold: number | null): Promise<EngineUpdate[]
   const setup = { ...threeNodeSetup, cluster: freshCluster(5, { snapshotThreshold }) };
   const page = new TestPage();
   const all = [page.applyUpdate(await page.engine.open({ setup }))];
-  const pilot = new Autopilot(4, 'wild', 300);
+  const pilot = new RandomFaultAutopilot(4, 'wild', 300);
   for (let time = 100; time <= LENGTH_MS; time += 100) {
     all.push(page.applyUpdate(await page.engine.advance(time, Infinity)));
     const given = pilot.commandsFor(page.state.frame).map((command) => ({ command, time: page.state.frame.time }));

@@ -6,7 +6,7 @@ import { assert } from '../../base/assert.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { EngineQuery, EngineQueryTable } from '../contract/inspection.ts';
 import type { PageController } from '../contract/page.ts';
-import { whileBusy } from '../page/busy.ts';
+import { runMarkingPageBusy } from '../page/busy.ts';
 import { FirstCluster } from '../page/firstCluster.ts';
 
 /**
@@ -18,7 +18,7 @@ export function queryEngine<Of extends keyof EngineQueryTable>(
   of: Of,
   given: EngineQueryTable[Of]['given'],
 ): Promise<EngineQueryTable[Of]['answer']> {
-  return whileBusy(page.store, () => firstClusterOf(page).engine.inspect({ of, given } as EngineQuery));
+  return runMarkingPageBusy(page.store, () => firstClusterOf(page).engine.inspect({ of, given } as EngineQuery));
 }
 
 /**
@@ -26,7 +26,7 @@ export function queryEngine<Of extends keyof EngineQueryTable>(
  * virtual clock to that time.
  */
 export async function branchAtCursor(page: PageController, time?: VirtualMs): Promise<void> {
-  await whileBusy(page.store, () => firstClusterOf(page).sendRequest({ op: 'part', ...(time !== undefined && { time }) }));
+  await runMarkingPageBusy(page.store, () => firstClusterOf(page).sendRequest({ op: 'part', ...(time !== undefined && { time }) }));
 }
 
 function firstClusterOf({ first }: PageController): FirstCluster {

@@ -8,7 +8,7 @@ import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.t
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';
 import { currentLeader, displayedClusterTerm } from '../facts/clusterFacts.ts';
-import type { SavedView } from '../page/savedView.ts';
+import type { SavedViewSettings } from '../page/savedView.ts';
 
 /** Why a link cannot be opened. `i18n/en/shareWords.ts` has the message for each reason. */
 export type LinkErrorReason =
@@ -63,7 +63,7 @@ export interface RunFingerprint {
 }
 
 /** The view settings that a link restores, such as the playback speed and the selection. */
-export interface LinkViewSettings extends SavedView {
+export interface LinkViewSettings extends SavedViewSettings {
   /** The id of the open side panel, if any. */
   readonly panel: string | null;
 }

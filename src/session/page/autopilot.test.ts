@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { sweep } from '../../testing/sweep.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
-import { Autopilot, autopilotIntervals } from './autopilot.ts';
+import { RandomFaultAutopilot, autopilotFaultIntervals } from './autopilot.ts';
 
 /** Some virtual seconds with trouble, and what was done. */
 async function troubled(seed: number, ms = sweep(3000, 20_000)): Promise<{ page: TestPage; done: RunCommand[] }> {
   const page = new TestPage();
   await page.open();
-  const pilot = new Autopilot(seed, 'wild', threeNodeSetup.cluster.options.electionTimeoutMs[1]);
+  const pilot = new RandomFaultAutopilot(seed, 'wild', threeNodeSetup.cluster.options.electionTimeoutMs[1]);
   const done: RunCommand[] = [];
   while (page.state.frame.time < ms) {
     await page.play(page.state.frame.time + 50);
@@ -37,13 +37,13 @@ it('does the same for the same seed, and something else for another', async () =
 it('keeps its hands off a future that is known', async () => {
   const { page } = await troubled(1);
   page.applyUpdate(await page.engine.seekEvent(10));
-  const pilot = new Autopilot(1, 'wild', 300);
+  const pilot = new RandomFaultAutopilot(1, 'wild', 300);
   const far = { ...page.state.frame, time: 1e9 };
   expect(pilot.commandsFor(page.state.frame)).toEqual([]);
   expect(pilot.commandsFor(far)).toEqual([]);
 });
 
 it('comes more often the wilder it is', () => {
-  expect(autopilotIntervals.wild).toBeLessThan(autopilotIntervals.lively);
-  expect(autopilotIntervals.lively).toBeLessThan(autopilotIntervals.calm);
+  expect(autopilotFaultIntervals.wild).toBeLessThan(autopilotFaultIntervals.lively);
+  expect(autopilotFaultIntervals.lively).toBeLessThan(autopilotFaultIntervals.calm);
 });

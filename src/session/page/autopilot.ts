@@ -11,7 +11,7 @@ import { currentLeader, votesForMajority } from '../facts/clusterFacts.ts';
 import { partitionPresets, planPartition } from '../facts/partitionShapes.ts';
 
 /** For each pace, the mean time between two autopilot actions, in election timeouts. */
-export const autopilotIntervals: Readonly<Record<AutopilotFaultRate, number>> = { calm: 10, lively: 4, wild: 1.5 };
+export const autopilotFaultIntervals: Readonly<Record<AutopilotFaultRate, number>> = { calm: 10, lively: 4, wild: 1.5 };
 
 /** A possible action and its relative probability. */
 type WeightedAction = readonly [weight: number, make: () => readonly RunCommand[]];
@@ -22,7 +22,7 @@ const KEYS = ['x', 'y', 'z'] as const;
  * Picks a random write, fault or repair that suits the cluster's current state. It usually leaves a majority running.
  * `actionCount` is the number of actions so far, and is used as the value to write.
  */
-export function pickRandomAction(frame: Frame, prng: Prng, actionCount: number): readonly RunCommand[] {
+export function pickRandomAutopilotAction(frame: Frame, prng: Prng, actionCount: number): readonly RunCommand[] {
   const up = frame.nodes.filter(({ status }) => status === 'up');
   const paused = frame.nodes.filter(({ status }) => status === 'paused');
   const down = frame.nodes.filter(({ status }) => status === 'down');
@@ -63,7 +63,7 @@ function pickWeighted(prng: Prng, choices: readonly WeightedAction[]): readonly 
 }
 
 /** Decides when to issue the next random write, fault or repair. Call `commandsFor` with every frame that is shown. */
-export class Autopilot {
+export class RandomFaultAutopilot {
   readonly #prng: Prng;
   readonly #meanMs: number;
   #due: VirtualMs | null = null;
@@ -72,7 +72,7 @@ export class Autopilot {
   /** @param electionTimeoutMs the cluster's longest election timeout, which is the unit of the pace */
   constructor(seed: number, pace: AutopilotFaultRate, electionTimeoutMs: number) {
     this.#prng = createPrng(seed);
-    this.#meanMs = autopilotIntervals[pace] * electionTimeoutMs;
+    this.#meanMs = autopilotFaultIntervals[pace] * electionTimeoutMs;
   }
 
   /**
@@ -85,7 +85,7 @@ export class Autopilot {
     if (frame.time < this.#due) return [];
     this.#due = frame.time + this.#randomDelay();
     this.#count += 1;
-    return pickRandomAction(frame, this.#prng, this.#count);
+    return pickRandomAutopilotAction(frame, this.#prng, this.#count);
   }
 
   #randomDelay(): number {

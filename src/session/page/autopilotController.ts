@@ -3,12 +3,12 @@ import type { VirtualMs } from '../../trace/ids.ts';
 import type { Frame } from '../contract/frame.ts';
 import type { PageController } from '../contract/page.ts';
 import type { AutopilotFaultRate } from '../contract/pageState.ts';
-import type { Autopilot } from './autopilot.ts';
+import type { RandomFaultAutopilot } from './autopilot.ts';
 
 /** Connects the autopilot to the first cluster: passes it every frame during playback, and issues the commands that it returns. */
 export class AutopilotController {
   readonly #page: PageController;
-  #autopilot: Autopilot | null = null;
+  #autopilot: RandomFaultAutopilot | null = null;
   /** The last frame passed to the autopilot. Store changes that keep the frame, such as a new selection, are ignored. */
   #lastFrame: Frame | null = null;
 
@@ -34,7 +34,7 @@ export class AutopilotController {
 
   /** Loads the autopilot's module on demand, and starts it unless the pace has changed meanwhile. */
   async #start(pace: AutopilotFaultRate, seed: number, longestTimeoutMs: VirtualMs): Promise<void> {
-    const { Autopilot } = await import('./autopilot.ts');
+    const { Autopilot: RandomFaultAutopilot } = await import('./autopilot.ts');
     if (this.#page.store.getState().autopilot === pace) this.#autopilot = new Autopilot(seed, pace, longestTimeoutMs);
   }
 }

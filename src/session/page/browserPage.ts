@@ -4,8 +4,8 @@ import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/wat
 import type { EngineReply, EngineChannel } from '../contract/engineProtocol.ts';
 import type { PageController } from '../contract/page.ts';
 import { acquireEngineThread } from './channel/engineThread.ts';
-import { frameLoop } from './frameLoop.ts';
-import { whenBrowserIdle, DEFERRED_LOAD_MS } from './idle.ts';
+import { animationFrameLoop } from './frameLoop.ts';
+import { whenBrowserIdle, MAX_SCRIPT_DEFERRAL_MS } from './idle.ts';
 import { openInitialRun, type InitialRunSource } from './initialRun.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 
@@ -13,7 +13,7 @@ import { createPlaygroundPage } from './playgroundPage.ts';
 export function createBrowserPage(): PageController {
   return createPlaygroundPage({
     engine: connectToNewWorker,
-    frames: frameLoop,
+    frames: animationFrameLoop,
     beats: (beat) => {
       const pulse = new WatchdogTimer();
       setInterval(() => {
@@ -29,7 +29,7 @@ export function createPageWithRun(sources: readonly InitialRunSource[]): PageCon
   const page = createBrowserPage();
   void openInitialRun(page, sources).then(async () => {
     // Start autosaving when the browser is idle, so that it doesn't delay the first paint.
-    await whenBrowserIdle(DEFERRED_LOAD_MS);
+    await whenBrowserIdle(MAX_SCRIPT_DEFERRAL_MS);
     (await import('./storage/autosave.ts')).getAutosaver(page);
   });
   return page;

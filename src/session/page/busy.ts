@@ -3,16 +3,16 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { PageState } from '../contract/pageState.ts';
 
 /** Increments or decrements the page's count of pending operations. */
-export function changePendingCount(store: StoreApi<PageState>, change: 1 | -1): void {
+export function changePendingOperationCount(store: StoreApi<PageState>, change: 1 | -1): void {
   store.setState(({ pending }) => ({ pending: pending + change }));
 }
 
 /** Runs `work`, and counts the page as busy until it has finished. */
-export async function whileBusy<T>(store: StoreApi<PageState>, work: () => Promise<T>): Promise<T> {
-  changePendingCount(store, 1);
+export async function runMarkingPageBusy<T>(store: StoreApi<PageState>, work: () => Promise<T>): Promise<T> {
+  changePendingOperationCount(store, 1);
   try {
     return await work();
   } finally {
-    changePendingCount(store, -1);
+    changePendingOperationCount(store, -1);
   }
 }

@@ -25,11 +25,11 @@ import {
   findPlaybackStop,
   narrationUpToCursor,
 } from '../facts/story/storyMoments.ts';
-import { whileBusy } from './busy.ts';
+import { runMarkingPageBusy } from './busy.ts';
 import type { EngineClient } from './channel/engineClient.ts';
 
 /** Base class for a `Cluster` whose state comes from an engine. */
-export abstract class EngineCluster implements ClusterHandle {
+export abstract class EngineBackedCluster implements ClusterHandle {
   readonly store: StoreApi<ClusterState>;
   protected readonly page: PageController;
 
@@ -46,15 +46,15 @@ export abstract class EngineCluster implements ClusterHandle {
     const { store, clock } = this.page;
     const query = (): Promise<readonly (DryRunResult | null)[]> => this.engine.dryRun(what, clock.now());
     // Don't count the query as pending during playback: the page isn't idle then anyway, and every frame sends one.
-    return store.getState().playing ? query() : whileBusy(store, query);
+    return store.getState().playing ? query() : runMarkingPageBusy(store, query);
   }
 
   eventWithBug(event: EventId, bug: string): Promise<TraceEvent | null> {
-    return whileBusy(this.page.store, () => this.engine.eventWithBug(event, bug));
+    return runMarkingPageBusy(this.page.store, () => this.engine.eventWithBug(event, bug));
   }
 
   handlerRun(of: HandlerTraceQuery): Promise<HandlerExecutionTrace | null> {
-    return whileBusy(this.page.store, () => this.engine.handlerRun(of));
+    return runMarkingPageBusy(this.page.store, () => this.engine.handlerRun(of));
   }
 
   exportScenario(): Promise<string> {

@@ -5,7 +5,7 @@ import { Engine } from '../engine/engine.ts';
 import { createEngineRequestHandler } from '../engine/requestHandler.ts';
 import { createUserCodeHandler } from '../engine/handlerRun.ts';
 import { MirrorHost } from '../engine/page.testkit.ts';
-import { FrameLoop } from './frameLoop.ts';
+import { AnimationFrameLoop } from './frameLoop.ts';
 import type { PageDependencies } from './playgroundPage.ts';
 
 /** The real `setTimeout`, captured before a test installs fake timers. */
@@ -116,7 +116,7 @@ export class FakeBrowser implements PageDependencies {
   #now = 0;
   #waiting: ((realMs: number) => void) | null = null;
 
-  readonly frames = new FrameLoop({
+  readonly frames = new AnimationFrameLoop({
     request: (callback) => {
       this.#waiting = callback;
     },

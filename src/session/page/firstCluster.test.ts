@@ -7,7 +7,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { PageController } from '../contract/page.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { currentLeader } from '../facts/clusterFacts.ts';
-import { MAX_SILENT_BEATS } from './channel/engineClient.ts';
+import { MAX_SILENT_WATCHDOG_TICKS } from './channel/engineClient.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { FakeBrowser, waitForEngines, type FakeEngineWorker } from './fakeBrowser.testkit.ts';
 
@@ -54,7 +54,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
   });
 
   it('is said to be silent after so many beats in time, and no sooner', async () => {
-    await beats(MAX_SILENT_BEATS - 1);
+    await beats(MAX_SILENT_WATCHDOG_TICKS - 1);
     expect(state().trouble).toBeNull();
     await beats(1);
     expect(state().trouble).toEqual({ is: 'silent', seconds: 5 });
@@ -62,7 +62,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
 
   it('is not when the page itself had no time, slept, or is not looked at', async () => {
     for (let i = 0; i < 10; i += 1) {
-      await beats(MAX_SILENT_BEATS - 1);
+      await beats(MAX_SILENT_WATCHDOG_TICKS - 1);
       await beats(1, false);
     }
     await beats(100, false);
@@ -70,7 +70,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
   });
 
   it('is well again as soon as it is heard', async () => {
-    await beats(MAX_SILENT_BEATS);
+    await beats(MAX_SILENT_WATCHDOG_TICKS);
     newest().stuck = false;
     page.stepForward();
     await waitForEngines();
@@ -78,17 +78,17 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
   });
 
   it('is waited for twice as long each time the user says so', async () => {
-    await beats(MAX_SILENT_BEATS);
+    await beats(MAX_SILENT_WATCHDOG_TICKS);
     page.keepWaiting();
     expect(state().trouble).toBeNull();
-    await beats(2 * MAX_SILENT_BEATS - 1);
+    await beats(2 * MAX_SILENT_WATCHDOG_TICKS - 1);
     expect(state().trouble).toBeNull();
     await beats(1);
     expect(state().trouble).toEqual({ is: 'silent', seconds: 10 });
   });
 
   it('is given up for another with the same run and branches, at the moment that was shown', async () => {
-    await beats(MAX_SILENT_BEATS);
+    await beats(MAX_SILENT_WATCHDOG_TICKS);
     const before = state();
     expect(before.frame.branches).toHaveLength(2);
     await page.restartEngine();
@@ -106,7 +106,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
   });
 
   it('is given up for a new run', async () => {
-    await beats(MAX_SILENT_BEATS);
+    await beats(MAX_SILENT_WATCHDOG_TICKS);
     await page.newRun({ ...threeNodeSetup, seed: 4 });
     expect(bench.line.closed).toBe(true);
     expect(state()).toMatchObject({ trouble: null, pending: 0, setup: { seed: 4 } });
@@ -114,7 +114,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
   });
 
   it('isn’t needed to save the run, or to open a document', async () => {
-    await beats(MAX_SILENT_BEATS);
+    await beats(MAX_SILENT_WATCHDOG_TICKS);
     const before = state().frame;
     const text = await page.first.exportScenario();
     expect(await page.openScenario(text, 'saved.json')).toBe(true);
@@ -133,7 +133,7 @@ it('an engine is given up at the time that the clock shows, between two events',
   while (newest().calls.at(-1)?.request.op !== 'advance') await bench.frame();
   const now = page.clock.now();
   expect(now).toBeGreaterThan(state().frame.time);
-  await beats(MAX_SILENT_BEATS);
+  await beats(MAX_SILENT_WATCHDOG_TICKS);
   expect(state().trouble?.is).toBe('silent');
   await page.restartEngine();
   expect(page.clock.now()).toBeCloseTo(now, 3);
@@ -142,12 +142,12 @@ it('an engine is given up at the time that the clock shows, between two events',
 
 it('an engine that has much to do but answers pings isn’t silent, nor is one that owes nothing', async () => {
   newest().stuck = true;
-  await beats(3 * MAX_SILENT_BEATS);
+  await beats(3 * MAX_SILENT_WATCHDOG_TICKS);
   expect(state().trouble).toBeNull();
   newest().stuck = false;
   newest().busy = true;
   page.stepForward();
-  await beats(3 * MAX_SILENT_BEATS);
+  await beats(3 * MAX_SILENT_WATCHDOG_TICKS);
   expect(state().trouble).toBeNull();
 });
 
@@ -218,7 +218,7 @@ describe('the second cluster’s engine', () => {
     newest().stuck = true;
     page.stepForward();
     await waitForEngines();
-    await beats(MAX_SILENT_BEATS);
+    await beats(MAX_SILENT_WATCHDOG_TICKS);
     expect(says()).toEqual({ kind: 'twinSilent', seconds: 5 });
     page.runNoticeAction(state().notices.at(-1)?.id ?? 0);
     await waitForEngines();

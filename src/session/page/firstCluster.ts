@@ -16,17 +16,17 @@ import type {
 } from '../contract/engineProtocol.ts';
 import type { Frame } from '../contract/frame.ts';
 import type { PageController } from '../contract/page.ts';
-import { changePendingCount } from './busy.ts';
+import { changePendingOperationCount } from './busy.ts';
 import {
-  CancelledError,
+  EngineCallCancelledError,
   type EngineClient,
   type EngineListener,
   EngineFailure,
   EngineClosedError,
-  RefusedError,
+  EngineRefusedError,
 } from './channel/engineClient.ts';
-import type { UserCodeRunsDelegate, UserCodeRuns } from './code/codeRuns.ts';
-import { EngineCluster } from './engineCluster.ts';
+import type { UserCodeRouterDelegate, UserCodeEngineRouter } from './code/codeRuns.ts';
+import { EngineBackedCluster } from './engineCluster.ts';
 import { CommandQueue } from './commandQueue.ts';
 import { EngineSupervisor } from './engineSupervisor.ts';
 
@@ -34,7 +34,7 @@ import { EngineSupervisor } from './engineSupervisor.ts';
 export interface FirstClusterDelegate {
   /** Starts a new engine and returns the connection to it. */
   readonly startEngine: () => EngineChannel;
-  readonly thread: UserCodeRunsDelegate['thread'];
+  readonly thread: UserCodeRouterDelegate['thread'];
   readonly onLongCall: EngineListener['onLongCall'];
   /** Sends a request to the engine and shows the result, or notifies the user if it is refused. */
   show(request: EngineUpdateRequest): void;
@@ -51,12 +51,12 @@ export interface FirstClusterDelegate {
 }
 
 /** The page's main cluster. It sends requests and commands to its engine and shows the updates that come back. */
-export class FirstCluster extends EngineCluster {
+export class FirstCluster extends EngineBackedCluster {
   readonly #delegate: FirstClusterDelegate;
   readonly #supervisor: EngineSupervisor;
   readonly #commands: CommandQueue;
   /** Null until the first run with user code. While its module is loading this is a promise, and requests wait for it. */
-  #code: UserCodeRuns | Promise<UserCodeRuns> | null = null;
+  #code: UserCodeEngineRouter | Promise<UserCodeEngineRouter> | null = null;
 
   constructor(page: PageController, state: ClusterState, delegate: FirstClusterDelegate) {
     super(page, state);
@@ -64,7 +64,7 @@ export class FirstCluster extends EngineCluster {
     this.#supervisor = new EngineSupervisor(page.store, delegate.startEngine, delegate.onLongCall, () => delegate.show({ op: 'tend' }));
     this.#commands = new CommandQueue({
       send: (given) => this.#sendCommands(given),
-      busy: (change) => changePendingCount(page.store, change),
+      busy: (change) => changePendingOperationCount(page.store, change),
     });
   }
 
@@ -107,7 +107,7 @@ export class FirstCluster extends EngineCluster {
       return update;
     } catch (error) {
       this.page.pause();
-      if (!(error instanceof RefusedError || error instanceof CancelledError || error instanceof EngineClosedError)) {
+      if (!(error instanceof EngineRefusedError || error instanceof EngineCallCancelledError || error instanceof EngineClosedError)) {
         this.#supervisor.reportDeath(error instanceof EngineFailure ? error.report : formatErrorWithStack(error));
       }
       throw error;
@@ -122,9 +122,9 @@ export class FirstCluster extends EngineCluster {
   }
 
   /** Returns the manager of runs with user code, loading its module on first use. */
-  async code(): Promise<UserCodeRuns> {
+  async code(): Promise<UserCodeEngineRouter> {
     this.#code ??= import('./code/codeRuns.ts').then(
-      async ({ UserCodeRuns }) => {
+      async ({ UserCodeRuns: UserCodeEngineRouter }) => {
         await UserCodeRuns.ready;
         return (this.#code = new UserCodeRuns({
           page: this.page,
@@ -141,7 +141,7 @@ export class FirstCluster extends EngineCluster {
       },
       (error: unknown) => {
         this.#code = null;
-        throw new RefusedError({ kind: 'sandboxFailed', error: String(error) });
+        throw new EngineRefusedError({ kind: 'sandboxFailed', error: String(error) });
       },
     );
     return this.#code;

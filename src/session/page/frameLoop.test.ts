@@ -1,12 +1,12 @@
 import { beforeEach, expect, it } from 'vitest';
-import { FrameLoop, oncePerFrame } from './frameLoop.ts';
+import { AnimationFrameLoop, oncePerFrame } from './frameLoop.ts';
 import { FRAME_INTERVAL_MS } from './framePacing.ts';
 
 let now = 0;
 let refreshedAt = 0;
 let asked: ((realMs: number) => void)[] = [];
 let thrown: unknown[] = [];
-let loop: FrameLoop;
+let loop: AnimationFrameLoop;
 let done: string[] = [];
 const does = (what: string) => () => void done.push(what);
 
@@ -21,7 +21,11 @@ function frame(ms = 1000 / 60): boolean {
 
 beforeEach(() => {
   [now, asked, thrown, done] = [0, [], [], []];
-  loop = new FrameLoop({ request: (callback) => void asked.push(callback), now: () => now, report: (error) => void thrown.push(error) });
+  loop = new AnimationFrameLoop({
+    request: (callback) => void asked.push(callback),
+    now: () => now,
+    report: (error) => void thrown.push(error),
+  });
 });
 
 it('carries out a frame in its phases, whatever was asked first', () => {

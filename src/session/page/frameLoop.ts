@@ -7,17 +7,17 @@
  */
 import { FRAME_INTERVAL_MS, isFrameDue } from './framePacing.ts';
 
-export const framePhases = ['move', 'dom', 'paint'] as const;
-export type FramePhase = (typeof framePhases)[number];
+export const animationFramePhases = ['move', 'dom', 'paint'] as const;
+export type AnimationFramePhase = (typeof animationFramePhases)[number];
 
 /** The real time spent in each phase of one frame, in ms. */
-export interface FrameTiming extends Readonly<Record<FramePhase, number>> {
+export interface AnimationFrameTiming extends Readonly<Record<AnimationFramePhase, number>> {
   /** When the frame began, in real ms. */
   readonly at: number;
 }
 
 /** The browser functions that the frame loop depends on. Tests supply fakes. */
-export interface FrameScheduler {
+export interface AnimationFrameScheduler {
   request(callback: (realMs: number) => void): void;
   /** Returns real time in ms. */
   now(): number;
@@ -33,10 +33,10 @@ interface FrameJob {
 }
 
 /** Runs one-off callbacks in the phases of the next animation frame, and records how long each phase takes. */
-export class FrameLoop {
-  readonly #scheduler: FrameScheduler;
-  readonly #waiting: Record<FramePhase, FrameJob[]> = { move: [], dom: [], paint: [] };
-  readonly #timings: FrameTiming[] = [];
+export class AnimationFrameLoop {
+  readonly #scheduler: AnimationFrameScheduler;
+  readonly #waiting: Record<AnimationFramePhase, FrameJob[]> = { move: [], dom: [], paint: [] };
+  readonly #timings: AnimationFrameTiming[] = [];
   #frames = 0;
   #requested = false;
   #holds = 0;
@@ -44,9 +44,9 @@ export class FrameLoop {
   /** The interval from the previous frame to the next one: the shortest that any waiting callback asked for. */
   #frameMs = Infinity;
   /** Index of the phase that is running. Between frames it is one past the last phase. */
-  #phase: number = framePhases.length;
+  #phase: number = animationFramePhases.length;
 
-  constructor(scheduler: FrameScheduler) {
+  constructor(scheduler: AnimationFrameScheduler) {
     this.#scheduler = scheduler;
   }
 
@@ -55,10 +55,10 @@ export class FrameLoop {
    * frame comes `frameMs` after the previous one, or sooner if another callback asks for that. Returns a function that cancels
    * the callback.
    */
-  onFrame(phase: FramePhase, callback: (realMs: number) => void, frameMs = FRAME_INTERVAL_MS.fast): () => void {
+  onFrame(phase: AnimationFramePhase, callback: (realMs: number) => void, frameMs = FRAME_INTERVAL_MS.fast): () => void {
     const waiting: FrameJob = { run: callback };
     this.#waiting[phase].push(waiting);
-    if (framePhases.indexOf(phase) <= this.#phase) {
+    if (animationFramePhases.indexOf(phase) <= this.#phase) {
       this.#frameMs = Math.min(this.#frameMs, frameMs);
       this.#request();
     }
@@ -74,7 +74,7 @@ export class FrameLoop {
   }
 
   /** The timings of the most recent frames, oldest first. */
-  get timings(): readonly FrameTiming[] {
+  get timings(): readonly AnimationFrameTiming[] {
     const next = this.#frames % MAX_TIMINGS;
     return this.#frames <= MAX_TIMINGS ? [...this.#timings] : [...this.#timings.slice(next), ...this.#timings.slice(0, next)];
   }
@@ -93,19 +93,19 @@ export class FrameLoop {
     this.#frameMs = Infinity;
     const spent = { at: this.#scheduler.now(), move: 0, dom: 0, paint: 0 };
     let since = spent.at;
-    for (const [number, phase] of framePhases.entries()) {
+    for (const [number, phase] of animationFramePhases.entries()) {
       this.#phase = number;
       this.#run(phase, realMs);
       const now = this.#scheduler.now();
       spent[phase] = now - since;
       since = now;
     }
-    this.#phase = framePhases.length;
+    this.#phase = animationFramePhases.length;
     this.#timings[this.#frames % MAX_TIMINGS] = spent;
     this.#frames += 1;
   };
 
-  #run(phase: FramePhase, realMs: number): void {
+  #run(phase: AnimationFramePhase, realMs: number): void {
     for (const { run } of this.#waiting[phase].splice(0)) {
       try {
         run?.(realMs);
@@ -117,7 +117,7 @@ export class FrameLoop {
 }
 
 /** The page's single frame loop, driven by `requestAnimationFrame`. */
-export const frameLoop = new FrameLoop({
+export const animationFrameLoop = new AnimationFrameLoop({
   request: (callback) => {
     requestAnimationFrame(callback);
   },
@@ -126,8 +126,8 @@ export const frameLoop = new FrameLoop({
 });
 
 /** Runs `callback` after the pending changes have been drawn, in the frame that follows the next paint phase. */
-export function afterFrame(callback: () => void): void {
-  frameLoop.onFrame('paint', () => frameLoop.onFrame('dom', callback));
+export function runAfterNextPaint(callback: () => void): void {
+  animationFrameLoop.onFrame('paint', () => animationFrameLoop.onFrame('dom', callback));
 }
 
 /** A throttled function that runs at most once per frame, with the most recent argument. */
@@ -137,7 +137,7 @@ export interface OncePerFrame<T> {
 }
 
 /** Throttles `run` to at most one call per frame, made in `phase` with the most recent argument. */
-export function oncePerFrame<T>(loop: FrameLoop, phase: FramePhase, run: (value: T) => void): OncePerFrame<T> {
+export function oncePerFrame<T>(loop: AnimationFrameLoop, phase: AnimationFramePhase, run: (value: T) => void): OncePerFrame<T> {
   let latestValue: T;
   let cancelPending: (() => void) | null = null;
   const call = (value: T): void => {

@@ -11,4 +11,4 @@ export function whenBrowserIdle(withinMs: number): Promise<unknown> {
 }
 
 /** The longest time for which non-urgent scripts are deferred, so that the first paint and the first click come before them. */
-export const DEFERRED_LOAD_MS = 250;
+export const MAX_SCRIPT_DEFERRAL_MS = 250;

@@ -8,7 +8,7 @@
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { PlaybackClock } from '../contract/page.ts';
 import { eventDisplayMs } from '../facts/story/playbackSpeed.ts';
-import { type FrameLoop, oncePerFrame, type OncePerFrame } from './frameLoop.ts';
+import { type AnimationFrameLoop, oncePerFrame, type OncePerFrame } from './frameLoop.ts';
 import { FRAME_INTERVAL_MS, allowsLowFrameRate, ViewUpdateThrottle } from './framePacing.ts';
 
 /** The interval, in real ms, over which the actual speed is measured. */
@@ -80,9 +80,9 @@ export interface PlaybackDelegate {
 }
 
 /** The page's virtual clock. It advances time during playback and notifies the views that animate with it. */
-export class Playback implements PlaybackClock {
+export class PlaybackController implements PlaybackClock {
   readonly #delegate: PlaybackDelegate;
-  readonly #frames: FrameLoop;
+  readonly #frames: AnimationFrameLoop;
   readonly #notifyListeners: OncePerFrame<null>;
   /** Maps each listener to a function that returns the speed of what it draws, in px per virtual ms. */
   readonly #listeners = new Map<(now: VirtualMs) => void, () => number | undefined>();
@@ -96,7 +96,7 @@ export class Playback implements PlaybackClock {
   #currentSpeed: number | null = null;
   readonly #speedMonitor = new PlaybackSpeedMonitor();
 
-  constructor(delegate: PlaybackDelegate, frames: FrameLoop) {
+  constructor(delegate: PlaybackDelegate, frames: AnimationFrameLoop) {
     this.#delegate = delegate;
     this.#frames = frames;
     this.#notifyListeners = oncePerFrame(frames, 'dom', () => {

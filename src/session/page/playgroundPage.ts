@@ -24,18 +24,18 @@ import {
   MAX_PLAYBACK_SPEED,
   MIN_PLAYBACK_SPEED,
 } from '../contract/pageState.ts';
-import { CancelledError, errorToFailure, RefusedError } from './channel/engineClient.ts';
-import { LongCallTracker } from './channel/longCallTracker.ts';
+import { EngineCallCancelledError, errorToFailure, EngineRefusedError } from './channel/engineClient.ts';
+import { SlowEngineCallTracker } from './channel/longCallTracker.ts';
 import { LatestOnlyQueue } from './channel/latestOnlyQueue.ts';
 import { FirstCluster, type FirstClusterDelegate } from './firstCluster.ts';
-import { Comparison } from './compare/comparison.ts';
-import { RerunTracker } from './compare/rerunTracker.ts';
+import { ClusterComparisonController } from './compare/comparison.ts';
+import { SetupRerunTracker } from './compare/rerunTracker.ts';
 import { initialClusterState } from './initialRun.ts';
-import { changePendingCount, whileBusy } from './busy.ts';
-import type { FrameLoop } from './frameLoop.ts';
+import { changePendingOperationCount, runMarkingPageBusy } from './busy.ts';
+import type { AnimationFrameLoop } from './frameLoop.ts';
 import { NoticeManager } from './pageNotices.ts';
 import { AutopilotController } from './autopilotController.ts';
-import { Playback } from './playback.ts';
+import { PlaybackController } from './playback.ts';
 import { UndoManager } from './undo.ts';
 
 /** Real-time budget for each engine call during a long fast-forward. Other requests can be served between two such calls. */
@@ -47,7 +47,7 @@ export interface PageDependencies {
   readonly engine: () => EngineChannel;
   /** Starts a sandboxed worker. Defaults to the browser's real sandbox. */
   readonly thread?: FirstClusterDelegate['thread'];
-  readonly frames: FrameLoop;
+  readonly frames: AnimationFrameLoop;
   /** Subscribes to the watchdog timer that detects a silent engine. `inTime` is false if a beat came late or the page is hidden. */
   readonly beats: (beat: (inTime: boolean) => void) => void;
 }
@@ -59,22 +59,22 @@ export function createPlaygroundPage(dependencies: PageDependencies): PageContro
 
 class PlaygroundPage implements PageController {
   readonly store: StoreApi<PageState> = createStore<PageState>(() => initialPageState);
-  readonly clock: Playback;
+  readonly clock: PlaybackController;
   readonly first: FirstCluster;
-  readonly #comparison: Comparison;
+  readonly #comparison: ClusterComparisonController;
   readonly #autopilot: AutopilotController;
   readonly #undo = new UndoManager(this);
   readonly #watchers: RunSwitchListener[] = [this.#undo];
   readonly #notices = new NoticeManager(this.store);
-  readonly #longCalls = new LongCallTracker(this.store);
-  readonly #reruns = new RerunTracker();
+  readonly #longCalls = new SlowEngineCallTracker(this.store);
+  readonly #reruns = new SetupRerunTracker();
   /** While a seek is in progress, only the most recently requested one waits for its turn. */
   readonly #seeks = new LatestOnlyQueue<EngineUpdateRequest, boolean>((request) => this.#sendAndShow(request));
   /** The most recent `advance` request to the engine. */
   #advancing: Promise<unknown> = Promise.resolve();
 
   constructor({ engine, thread, frames, beats }: PageDependencies) {
-    this.clock = new Playback(
+    this.clock = new PlaybackController(
       {
         state: () => {
           const { playing, speed } = this.store.getState();
@@ -118,7 +118,7 @@ class PlaygroundPage implements PageController {
       },
       afterUpdate: async (request, before, update) => this.#comparison.second?.syncAfter(request, before, update),
     });
-    this.#comparison = new Comparison(this, () => this.first.startCompatibleEngine(), this.#longCalls.onLongCall);
+    this.#comparison = new ClusterComparisonController(this, () => this.first.startCompatibleEngine(), this.#longCalls.onLongCall);
     this.#autopilot = new AutopilotController(this);
     beats((inTime) => {
       this.first.beat(inTime);
@@ -141,8 +141,8 @@ class PlaygroundPage implements PageController {
     const { time, nextEventAt } = this.first.store.getState().frame;
     if (now > time && now < (nextEventAt ?? Infinity)) this.#advancing = this.#advance(now, Infinity);
     // A request in flight will still deliver a frame, so count the page as busy until it has.
-    changePendingCount(this.store, 1);
-    const markIdle = (): void => changePendingCount(this.store, -1);
+    changePendingOperationCount(this.store, 1);
+    const markIdle = (): void => changePendingOperationCount(this.store, -1);
     this.#advancing.then(markIdle, markIdle);
   }
 
@@ -254,7 +254,7 @@ class PlaygroundPage implements PageController {
     this.pause();
     if (this.first.isUnresponsive) await this.restartEngine();
     try {
-      await whileBusy(this.store, () => this.first.reopen(run));
+      await runMarkingPageBusy(this.store, () => this.first.reopen(run));
     } catch (error) {
       return errorToFailure(error);
     }
@@ -312,7 +312,7 @@ class PlaygroundPage implements PageController {
       },
       goTo: (moment: PortableRunMoment) => this.first.sendRequest({ op: 'follow', moment }, true),
     };
-    return whileBusy(this.store, async () => {
+    return runMarkingPageBusy(this.store, async () => {
       try {
         await this.#comparison.open(delegate, change);
         if (playing) this.play();
@@ -391,7 +391,7 @@ class PlaygroundPage implements PageController {
   }
 
   #runAndReport(work: () => Promise<unknown>, document: string | null = null): Promise<boolean> {
-    return whileBusy(this.store, async () => {
+    return runMarkingPageBusy(this.store, async () => {
       try {
         await work();
         this.clock.jump(this.#time);
@@ -404,7 +404,7 @@ class PlaygroundPage implements PageController {
   }
 
   #reportError(error: unknown, document: string | null = null): void {
-    if (error instanceof RefusedError) {
+    if (error instanceof EngineRefusedError) {
       const { reason } = error;
       // Finding no matching event is information, not an error.
       this.notify(
@@ -412,7 +412,7 @@ class PlaygroundPage implements PageController {
         document === null ? { kind: 'refused', reason } : { kind: 'documentRefused', document, reason },
       );
     }
-    if (error instanceof CancelledError) this.notify('info', { kind: 'cancelled' });
+    if (error instanceof EngineCallCancelledError) this.notify('info', { kind: 'cancelled' });
   }
 
   /** If an undone action lies ahead of the cursor, starts a new branch so that playing doesn't repeat it. */

@@ -6,7 +6,7 @@ import type { PageController } from '../contract/page.ts';
 import type { RefusalOrErrorMessage } from '../contract/refusalReason.ts';
 
 /** The view settings that are saved with a run and restored when it is reopened. */
-export interface SavedView {
+export interface SavedViewSettings {
   readonly selection: ClusterSelection | null;
   /** The playback speed. Null stands for unlimited speed, because JSON can't represent Infinity. */
   readonly speed: number | null;
@@ -15,29 +15,29 @@ export interface SavedView {
 }
 
 /** A run together with its view settings, so that undo, the Back button or the list of saved runs can restore it as the user left it. */
-export interface RunWithView {
+export interface RunWithViewSettings {
   readonly run: SavedRun;
-  readonly view: SavedView;
+  readonly view: SavedViewSettings;
 }
 
 /** Captures the current run and its view settings. Null if no run is open yet. */
-export function captureRunWithView(page: PageController): RunWithView | null {
+export function captureRunWithView(page: PageController): RunWithViewSettings | null {
   const run = page.toSavedRun();
-  return run === null ? null : { run, view: captureView(page) };
+  return run === null ? null : { run, view: captureViewSettings(page) };
 }
 
 /**
  * Opens a run and restores its view settings. Returns null on success, or else the reason for the failure, in which case the page
  * is unchanged.
  */
-export async function openRunWithView(page: PageController, { run, view }: RunWithView): Promise<RefusalOrErrorMessage | null> {
+export async function openRunWithView(page: PageController, { run, view }: RunWithViewSettings): Promise<RefusalOrErrorMessage | null> {
   const failure = await page.openSavedRun(run);
-  if (failure === null) await restoreView(page, view);
+  if (failure === null) await restoreViewSettings(page, view);
   return failure;
 }
 
 /** Captures the page's current selection, speed and comparison. */
-export function captureView({ store, first }: PageController): SavedView {
+export function captureViewSettings({ store, first }: PageController): SavedViewSettings {
   const { speed, second } = store.getState();
   return {
     selection: first.store.getState().selection,
@@ -47,7 +47,7 @@ export function captureView({ store, first }: PageController): SavedView {
 }
 
 /** Applies a saved speed, comparison and selection to the page. */
-export async function restoreView(page: PageController, { selection, speed, compared }: SavedView): Promise<void> {
+export async function restoreViewSettings(page: PageController, { selection, speed, compared }: SavedViewSettings): Promise<void> {
   page.setSpeed(speed ?? Infinity);
   if (compared !== null) await page.compare(compared);
   if (selection !== null) page.first.select(selection);

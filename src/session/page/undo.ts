@@ -9,7 +9,7 @@ import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
 import type { PageController, RunSwitchListener } from '../contract/page.ts';
-import { type RunWithView, openRunWithView, captureRunWithView } from './savedView.ts';
+import { type RunWithViewSettings, openRunWithView, captureRunWithView } from './savedView.ts';
 
 interface UndoneAction {
   readonly action: UserAction;
@@ -26,8 +26,8 @@ export class UndoManager implements RunSwitchListener {
   /** The undone actions, most recently undone last. */
   #undone: UndoneAction[] = [];
   /** Runs that undo can reopen (`#previousRuns`) and that redo can reopen (`#nextRuns`). In both lists the nearest comes last. */
-  #previousRuns: RunWithView[] = [];
-  #nextRuns: RunWithView[] = [];
+  #previousRuns: RunWithViewSettings[] = [];
+  #nextRuns: RunWithViewSettings[] = [];
   /** The command count of the run that undo or redo last reopened. A different count means that the user has acted since. */
   #reopenedCommandCount = 0;
   #isReopening = false;
@@ -95,7 +95,7 @@ export class UndoManager implements RunSwitchListener {
   }
 
   /** Opens the last run of `from`, and moves the current run onto `to`. */
-  async #switchRun(from: RunWithView[], to: RunWithView[]): Promise<void> {
+  async #switchRun(from: RunWithViewSettings[], to: RunWithViewSettings[]): Promise<void> {
     const [target, current] = [from.at(-1), captureRunWithView(this.#page)];
     if (target === undefined || current === null || this.#isReopening) return;
     const failure = await this.withoutRecording(() => openRunWithView(this.#page, target));

@@ -8,7 +8,7 @@ import type { PageController } from '../../session/contract/page.ts';
 import type { PageState } from '../../session/contract/pageState.ts';
 import { documentTitleFacts } from '../../session/facts/clusterFacts.ts';
 import { mergeTermColorSlots } from '../../session/facts/termColorSlots.ts';
-import { frameLoop } from '../../session/page/frameLoop.ts';
+import { animationFrameLoop } from '../../session/page/frameLoop.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
 import { ForbiddenCommands } from '../components/forbiddenCommands.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
@@ -90,7 +90,7 @@ function IdleAttribute(): null {
       document.documentElement.dataset['idle'] = String(idle);
     };
     // Report "busy" at once, but "idle" only after the latest state has been painted.
-    if (idle) return frameLoop.onFrame('paint', mark);
+    if (idle) return animationFrameLoop.onFrame('paint', mark);
     mark();
     return undefined;
   }, [idle]);

@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import type { ClusterHandle, ClusterState } from '../../session/contract/cluster.ts';
 import type { PageController } from '../../session/contract/page.ts';
-import { afterFrame } from '../../session/page/frameLoop.ts';
+import { runAfterNextPaint } from '../../session/page/frameLoop.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { useDownloadSchedule } from '../state/files.ts';
@@ -14,7 +14,7 @@ import { openDialog, showTab } from '../state/uiStore.ts';
 import type { ActionContext } from './actions.ts';
 
 function focusIn(region: string, selector: string): void {
-  afterFrame(() => document.querySelector<HTMLElement>(`[data-region=${region}] ${selector}`)?.focus());
+  runAfterNextPaint(() => document.querySelector<HTMLElement>(`[data-region=${region}] ${selector}`)?.focus());
 }
 
 /** Returns the cluster that actions apply to: the second one if it has a selection, or else the first. */
@@ -53,7 +53,7 @@ export function useActionContext(): ActionContext {
         const event = eventToExplain(state);
         if (state.selection === null && event !== null) cluster.select({ kind: 'event', event: event.id });
         showTab('phone', 'inspector');
-        afterFrame(() => document.querySelector<HTMLElement>('[data-region=inspector]')?.focus());
+        runAfterNextPaint(() => document.querySelector<HTMLElement>('[data-region=inspector]')?.focus());
       },
     }),
     [page, words, files, downloadSchedule],

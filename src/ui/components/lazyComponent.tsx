@@ -12,8 +12,8 @@ import {
   useLayoutEffect,
   useState,
 } from 'react';
-import { changePendingCount } from '../../session/page/busy.ts';
-import { whenBrowserIdle, DEFERRED_LOAD_MS } from '../../session/page/idle.ts';
+import { changePendingOperationCount } from '../../session/page/busy.ts';
+import { whenBrowserIdle, MAX_SCRIPT_DEFERRAL_MS } from '../../session/page/idle.ts';
 import { isChunkLoadError } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 
@@ -42,8 +42,8 @@ export function lazyComponent<P extends object>(load: () => Promise<ComponentTyp
 export function LoadingFallback({ children = null }: { children?: ReactNode }) {
   const { store } = usePage();
   useLayoutEffect(() => {
-    changePendingCount(store, 1);
-    return () => changePendingCount(store, -1);
+    changePendingOperationCount(store, 1);
+    return () => changePendingOperationCount(store, -1);
   }, [store]);
   return children;
 }
@@ -55,7 +55,7 @@ export function LoadingFallback({ children = null }: { children?: ReactNode }) {
 export function MountWhenIdle({ children }: { children: ReactNode }) {
   const [idle, setIdle] = useState(hasBeenIdle);
   useEffect(() => {
-    if (!idle) void whenBrowserIdle(DEFERRED_LOAD_MS).then(() => setIdle((hasBeenIdle = true)));
+    if (!idle) void whenBrowserIdle(MAX_SCRIPT_DEFERRAL_MS).then(() => setIdle((hasBeenIdle = true)));
   }, [idle]);
   return idle ? children : <LoadingFallback />;
 }

@@ -4,7 +4,7 @@
  */
 import { useStore } from 'zustand';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
-import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
+import { localStorageSlot } from '../../session/page/storage/deviceStorage.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import type { RuleFirings } from '../../trace/noteRanking.ts';
 import { PersistentStore } from './persistentStore.ts';
@@ -24,7 +24,7 @@ function isRule(value: unknown): value is RuleId {
   return typeof value === 'string' && Object.hasOwn(ruleDescriptions, value);
 }
 
-const seen = new PersistentStore<RulesSeen>(deviceStorage('rules'), parseRulesSeen);
+const seen = new PersistentStore<RulesSeen>(localStorageSlot('rules'), parseRulesSeen);
 
 export function useRulesSeen(): RulesSeen {
   return useStore(seen.store);

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
 import { latestViolation } from '../../session/facts/brokenInvariants.ts';
-import { deviceStorage } from '../../session/page/storage/deviceStorage.ts';
+import { localStorageSlot } from '../../session/page/storage/deviceStorage.ts';
 import type { EventId } from '../../trace/ids.ts';
 import { showCalmPart } from './calmParts.ts';
 
@@ -18,7 +18,7 @@ interface StatusLineState {
   readonly folded: EventId | null;
 }
 
-const invited = deviceStorage('invited');
+const invited = localStorageSlot('invited');
 
 export const statusLineStore = createStore<StatusLineState>(() => ({ invites: invited.read() === null, folded: null }));
 

@@ -8,7 +8,7 @@ import type { PageController } from '../../session/contract/page.ts';
 import { canPlaybackAdvance } from '../../session/facts/clusterFacts.ts';
 import { adjacentStoryRows, storyPosition, storyOutlineRows, type StoryPosition } from '../../session/facts/story/storyFacts.ts';
 import { hasReachedMoment, isOnStoryBranch, nextStoryStop, isHomeworkRun } from '../../session/facts/story/storyMoments.ts';
-import { deviceStorage, inheritedTabStorage } from '../../session/page/storage/deviceStorage.ts';
+import { localStorageSlot, inheritedPerTabSlot } from '../../session/page/storage/deviceStorage.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { type EntriesByKey, PersistentMap } from './persistentStore.ts';
 
@@ -152,9 +152,9 @@ interface OpenStory {
   readonly document: string;
 }
 
-const bookmarks = new PersistentMap<StoryBookmark>(deviceStorage('stories'), isBookmark);
+const bookmarks = new PersistentMap<StoryBookmark>(localStorageSlot('stories'), isBookmark);
 /** Stores the open story for this tab, so that it is still recognised after a reload. */
-const openStoryStorage = inheritedTabStorage('story');
+const openStoryStorage = inheritedPerTabSlot('story');
 let open = parseOpenStory(openStoryStorage.read() ?? '');
 
 function parseOpenStory(text: string): OpenStory | null {

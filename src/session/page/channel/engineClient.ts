@@ -15,7 +15,7 @@ import type { HandlerTraceQuery, HandlerExecutionTrace } from '../../contract/pa
 import type { RefusalOrErrorMessage, EngineRefusalReason } from '../../contract/refusalReason.ts';
 
 /** Thrown on the page when a request is refused. The run is unchanged. */
-export class RefusedError extends Error {
+export class EngineRefusedError extends Error {
   override readonly name = 'RefusedError';
   readonly reason: EngineRefusalReason;
 
@@ -27,7 +27,7 @@ export class RefusedError extends Error {
 
 /** Converts any thrown value into a reason that can be shown to the user. */
 export function errorToFailure(error: unknown): RefusalOrErrorMessage {
-  if (error instanceof RefusedError) return error.reason;
+  if (error instanceof EngineRefusedError) return error.reason;
   return error instanceof Error ? error.message : String(error);
 }
 
@@ -43,12 +43,12 @@ export class EngineFailure extends Error {
 }
 
 /** Thrown on the page when a call was cancelled. The run is unchanged. */
-export class CancelledError extends Error {
+export class EngineCallCancelledError extends Error {
   override readonly name = 'CancelledError';
 }
 
 /** An engine call that is taking long: its operation, its progress, and a way to cancel it. */
-export interface LongCall {
+export interface SlowEngineCall {
   readonly op: EngineRequest['op'];
   readonly progress: WorkProgress;
   cancel(): void;
@@ -60,7 +60,7 @@ export class EngineClosedError extends Error {
 }
 
 /** An engine is reported as silent if it has a call pending and sends nothing for this many beats of the watchdog timer (5 seconds). */
-export const MAX_SILENT_BEATS = 10;
+export const MAX_SILENT_WATCHDOG_TICKS = 10;
 
 /** Callbacks for what an engine's client reports besides the replies to calls. */
 export interface EngineListener {
@@ -70,7 +70,7 @@ export interface EngineListener {
   /** Called when an idle node's process has died. The page must then send the `tend` request, which records the crash. */
   onProcessLost(): void;
   /** Called with each progress report of a long call, and with null when that call ends. */
-  onLongCall(call: LongCall | null): void;
+  onLongCall(call: SlowEngineCall | null): void;
 }
 
 /** A promise-based interface to an engine in another thread. */
@@ -175,8 +175,8 @@ export function createEngineClient(line: EngineChannel, events: EngineListener):
 
 /** Returns the error that a reply represents, or null if the call succeeded. */
 function errorInReply(answer: DecodedEngineReply): Error | null {
-  if ('cancelled' in answer) return new CancelledError('It was cancelled.');
-  if ('refused' in answer) return new RefusedError(answer.refused);
+  if ('cancelled' in answer) return new EngineCallCancelledError('It was cancelled.');
+  if ('refused' in answer) return new EngineRefusedError(answer.refused);
   return 'failed' in answer ? new EngineFailure(answer.failed) : null;
 }
 
@@ -216,7 +216,7 @@ function createFieldPicker(send: (request: EngineRequest) => Promise<DecodedEngi
  */
 function createWatchdog(line: EngineChannel, events: EngineListener) {
   let silentBeats = 0;
-  let maxSilentBeats = MAX_SILENT_BEATS;
+  let maxSilentBeats = MAX_SILENT_WATCHDOG_TICKS;
   let silent = false;
   let pinged = false;
   const heard = (): void => {

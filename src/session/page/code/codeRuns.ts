@@ -25,10 +25,10 @@ import type { PageController } from '../../contract/page.ts';
 import type { CodeAwaitingConsent, UserCodeControls, RemakeWithCodeOutcome } from '../../contract/pageCode.ts';
 import { type SandboxChannel, openSandboxChannel } from '../../sandbox/sandboxChannel.ts';
 import { startSandboxThread, type SandboxThreadFactory, type SandboxFailure } from '../../sandbox/sandboxThread.ts';
-import { whileBusy } from '../busy.ts';
-import { CancelledError, type EngineClient, EngineClosedError, RefusedError } from '../channel/engineClient.ts';
+import { runMarkingPageBusy } from '../busy.ts';
+import { EngineCallCancelledError, type EngineClient, EngineClosedError, EngineRefusedError } from '../channel/engineClient.ts';
 import { codeConsent, openTabs } from './consent.ts';
-import { RemakeState } from './remakeState.ts';
+import { RemakeWithCodeState } from './remakeState.ts';
 
 /** The part of `EngineSupervisor` (firstCluster.ts) that is needed to use and replace the first cluster's engine. */
 interface SupervisedEngine {
@@ -41,7 +41,7 @@ interface SupervisedEngine {
 }
 
 /** The callbacks and objects that `UserCodeRuns` needs from the first cluster. */
-export interface UserCodeRunsDelegate {
+export interface UserCodeRouterDelegate {
   readonly page: PageController;
   readonly supervisor: SupervisedEngine;
   /** Starts a regular engine, outside the sandbox. */
@@ -61,11 +61,11 @@ const automaticQueries: readonly EngineRequest['op'][] = ['foresee', 'eventWith'
  * Routes the first cluster's requests to a regular or a sandboxed engine, asks for consent to run untrusted code, and recovers
  * from code that gets stuck.
  */
-export class UserCodeRuns implements UserCodeControls {
+export class UserCodeEngineRouter implements UserCodeControls {
   /** Must be awaited first, because consent checks depend on knowing which other tabs are open. */
   static readonly ready = openTabs.ready;
-  readonly #delegate: UserCodeRunsDelegate;
-  readonly #remakeState: RemakeState;
+  readonly #delegate: UserCodeRouterDelegate;
+  readonly #remakeState: RemakeWithCodeState;
   /** The connection to the sandboxed engine that has the run. Null if the regular engine has it. */
   #line: SandboxChannel | null = null;
   /** The connection to the first cluster's most recently started sandboxed engine, which may not have the run yet. */
@@ -78,9 +78,9 @@ export class UserCodeRuns implements UserCodeControls {
   #generation = 0;
   #endHold: ((end: 'run' | 'drop', after?: Promise<unknown>) => void) | null = null;
 
-  constructor(delegate: UserCodeRunsDelegate) {
+  constructor(delegate: UserCodeRouterDelegate) {
     this.#delegate = delegate;
-    this.#remakeState = new RemakeState(delegate.page);
+    this.#remakeState = new RemakeWithCodeState(delegate.page);
     if (typeof window === 'undefined') return;
     window.addEventListener('drawingfailed', () => {
       const run = delegate.page.toSavedRun();
@@ -132,15 +132,15 @@ export class UserCodeRuns implements UserCodeControls {
       try {
         return await this.#remake(code, () => generation === this.#generation);
       } catch (error) {
-        if (error instanceof CancelledError || error instanceof EngineClosedError) return 'overtaken';
-        if (!(error instanceof RefusedError)) throw error;
+        if (error instanceof EngineCallCancelledError || error instanceof EngineClosedError) return 'overtaken';
+        if (!(error instanceof EngineRefusedError)) throw error;
         if (error.reason.kind === 'codeStuck') return 'stopped';
         page.notify('bad', { kind: 'refused', reason: error.reason });
         return 'failed';
       }
     };
     this.#delegate.flush();
-    return whileBusy(page.store, () => this.#exclusively(work));
+    return runMarkingPageBusy(page.store, () => this.#exclusively(work));
   }
 
   async #remake(code: ClusterCode | null, isWanted: () => boolean): Promise<RemakeWithCodeOutcome> {
@@ -233,7 +233,7 @@ export class UserCodeRuns implements UserCodeControls {
     // No request caused the death, so a new engine would die in the same way.
     if (op === null) return giveUp();
     if (automaticQueries.includes(op)) this.#blockedQueries.add(op);
-    return void whileBusy(page.store, () => this.#exclusively(() => this.#reopen())).catch(giveUp);
+    return void runMarkingPageBusy(page.store, () => this.#exclusively(() => this.#reopen())).catch(giveUp);
   }
 
   /**
@@ -250,7 +250,7 @@ export class UserCodeRuns implements UserCodeControls {
           if (how === 'run') for (const { text } of codes) codeConsent.allow(text);
           if (how === 'run') resolve();
         }
-        const refuse = (): void => reject(new RefusedError({ kind: 'codeNotRun' }));
+        const refuse = (): void => reject(new EngineRefusedError({ kind: 'codeNotRun' }));
         after.then(refuse, refuse);
       };
       const why = codes.some(({ text }) => codeConsent.holdReason(text) === 'stopped') ? 'stopped' : 'foreign';

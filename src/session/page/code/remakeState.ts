@@ -14,7 +14,7 @@ import type { PageController } from '../../contract/page.ts';
 import type { BranchReplayPlan } from '../../contract/pageCode.ts';
 
 /** The state carried from one remake of a run to the next: the plan of the user's commands, and their selection. */
-export class RemakeState {
+export class RemakeWithCodeState {
   readonly #page: PageController;
   /** The plans of the last remake, and the commands that resulted as JSON. Different commands mean that the user has acted since. */
   #last: { readonly plans: readonly BranchReplayPlan[]; readonly commands: string } | null = null;

@@ -10,7 +10,7 @@ import { createEngineClient, type EngineClient, type EngineListener } from '../c
 import type { SecondClusterDelegate, SecondCluster } from './secondCluster.ts';
 
 /** Owns the page's second cluster and its engine while two clusters are being compared. */
-export class Comparison {
+export class ClusterComparisonController {
   readonly #page: PageController;
   readonly #start: () => EngineChannel;
   readonly #onLongCall: EngineListener['onLongCall'];

@@ -6,7 +6,7 @@ import type { EngineUpdateRequest } from '../../contract/engineProtocol.ts';
  * Builds the requests that rerun a run with a changed setup. A rerun drops the commands that no longer apply, so successive
  * reruns all start from the original run. Reverting a change thus brings those commands back.
  */
-export class RerunTracker {
+export class SetupRerunTracker {
   #original: RunSimulatedSoFar | null = null;
   /** The number of commands in the last rerun. A different number means that the user has acted since. */
   #commandCount = 0;

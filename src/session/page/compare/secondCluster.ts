@@ -24,7 +24,7 @@ import type { PageController } from '../../contract/page.ts';
 import { emptyFrame } from '../../contract/pageState.ts';
 import type { RefusalOrErrorMessage } from '../../contract/refusalReason.ts';
 import { type EngineClient, errorToFailure } from '../channel/engineClient.ts';
-import { EngineCluster } from '../engineCluster.ts';
+import { EngineBackedCluster } from '../engineCluster.ts';
 
 /** The callbacks that the second cluster needs from the first cluster and the page. */
 export interface SecondClusterDelegate {
@@ -39,7 +39,7 @@ export interface SecondClusterDelegate {
 }
 
 /** The cluster that is shown beside the first one in a comparison, with the same commands and a changed setup. */
-export class SecondCluster extends EngineCluster {
+export class SecondCluster extends EngineBackedCluster {
   protected readonly engine: EngineClient;
   readonly #delegate: SecondClusterDelegate;
   readonly #change: ComparisonSetupChange;

@@ -7,13 +7,13 @@ import { firstVisitSetup } from '../initialRun.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../fakeBrowser.testkit.ts';
 import { Autosaver, type AutosaverDependencies } from './autosave.ts';
-import { MAX_SAVED_RUNS_SIZE, type SavedRunRow } from './savedRunRow.ts';
+import { MAX_SAVED_RUNS_SIZE, type SavedRunMetadata } from './savedRunRow.ts';
 import type { SavedRunNotification } from './tabCoordination.ts';
 import type { RunStorage } from './runStorage.ts';
 
 /** What a browser keeps, whichever of its tabs asks. */
 class Browser {
-  readonly rows = new Map<string, SavedRunRow>();
+  readonly rows = new Map<string, SavedRunMetadata>();
   readonly texts = new Map<string, string>();
   readonly claimed = new Set<string>();
   last: string | null = null;
@@ -37,12 +37,12 @@ class Browser {
       if (this.refuses !== null) return Promise.reject(this.refuses);
       if (this.dropsWrites) return new Promise(() => undefined);
       this.writes += 1;
-      this.rows.set(id, structuredClone(row) as SavedRunRow);
+      this.rows.set(id, structuredClone(row) as SavedRunMetadata);
       if (text !== null) this.texts.set(id, text);
       return Promise.resolve();
     },
     change: (id, change) => {
-      this.rows.set(id, change(this.rows.get(id)) as SavedRunRow);
+      this.rows.set(id, change(this.rows.get(id)) as SavedRunMetadata);
       return Promise.resolve();
     },
     remove: (ids) => {
@@ -347,8 +347,8 @@ it('what another version has written is listed apart, and can be saved, deleted 
   await pass(1000);
   const id = browser.last ?? '';
   const later = { id: 'z', title: 'later', usedAt: 1, size: 10, contents: 'x' };
-  browser.rows.set('z', later as unknown as SavedRunRow);
-  browser.rows.set('y', { ...assertDefined(browser.rows.get(id), 'row'), version: 2 } as SavedRunRow);
+  browser.rows.set('z', later as unknown as SavedRunMetadata);
+  browser.rows.set('y', { ...assertDefined(browser.rows.get(id), 'row'), version: 2 } as SavedRunMetadata);
   browser.texts.set('y', '{"version":2,"runs":[]}');
   await keeping.runs.refresh();
   expect(keeping.runs.store.getState()).toMatchObject({

@@ -13,22 +13,22 @@ import { drawThumbnail, thumbnailSize } from '../../facts/thumbnail.ts';
 import { cursorAxisPosition, recordedEndPosition } from '../../facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';
 import { firstVisitSetup } from '../initialRun.ts';
-import { openRunWithView, captureView } from '../savedView.ts';
+import { openRunWithView, captureViewSettings } from '../savedView.ts';
 import {
   hashRunContents,
   summarizeSavedRun,
   isUntouchedRun,
   SAVE_FORMAT_VERSION,
   type SavedRunEdit,
-  type SavedRunRow,
-  nextCopyName,
+  type SavedRunMetadata,
+  nextRunCopyName,
   cursorPositionOf,
   type RunThumbnail,
 } from './savedRunRow.ts';
-import { SavedRuns, type SavedRunsDependencies } from './savedRuns.ts';
+import { SavedRunCollection, type SavedRunsDependencies } from './savedRuns.ts';
 import { type RunLocker, lockSavedRun, type SavedRunNotification, tabBroadcast } from './tabCoordination.ts';
 import { createIndexedDbStorage } from './runStorage.ts';
-import { type TextStorage, tabOnlyStorage } from './deviceStorage.ts';
+import { type StoredStringSlot, sessionStorageSlot } from './deviceStorage.ts';
 import { rememberLastRun } from './lastRun.ts';
 
 /** Delay between the last change and the save. */
@@ -41,7 +41,7 @@ export interface AutosaverDependencies extends SavedRunsDependencies {
   readonly lockRun: RunLocker;
   readonly rememberLastRun: (id: string | null) => void;
   /** Synchronous storage that survives a reload. It holds a save that the database hasn't confirmed by the time the page is hidden. */
-  readonly backup: TextStorage;
+  readonly backup: StoredStringSlot;
   readonly now: () => number;
   /** Registers a callback for when the page is hidden or about to unload. */
   readonly onHide: (hide: () => void) => void;
@@ -53,19 +53,19 @@ export interface AutosaverDependencies extends SavedRunsDependencies {
 }
 
 interface Save {
-  readonly row: SavedRunRow;
+  readonly row: SavedRunMetadata;
   readonly text: string;
 }
 
 /** Saves a page's current run whenever it changes, and reopens saved runs. */
 export class Autosaver {
   /** All saved runs, including this page's. */
-  readonly runs: SavedRuns;
+  readonly runs: SavedRunCollection;
   readonly #page: PageController;
   readonly #dependencies: AutosaverDependencies;
   readonly #thumbnails = new ThumbnailBuilder();
   /** The row to which the current run is saved. Null while that row is being looked up. */
-  #row: SavedRunRow | null = null;
+  #row: SavedRunMetadata | null = null;
   #releaseLock: () => void = () => undefined;
   #generation = 0;
   #timer: ReturnType<typeof setTimeout> | null = null;
@@ -75,7 +75,7 @@ export class Autosaver {
   constructor(page: PageController, dependencies: AutosaverDependencies) {
     this.#page = page;
     this.#dependencies = dependencies;
-    this.runs = new SavedRuns(dependencies, (runs, undo) =>
+    this.runs = new SavedRunCollection(dependencies, (runs, undo) =>
       page.notify('bad', { kind: 'runsLetGo', runs }, { label: { kind: 'undo' }, run: undo }),
     );
     dependencies.tabs.subscribe((update) => this.#applyEdit(update));
@@ -170,7 +170,7 @@ export class Autosaver {
       releaseLock?.();
       return;
     }
-    const fresh: SavedRunRow = {
+    const fresh: SavedRunMetadata = {
       id,
       name: null,
       title: run.title,
@@ -184,7 +184,7 @@ export class Autosaver {
       picture: null,
     };
     this.#releaseLock = releaseLock ?? this.#releaseLock;
-    this.#row = releaseLock === null ? { ...fresh, ...nextCopyName(rows, known ?? fresh), id: this.#newId() } : (known ?? fresh);
+    this.#row = releaseLock === null ? { ...fresh, ...nextRunCopyName(rows, known ?? fresh), id: this.#newId() } : (known ?? fresh);
     this.#scheduleSave();
   }
 
@@ -210,7 +210,7 @@ export class Autosaver {
       this.#dependencies.rememberLastRun(null);
       return;
     }
-    const view = captureView(this.#page);
+    const view = captureViewSettings(this.#page);
     const text = JSON.stringify({ version: SAVE_FORMAT_VERSION, run, view });
     const picture = this.#page.store.getState().playing ? this.#row.picture : this.#thumbnails.build(this.#page);
     this.#row = {
@@ -265,7 +265,7 @@ export function getAutosaver(page: PageController): Autosaver {
       tabs: tabBroadcast,
       lockRun: lockSavedRun,
       rememberLastRun,
-      backup: tabOnlyStorage('unsaved'),
+      backup: sessionStorageSlot('unsaved'),
       now: Date.now,
       onHide,
       onReturn,

@@ -2,7 +2,7 @@
 // full. An embedded page reads and writes nothing.
 
 /** One named string in the browser's storage. If storage is unavailable, reads return null and writes return false. */
-export interface TextStorage {
+export interface StoredStringSlot {
   /** Returns the stored text, or null if there is none. */
   read(): string | null;
   /** Stores `text`, and returns whether that succeeded. */
@@ -10,13 +10,13 @@ export interface TextStorage {
 }
 
 /** A stored string that all tabs share, and whose changes they can observe. */
-export interface SharedTextStorage extends TextStorage {
+export interface CrossTabStringSlot extends StoredStringSlot {
   /** Calls `listener` with the new text whenever another tab writes it, or with null if the storage was cleared. */
   subscribe(listener: (text: string | null) => void): void;
 }
 
 /** Returns a slot in `localStorage`, which persists between visits and is shared by all tabs. */
-export function deviceStorage(name: string): SharedTextStorage {
+export function localStorageSlot(name: string): CrossTabStringSlot {
   const key = `raft-playground.${name}`;
   return {
     ...createTextStorage(() => localStorage, key),
@@ -37,8 +37,8 @@ export function hasStoredData(): boolean {
  * Returns a slot that each tab has for itself, but which a new tab inherits from the tab that wrote last. `clear` empties this
  * tab's value and stops new tabs from inheriting it.
  */
-export function inheritedTabStorage(name: string): TextStorage & { clear(): void } {
-  const sharedValue = deviceStorage(name);
+export function inheritedPerTabSlot(name: string): StoredStringSlot & { clear(): void } {
+  const sharedValue = localStorageSlot(name);
   const tabValue = createTextStorage(() => sessionStorage, `raft-playground.${name}`);
   return {
     read: () => tabValue.read() ?? sharedValue.read(),
@@ -55,11 +55,11 @@ export function inheritedTabStorage(name: string): TextStorage & { clear(): void
 }
 
 /** Returns a slot in `sessionStorage`, which survives reloads and lasts until the tab is closed. New tabs don't inherit it. */
-export function tabOnlyStorage(name: string): TextStorage {
+export function sessionStorageSlot(name: string): StoredStringSlot {
   return createTextStorage(() => sessionStorage, `raft-playground.visit.${name}`);
 }
 
-function createTextStorage(getStorage: () => Storage, key: string): TextStorage {
+function createTextStorage(getStorage: () => Storage, key: string): StoredStringSlot {
   return {
     read: () => (isEmbedded ? null : tryOr(() => getStorage().getItem(key), null)),
     write: (text) => !isEmbedded && tryOr(() => (getStorage().setItem(key, text), true), false),

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser } from '../fakeBrowser.testkit.ts';
-import { hashRunContents, type SavedRunRow, parseSavedRunRow } from './savedRunRow.ts';
+import { hashRunContents, type SavedRunMetadata, parseSavedRunMetadata } from './savedRunRow.ts';
 import { parseSavedRun } from './parseSavedRun.ts';
 
 interface Store {
@@ -11,13 +11,13 @@ interface Store {
 }
 
 const { runs } = JSON.parse(readFileSync(new URL('testFirstStore.json', import.meta.url), 'utf8')) as Store;
-const rows = runs.flatMap(([[part, id], value]) => (part === 'row' ? [value as SavedRunRow] : []).map((row) => ({ id, row })));
+const rows = runs.flatMap(([[part, id], value]) => (part === 'row' ? [value as SavedRunMetadata] : []).map((row) => ({ id, row })));
 const textOf = (id: string): string => String(runs.find(([[part, of]]) => part === 'text' && of === id)?.[1]);
 
 describe('a store of the first version', () => {
   it('is listed whole', () => {
     expect(rows).toHaveLength(11);
-    for (const { id, row } of rows) expect(parseSavedRunRow(id, row)).toEqual(row);
+    for (const { id, row } of rows) expect(parseSavedRunMetadata(id, row)).toEqual(row);
   });
 
   it.each(rows.map(({ id, row }) => [row.name ?? row.title, id, row] as const))('opens %s as it was left', async (_, id, row) => {

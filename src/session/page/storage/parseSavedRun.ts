@@ -28,17 +28,17 @@ import type { ComparisonSetupChange } from '../../contract/comparison.ts';
 import type { EngineRefusalReason } from '../../contract/refusalReason.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../contract/pageState.ts';
 import type { LessonRunInfo, RunStory, HomeworkRunInfo } from '../../contract/runStory.ts';
-import type { SavedView, RunWithView } from '../savedView.ts';
+import type { SavedViewSettings, RunWithViewSettings } from '../savedView.ts';
 import { SAVE_FORMAT_VERSION } from './savedRunRow.ts';
 
 const NON_NEGATIVE_RANGE = { low: 0, high: Number.MAX_SAFE_INTEGER };
 const SELECTION_KINDS: readonly string[] = ['node', 'message', 'entry', 'event', 'link'] satisfies ClusterSelection['kind'][];
 
 /** Matches the start of a saved run's text. This tells it apart from a scenario document, which has no `run` key. */
-export const SAVED_RUN_PREFIX = /^\{("version":\d+,)?"run":/;
+export const SAVED_RUN_TEXT_PATTERN = /^\{("version":\d+,)?"run":/;
 
 /** Parses a saved run and its view settings. Returns the reason instead if the text is malformed or from a newer version. */
-export function parseSavedRun(text: string): RunWithView | EngineRefusalReason {
+export function parseSavedRun(text: string): RunWithViewSettings | EngineRefusalReason {
   try {
     const root = readObjectFields({ path: 'kept', value: JSON.parse(text) as Json }, null);
     // The first version wrote no version number.
@@ -174,7 +174,7 @@ function readBeginning(place: JsonValueWithPath): LessonRunInfo['begins'] {
   return { event: count(at('event')), commands: count(at('commands')), ...(has('time') ? { time: time(at('time')) } : {}) };
 }
 
-function readView(place: JsonValueWithPath): SavedView {
+function readView(place: JsonValueWithPath): SavedViewSettings {
   const { at } = readObjectFields(place, null);
   return {
     selection: readNullable(at('selection'), (selection) => {

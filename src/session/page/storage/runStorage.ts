@@ -2,7 +2,7 @@
 import { createStore as createDatabase, get, promisifyRequest, update } from 'idb-keyval';
 
 /** A run's row as it is stored. It is unvalidated, since any version of the page may have written it. */
-export interface StoredRow {
+export interface UnvalidatedRunMetadata {
   readonly id: string;
   readonly row: unknown;
 }
@@ -12,14 +12,14 @@ export interface StoredRow {
  * is out of space.
  */
 export interface RunStorage {
-  rows(): Promise<StoredRow[]>;
+  rows(): Promise<UnvalidatedRunMetadata[]>;
   /** Returns a run's text, or null if it is no longer stored. */
   text(id: string): Promise<string | null>;
   /**
    * Writes a run's row and text. A null `text` leaves the stored text unchanged. The write usually completes even if the page
    * unloads right after the call.
    */
-  put(row: StoredRow, text: string | null): Promise<void>;
+  put(row: UnvalidatedRunMetadata, text: string | null): Promise<void>;
   /** Atomically replaces a row with the result of `change`, applied to the latest stored value, which another tab may have written. */
   change(id: string, change: (row: unknown) => unknown): Promise<void>;
   remove(ids: readonly string[]): Promise<void>;

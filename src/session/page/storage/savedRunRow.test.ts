@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { courseLessons } from '../../../scenarios/course.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../../lessons/lessonRun.ts';
-import { hashRunContents, type SavedRunRow, nextCopyName, selectRowsToEvict } from './savedRunRow.ts';
+import { hashRunContents, type SavedRunMetadata, nextRunCopyName, selectRunsToEvict } from './savedRunRow.ts';
 
-const row = (id: string, usedAt: number, more: Partial<SavedRunRow> = {}): SavedRunRow => ({
+const row = (id: string, usedAt: number, more: Partial<SavedRunMetadata> = {}): SavedRunMetadata => ({
   id,
   usedAt,
   name: null,
@@ -21,7 +21,7 @@ const row = (id: string, usedAt: number, more: Partial<SavedRunRow> = {}): Saved
 
 it('with no more room the runs go that were used longest ago, but none that is pinned or open', () => {
   const rows = [row('new', 9), row('old', 1), row('pinned', 0, { pinned: true }), row('open', 0), row('older', 0)];
-  const ids = (most: number) => selectRowsToEvict(rows, 'open', most).map(({ id }) => id);
+  const ids = (most: number) => selectRunsToEvict(rows, 'open', most).map(({ id }) => id);
   expect(ids(50)).toEqual([]);
   expect(ids(49)).toEqual(['older']);
   expect(ids(30)).toEqual(['older', 'old']);
@@ -30,15 +30,15 @@ it('with no more room the runs go that were used longest ago, but none that is p
 
 it('a run that is more than there is room for pushes nobody out, and goes itself once it isn’t open', () => {
   const rows = [row('huge', 9, { size: 1000 }), row('old', 1), row('older', 0)];
-  const ids = (own: string) => selectRowsToEvict(rows, own, 20).map(({ id }) => id);
+  const ids = (own: string) => selectRunsToEvict(rows, own, 20).map(({ id }) => id);
   expect(ids('huge')).toEqual([]);
   expect(ids('old')).toEqual(['huge']);
 });
 
 it('a copy has the next number of its name', () => {
   const rows = [row('a', 0), row('b', 0, { title: 'a', copy: 3 }), row('c', 0, { copy: 7 })];
-  expect(nextCopyName(rows, { name: null, title: 'a', copy: 1 })).toEqual({ name: null, title: 'a', copy: 4 });
-  expect(nextCopyName(rows, { name: 'x', title: 'a', copy: 1 }).copy).toBe(2);
+  expect(nextRunCopyName(rows, { name: null, title: 'a', copy: 1 })).toEqual({ name: null, title: 'a', copy: 4 });
+  expect(nextRunCopyName(rows, { name: 'x', title: 'a', copy: 1 }).copy).toBe(2);
 });
 
 it('the steps of a lesson are one row until somebody does something in one', () => {

@@ -15,7 +15,7 @@ import { firstVisitSetup } from '../initialRun.ts';
 export const SAVE_FORMAT_VERSION = 1;
 
 /** The metadata of a saved run, as shown in the list of saved runs. Its field names are part of the storage format. */
-export interface SavedRunRow extends SavedRunName {
+export interface SavedRunMetadata extends SavedRunName {
   readonly id: string;
   readonly pinned: boolean;
   /** When the run was last saved, in ms since 1970. */
@@ -35,7 +35,7 @@ export interface SavedRunRow extends SavedRunName {
 }
 
 /** A user's edit of a saved run: a new name, or pinning or unpinning it. */
-export type SavedRunEdit = Partial<Pick<SavedRunRow, 'name' | 'pinned'>>;
+export type SavedRunEdit = Partial<Pick<SavedRunMetadata, 'name' | 'pinned'>>;
 
 /** The figures about a saved run that the list shows. */
 export interface SavedRunSummary {
@@ -122,7 +122,7 @@ export function isUntouchedRun({ setup, title, story, branches }: SavedRun): boo
 }
 
 /** Returns the name for another copy of a run: the same name and title, with the next free copy number. */
-export function nextCopyName(rows: readonly SavedRunRow[], { name, title }: SavedRunName): SavedRunName {
+export function nextRunCopyName(rows: readonly SavedRunMetadata[], { name, title }: SavedRunName): SavedRunName {
   const alike = rows.filter((row) => row.name === name && row.title === title);
   return { name, title, copy: 1 + Math.max(1, ...alike.map(({ copy }) => copy)) };
 }
@@ -132,9 +132,13 @@ export function nextCopyName(rows: readonly SavedRunRow[], { name, title }: Save
  * current run are never selected. A run that exceeds the limit on its own doesn't displace others; it is itself evicted once it
  * is no longer current.
  */
-export function selectRowsToEvict(rows: readonly SavedRunRow[], currentId: string | null, maxSize = MAX_SAVED_RUNS_SIZE): SavedRunRow[] {
+export function selectRunsToEvict(
+  rows: readonly SavedRunMetadata[],
+  currentId: string | null,
+  maxSize = MAX_SAVED_RUNS_SIZE,
+): SavedRunMetadata[] {
   const oldest = rows.filter(({ id, pinned }) => !pinned && id !== currentId).sort((a, b) => a.usedAt - b.usedAt);
-  let size = totalSizeOf(rows.filter((row) => row.size <= maxSize));
+  let size = totalSavedRunsSize(rows.filter((row) => row.size <= maxSize));
   return oldest.filter((row) => {
     if (row.size > maxSize) return true;
     const shouldEvict = size > maxSize;
@@ -144,7 +148,7 @@ export function selectRowsToEvict(rows: readonly SavedRunRow[], currentId: strin
 }
 
 /** Returns the total size of these saved runs, in characters. */
-export function totalSizeOf(rows: readonly SavedRunRow[]): number {
+export function totalSavedRunsSize(rows: readonly SavedRunMetadata[]): number {
   return rows.reduce((sum, { size }) => sum + size, 0);
 }
 
@@ -152,7 +156,7 @@ export function totalSizeOf(rows: readonly SavedRunRow[]): number {
 type Unvalidated<T> = Partial<Record<keyof T, unknown>>;
 
 /** A stored row that this version of the page can't parse. */
-export interface UnreadableRow {
+export interface UnreadableSavedRun {
   readonly id: string;
   /** The run's name or title, if one could be read. */
   readonly title: string | null;
@@ -163,7 +167,7 @@ export interface UnreadableRow {
 }
 
 /** Validates a stored row field by field, since another version of the page may have written it. */
-export function parseSavedRunRow(id: string, value: unknown): SavedRunRow | UnreadableRow {
+export function parseSavedRunMetadata(id: string, value: unknown): SavedRunMetadata | UnreadableSavedRun {
   const {
     version = 1,
     name,
@@ -176,7 +180,7 @@ export function parseSavedRunRow(id: string, value: unknown): SavedRunRow | Unre
     contents,
     facts,
     picture,
-  } = fieldsOf<SavedRunRow & { version: number }>(value);
+  } = fieldsOf<SavedRunMetadata & { version: number }>(value);
   const [parsedName, parsedTitle] = [textOrNull(name), textOrNull(title)];
   const summary = parseSummary(facts);
   const isValid = version === SAVE_FORMAT_VERSION && parsedName !== undefined && parsedTitle !== undefined && summary !== null;

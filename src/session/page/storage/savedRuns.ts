@@ -2,24 +2,24 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { EngineRefusalReason } from '../../contract/refusalReason.ts';
-import type { RunWithView } from '../savedView.ts';
+import type { RunWithViewSettings } from '../savedView.ts';
 import {
   SAVE_FORMAT_VERSION,
   type SavedRunEdit,
-  type SavedRunRow,
-  parseSavedRunRow,
-  selectRowsToEvict,
-  type UnreadableRow,
+  type SavedRunMetadata,
+  parseSavedRunMetadata,
+  selectRunsToEvict,
+  type UnreadableSavedRun,
 } from './savedRunRow.ts';
-import type { StoredRow, RunStorage } from './runStorage.ts';
+import type { UnvalidatedRunMetadata, RunStorage } from './runStorage.ts';
 import type { TabBroadcast } from './tabCoordination.ts';
 
 /** The list of saved runs and the state of their storage, for the UI to display. */
 export interface SavedRunsState {
   /** Most recently used first. */
-  readonly rows: readonly SavedRunRow[];
+  readonly rows: readonly SavedRunMetadata[];
   /** Rows that this version of the page can't parse. */
-  readonly unread: readonly UnreadableRow[];
+  readonly unread: readonly UnreadableSavedRun[];
   /** The id of the page's current run. Null if that run hasn't been saved yet. */
   readonly currentRunId: string | null;
   /** Why saving fails: 'noPlace' if the browser denies storage, or 'full' if the quota is used up. Null if saving works. */
@@ -27,7 +27,7 @@ export interface SavedRunsState {
 }
 
 /** A deleted run with everything needed to restore it. `text` is null if it had none. */
-export interface RemovedRun extends StoredRow {
+export interface RestorableDeletedRun extends UnvalidatedRunMetadata {
   readonly text: string | null;
 }
 
@@ -41,7 +41,7 @@ export interface SavedRunsDependencies {
  * The collection of runs saved in this browser. It keeps its list in sync with other tabs, and evicts old runs when the size
  * limit is exceeded.
  */
-export class SavedRuns {
+export class SavedRunCollection {
   readonly store: StoreApi<SavedRunsState> = createStore<SavedRunsState>(() => ({
     rows: [],
     unread: [],
@@ -50,10 +50,10 @@ export class SavedRuns {
   }));
   readonly #storage: RunStorage;
   readonly #tabs: TabBroadcast;
-  readonly #onEvicted: (rows: readonly SavedRunRow[], undo: () => void) => void;
+  readonly #onEvicted: (rows: readonly SavedRunMetadata[], undo: () => void) => void;
 
   /** @param onEvicted called with the runs that were deleted to make room, and a function that restores them */
-  constructor({ storage, tabs }: SavedRunsDependencies, onEvicted: (rows: readonly SavedRunRow[], undo: () => void) => void) {
+  constructor({ storage, tabs }: SavedRunsDependencies, onEvicted: (rows: readonly SavedRunMetadata[], undo: () => void) => void) {
     this.#storage = storage;
     this.#tabs = tabs;
     this.#onEvicted = onEvicted;
@@ -61,11 +61,11 @@ export class SavedRuns {
   }
 
   /** Reloads the list from storage, since other tabs save runs too. */
-  async refresh(): Promise<readonly SavedRunRow[]> {
+  async refresh(): Promise<readonly SavedRunMetadata[]> {
     try {
-      const all = (await this.#storage.rows()).map(({ id, row }) => parseSavedRunRow(id, row));
+      const all = (await this.#storage.rows()).map(({ id, row }) => parseSavedRunMetadata(id, row));
       const rows = newestFirst(all.filter((row) => 'facts' in row));
-      this.store.setState({ rows, unread: all.filter((row): row is UnreadableRow => !('facts' in row)) });
+      this.store.setState({ rows, unread: all.filter((row): row is UnreadableSavedRun => !('facts' in row)) });
       return rows;
     } catch {
       this.store.setState({ refused: 'noPlace' });
@@ -74,13 +74,13 @@ export class SavedRuns {
   }
 
   /** Loads and parses a saved run. Returns the reason if it can't be parsed, or null if it is no longer saved. */
-  async read(id: string): Promise<RunWithView | EngineRefusalReason | null> {
+  async read(id: string): Promise<RunWithViewSettings | EngineRefusalReason | null> {
     const text = await this.#storage.text(id).catch(() => null);
     return text === null ? null : (await import('./parseSavedRun.ts')).parseSavedRun(text);
   }
 
   /** Saves a run. Older runs are evicted only after the write has succeeded. */
-  async put(row: SavedRunRow, text: string): Promise<void> {
+  async put(row: SavedRunMetadata, text: string): Promise<void> {
     const { rows } = this.store.getState();
     const isNew = !rows.some(({ id }) => id === row.id);
     try {
@@ -102,13 +102,13 @@ export class SavedRuns {
   }
 
   /** Deletes a saved run and returns the data that `restore` needs to bring it back. Null if it was already gone. */
-  async remove(id: string): Promise<RemovedRun | null> {
+  async remove(id: string): Promise<RestorableDeletedRun | null> {
     const [removed = null] = await this.#delete([id]);
     await this.refresh();
     return removed;
   }
 
-  async restore({ id, row, text }: RemovedRun): Promise<void> {
+  async restore({ id, row, text }: RestorableDeletedRun): Promise<void> {
     await this.#storage.put({ id, row }, text);
     this.#tabs.publish({ id, change: {} });
     await this.refresh();
@@ -135,7 +135,7 @@ export class SavedRuns {
   /** Evicts runs until the rest fit within the size limit. */
   async #evictIfNeeded(): Promise<void> {
     const { rows, currentRunId } = this.store.getState();
-    const evicted = selectRowsToEvict(rows, currentRunId);
+    const evicted = selectRunsToEvict(rows, currentRunId);
     if (evicted.length === 0) return;
     this.store.setState({ rows: rows.filter((row) => !evicted.includes(row)) });
     const removed = await this.#delete(evicted.map(({ id }) => id)).catch(() => []);
@@ -144,14 +144,14 @@ export class SavedRuns {
   }
 
   /** Restores evicted runs and pins them, since they would otherwise be evicted again. */
-  async #restoreAndPin(removed: readonly RemovedRun[]): Promise<void> {
+  async #restoreAndPin(removed: readonly RestorableDeletedRun[]): Promise<void> {
     for (const each of removed) {
       await this.restore(each);
       await this.edit(each.id, { pinned: true });
     }
   }
 
-  async #delete(ids: readonly string[]): Promise<RemovedRun[]> {
+  async #delete(ids: readonly string[]): Promise<RestorableDeletedRun[]> {
     const there = (await this.#storage.rows()).filter(({ id }) => ids.includes(id));
     const whole = await Promise.all(there.map(async (row) => ({ ...row, text: await this.#storage.text(row.id) })));
     await this.#storage.remove(ids);
@@ -160,6 +160,6 @@ export class SavedRuns {
   }
 }
 
-function newestFirst(rows: readonly SavedRunRow[]): SavedRunRow[] {
+function newestFirst(rows: readonly SavedRunMetadata[]): SavedRunMetadata[] {
   return rows.toSorted((a, b) => b.usedAt - a.usedAt);
 }

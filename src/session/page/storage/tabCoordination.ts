@@ -1,5 +1,5 @@
 /** Coordinates the browser tabs that share the saved runs, with a lock for each run and notifications about changes. */
-import { deviceStorage, tryOr } from './deviceStorage.ts';
+import { localStorageSlot, tryOr } from './deviceStorage.ts';
 import type { SavedRunEdit } from './savedRunRow.ts';
 
 /** How long to wait for a run's lock. After a reload, the previous page may still hold it for a moment. */
@@ -36,7 +36,7 @@ export interface TabBroadcast {
   subscribe(listener: (notification: SavedRunNotification) => void): void;
 }
 
-const broadcastSlot = deviceStorage('kept');
+const broadcastSlot = localStorageSlot('kept');
 
 /**
  * Notifies other tabs through `localStorage` events. If that storage is unavailable, they see the changes when they next reload

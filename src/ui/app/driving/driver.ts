@@ -4,7 +4,7 @@ import { quoteForMessage } from '../../../base/quote.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { ClusterNow, NewCluster, PlaygroundDriver, RunSource } from '../../../session/driving/drivingContract.ts';
-import { RefusedError } from '../../../session/page/channel/engineClient.ts';
+import { EngineRefusedError } from '../../../session/page/channel/engineClient.ts';
 import { SCENARIO_VERSION, type ScenarioDocument } from '../../../trace/scenario.ts';
 import { describeCommandRefusal } from '../../../i18n/en/refusals.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -24,7 +24,7 @@ export function createDriver(page: PageController): PlaygroundDriver {
     try {
       return await work();
     } catch (error) {
-      throw error instanceof RefusedError ? new Error(plainText(describeCommandRefusal(error.reason))) : error;
+      throw error instanceof EngineRefusedError ? new Error(plainText(describeCommandRefusal(error.reason))) : error;
     }
   };
   const act = (work: () => unknown): Promise<ClusterNow> =>

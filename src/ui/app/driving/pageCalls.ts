@@ -4,8 +4,8 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { PageController } from '../../../session/contract/page.ts';
-import { whileBusy } from '../../../session/page/busy.ts';
-import { frameLoop } from '../../../session/page/frameLoop.ts';
+import { runMarkingPageBusy } from '../../../session/page/busy.ts';
+import { animationFrameLoop } from '../../../session/page/frameLoop.ts';
 import { loadWords } from '../../state/language.tsx';
 import { isIdle } from '../App.tsx';
 import { noticeText } from '../noticeText.ts';
@@ -53,12 +53,12 @@ export async function withCodeConsent<T>({ store }: PageController, runs: boolea
 
 /** Runs `work` and renders only its final state. Rendering one step costs more than simulating a hundred. */
 export function withoutRendering<T>(page: PageController, work: () => Promise<T>): Promise<T> {
-  return whileBusy(page.store, async () => {
-    frameLoop.hold(1);
+  return runMarkingPageBusy(page.store, async () => {
+    animationFrameLoop.hold(1);
     try {
       return await batchStoreUpdates(page.first.store, work);
     } finally {
-      frameLoop.hold(-1);
+      animationFrameLoop.hold(-1);
     }
   });
 }

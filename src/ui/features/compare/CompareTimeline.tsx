@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { timelineAxisOf, cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
-import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
@@ -144,7 +144,7 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
     slider.setAttribute('aria-valuenow', String(Math.round(cursor)));
     slider.setAttribute('aria-valuetext', words.ui.place(timelineAxisOf(state), cursor));
   };
-  const soon = oncePerFrame<null>(frameLoop, 'paint', draw);
+  const soon = oncePerFrame<null>(animationFrameLoop, 'paint', draw);
   const onWheel = (event: WheelEvent): void => {
     event.preventDefault();
     view.windowMs = Math.min(60_000, Math.max(100, view.windowMs * 1.0015 ** event.deltaY));

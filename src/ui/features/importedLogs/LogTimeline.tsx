@@ -1,6 +1,6 @@
 /** Renders the timeline of imported logs on a canvas, and handles zooming, panning and clicks. */
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
-import { frameLoop } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop } from '../../../session/page/frameLoop.ts';
 import { selectLogEvent, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
@@ -67,7 +67,7 @@ export function LogTimeline() {
     let cancelPaint = (): void => undefined;
     const paint = (): void => {
       cancelPaint();
-      cancelPaint = frameLoop.onFrame('paint', () => {
+      cancelPaint = animationFrameLoop.onFrame('paint', () => {
         const ratio = pixelRatio();
         surface.width = Math.round(scene.layout.width * ratio);
         surface.height = Math.round(scene.layout.height * ratio);

@@ -5,8 +5,13 @@ import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RefusalOrErrorMessage } from '../../../session/contract/refusalReason.ts';
 import { type Autosaver, getAutosaver } from '../../../session/page/storage/autosave.ts';
-import { MAX_SAVED_RUNS_SIZE, type SavedRunRow, totalSizeOf, type UnreadableRow } from '../../../session/page/storage/savedRunRow.ts';
-import type { RemovedRun } from '../../../session/page/storage/savedRuns.ts';
+import {
+  MAX_SAVED_RUNS_SIZE,
+  type SavedRunMetadata,
+  totalSavedRunsSize,
+  type UnreadableSavedRun,
+} from '../../../session/page/storage/savedRunRow.ts';
+import type { RestorableDeletedRun } from '../../../session/page/storage/savedRuns.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
@@ -25,7 +30,7 @@ async function downloadSavedRun(keeping: Autosaver, id: string, name: string): P
 }
 
 /** Renders one saved run: its thumbnail, name and cursor position. */
-function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedRunRow; onDelete: () => void }) {
+function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedRunMetadata; onDelete: () => void }) {
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();
   const [renaming, setRenaming] = useState(false);
@@ -129,7 +134,7 @@ function UnreadableRunRow({
   onDelete,
 }: {
   keeping: Autosaver;
-  row: UnreadableRow;
+  row: UnreadableSavedRun;
   onDelete: () => void;
 }) {
   const { recent: words } = useLibraryWords();
@@ -156,7 +161,7 @@ function UnreadableRunRow({
 const INITIAL_ROW_COUNT = 4;
 
 /** Returns the runs saved in this browser, most recently used first. Reloads them when the component mounts. */
-export function useSavedRuns(): { readonly keeping: Autosaver; readonly rows: readonly SavedRunRow[] } {
+export function useSavedRuns(): { readonly keeping: Autosaver; readonly rows: readonly SavedRunMetadata[] } {
   const keeping = getAutosaver(usePage());
   const rows = useStore(keeping.runs.store, (state) => state.rows);
   useEffect(() => void keeping.runs.refresh(), [keeping]);
@@ -164,13 +169,13 @@ export function useSavedRuns(): { readonly keeping: Autosaver; readonly rows: re
 }
 
 /** Renders the library's first section, the user's saved runs. A non-empty `query` filters them by name. */
-export function RecentRuns({ keeping, rows, query }: { keeping: Autosaver; rows: readonly SavedRunRow[]; query: string }) {
+export function RecentRuns({ keeping, rows, query }: { keeping: Autosaver; rows: readonly SavedRunMetadata[]; query: string }) {
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();
   const refused = useStore(keeping.runs.store, (state) => state.refused);
   const unread = useStore(keeping.runs.store, (state) => state.unread);
   const [all, setAll] = useState(false);
-  const [deleted, setDeleted] = useState<{ readonly at: number; readonly name: string; readonly run: RemovedRun } | null>(null);
+  const [deleted, setDeleted] = useState<{ readonly at: number; readonly name: string; readonly run: RestorableDeletedRun } | null>(null);
   const isFound = (name: string): boolean => name.toLowerCase().includes(query.toLowerCase());
   const found = rows.filter((row) => isFound(notices.runName(row)));
   const unreadableMatches = unread.filter(({ title }) => isFound(title ?? words.unnamed));
@@ -209,7 +214,7 @@ export function RecentRuns({ keeping, rows, query }: { keeping: Autosaver; rows:
       {refused === null && (
         <p className={styles.room}>
           {shown.length < found.length && <Button onClick={() => setAll(true)}>{words.all(found.length)}</Button>}
-          {words.room(totalSizeOf(rows), MAX_SAVED_RUNS_SIZE)}
+          {words.room(totalSavedRunsSize(rows), MAX_SAVED_RUNS_SIZE)}
         </p>
       )}
     </section>

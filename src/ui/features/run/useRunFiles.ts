@@ -1,7 +1,7 @@
 /** Opens files and pasted text, and exports the current run as a file or to the clipboard. Nothing leaves the user's machine. */
 import { useMemo } from 'react';
 import { escapeAndTruncate } from '../../../base/quote.ts';
-import { CancelledError, errorToFailure } from '../../../session/page/channel/engineClient.ts';
+import { EngineCallCancelledError, errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
@@ -65,7 +65,7 @@ async function tryExportScenario(page: PageController, cluster: ClusterHandle, w
   try {
     return await cluster.exportScenario();
   } catch (error) {
-    if (error instanceof CancelledError) page.notify('info', words.cancelled);
+    if (error instanceof EngineCallCancelledError) page.notify('info', words.cancelled);
     else page.notify('bad', words.notExported(errorToFailure(error)));
     return null;
   }

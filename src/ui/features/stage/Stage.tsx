@@ -13,7 +13,7 @@ import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { buildNodeDisplayData, type NodeDisplayData, nodePausedSince } from '../../../session/facts/stageFacts.ts';
 import { isFreePlayRun } from '../../../session/facts/story/storyMoments.ts';
-import { frameLoop } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop } from '../../../session/page/frameLoop.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { ContextMenu } from '../../components/Menu.tsx';
@@ -75,10 +75,10 @@ function useRelayout(target: StageGeometry, reducedMotion: boolean): StageGeomet
         return;
       }
       setMoving({ to: target, shown: interpolateGeometry(from, target, easeInOut(t)) });
-      cancelFrame = frameLoop.onFrame('dom', draw);
+      cancelFrame = animationFrameLoop.onFrame('dom', draw);
     };
     setMoving({ to: target, shown: interpolateGeometry(from, target, 0) });
-    cancelFrame = frameLoop.onFrame('dom', draw);
+    cancelFrame = animationFrameLoop.onFrame('dom', draw);
     return () => cancelFrame();
   }, [target, reducedMotion]);
   return moving?.to === target ? moving.shown : target;

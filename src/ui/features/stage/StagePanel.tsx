@@ -3,7 +3,7 @@
 import { MousePointer2, SquareTerminal } from 'lucide-react';
 import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react';
 import type { StagePointerTool } from '../../../session/contract/pageState.ts';
-import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import { Button } from '../../components/Button.tsx';
 import { useWords } from '../../state/language.tsx';
 import { usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -29,7 +29,7 @@ function useCompactToFit(maxLevel: number): RefObject<HTMLDivElement | null> {
       }
     };
     fit();
-    const soon = oncePerFrame<null>(frameLoop, 'dom', fit);
+    const soon = oncePerFrame<null>(animationFrameLoop, 'dom', fit);
     const observer = new ResizeObserver(() => soon(null));
     observer.observe(element);
     for (const part of element.querySelectorAll('button')) observer.observe(part);

@@ -4,7 +4,7 @@
  */
 import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
-import { afterFrame } from '../../../session/page/frameLoop.ts';
+import { runAfterNextPaint } from '../../../session/page/frameLoop.ts';
 import type { OnDemandWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { preventAutoFocus } from '../../state/focus.ts';
@@ -96,7 +96,7 @@ function useCallouts(sheet: HTMLElement | null): readonly Callout<HelpSymbol>[] 
   useEffect(() => {
     if (sheet === null || playing || frame.nodes.length === 0) return;
     // Wait a frame, because the stage adapts to a new window size one frame later.
-    const observer = new ResizeObserver(() => afterFrame(() => setCallouts(measureCallouts(sheet))));
+    const observer = new ResizeObserver(() => runAfterNextPaint(() => setCallouts(measureCallouts(sheet))));
     observer.observe(sheet);
     return () => observer.disconnect();
   }, [sheet, frame, playing]);

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { afterFrame, frameLoop } from '../../../session/page/frameLoop.ts';
+import { runAfterNextPaint, animationFrameLoop } from '../../../session/page/frameLoop.ts';
 import { showClientHistory } from '../../state/clusterActions.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { bothDirections } from '../../viz/cutLines.ts';
@@ -32,7 +32,8 @@ interface MenuContext {
  */
 export function openStageContextMenu({ page, cluster, words, scene }: MenuContext, target: StageTarget, at: Point): void {
   // Open a follow-up menu one frame later, after the first has closed and restored the focus.
-  const openNext: NodeMenuContext['openNext'] = (label, entries) => frameLoop.onFrame('dom', () => scene.openMenu({ at, label, entries }));
+  const openNext: NodeMenuContext['openNext'] = (label, entries) =>
+    animationFrameLoop.onFrame('dom', () => scene.openMenu({ at, label, entries }));
   const menu = menuFor(page, cluster, target, scene, { words, openNext, sendTo: (node) => sendTo(page, cluster, node) });
   if (menu !== null) scene.openMenu({ at, ...menu });
 }
@@ -104,5 +105,5 @@ function sendTo(page: PageController, cluster: ClusterHandle, node: NodeId): voi
   cluster.select(null);
   page.setTool('client');
   showTab('phone', 'logs');
-  afterFrame(() => cluster.select({ kind: 'node', node }));
+  runAfterNextPaint(() => cluster.select({ kind: 'node', node }));
 }

@@ -9,7 +9,7 @@
  */
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { timelineTooltipFacts, type TimelineTooltipFacts } from '../../../session/facts/timeline/timelineDescriptions.ts';
-import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import {
   timelineAxisOf,
@@ -64,8 +64,8 @@ export class TimelineController {
   readonly #gestures: TimelineGestures;
   readonly #stop = new AbortController();
   readonly #unsubscribers: (() => void)[] = [];
-  readonly #draw = oncePerFrame<null>(frameLoop, 'paint', () => this.#drawNow());
-  readonly #seek = oncePerFrame<number>(frameLoop, 'move', (at) => this.#goTo(at));
+  readonly #draw = oncePerFrame<null>(animationFrameLoop, 'paint', () => this.#drawNow());
+  readonly #seek = oncePerFrame<number>(animationFrameLoop, 'move', (at) => this.#goTo(at));
   readonly #widths = new Map<string, number>();
   #layout: LaneLayout;
   #palette: CanvasPalette;

@@ -7,7 +7,7 @@ import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
 import { timelineAxisOf, cursorAxisPosition, recordedEndPosition, type Timeline } from '../../../session/facts/timeline/timelineData.ts';
-import { frameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { FirstWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useWords } from '../../state/language.tsx';
@@ -73,7 +73,7 @@ function attachMiniTimeline(
     slider.setAttribute('aria-valuenow', String(Math.round(cursor)));
     slider.setAttribute('aria-valuetext', words.ui.place(timeline.axis, cursor));
   };
-  const soon = oncePerFrame<null>(frameLoop, 'paint', draw);
+  const soon = oncePerFrame<null>(animationFrameLoop, 'paint', draw);
   const stops = [
     page.clock.subscribe(
       () => soon(null),

@@ -7,7 +7,7 @@ import { storyOutlineRows } from '../../../session/facts/story/storyFacts.ts';
 import { type RunLinkContents, LinkError, fingerprintRun } from '../../../session/links/linkContents.ts';
 import { isLinkHash, linkKindOf, readRunLink } from '../../../session/links/link.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { restoreView } from '../../../session/page/savedView.ts';
+import { restoreViewSettings } from '../../../session/page/savedView.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { OnDemandWords } from '../../../i18n/catalogue.ts';
@@ -77,7 +77,7 @@ async function openLink(page: PageController, hash: string): Promise<boolean> {
       page.notify('bad', words.notOpened(failure));
       return false;
     }
-    if (link.view !== null) await restoreView(page, link.view);
+    if (link.view !== null) await restoreViewSettings(page, link.view);
     if (typeof link.view?.panel === 'string') showTab('right', link.view.panel);
     warnIfDiverged(page, link, words);
     return true;

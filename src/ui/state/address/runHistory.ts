@@ -9,8 +9,8 @@
 
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { whileBusy } from '../../../session/page/busy.ts';
-import { type RunWithView, openRunWithView, captureRunWithView } from '../../../session/page/savedView.ts';
+import { runMarkingPageBusy } from '../../../session/page/busy.ts';
+import { type RunWithViewSettings, openRunWithView, captureRunWithView } from '../../../session/page/savedView.ts';
 import { loadWords } from '../language.tsx';
 import { setPresenting, layoutStore } from '../layoutStore.ts';
 import { openDialog, showOverlayPage, uiStore } from '../uiStore.ts';
@@ -25,7 +25,7 @@ const MAX_CACHED_RUNS = 20;
 export class RunHistory {
   readonly #page: PageController;
   /** The runs that the user has left, by their id in the history. The most recent comes last. */
-  readonly #cachedRuns = new Map<string, RunWithView>();
+  readonly #cachedRuns = new Map<string, RunWithViewSettings>();
   /** The current history entry. `#hash` is its URL from the `#` on. */
   #entry: HistoryEntry;
   #hash = '';
@@ -172,7 +172,7 @@ export class RunHistory {
 
   async #changeRun(entry: HistoryEntry | null, hash: string): Promise<boolean> {
     this.#cacheCurrentRun();
-    return whileBusy(this.#page.store, () => this.#open(entry, hash)).catch(() => false);
+    return runMarkingPageBusy(this.#page.store, () => this.#open(entry, hash)).catch(() => false);
   }
 
   async #open(entry: HistoryEntry | null, hash: string): Promise<boolean> {

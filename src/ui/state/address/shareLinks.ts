@@ -6,7 +6,7 @@ import { storyOutlineRows } from '../../../session/facts/story/storyFacts.ts';
 import { isPastMoment, hasReachedMoment, isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
 import { writeRunLink } from '../../../session/links/link.ts';
 import { type RunLinkContents, fingerprintRun } from '../../../session/links/linkContents.ts';
-import { captureView } from '../../../session/page/savedView.ts';
+import { captureViewSettings } from '../../../session/page/savedView.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import { assertDefined } from '../../../base/assert.ts';
@@ -133,7 +133,7 @@ export function linkContentsOf(page: PageController, { branches, moment, view }:
   return {
     run: { ...run, story: null, ...(branches ? {} : singleBranch(shown)), ...(moment ? {} : { events: 0, time: 0 }) },
     made: { core: RUN_VERSION, seen: moment ? fingerprintRun(frame, events) : null },
-    view: view ? { ...captureView(page), panel: currentSidePanel() } : null,
+    view: view ? { ...captureViewSettings(page), panel: currentSidePanel() } : null,
     told: openBuiltInStoryKey({ story }),
   };
 }

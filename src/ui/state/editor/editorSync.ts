@@ -13,9 +13,9 @@ import { createStore } from 'zustand/vanilla';
 import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { whileBusy } from '../../../session/page/busy.ts';
+import { runMarkingPageBusy } from '../../../session/page/busy.ts';
 import { isCodeTrusted, openTabs, trustCode } from '../../../session/page/code/consent.ts';
-import { tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { sessionStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { Diagnostic } from '../../../trace/userCodeReport.ts';
 import { changedLineRange } from '../../../base/lineDiff.ts';
@@ -88,7 +88,7 @@ export function runningSourceOf(page: PageController, node: NodeId | null = null
 }
 
 /** Saves the open document and rail for this tab, so that a reload restores them. */
-const editorStorage = tabOnlyStorage('desk');
+const editorStorage = sessionStorageSlot('desk');
 
 function loadLastDocument(): { readonly text: EditorDocumentSpec; readonly rail: string | null } | null {
   try {
@@ -141,7 +141,7 @@ class EditorSync {
     if (previousSource === null || lastValidSource === null || code === undefined) return;
     editorSyncStore.setState({ busy: true });
     const { signal } = this.#job;
-    await whileBusy(this.#page.store, async () => {
+    await runMarkingPageBusy(this.#page.store, async () => {
       if (code.text !== previousSource && (await (await this.#page.code()).remake({ ...code, text: previousSource })) !== 'done') return;
       const to = nodes ?? code.nodes;
       await this.#page.first.command({
@@ -189,8 +189,8 @@ class EditorSync {
     const { signal } = this.#job;
     const rest = new Promise((resolve) => setTimeout(resolve, afterMs));
     editorSyncStore.setState({ busy: true });
-    void whileBusy(this.#page.store, () => rest.then(() => (signal.aborted ? undefined : this.#check(remakes, signal)))).finally(() =>
-      this.#finish(signal),
+    void runMarkingPageBusy(this.#page.store, () => rest.then(() => (signal.aborted ? undefined : this.#check(remakes, signal)))).finally(
+      () => this.#finish(signal),
     );
   }
 

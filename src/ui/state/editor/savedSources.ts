@@ -10,7 +10,12 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
-import { deviceStorage, type SharedTextStorage, type TextStorage, tabOnlyStorage } from '../../../session/page/storage/deviceStorage.ts';
+import {
+  localStorageSlot,
+  type CrossTabStringSlot,
+  type StoredStringSlot,
+  sessionStorageSlot,
+} from '../../../session/page/storage/deviceStorage.ts';
 import { asRecord } from '../persistentStore.ts';
 import { firstChangedLine } from '../../../base/lineDiff.ts';
 
@@ -40,12 +45,12 @@ export interface SavedSourceState {
 }
 
 export interface SourceStorages {
-  readonly text: SharedTextStorage;
-  readonly versions: TextStorage;
+  readonly text: CrossTabStringSlot;
+  readonly versions: StoredStringSlot;
   /** Hashes of the sources that nodes have run. */
-  readonly ran: TextStorage;
+  readonly ran: StoredStringSlot;
   /** Fallback storage with its own quota, for when the device's storage is full. */
-  readonly spare: TextStorage;
+  readonly spare: StoredStringSlot;
 }
 
 /** Consecutive edits count as one change while they are at most this many lines and less than this many ms apart. */
@@ -192,10 +197,10 @@ export function getSavedSource(name: string, start: string): SavedSource {
   const kept =
     documents.get(name) ??
     new SavedSource(start, {
-      text: deviceStorage(`text.${name}`),
-      versions: deviceStorage(`versions.${name}`),
-      ran: deviceStorage(`ran.${name}`),
-      spare: tabOnlyStorage(`text.${name}`),
+      text: localStorageSlot(`text.${name}`),
+      versions: localStorageSlot(`versions.${name}`),
+      ran: localStorageSlot(`ran.${name}`),
+      spare: sessionStorageSlot(`text.${name}`),
     });
   documents.set(name, kept);
   return kept;

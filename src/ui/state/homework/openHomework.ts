@@ -26,7 +26,7 @@ import { readAnswerLink, readTaskLink, writeTaskLink } from '../../../session/ho
 import { linkKindOf } from '../../../session/links/link.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { nodeIdsAfterCommands } from '../../../session/links/version1.ts';
-import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
 import type { HomeworkWords } from '../../../i18n/catalogue.ts';
 import { linkContentsOf } from '../address/shareLinks.ts';
 import { loadWords } from '../language.tsx';
@@ -106,7 +106,7 @@ export function usePastedAnswers(): PastedAnswers {
 }
 
 /** Storage for a class's code answers and their grades so far (see classGrading.ts). */
-export const codeAnswersStorage = { text: deviceStorage('codeAnswers'), grades: deviceStorage('codeGrades') };
+export const codeAnswersStorage = { text: localStorageSlot('codeAnswers'), grades: localStorageSlot('codeGrades') };
 
 async function readCodeAnswers(text: string): Promise<ClassCodeAnswers | null> {
   const [{ parseClassCodeAnswers: codeBatchOf }, { withSavedGrades }] = await Promise.all([

@@ -18,7 +18,7 @@ import {
   type OpenLessonStepOptions,
 } from '../../../session/lessons/lessonRun.ts';
 import { unmetGoalPreviews, type UnmetGoalPreview } from '../../../session/lessons/practice.ts';
-import { deviceStorage } from '../../../session/page/storage/deviceStorage.ts';
+import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
 import { pageTranslation } from '../language.tsx';
 import { useClusterState } from '../PageProvider.tsx';
 import { setLessonAnnotations } from '../highlights.ts';
@@ -43,7 +43,7 @@ export interface LessonProgress {
 
 export type CourseProgress = EntriesByKey<LessonProgress>;
 
-const lessons = new PersistentMap<LessonProgress>(deviceStorage('lessons'), isLessonProgress);
+const lessons = new PersistentMap<LessonProgress>(localStorageSlot('lessons'), isLessonProgress);
 
 export function isLessonProgress(value: unknown): value is LessonProgress {
   if (typeof value !== 'object' || value === null) return false;
