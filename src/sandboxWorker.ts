@@ -16,7 +16,7 @@ import type { EngineReply, NumberedEngineRequest, EngineCancel, EnginePing } fro
 import { Engine } from './session/engine/engine.ts';
 import { createUserCodeHandler } from './session/engine/handlerRun.ts';
 import { createEngineRequestHandler } from './session/engine/requestHandler.ts';
-import { type JobRequest, jobTable, createJobHandler } from './session/sandbox/jobTable.ts';
+import { type JobRequest, sandboxJobsByName, createJobHandler } from './session/sandbox/jobTable.ts';
 import { runCpuSpeedProbe, createSlowWorkerCheck } from './hosts/worker/probe.ts';
 import { englishScenarioReasonFormatter } from './i18n/en/scenarioReasons.ts';
 
@@ -103,7 +103,7 @@ function serveAsEngine(port: MessagePort): void {
 
 function serveAsJobRunner(port: MessagePort): void {
   const signalAlive = enableUserCode(port);
-  const handleOrder = createJobHandler(jobTable, {
+  const handleOrder = createJobHandler(sandboxJobsByName, {
     postReport: (report) => port.postMessage(report),
     now,
     yieldToEventLoop: () => (signalAlive(), yieldToEventLoop()),

@@ -20,7 +20,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenarioJson } from '../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../session/driving/playwrightExport.ts';
 import { counterexampleToLink } from '../../session/links/counterexampleLink.ts';
-import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
+import { createLineBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { formatBugTimingHeader, formatBugTimingRow, timeBugDetection } from '../bench/huntBench.ts';
@@ -119,7 +119,7 @@ function huntSeeds(
   const isZoo = target.code === undefined && target.setup === undefined && target.bugs?.length !== 0;
   const totals = { runs: 0, events: 0, incomplete: 0, unreproduced: 0 };
   for (const seed of seedsIn(seeds)) {
-    const { counterexample, ...done } = runWithProgress(runFuzzer(target, seed, budget, createBlameContext()), terminal, (progress) =>
+    const { counterexample, ...done } = runWithProgress(runFuzzer(target, seed, budget, createLineBlameContext()), terminal, (progress) =>
       progressLine(seed, progress),
     );
     if (counterexample !== null) {

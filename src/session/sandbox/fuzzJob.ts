@@ -12,7 +12,7 @@ import type { ClusterCode } from '../../trace/run.ts';
  * Returns what the fuzzer needs to blame a line of user code: a tracer, and correct sources to compare with. `clean` is an
  * earlier version of the user's source in which the fuzzer found nothing.
  */
-export function createBlameContext(clean: string | null = null): LineBlameTools {
+export function createLineBlameContext(clean: string | null = null): LineBlameTools {
   return {
     trace: traceUserCodeAt,
     correctSources: [...(clean === null ? [] : [clean]), ...REFERENCE_RAFT_SOURCES],
@@ -35,7 +35,7 @@ export function* runFuzzJob(
   { target, seed, budget, clean }: FuzzJobInput,
   now: () => number,
 ): Resumable<FuzzProgress | null, FuzzProgress> {
-  const fuzzing = runFuzzer(target, seed, budget, createBlameContext(clean));
+  const fuzzing = runFuzzer(target, seed, budget, createLineBlameContext(clean));
   let lastReport: { readonly at: number; readonly progress: FuzzProgress } | null = null;
   for (let next = fuzzing.next(); ; next = fuzzing.next()) {
     if (next.done === true) return next.value;
@@ -51,12 +51,12 @@ export function* runFuzzJob(
 }
 
 /** The input of the job that rechecks a counterexample: the saved counterexample, and the code to try it on. */
-export interface RecheckJobInput extends Pick<FuzzCounterexample, 'kept' | 'origin'> {
+export interface CounterexampleRecheckInput extends Pick<FuzzCounterexample, 'kept' | 'origin'> {
   readonly code: ClusterCode;
   readonly clean: string | null;
 }
 
 /** Replays a counterexample with different user code. The result is null if it no longer fails. */
-export function runRecheckJob(input: RecheckJobInput): ReturnType<typeof recheckCounterexample> {
-  return recheckCounterexample(input, input.code, createBlameContext(input.clean));
+export function runCounterexampleRecheck(input: CounterexampleRecheckInput): ReturnType<typeof recheckCounterexample> {
+  return recheckCounterexample(input, input.code, createLineBlameContext(input.clean));
 }

@@ -7,7 +7,7 @@ import { formatErrorWithStack } from '../../base/assert.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { gradeRule, type RuleGradeRequest } from '../../grader/rules/gradeRule.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
-import { runRecheckJob, runFuzzJob } from './fuzzJob.ts';
+import { runCounterexampleRecheck, runFuzzJob } from './fuzzJob.ts';
 import { checkUserCode } from '../../userCode/userCodeProgram.ts';
 
 /**
@@ -23,28 +23,28 @@ export type SandboxJob<Input = never, Progress = unknown, Result = unknown> = (
 ) => Resumable<Progress, Result>;
 
 /** The jobs that a sandbox worker can run, by name. The page starts them with `startJob`. */
-export const jobTable = {
+export const sandboxJobsByName = {
   *checkCode({ text, rule }: { readonly text: string; readonly rule: string | undefined }) {
     yield null;
     return checkUserCode(text, rule);
   },
   judge: (request: GradeRequest) => gradeUserCode(request),
   hunt: runFuzzJob,
-  findAgain: runRecheckJob,
+  findAgain: runCounterexampleRecheck,
   rule: (request: RuleGradeRequest) => gradeRule(request),
 } satisfies Readonly<Record<string, SandboxJob>>;
 
-export type JobName = keyof typeof jobTable;
+export type JobName = keyof typeof sandboxJobsByName;
 type PartsOf<Job> = Job extends SandboxJob<infer Input, infer Progress, infer Result> ? [Input, NonNullable<Progress>, Result] : never;
-export type JobInput<Name extends JobName> = PartsOf<(typeof jobTable)[Name]>[0];
-export type JobProgress<Name extends JobName> = PartsOf<(typeof jobTable)[Name]>[1];
-export type JobResult<Name extends JobName> = PartsOf<(typeof jobTable)[Name]>[2];
+export type JobInput<Name extends JobName> = PartsOf<(typeof sandboxJobsByName)[Name]>[0];
+export type JobProgress<Name extends JobName> = PartsOf<(typeof sandboxJobsByName)[Name]>[1];
+export type JobResult<Name extends JobName> = PartsOf<(typeof sandboxJobsByName)[Name]>[2];
 
 /** A message from the page that starts a job, or cancels the current one. A worker runs one job at a time. */
 export type JobRequest = { readonly job: string; readonly input: unknown } | { readonly cancel: true };
 
 /** A message from the worker about its current job. Every kind except `progress` ends the job. */
-export type JobReport =
+export type JobWorkerMessage =
   | { readonly is: 'progress'; readonly progress: unknown }
   | { readonly is: 'done'; readonly result: unknown }
   | { readonly is: 'cancelled' }
@@ -55,7 +55,7 @@ export type JobReport =
  * page that the worker is alive.
  */
 export interface JobWorkerContext {
-  readonly postReport: (report: JobReport) => void;
+  readonly postReport: (report: JobWorkerMessage) => void;
   readonly now: () => number;
   readonly yieldToEventLoop: () => Promise<void>;
 }
@@ -72,7 +72,7 @@ export function createJobHandler(
   { postReport, now, yieldToEventLoop }: JobWorkerContext,
 ): (order: JobRequest) => void {
   let current = { cancelled: false };
-  async function runJob(steps: Resumable<unknown, unknown>, job: typeof current): Promise<JobReport> {
+  async function runJob(steps: Resumable<unknown, unknown>, job: typeof current): Promise<JobWorkerMessage> {
     for (let pausedAt = now(); !job.cancelled;) {
       const { done, value } = steps.next();
       if (done === true) return { is: 'done', result: value };

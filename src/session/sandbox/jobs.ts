@@ -2,7 +2,7 @@
  * Starts and cancels the sandbox's background jobs (jobTable.ts) from the page. Each kind of job has its own queue and worker, so
  * fuzzing never delays a test verdict.
  */
-import type { JobInput, JobName, JobRequest, JobProgress, JobReport, JobResult } from './jobTable.ts';
+import type { JobInput, JobName, JobRequest, JobProgress, JobWorkerMessage, JobResult } from './jobTable.ts';
 import { type SandboxThread, startSandboxThread, type SandboxThreadFactory, type SandboxFailure } from './sandboxThread.ts';
 
 /**
@@ -74,7 +74,7 @@ export class SandboxJobQueue {
       return;
     }
     this.#thread ??= this.#startThread('jobs', {
-      onMessage: (report) => this.#onReport(report as JobReport),
+      onMessage: (report) => this.#onReport(report as JobWorkerMessage),
       onDeath: (death) => {
         this.#thread = null;
         this.#end(death);
@@ -88,7 +88,7 @@ export class SandboxJobQueue {
     }
   }
 
-  #onReport(report: JobReport): void {
+  #onReport(report: JobWorkerMessage): void {
     if (report.is === 'done' || report.is === 'cancelled') this.#end(report);
     else if (report.is === 'failed') this.#end({ is: 'failed', error: `${report.error}` });
     else if (this.#running?.signal?.aborted !== true) this.#running?.onProgress?.(report.progress as never);

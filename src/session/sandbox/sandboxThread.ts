@@ -31,9 +31,9 @@ export interface SandboxThread {
  * The task that a sandbox worker is started for. `answer` and `grader` are the two sides of homework grading, and `probe` is the
  * watchdog's speed test.
  */
-export type SandboxRole = 'engine' | 'jobs' | 'answer' | 'grader' | 'probe';
+export type SandboxWorkerPurpose = 'engine' | 'jobs' | 'answer' | 'grader' | 'probe';
 /** Starts a sandbox worker for a role. Tests and the command line supply their own implementations. */
-export type SandboxThreadFactory = (role: SandboxRole, listener: SandboxListener) => SandboxThread;
+export type SandboxThreadFactory = (role: SandboxWorkerPurpose, listener: SandboxListener) => SandboxThread;
 
 /**
  * The number of silent watchdog checks (1 to 1.5 s) after which a probe is started; see hosts/worker/probe.ts. A busy worker
@@ -47,11 +47,11 @@ const MAX_MESSAGES_PER_BEAT = 10_000;
 const MAX_ERROR_LENGTH = 2000;
 
 /** Launches a worker that communicates over `port`, and returns a function that terminates it. */
-export type SandboxWorkerLauncher = (role: SandboxRole, port: MessagePort, failed: (error: string) => void) => () => void;
+export type SandboxWorkerLauncher = (role: SandboxWorkerPurpose, port: MessagePort, failed: (error: string) => void) => () => void;
 
 /** Starts a worker in the sandbox, with a watchdog that terminates it if it hangs, floods the page or sends something unreadable. */
 export function startSandboxThread(
-  role: SandboxRole,
+  role: SandboxWorkerPurpose,
   listener: SandboxListener,
   launch: SandboxWorkerLauncher = launchInFrame,
 ): SandboxThread {

@@ -21,7 +21,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import { readRunLink } from '../../session/links/link.ts';
-import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
+import { createLineBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { correctRafts } from '../userRafts/correctRafts.ts';
@@ -32,7 +32,7 @@ allowUserCode(createUserCodeProgram);
 
 const { runFuzzer: hunt } = hunts;
 
-function found(target: FuzzTargetSpec, budget: FuzzBudget = {}, lens = createBlameContext()): FuzzCounterexample {
+function found(target: FuzzTargetSpec, budget: FuzzBudget = {}, lens = createLineBlameContext()): FuzzCounterexample {
   return assertDefined(runToCompletion(hunt(target, 1, { events: 600_000, polish: 0, ...budget }, lens)).counterexample, 'a find');
 }
 
@@ -100,15 +100,15 @@ describe('somebody’s code', () => {
     const line = lineWith(WHOLE_RAFT, 'isFree && isUpToDate');
     expect(find).toMatchObject({ property: 'Leader Completeness', blame: { line, by: 'change' }, similarBug: 'votes-blindly' });
     expect(find.moments.find(({ part }) => part === 'mistake')).toMatchObject({ line, divergence: { aspect: 'grants', paper: false } });
-    expect(runToCompletion(recheckCounterexample(find, { text: `\n\n${code.text}` }, createBlameContext()))).toMatchObject({
+    expect(runToCompletion(recheckCounterexample(find, { text: `\n\n${code.text}` }, createLineBlameContext()))).toMatchObject({
       blame: { line: line + 2 },
     });
-    expect(runToCompletion(recheckCounterexample(find, { text: WHOLE_RAFT }, createBlameContext()))).toBeNull();
+    expect(runToCompletion(recheckCounterexample(find, { text: WHOLE_RAFT }, createLineBlameContext()))).toBeNull();
   });
 
   it('has its line named by the first step that differs from the paper’s, where no right text is like it', () => {
     const { code } = withText('  node.leaderId = from;\n', '  node.leaderId = from;\n  node.votedFor = undefined;\n');
-    const { blame } = found({ code }, {}, { ...createBlameContext(), correctSources: [] });
+    const { blame } = found({ code }, {}, { ...createLineBlameContext(), correctSources: [] });
     expect(blame).toMatchObject({ line: lineWith(code.text, 'votedFor = undefined'), by: 'trace' });
   });
 

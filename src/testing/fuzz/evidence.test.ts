@@ -19,7 +19,7 @@ import * as replayFind from '../../fuzzer/replayCounterexample.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
-import { createBlameContext } from '../../session/sandbox/fuzzJob.ts';
+import { createLineBlameContext } from '../../session/sandbox/fuzzJob.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -65,7 +65,7 @@ it('a find isn’t fixed by code with which its steps don’t end, or can’t be
   const steps = [{ campaign: 'S1' }, { settle: true } as const];
   const scenario = { version: 1, network: { mode: 'manual' }, cluster: { nodes: ['S1', 'S2'] }, steps } as const;
   const find = { kept: { scenario, wait: null, property: 'Election Safety' }, origin: { run: 1, events: 1 } };
-  const again = (text: string): unknown => runToCompletion(recheckCounterexample(find, { text }, createBlameContext()));
+  const again = (text: string): unknown => runToCompletion(recheckCounterexample(find, { text }, createLineBlameContext()));
   expect(again(WHOLE_RAFT)).toBeNull();
   const endless = WHOLE_RAFT.replace(/function onAppendEntriesReply\(.*\{\n/, '$&  sendEntries(node, node.peers[0]);\n');
   expect(again(endless)).toBe('unknown');

@@ -21,7 +21,7 @@ import { trustCode } from '../../session/page/code/consent.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { FakeBrowser, FakeEngineWorker } from '../../session/page/fakeBrowser.testkit.ts';
 import * as jobs from '../../session/sandbox/jobs.ts';
-import { jobTable, type SandboxJob } from '../../session/sandbox/jobTable.ts';
+import { sandboxJobsByName, type SandboxJob } from '../../session/sandbox/jobTable.ts';
 import type { SandboxThreadFactory } from '../../session/sandbox/sandboxThread.ts';
 import { englishWords } from '../../i18n/en/en.ts';
 import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
@@ -192,7 +192,7 @@ describe('Write Raft', () => {
   beforeEach(() => {
     vi.spyOn(addressBar, 'replaceHash').mockReturnValue();
     vi.spyOn(jobs, 'startJob').mockImplementation((job, input) =>
-      Promise.resolve({ is: 'done', result: runToCompletion((jobTable[job] as SandboxJob)(input as never, () => 0)) as never }),
+      Promise.resolve({ is: 'done', result: runToCompletion((sandboxJobsByName[job] as SandboxJob)(input as never, () => 0)) as never }),
     );
   });
   afterEach(() => until(() => expect(page.store.getState().pending).toBe(0)));
