@@ -7,7 +7,7 @@
  * simulation's order, so the speed of the threads never affects the trace.
  */
 import type { NodeStepEffects } from '../raft/contract.ts';
-import type { LookaheadSteps } from '../simulation/lookahead.ts';
+import type { PrecomputableNodeSteps } from '../simulation/lookahead.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';
 import type { RecordedCommand } from '../trace/command.ts';
@@ -104,7 +104,7 @@ export async function runUntilTimeAsync(
  */
 type EarlySteps = Map<MessageId, Promise<NodeStepEffects | undefined>>;
 
-function startEarlySteps(host: NodeHost, { id, messages, inputs }: LookaheadSteps, earlySteps: EarlySteps): void {
+function startEarlySteps(host: NodeHost, { id, messages, inputs }: PrecomputableNodeSteps, earlySteps: EarlySteps): void {
   // Wait until the steps already started for this node have been consumed.
   if (messages.some((message) => earlySteps.has(message))) return;
   // The async wrapper turns an exception from a synchronous host into a rejection.

@@ -11,20 +11,25 @@ import type { Envelope } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { toLocalTime, roundToMicros, toVirtualTime } from './clock.ts';
 import type { InFlightWrite } from './disk.ts';
-import { type EventDraft, EMPTY_LIST } from './eventDraft.ts';
-import { NO_WORK, type NodeWork } from './nodeWork.ts';
-import { isCut, transmitMessage, maybeDuplicate } from './network.ts';
-import { putInFlight, queueWrite } from './queue.ts';
-import { abandonRequests } from './requests.ts';
+import { type TraceEventDraft, EMPTY_LIST } from './eventDraft.ts';
+import { NO_NODE_WORK, type NodeWorkForEvent } from './nodeWork.ts';
+import { isCut, transmitMessage, maybeDuplicateMessage } from './network.ts';
+import { putMessageInFlight, scheduleDiskWriteCompletion } from './queue.ts';
+import { failCrashedNodeRequests } from './requests.ts';
 import type { SimulationState } from './simulationState.ts';
-import type { NodeSlot } from './slots.ts';
+import type { SimulatedNodeSlot } from './slots.ts';
 import { nextStallChangeAt } from './slowness.ts';
 
 /**
  * Carries out a step's `outcome`: sends its messages, schedules its writes and sets its deadline. Messages in `sendAfterPersist`
  * wait for the node's last pending write, or are sent at once if there is none.
  */
-export function applyOutcome(state: SimulationState, draft: EventDraft, slot: NodeSlot, outcome: NodeStepEffects): void {
+export function applyNodeStepEffects(
+  state: SimulationState,
+  draft: TraceEventDraft,
+  slot: SimulatedNodeSlot,
+  outcome: NodeStepEffects,
+): void {
   const { id } = draft.event;
   for (const message of draft.gated) send(state, draft, message);
   for (const message of outcome.sendNow) send(state, draft, message);
@@ -36,42 +41,47 @@ export function applyOutcome(state: SimulationState, draft: EventDraft, slot: No
     const doneAt = isManual ? Infinity : Math.max(earliest, roundToMicros(now + nextDurationMs(diskPrng, low, high)));
     const pending: InFlightWrite = { write, cause: id, doneAt, gated: [] };
     slot.writes.push(pending);
-    if (doneAt < Infinity) queueWrite(state, doneAt, slot.position, pending);
+    if (doneAt < Infinity) scheduleDiskWriteCompletion(state, doneAt, slot.position, pending);
   }
   const waitingFor = slot.writes.at(-1);
   for (const message of outcome.sendAfterPersist) {
     if (waitingFor === undefined) send(state, draft, message);
     else waitingFor.gated.push(message);
   }
-  setDeadline(state, slot, outcome.deadline, id);
+  setNodeTimerDeadline(state, slot, outcome.deadline, id);
 }
 
 /** Sets the local time at which the node needs its next timer event. If the deadline changed, records `cause` as the event that set it. */
-export function setDeadline(state: SimulationState, slot: NodeSlot, deadline: LocalMs | null, cause: EventId | null): void {
+export function setNodeTimerDeadline(
+  state: SimulationState,
+  slot: SimulatedNodeSlot,
+  deadline: LocalMs | null,
+  cause: EventId | null,
+): void {
   if (deadline !== slot.deadline) {
     slot.deadline = deadline;
     slot.deadlineCause = cause;
   }
-  scheduleWakeUp(state, slot);
+  scheduleNodeWakeUp(state, slot);
 }
 
-function send(state: SimulationState, { event }: EventDraft, message: Message): void {
+function send(state: SimulationState, { event }: TraceEventDraft, message: Message): void {
   const { network, now } = state;
   const first = transmitMessage(network, message, now, event.id);
   recordSent(state, event, first);
-  const copy = maybeDuplicate(network, first, now);
+  const copy = maybeDuplicateMessage(network, first, now);
   if (copy !== null) recordSent(state, event, copy);
 }
 
-function recordSent(state: SimulationState, event: EventDraft['event'], envelope: Envelope): void {
+function recordSent(state: SimulationState, event: TraceEventDraft['event'], envelope: Envelope): void {
   // Events are stored for a long time, and an array literal needs a sixth of the memory of an array grown by `push`.
   if (event.sent === EMPTY_LIST) event.sent = [envelope];
   else event.sent.push(envelope);
-  if (envelope.lost === null) putInFlight(state, envelope);
+  if (envelope.lost === null) putMessageInFlight(state, envelope);
 }
 
 /** Recomputes `slot.wakeAt`, the time of the node's next timer or stall. Call it whenever its deadline, clock, writes or status change. */
-export function scheduleWakeUp(state: SimulationState, slot: NodeSlot): void {
+export function scheduleNodeWakeUp(state: SimulationState, slot: SimulatedNodeSlot): void {
   const timer = timerDueAt(state, slot);
   const at = slot.slow === null ? timer : Math.min(timer, nextStallChangeAt(slot, slot.slow));
   slot.wakeAt = at > state.now ? at : state.now;
@@ -81,7 +91,7 @@ export function scheduleWakeUp(state: SimulationState, slot: NodeSlot): void {
  * Returns the virtual time at which the node's timer fires, which may be in the past. Infinity if it has no deadline, isn't up,
  * or the mode is manual.
  */
-export function timerDueAt(state: SimulationState, { deadline, status, clock }: NodeSlot): VirtualMs {
+export function timerDueAt(state: SimulationState, { deadline, status, clock }: SimulatedNodeSlot): VirtualMs {
   return deadline === null || status !== 'up' || state.setup.network.mode === 'manual' ? Infinity : toVirtualTime(clock, deadline);
 }
 
@@ -89,7 +99,7 @@ export function timerDueAt(state: SimulationState, { deadline, status, clock }: 
  * Kills a node's process, discarding its memory, its inbox and its pending writes. Returns the failure replies for its pending
  * client requests.
  */
-export function stopProcess(state: SimulationState, slot: NodeSlot, reason: RequestAbortReason): ClientReply[] {
+export function killNodeProcess(state: SimulationState, slot: SimulatedNodeSlot, reason: RequestAbortReason): ClientReply[] {
   slot.status = 'down';
   slot.node = null;
   slot.writes = [];
@@ -100,7 +110,7 @@ export function stopProcess(state: SimulationState, slot: NodeSlot, reason: Requ
   slot.incarnation += 1;
   if (slot.slow !== null) slot.slow.stall = null;
   heapRemoveWhere(state.queue, (item) => item.position === slot.position && (item.kind !== 'message' || item.arrived));
-  return abandonRequests(state, slot.id, reason);
+  return failCrashedNodeRequests(state, slot.id, reason);
 }
 
 /**
@@ -109,17 +119,17 @@ export function stopProcess(state: SimulationState, slot: NodeSlot, reason: Requ
  */
 export function handleMessageArrival(
   state: SimulationState,
-  { event }: EventDraft,
-  slot: NodeSlot,
+  { event }: TraceEventDraft,
+  slot: SimulatedNodeSlot,
   envelope: Envelope,
   arrived: boolean,
-): NodeWork {
+): NodeWorkForEvent {
   const { message } = envelope;
   const cut = !arrived && isCut(state.network, message.from, message.to);
   event.kind = slot.status === 'down' || cut ? 'lost' : slot.status === 'paused' ? 'inbox' : 'deliver';
   event.message = cut ? { ...envelope, lost: 'cut' } : envelope;
   if (event.kind === 'inbox') slot.inbox.push({ kind: 'message', envelope });
-  if (event.kind !== 'deliver') return NO_WORK;
+  if (event.kind !== 'deliver') return NO_NODE_WORK;
   const now = toLocalTime(slot.clock, state.now);
   const input = { kind: 'message', now, message } as const;
   return { op: 'step', id: slot.id, input, message: envelope.id };

@@ -22,7 +22,7 @@ import { clientPrng } from './prngStreams.ts';
 const MICROSECOND = 0.001;
 
 /** The result of an automatic client's turn: either a step of its own, or its request arriving at a node. */
-export type ClientTurn =
+export type AutoClientStepResult =
   | { readonly kind: 'step'; readonly step: ClientStep }
   | { readonly kind: 'request'; readonly command: RequestCommand; readonly cause: EventId | null };
 
@@ -30,7 +30,7 @@ export type ClientTurn =
  * Returns true if a client with these settings can spend at least a microsecond, the resolution of virtual time, thinking or on
  * the network. Otherwise it could loop for ever within one instant.
  */
-export function clientTakesTime({ thinkMs, latencyMs }: Pick<ClientSettings, 'thinkMs' | 'latencyMs'>): boolean {
+export function clientAdvancesVirtualTime({ thinkMs, latencyMs }: Pick<ClientSettings, 'thinkMs' | 'latencyMs'>): boolean {
   return thinkMs[1] >= MICROSECOND || latencyMs[1] >= MICROSECOND;
 }
 
@@ -80,7 +80,7 @@ export function nextDueClient(state: SimulationState, before: VirtualMs): Simula
 }
 
 /** Performs the client's next step, according to its phase: send, arrive at the node, time out, or receive the reply. */
-export function takeClientTurn(state: SimulationState, client: SimulatedClient): ClientTurn {
+export function runNextClientStep(state: SimulationState, client: SimulatedClient): AutoClientStepResult {
   switch (client.phase) {
     case 'thinks':
       return { kind: 'step', step: send(state, client) };
@@ -133,7 +133,7 @@ function send(state: SimulationState, client: SimulatedClient): ClientStep {
   return step;
 }
 
-function arrive(state: SimulationState, client: SimulatedClient): ClientTurn {
+function arrive(state: SimulationState, client: SimulatedClient): AutoClientStepResult {
   const { asks } = operationOf(state, client);
   client.phase = 'waits';
   client.wakeAt = Math.max(client.timeoutAt, state.now);

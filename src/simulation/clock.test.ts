@@ -3,25 +3,25 @@ import { createPrng, nextIntBelow, nextDurationMs } from '../base/prng.ts';
 import { sweep } from '../testing/sweep.ts';
 import type { DiskSettings, RunCommand } from '../trace/command.ts';
 import { freshCluster } from '../trace/run.ts';
-import { advanceClock, floorToMicros, toLocalTime, setClockRate, createExactClock, toVirtualTime } from './clock.ts';
+import { jumpClockForward, floorToMicros, toLocalTime, setClockRate, createDriftFreeClock, toVirtualTime } from './clock.ts';
 import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
 describe('a clock', () => {
   it('shows virtual time at first', () => {
-    expect([toLocalTime(createExactClock(), 12.345), toVirtualTime(createExactClock(), 12.345)]).toEqual([12.345, 12.345]);
+    expect([toLocalTime(createDriftFreeClock(), 12.345), toVirtualTime(createDriftFreeClock(), 12.345)]).toEqual([12.345, 12.345]);
   });
 
   it('never goes back, and wakes no deadline early by more than the rounding, whatever is done to it', () => {
     for (let seed = 1; seed <= sweep(20, 200); seed += 1) {
       const prng = createPrng(seed);
-      const clock = createExactClock();
+      const clock = createDriftFreeClock();
       let now = 0;
       let shown = 0;
       for (let i = 0; i < 30; i += 1) {
         now += nextDurationMs(prng, 0, 200);
         const kind = nextIntBelow(prng, 3);
         if (kind === 0) setClockRate(clock, now, nextDurationMs(prng, 0.1, 4));
-        if (kind === 1) advanceClock(clock, nextDurationMs(prng, 0, 50));
+        if (kind === 1) jumpClockForward(clock, nextDurationMs(prng, 0, 50));
         const local = toLocalTime(clock, now);
         expect(local).toBeGreaterThanOrEqual(shown - 0.0011);
         shown = local;

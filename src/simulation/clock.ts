@@ -11,7 +11,7 @@ export interface NodeClock {
 }
 
 /** Returns a clock that shows virtual time exactly, with no drift or offset. */
-export function createExactClock(): NodeClock {
+export function createDriftFreeClock(): NodeClock {
   return { rate: 1, virtualBase: 0, localBase: 0 };
 }
 
@@ -51,6 +51,6 @@ export function setClockRate(clock: NodeClock, now: VirtualMs, rate: number): vo
 }
 
 /** Makes `clock` jump forward by `ms`. */
-export function advanceClock(clock: NodeClock, ms: number): void {
+export function jumpClockForward(clock: NodeClock, ms: number): void {
   clock.localBase = roundToMicros(clock.localBase + ms);
 }

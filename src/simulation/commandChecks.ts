@@ -9,14 +9,14 @@ import type { CommandRefusal, LinkEnd, LinkSettings, RunCommand, SettingName, Sl
 import type { MessageId } from '../trace/ids.ts';
 import { CLIENTS_MAX, NODE_ID_MAX, NODES_MAX } from '../trace/inputLimits.ts';
 import { validateDictCommand } from '../trace/request.ts';
-import { clientTakesTime } from './clients.ts';
+import { clientAdvancesVirtualTime } from './clients.ts';
 import { checkInFlightLimit } from './limits.ts';
-import { findInFlight } from './queue.ts';
-import { slotOf, type SimulationState } from './simulationState.ts';
-import { userCodeOf } from './slots.ts';
+import { findMessageInFlight } from './queue.ts';
+import { nodeSlotById, type SimulationState } from './simulationState.ts';
+import { userCodeOfNode } from './slots.ts';
 
 /** Returns the reason why `command` can't be executed at this moment, or null if it can. */
-export function checkCommand(state: SimulationState, command: RunCommand): CommandRefusal | null {
+export function findCommandRefusal(state: SimulationState, command: RunCommand): CommandRefusal | null {
   return checkPreconditions(state, command) ?? (state.setup.cluster.code ? checkUserCodeSupports(state, command) : null);
 }
 
@@ -28,7 +28,7 @@ function checkUserCodeSupports({ setup: { cluster }, slots }: SimulationState, c
   const { type } = command;
   const mode = type === 'read' ? command.mode : type === 'startClient' ? command.settings.reads : null;
   for (const slot of slots) {
-    const code = userCodeOf(cluster, slot);
+    const code = userCodeOfNode(cluster, slot);
     if (code === undefined || code.rule !== undefined) continue;
     const lacks = { kind: 'notInCode', node: slot.id } as const;
     if (type === 'change' || type === 'addNode') return { ...lacks, feature: 'members' };
@@ -135,16 +135,16 @@ function checkStatus(state: SimulationState, id: NodeId, status: 'paused' | 'dow
 function checkNodeIsUp(state: SimulationState, id: NodeId): CommandRefusal | null {
   const unknown = checkNodeExists(state, id);
   if (unknown !== null) return unknown;
-  const { status } = slotOf(state, id);
+  const { status } = nodeSlotById(state, id);
   return status === 'up' ? null : { kind: 'notUp', node: id, status };
 }
 
 function checkHasPendingWrite(state: SimulationState, id: NodeId): CommandRefusal | null {
-  return slotOf(state, id).writes.length > 0 ? null : { kind: 'writesNothing', node: id };
+  return nodeSlotById(state, id).writes.length > 0 ? null : { kind: 'writesNothing', node: id };
 }
 
 function checkInboxHas(state: SimulationState, id: NodeId, nth: number): CommandRefusal | null {
-  const { length } = slotOf(state, id).inbox;
+  const { length } = nodeSlotById(state, id).inbox;
   return nth <= length ? null : { kind: 'nothingWaits', node: id, length, nth };
 }
 
@@ -189,7 +189,7 @@ function checkClientSettings({ thinkMs, latencyMs, loss, timeoutMs, key }: Clien
     checkRange('clientRest', thinkMs) ??
     checkRange('clientLatency', latencyMs) ??
     checkAtLeast('clientTimeout', timeoutMs, 1) ??
-    (clientTakesTime({ thinkMs, latencyMs }) ? null : { kind: 'clientWithoutTime' }) ??
+    (clientAdvancesVirtualTime({ thinkMs, latencyMs }) ? null : { kind: 'clientWithoutTime' }) ??
     checkProbability('clientLoss', loss) ??
     validateDictCommand({ set: [key, ''] })
   );
@@ -205,7 +205,7 @@ function checkLinks(state: SimulationState, links: readonly LinkEnd[]): CommandR
 }
 
 function checkIsInFlight(state: SimulationState, id: MessageId): CommandRefusal | null {
-  return findInFlight(state, id) === null ? { kind: 'notInFlight', message: id } : null;
+  return findMessageInFlight(state, id) === null ? { kind: 'notInFlight', message: id } : null;
 }
 
 function checkAtLeast(setting: SettingName, value: number, least: number): CommandRefusal | null {

@@ -11,20 +11,26 @@ import type { Disk, Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import { requestReceiver } from '../trace/request.ts';
 import { startClient, stopClient } from './clients.ts';
-import { advanceClock, toLocalTime, setClockRate, roundToMicros } from './clock.ts';
+import { jumpClockForward, toLocalTime, setClockRate, roundToMicros } from './clock.ts';
 import type { InFlightWrite } from './disk.ts';
-import type { EventDraft } from './eventDraft.ts';
-import { addNetworkNode, duplicateEnvelope, partitionNetwork, setCut, setLinkSettings } from './network.ts';
-import { stopProcess, scheduleWakeUp } from './applyOutcome.ts';
-import { findInFlight, nextSeq, putInFlight, queueWrite, removeInFlight } from './queue.ts';
-import { openRequest, toNodeInput, resolveRequests } from './requests.ts';
-import { createJoiningSlot, userCodeOf, type InboxItem, startParamsOf, type NodeSlot } from './slots.ts';
-import { setSlowness } from './slowness.ts';
-import { type SimulationState, slotOf } from './simulationState.ts';
-import { NO_WORK, type NodeWork } from './nodeWork.ts';
+import type { TraceEventDraft } from './eventDraft.ts';
+import { addNetworkNode, duplicateEnvelope, partitionNetwork, cutOrHealLinks, setLinkSettings } from './network.ts';
+import { killNodeProcess, scheduleNodeWakeUp } from './applyOutcome.ts';
+import {
+  findMessageInFlight,
+  nextQueueSequenceNumber,
+  putMessageInFlight,
+  scheduleDiskWriteCompletion,
+  removeMessageInFlight,
+} from './queue.ts';
+import { registerPendingRequest, requestToNodeInput, resolveClientRequests } from './requests.ts';
+import { createJoiningNodeSlot, userCodeOfNode, type PausedNodeInboxItem, nodeStartParamsOf, type SimulatedNodeSlot } from './slots.ts';
+import { setNodeSlowness } from './slowness.ts';
+import { type SimulationState, nodeSlotById } from './simulationState.ts';
+import { NO_NODE_WORK, type NodeWorkForEvent } from './nodeWork.ts';
 
 /** Executes `command`, which must already be validated, and returns the work that a node has to do as a result. */
-export function executeCommand(state: SimulationState, draft: EventDraft, command: RunCommand): NodeWork {
+export function executeCommand(state: SimulationState, draft: TraceEventDraft, command: RunCommand): NodeWorkForEvent {
   switch (command.type) {
     case 'campaign':
     case 'heartbeat':
@@ -54,31 +60,31 @@ export function executeCommand(state: SimulationState, draft: EventDraft, comman
       return addNode(state, draft, command.node);
     case 'startClient':
       startClient(state, command.client, command.settings);
-      return NO_WORK;
+      return NO_NODE_WORK;
     case 'stopClient':
       stopClient(state, command.client);
-      return NO_WORK;
+      return NO_NODE_WORK;
     case 'partition':
       partitionNetwork(state.network, command.groups);
-      return NO_WORK;
+      return NO_NODE_WORK;
     case 'cut':
-      setCut(state.network, command.links, true);
-      return NO_WORK;
+      cutOrHealLinks(state.network, command.links, true);
+      return NO_NODE_WORK;
     case 'heal':
-      setCut(state.network, command.links, false);
-      return NO_WORK;
+      cutOrHealLinks(state.network, command.links, false);
+      return NO_NODE_WORK;
     case 'network':
       setLinkSettings(state.network, command.link, command.settings);
-      return NO_WORK;
+      return NO_NODE_WORK;
     case 'disk':
       state.disk = command.settings;
       if (command.settings.mode === undefined) state.slots.forEach((slot) => scheduleWaitingWrites(state, slot));
-      return NO_WORK;
+      return NO_NODE_WORK;
     case 'slow':
-      draft.slot = slotOf(state, command.node);
-      setSlowness(state, draft.slot, command.settings);
-      scheduleWakeUp(state, draft.slot);
-      return NO_WORK;
+      draft.slot = nodeSlotById(state, command.node);
+      setNodeSlowness(state, draft.slot, command.settings);
+      scheduleNodeWakeUp(state, draft.slot);
+      return NO_NODE_WORK;
     case 'code':
       return changeCode(state, command);
     case 'clockRate':
@@ -96,71 +102,71 @@ export function executeCommand(state: SimulationState, draft: EventDraft, comman
 }
 
 /** Returns the work of stepping node `id`. `input` builds the step's input from the node's local time. */
-function stepWork(state: SimulationState, draft: EventDraft, id: NodeId, input: (now: LocalMs) => NodeInput): NodeWork {
-  const slot = slotOf(state, id);
+function stepWork(state: SimulationState, draft: TraceEventDraft, id: NodeId, input: (now: LocalMs) => NodeInput): NodeWorkForEvent {
+  const slot = nodeSlotById(state, id);
   draft.slot = slot;
   return { op: 'step', id, input: input(toLocalTime(slot.clock, state.now)), message: null };
 }
 
-function crash(state: SimulationState, draft: EventDraft, id: NodeId, reason: string | null): NodeWork {
-  const slot = slotOf(state, id);
+function crash(state: SimulationState, draft: TraceEventDraft, id: NodeId, reason: string | null): NodeWorkForEvent {
+  const slot = nodeSlotById(state, id);
   draft.slot = slot;
-  draft.event.replies = stopProcess(state, slot, { kind: 'crashed', node: id });
+  draft.event.replies = killNodeProcess(state, slot, { kind: 'crashed', node: id });
   slot.error = reason;
   return { op: 'stop', id };
 }
 
-function restart(state: SimulationState, draft: EventDraft, id: NodeId): NodeWork {
-  const slot = slotOf(state, id);
+function restart(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeWorkForEvent {
+  const slot = nodeSlotById(state, id);
   draft.slot = slot;
   slot.status = 'up';
   slot.error = null;
   if (slot.slip !== undefined) delete slot.slip;
   slot.disk = recoverDisk(state, slot.disk);
-  return { op: 'start', id, start: startParamsOf(state.setup, slot, state.now, 0) };
+  return { op: 'start', id, start: nodeStartParamsOf(state.setup, slot, state.now, 0) };
 }
 
-function pause(state: SimulationState, draft: EventDraft, id: NodeId): NodeWork {
-  const slot = slotOf(state, id);
+function pause(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeWorkForEvent {
+  const slot = nodeSlotById(state, id);
   draft.slot = slot;
   slot.status = 'paused';
   // A manual pause replaces any stall in progress, and lasts until the node is resumed.
   if (slot.slow !== null) slot.slow.stall = draft.event.stall ?? null;
-  scheduleWakeUp(state, slot);
-  return NO_WORK;
+  scheduleNodeWakeUp(state, slot);
+  return NO_NODE_WORK;
 }
 
 /** Resumes a paused process. Like an event loop, it first handles what arrived in the meantime, and then its expired timers. */
-function resume(state: SimulationState, draft: EventDraft, id: NodeId, keepInbox: boolean): NodeWork {
-  const slot = slotOf(state, id);
+function resume(state: SimulationState, draft: TraceEventDraft, id: NodeId, keepInbox: boolean): NodeWorkForEvent {
+  const slot = nodeSlotById(state, id);
   draft.slot = slot;
   slot.status = 'up';
   if (slot.slow !== null) slot.slow.stall = null;
   if (!keepInbox) slot.inbox.splice(0).forEach((item) => enqueueInboxItem(state, slot, item));
-  scheduleWakeUp(state, slot);
-  return NO_WORK;
+  scheduleNodeWakeUp(state, slot);
+  return NO_NODE_WORK;
 }
 
 /** Moves an inbox item to the event queue, due immediately. */
-function enqueueInboxItem(state: SimulationState, { position }: NodeSlot, item: InboxItem): void {
-  const due = { time: state.now, seq: nextSeq(state), position };
+function enqueueInboxItem(state: SimulationState, { position }: SimulatedNodeSlot, item: PausedNodeInboxItem): void {
+  const due = { time: state.now, seq: nextQueueSequenceNumber(state), position };
   if (item.kind === 'disk') heapPush(state.queue, { ...due, ...item, durable: true });
   else if (item.kind === 'message') heapPush(state.queue, { ...due, ...item, arrived: true });
   else heapPush(state.queue, { ...due, ...item });
 }
 
-function takeFromInbox(state: SimulationState, draft: EventDraft, id: NodeId, nth: number): NodeWork {
-  const slot = slotOf(state, id);
+function takeFromInbox(state: SimulationState, draft: TraceEventDraft, id: NodeId, nth: number): NodeWorkForEvent {
+  const slot = nodeSlotById(state, id);
   draft.slot = slot;
   slot.inbox.splice(nth - 1, 1).forEach((item) => enqueueInboxItem(state, slot, item));
-  return NO_WORK;
+  return NO_NODE_WORK;
 }
 
 /** Clocks have a resolution of one microsecond, so a deadline that is closer than this counts as due. */
 const ROUNDING_MS = 0.001;
 
-function fireTimer(state: SimulationState, draft: EventDraft, id: NodeId, which: TimerKind): NodeWork {
-  const slot = slotOf(state, id);
+function fireTimer(state: SimulationState, draft: TraceEventDraft, id: NodeId, which: TimerKind): NodeWorkForEvent {
+  const slot = nodeSlotById(state, id);
   const local = toLocalTime(slot.clock, state.now);
   const { deadline } = slot;
   const now = deadline !== null && deadline - local < ROUNDING_MS ? Math.max(local, deadline) : local;
@@ -169,22 +175,22 @@ function fireTimer(state: SimulationState, draft: EventDraft, id: NodeId, which:
   return { op: 'step', id, input: { kind: which === 'due' ? 'timer' : which, now }, message: null };
 }
 
-function completeWrite(state: SimulationState, draft: EventDraft, id: NodeId): NodeWork {
-  const slot = slotOf(state, id);
+function completeWrite(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeWorkForEvent {
+  const slot = nodeSlotById(state, id);
   draft.slot = slot;
   // Skip the writes that are already due: they complete by themselves in this instant.
   const next = slot.writes.find(({ doneAt }) => doneAt > state.now);
-  if (next === undefined) return NO_WORK;
+  if (next === undefined) return NO_NODE_WORK;
   heapRemoveWhere(state.queue, (item) => item.kind === 'disk' && item.done === next);
   completeAt(state, slot, next, state.now);
-  return NO_WORK;
+  return NO_NODE_WORK;
 }
 
 /**
  * Schedules the writes that were waiting for a command, when the disks leave manual mode. Each completes as soon as the one
  * before it has.
  */
-function scheduleWaitingWrites(state: SimulationState, slot: NodeSlot): void {
+function scheduleWaitingWrites(state: SimulationState, slot: SimulatedNodeSlot): void {
   let earliest = state.now;
   for (const write of slot.writes) {
     if (write.doneAt === Infinity) completeAt(state, slot, write, earliest);
@@ -192,24 +198,24 @@ function scheduleWaitingWrites(state: SimulationState, slot: NodeSlot): void {
   }
 }
 
-function completeAt(state: SimulationState, slot: NodeSlot, write: InFlightWrite, time: VirtualMs): void {
+function completeAt(state: SimulationState, slot: SimulatedNodeSlot, write: InFlightWrite, time: VirtualMs): void {
   write.doneAt = time;
-  queueWrite(state, time, slot.position, write);
+  scheduleDiskWriteCompletion(state, time, slot.position, write);
 }
 
-function submitRequest(state: SimulationState, draft: EventDraft, command: RequestCommand): NodeWork {
+function submitRequest(state: SimulationState, draft: TraceEventDraft, command: RequestCommand): NodeWorkForEvent {
   const to = requestReceiver(command);
-  const slot = slotOf(state, to);
-  const id = openRequest(state, command);
+  const slot = nodeSlotById(state, to);
+  const id = registerPendingRequest(state, command);
   draft.slot = slot;
-  if (slot.status === 'up') return stepWork(state, draft, to, (now) => toNodeInput(command, id, now));
+  if (slot.status === 'up') return stepWork(state, draft, to, (now) => requestToNodeInput(command, id, now));
   if (slot.status === 'paused') {
     slot.inbox.push({ kind: 'request', request: id, command });
-    return NO_WORK;
+    return NO_NODE_WORK;
   }
   draft.event.replies = [{ request: id, status: 'refused', result: null, reason: { kind: 'down', node: to }, leader: null }];
-  resolveRequests(state, draft.event.replies);
-  return NO_WORK;
+  resolveClientRequests(state, draft.event.replies);
+  return NO_NODE_WORK;
 }
 
 /** Returns the disk as a restarting node finds it: unchanged, unless an enabled bug overrides the `recover` rule. */
@@ -219,49 +225,52 @@ function recoverDisk(state: SimulationState, disk: Disk): Disk {
 }
 
 /** Starts a new node with an empty disk. Other nodes don't send to it until a configuration includes it. */
-function addNode(state: SimulationState, draft: EventDraft, id: NodeId): NodeWork {
-  const slot = createJoiningSlot(id, state.slots.length);
+function addNode(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeWorkForEvent {
+  const slot = createJoiningNodeSlot(id, state.slots.length);
   state.slots.push(slot);
   addNetworkNode(state.network, id);
   draft.slot = slot;
-  return { op: 'start', id, start: startParamsOf(state.setup, slot, state.now, 0) };
+  return { op: 'start', id, start: nodeStartParamsOf(state.setup, slot, state.now, 0) };
 }
 
 /** Assigns new user code to nodes. An event changes at most one node, so each process picks the code up with its own next step. */
-function changeCode({ setup: { cluster }, slots }: SimulationState, { text, nodes }: Extract<RunCommand, { type: 'code' }>): NodeWork {
+function changeCode(
+  { setup: { cluster }, slots }: SimulationState,
+  { text, nodes }: Extract<RunCommand, { type: 'code' }>,
+): NodeWorkForEvent {
   const rule = cluster.code?.rule;
   for (const slot of slots) {
-    if (!(nodes?.includes(slot.id) ?? userCodeOf(cluster, slot))) continue;
+    if (!(nodes?.includes(slot.id) ?? userCodeOfNode(cluster, slot))) continue;
     slot.code = { text, ...(rule && { rule }) };
     slot.isCodeNew = true;
   }
-  return NO_WORK;
+  return NO_NODE_WORK;
 }
 
 function changeClocks(
   state: SimulationState,
-  draft: EventDraft,
+  draft: TraceEventDraft,
   command: Extract<RunCommand, { type: 'clockRate' | 'advance' }>,
-): NodeWork {
-  const slots = command.node === null ? state.slots : [slotOf(state, command.node)];
+): NodeWorkForEvent {
+  const slots = command.node === null ? state.slots : [nodeSlotById(state, command.node)];
   for (const slot of slots) {
-    if (command.type === 'advance') advanceClock(slot.clock, command.byMs);
+    if (command.type === 'advance') jumpClockForward(slot.clock, command.byMs);
     else {
       setClockRate(slot.clock, state.now, command.rate);
       slot.clockRate = command.rate;
     }
-    scheduleWakeUp(state, slot);
+    scheduleNodeWakeUp(state, slot);
     if (command.type === 'advance' && command.look !== false) checkDeadlinesAfterAdvance(state, slot);
   }
   if (command.node !== null) draft.slot = slots[0] ?? null;
-  return NO_WORK;
+  return NO_NODE_WORK;
 }
 
 /**
  * In manual mode, makes a node check its quorum, transfer and catch-up deadlines after its clock was moved. No timer fires by
  * itself in that mode.
  */
-function checkDeadlinesAfterAdvance(state: SimulationState, slot: NodeSlot): void {
+function checkDeadlinesAfterAdvance(state: SimulationState, slot: SimulatedNodeSlot): void {
   const { node } = slot;
   if (node === null || state.setup.network.mode !== 'manual') return;
   const due = nextAuxiliaryDeadline(node);
@@ -270,22 +279,26 @@ function checkDeadlinesAfterAdvance(state: SimulationState, slot: NodeSlot): voi
   else enqueueInboxItem(state, slot, { kind: 'clock' });
 }
 
-function executeMessageCommand(state: SimulationState, draft: EventDraft, command: Extract<RunCommand, { message: MessageId }>): NodeWork {
+function executeMessageCommand(
+  state: SimulationState,
+  draft: TraceEventDraft,
+  command: Extract<RunCommand, { message: MessageId }>,
+): NodeWorkForEvent {
   if (command.type === 'duplicate') {
-    const copy = duplicateEnvelope(state.network, assertDefined(findInFlight(state, command.message), 'message'), state.now);
-    putInFlight(state, copy);
+    const copy = duplicateEnvelope(state.network, assertDefined(findMessageInFlight(state, command.message), 'message'), state.now);
+    putMessageInFlight(state, copy);
     draft.event.sent = [copy];
-    return NO_WORK;
+    return NO_NODE_WORK;
   }
-  const envelope = removeInFlight(state, command.message);
+  const envelope = removeMessageInFlight(state, command.message);
   draft.event.message = envelope;
   draft.event.cause = envelope.sentBy;
   draft.event.removed = [envelope.id];
-  if (command.type === 'drop') return NO_WORK;
+  if (command.type === 'drop') return NO_NODE_WORK;
   const rescheduled = { ...envelope, deliverAt: newArrival(state, envelope, command) };
-  putInFlight(state, rescheduled);
+  putMessageInFlight(state, rescheduled);
   draft.event.sent = [rescheduled];
-  return NO_WORK;
+  return NO_NODE_WORK;
 }
 
 function newArrival(

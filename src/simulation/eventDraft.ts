@@ -3,17 +3,17 @@ import type { Mutable } from '../base/typeLevel.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Envelope, EventKind, TraceEvent } from '../trace/event.ts';
 import type { EventId } from '../trace/ids.ts';
-import type { NodeSlot } from './slots.ts';
+import type { SimulatedNodeSlot } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
 
 /** The empty array shared by all events that have no messages, writes, replies or notes. Must never be mutated. */
 export const EMPTY_LIST: never[] = [];
 
-export interface EventDraft {
+export interface TraceEventDraft {
   /** The event, with the fields that are known so far. */
   readonly event: Mutable<Omit<TraceEvent, 'sent'>> & { sent: Envelope[] };
   /** The node that the event concerns, if any. */
-  slot: NodeSlot | null;
+  slot: SimulatedNodeSlot | null;
   /** The messages that were waiting for the disk and are sent with this event. */
   gated: readonly Message[];
 }
@@ -22,9 +22,9 @@ export interface EventDraft {
 export function createEventDraft(
   { eventCount, now }: SimulationState,
   kind: EventKind,
-  slot: NodeSlot | null,
+  slot: SimulatedNodeSlot | null,
   cause: EventId | null,
-): EventDraft {
+): TraceEventDraft {
   const event = {
     id: eventCount + 1,
     time: now,

@@ -8,10 +8,10 @@ import type { RunCommand } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
 import { handleMessageArrival } from './applyOutcome.ts';
 import { executeCommand } from './commands.ts';
-import { createEventDraft, type EventDraft } from './eventDraft.ts';
-import { slotOf, type SimulationState } from './simulationState.ts';
-import { checkCommand } from './commandChecks.ts';
-import type { NodeWork } from './nodeWork.ts';
+import { createEventDraft, type TraceEventDraft } from './eventDraft.ts';
+import { nodeSlotById, type SimulationState } from './simulationState.ts';
+import { findCommandRefusal } from './commandChecks.ts';
+import type { NodeWorkForEvent } from './nodeWork.ts';
 
 export type HypotheticalInput =
   /**
@@ -26,8 +26,8 @@ export type HypotheticalCommand = Extract<RunCommand, { type: 'crash' | 'restart
 
 /** A hypothetical event that has begun, with the work that its node has to do. */
 interface HypotheticalEvent {
-  readonly draft: EventDraft;
-  readonly work: NodeWork;
+  readonly draft: TraceEventDraft;
+  readonly work: NodeWorkForEvent;
 }
 
 /**
@@ -36,13 +36,13 @@ interface HypotheticalEvent {
  */
 export function beginHypotheticalEvent(state: SimulationState, input: HypotheticalInput): HypotheticalEvent {
   if (input.kind === 'message') {
-    const slot = slotOf(state, input.envelope.message.to);
+    const slot = nodeSlotById(state, input.envelope.message.to);
     if (input.from === 'process' && slot.status === 'paused') slot.status = 'up';
     const draft = createEventDraft(state, 'deliver', slot, input.envelope.sentBy);
     return { draft, work: handleMessageArrival(state, draft, slot, input.envelope, input.from !== 'network') };
   }
   const { command } = input;
-  const refused = checkCommand(state, command);
+  const refused = findCommandRefusal(state, command);
   if (refused !== null) throw new RangeError(`${command.type}: ${JSON.stringify(refused)}`);
   const draft = createEventDraft(state, 'command', null, null);
   draft.event.command = command;

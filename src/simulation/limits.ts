@@ -3,7 +3,7 @@
 
 import type { InFlightLimit, RunLimit } from '../trace/command.ts';
 import { EVENTS_OF_INSTANT_MAX, IN_FLIGHT_MAX, REQUESTS_MAX } from '../trace/inputLimits.ts';
-import { countInFlight } from './queue.ts';
+import { countMessagesInFlight } from './queue.ts';
 import type { SimulationState } from './simulationState.ts';
 
 /**
@@ -44,7 +44,7 @@ export function checkRunLimits(state: SimulationState, time: number): RunLimit |
 
 /** Returns the limit if there are too many messages in flight to add another, and null otherwise. */
 export function checkInFlightLimit(state: SimulationState): InFlightLimit | null {
-  const inFlight = countInFlight(state, IN_FLIGHT_MAX);
+  const inFlight = countMessagesInFlight(state, IN_FLIGHT_MAX);
   return inFlight <= IN_FLIGHT_MAX ? null : { kind: 'tooManyInFlight', now: state.now, inFlight, most: IN_FLIGHT_MAX };
 }
 
@@ -55,7 +55,7 @@ export function checkInFlightLimit(state: SimulationState): InFlightLimit | null
 export function isFarFromLimits(state: SimulationState): boolean {
   const { instantEvents, requests } = state;
   return (
-    countInFlight(state, IN_FLIGHT_MAX / 2) < IN_FLIGHT_MAX / 2 &&
+    countMessagesInFlight(state, IN_FLIGHT_MAX / 2) < IN_FLIGHT_MAX / 2 &&
     instantEvents < EVENTS_OF_INSTANT_MAX / 2 &&
     requests.length < REQUESTS_MAX / 2
   );

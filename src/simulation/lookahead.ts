@@ -12,17 +12,17 @@ import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import { toLocalTime } from './clock.ts';
 import { isFarFromLimits } from './limits.ts';
 import { isCut } from './network.ts';
-import type { NodeSlot } from './slots.ts';
-import type { QueueItem, SimulationState } from './simulationState.ts';
+import type { SimulatedNodeSlot } from './slots.ts';
+import type { EventQueueItem, SimulationState } from './simulationState.ts';
 
 /** The steps that one node may compute ahead of their turn, in order. `inputs[i]` is the delivery of `messages[i]`. */
-export interface LookaheadSteps {
+export interface PrecomputableNodeSteps {
   readonly id: NodeId;
   readonly messages: readonly MessageId[];
   readonly inputs: readonly NodeInput[];
 }
 
-const NONE: readonly LookaheadSteps[] = [];
+const NONE: readonly PrecomputableNodeSteps[] = [];
 /** With more queued items than this, scanning the queue costs more than lookahead gains. */
 const MAX_QUEUE_LENGTH = 256;
 
@@ -31,7 +31,11 @@ const MAX_QUEUE_LENGTH = 256;
  * node. A node's own step may still schedule a write or a timer between them, which the host must check for. Doesn't modify
  * `state`.
  */
-export function findLookaheadSteps(state: SimulationState, nextEventAt: VirtualMs | null, until: VirtualMs): readonly LookaheadSteps[] {
+export function findPrecomputableNodeSteps(
+  state: SimulationState,
+  nextEventAt: VirtualMs | null,
+  until: VirtualMs,
+): readonly PrecomputableNodeSteps[] {
   const { commands, nextCommand, queue, slots } = state;
   const latency = minLatency(state);
   // A recorded command that is still to come could cut a link or crash a node in between.
@@ -41,7 +45,7 @@ export function findLookaheadSteps(state: SimulationState, nextEventAt: VirtualM
   const { clients } = state;
   const soonest = clients.reduce((min, { wakeAt }) => Math.min(min, wakeAt ?? Infinity), Infinity);
   const horizon = Math.min(nextEventAt + latency, soonest);
-  const due: QueueItem[][] = slots.map(() => []);
+  const due: EventQueueItem[][] = slots.map(() => []);
   for (const item of queue) {
     if (item.time < horizon && item.time <= until) due[item.position]?.push(item);
   }
@@ -49,7 +53,7 @@ export function findLookaheadSteps(state: SimulationState, nextEventAt: VirtualM
 }
 
 /** Returns the consecutive message deliveries at the start of the items `due` for `slot`. */
-function leadingDeliveries(state: SimulationState, slot: NodeSlot, due: QueueItem[]): LookaheadSteps[] {
+function leadingDeliveries(state: SimulationState, slot: SimulatedNodeSlot, due: EventQueueItem[]): PrecomputableNodeSteps[] {
   // A slow node may stall after any of its steps.
   if (slot.status !== 'up' || slot.isCodeNew || slot.slow !== null || due.length === 0) return [];
   due.sort((a, b) => a.time - b.time || a.seq - b.seq);

@@ -8,7 +8,7 @@ import {
   listCutLinks,
   transmitMessage,
   setLinkSettings,
-  maybeDuplicate,
+  maybeDuplicateMessage,
   type Network,
 } from './network.ts';
 import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
@@ -20,7 +20,7 @@ const message: Message = { type: 'RequestVoteReply', from: 'S1', to: 'S2', term:
 /** Posts one message; what becomes of it, and of its stray copy, is added to `out`. */
 function send(network: Network, content: Message, now: number, out: Envelope[]): void {
   const first = transmitMessage(network, content, now, 1);
-  const copy = maybeDuplicate(network, first, now);
+  const copy = maybeDuplicateMessage(network, first, now);
   out.push(first, ...(copy === null ? [] : [copy]));
 }
 

@@ -85,7 +85,7 @@ export function listCutLinks(network: Network): LinkEnd[] {
 }
 
 /** Cuts or heals the given links. Null means all links. */
-export function setCut(network: Network, links: readonly LinkEnd[] | null, cut: boolean): void {
+export function cutOrHealLinks(network: Network, links: readonly LinkEnd[] | null, cut: boolean): void {
   if (links === null) network.cut.fill(cut);
   else for (const { from, to } of links) network.cut[linkIndex(network, from, to)] = cut;
 }
@@ -129,7 +129,7 @@ export function transmitMessage(network: Network, message: Message, now: Virtual
 }
 
 /** Duplicates a message that was just sent, with the link's `duplicate` probability. Returns the copy, or null if there is none. */
-export function maybeDuplicate(network: Network, first: Envelope, now: VirtualMs): Envelope | null {
+export function maybeDuplicateMessage(network: Network, first: Envelope, now: VirtualMs): Envelope | null {
   const { message } = first;
   const link = linkIndex(network, message.from, message.to);
   const settings = settingsOf(network, link);

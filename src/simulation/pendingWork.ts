@@ -4,9 +4,9 @@
 import type { DiskWrite } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { MessageId } from '../trace/ids.ts';
-import { slotOf, type SimulationState } from './simulationState.ts';
+import { nodeSlotById, type SimulationState } from './simulationState.ts';
 
-export interface PendingWork {
+export interface NodePendingWork {
   /** The writes that have been issued but aren't durable yet, oldest first. */
   readonly writes: readonly DiskWrite[];
   /** True if the oldest write will complete without a `write` command. */
@@ -19,8 +19,8 @@ export interface PendingWork {
  * Returns the pending writes and unhandled messages of node `id`. O(queue).
  * @throws RangeError if the cluster has no such node
  */
-export function pendingWorkOf(state: SimulationState, id: NodeId): PendingWork {
-  const { position, writes, inbox } = slotOf(state, id);
+export function nodePendingWorkOf(state: SimulationState, id: NodeId): NodePendingWork {
+  const { position, writes, inbox } = nodeSlotById(state, id);
   const found: { readonly seq: number; readonly id: MessageId }[] = [];
   for (const item of state.queue) {
     if (item.kind === 'message' && item.arrived && item.position === position) found.push({ seq: item.seq, id: item.envelope.id });

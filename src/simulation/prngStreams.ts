@@ -13,12 +13,12 @@ export function diskPrng(seed: number): Prng {
 }
 
 /** Returns the generator for the process of the node at `position`. `incarnation` is the number of times that it has died. */
-export function processPrng(seed: number, position: number, incarnation: number): Prng {
+export function nodeProcessPrng(seed: number, position: number, incarnation: number): Prng {
   return createPrng(seed, 1 + position + 64 * incarnation);
 }
 
 /** Returns the generator for the stalls of the slow node at `position`. */
-export function slownessPrng(seed: number, position: number): Prng {
+export function nodeStallPrng(seed: number, position: number): Prng {
   return createPrng(seed, 0x736c_0000 + position);
 }
 

@@ -7,18 +7,18 @@ import { heapPush, heapRemoveAt } from '../base/heap.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import type { InFlightWrite } from './disk.ts';
-import type { QueueItem, SimulationState } from './simulationState.ts';
+import type { EventQueueItem, SimulationState } from './simulationState.ts';
 
 /** Returns the next sequence number, which orders queue items that are due at the same time. */
-export function nextSeq(state: SimulationState): number {
+export function nextQueueSequenceNumber(state: SimulationState): number {
   const seq = state.nextSeq;
   state.nextSeq = seq + 1;
   return seq;
 }
 
 /** Schedules the completion of a disk write on the node at `position`. */
-export function queueWrite(state: SimulationState, time: VirtualMs, position: number, done: InFlightWrite): void {
-  heapPush(state.queue, { time, seq: nextSeq(state), position, kind: 'disk', done, durable: false });
+export function scheduleDiskWriteCompletion(state: SimulationState, time: VirtualMs, position: number, done: InFlightWrite): void {
+  heapPush(state.queue, { time, seq: nextQueueSequenceNumber(state), position, kind: 'disk', done, durable: false });
 }
 
 /** Returns the time of the next queue item, timer or client step, ignoring recorded commands. Infinity if there is none. */
@@ -30,18 +30,18 @@ export function earliestDueTime({ queue, slots, clients }: SimulationState): Vir
 }
 
 /** Puts a message in flight: into the queue if it has an arrival time, and otherwise among the held messages. */
-export function putInFlight(state: SimulationState, envelope: Envelope): void {
+export function putMessageInFlight(state: SimulationState, envelope: Envelope): void {
   const { deliverAt: time, message } = envelope;
   if (time === null) {
     state.held.set(envelope.id, envelope);
     return;
   }
   const position = state.network.position.get(message.to) ?? throwMissingValue(message.to);
-  heapPush(state.queue, { time, seq: nextSeq(state), position, kind: 'message', envelope, arrived: false });
+  heapPush(state.queue, { time, seq: nextQueueSequenceNumber(state), position, kind: 'message', envelope, arrived: false });
 }
 
 /** Returns all messages in flight, in the order in which they were sent. O(n log n). */
-export function listInFlight({ held, queue }: SimulationState): Envelope[] {
+export function listMessagesInFlight({ held, queue }: SimulationState): Envelope[] {
   const found = [...held.values()];
   for (const item of queue) if (isInFlight(item)) found.push(item.envelope);
   return found.sort((a, b) => a.id - b.id);
@@ -51,13 +51,13 @@ export function listInFlight({ held, queue }: SimulationState): Envelope[] {
  * Counts the messages in flight. The count is exact if it exceeds `limit`; otherwise it may be a cheap overestimate that is at
  * most `limit`.
  */
-export function countInFlight({ held, queue }: SimulationState, limit: number): number {
+export function countMessagesInFlight({ held, queue }: SimulationState, limit: number): number {
   const count = held.size + queue.length;
   return count <= limit ? count : held.size + queue.filter(isInFlight).length;
 }
 
 /** Returns the message in flight with this id, or null. O(queue). */
-export function findInFlight(state: SimulationState, id: MessageId): Envelope | null {
+export function findMessageInFlight(state: SimulationState, id: MessageId): Envelope | null {
   const held = state.held.get(id);
   if (held !== undefined) return held;
   const item = state.queue.find((each) => carries(each, id));
@@ -65,8 +65,8 @@ export function findInFlight(state: SimulationState, id: MessageId): Envelope | 
 }
 
 /** Removes the message with this id from the network and returns it. The message must be in flight. O(queue). */
-export function removeInFlight(state: SimulationState, id: MessageId): Envelope {
-  const envelope = findInFlight(state, id) ?? throwMissingValue(`message ${id} in flight`);
+export function removeMessageInFlight(state: SimulationState, id: MessageId): Envelope {
+  const envelope = findMessageInFlight(state, id) ?? throwMissingValue(`message ${id} in flight`);
   if (!state.held.delete(id))
     heapRemoveAt(
       state.queue,
@@ -75,11 +75,11 @@ export function removeInFlight(state: SimulationState, id: MessageId): Envelope 
   return envelope;
 }
 
-function carries(item: QueueItem, id: MessageId): boolean {
+function carries(item: EventQueueItem, id: MessageId): boolean {
   return isInFlight(item) && item.envelope.id === id;
 }
 
 /** Returns true for a message that is still on the network, as opposed to one requeued from an inbox. */
-function isInFlight(item: QueueItem): item is Extract<QueueItem, { kind: 'message' }> {
+function isInFlight(item: EventQueueItem): item is Extract<EventQueueItem, { kind: 'message' }> {
   return item.kind === 'message' && !item.arrived;
 }

@@ -8,7 +8,7 @@ import { requestReceiver, toClientRequest } from '../trace/request.ts';
 import type { SimulationState } from './simulationState.ts';
 
 /** Converts a request command to the input that the node's `step` takes. */
-export function toNodeInput(command: RequestCommand, request: RequestId, now: LocalMs): NodeInput {
+export function requestToNodeInput(command: RequestCommand, request: RequestId, now: LocalMs): NodeInput {
   const clientRequest = toClientRequest(command);
   switch (clientRequest.op) {
     case 'propose':
@@ -25,7 +25,7 @@ export function toNodeInput(command: RequestCommand, request: RequestId, now: Lo
 }
 
 /** Records a new pending request and returns its id. */
-export function openRequest(state: SimulationState, command: RequestCommand): RequestId {
+export function registerPendingRequest(state: SimulationState, command: RequestCommand): RequestId {
   const id = state.requests.length + 1;
   state.requests.push({
     id,
@@ -42,7 +42,7 @@ export function openRequest(state: SimulationState, command: RequestCommand): Re
 }
 
 /** Records the results in `replies` on their requests. Requests that are no longer pending stay unchanged. */
-export function resolveRequests(state: SimulationState, replies: readonly ClientReply[]): void {
+export function resolveClientRequests(state: SimulationState, replies: readonly ClientReply[]): void {
   for (const { request, status, result, reason, leader } of replies) {
     const record = state.requests[request - 1];
     if (record?.status !== 'pending') continue;
@@ -61,7 +61,7 @@ export function resolveRequests(state: SimulationState, replies: readonly Client
  * Fails all pending requests of node `id`, whose process has died, and returns the replies. Reads are `refused`; all others are
  * `unknown`, since they may still take effect.
  */
-export function abandonRequests(state: SimulationState, id: NodeId, reason: RequestAbortReason): ClientReply[] {
+export function failCrashedNodeRequests(state: SimulationState, id: NodeId, reason: RequestAbortReason): ClientReply[] {
   const replies: ClientReply[] = state.requests
     .filter((record) => record.status === 'pending' && record.to === id)
     .map((record) => ({
@@ -71,6 +71,6 @@ export function abandonRequests(state: SimulationState, id: NodeId, reason: Requ
       reason,
       leader: null,
     }));
-  resolveRequests(state, replies);
+  resolveClientRequests(state, replies);
   return replies;
 }

@@ -22,25 +22,32 @@ import type { CommandRefusal, InFlightLimit, LinkEnd, RecordedCommand, RunComman
 import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import { RUN_VERSION, type Run, type RunSetup } from '../trace/run.ts';
-import { handleMessageArrival, applyOutcome, setDeadline, stopProcess, timerDueAt, scheduleWakeUp } from './applyOutcome.ts';
-import { sendRepliesToClients, nextDueClient, recordClientRequest, takeClientTurn } from './clients.ts';
+import {
+  handleMessageArrival,
+  applyNodeStepEffects,
+  setNodeTimerDeadline,
+  killNodeProcess,
+  timerDueAt,
+  scheduleNodeWakeUp,
+} from './applyOutcome.ts';
+import { sendRepliesToClients, nextDueClient, recordClientRequest, runNextClientStep } from './clients.ts';
 import type { SimulatedClient } from './clientActor.ts';
 import { floorToMicros, toLocalTime, toVirtualTime } from './clock.ts';
 import { applyDiskWrite } from './disk.ts';
 import { executeCommand } from './commands.ts';
-import { createEventDraft, type EventDraft } from './eventDraft.ts';
+import { createEventDraft, type TraceEventDraft } from './eventDraft.ts';
 import { LimitReached, checkRunLimits, checkInFlightLimit } from './limits.ts';
-import { NO_WORK, type NodeWork } from './nodeWork.ts';
-import { findLookaheadSteps, type LookaheadSteps } from './lookahead.ts';
+import { NO_NODE_WORK, type NodeWorkForEvent } from './nodeWork.ts';
+import { findPrecomputableNodeSteps, type PrecomputableNodeSteps } from './lookahead.ts';
 import { listCutLinks } from './network.ts';
-import { earliestDueTime, findInFlight, listInFlight } from './queue.ts';
-import { toNodeInput, resolveRequests } from './requests.ts';
-import { startParamsOf, type NodeSlot } from './slots.ts';
+import { earliestDueTime, findMessageInFlight, listMessagesInFlight } from './queue.ts';
+import { requestToNodeInput, resolveClientRequests } from './requests.ts';
+import { nodeStartParamsOf, type SimulatedNodeSlot } from './slots.ts';
 import { beginOrEndStall } from './slowness.ts';
-import { cloneSimulationState, createSimulationState, type QueueItem, type SimulationState } from './simulationState.ts';
+import { cloneSimulationState, createSimulationState, type EventQueueItem, type SimulationState } from './simulationState.ts';
 import { beginHypotheticalEvent, type HypotheticalInput } from './hypothetical.ts';
-import { pendingWorkOf, type PendingWork } from './pendingWork.ts';
-import { checkCommand } from './commandChecks.ts';
+import { nodePendingWorkOf, type NodePendingWork } from './pendingWork.ts';
+import { findCommandRefusal } from './commandChecks.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 
 /** Called after each event has taken effect, with the event and the current state of all nodes. */
@@ -50,7 +57,7 @@ export type EventListener = (event: TraceEvent, observed: readonly ObservedNode[
 export class Simulation {
   readonly #state: SimulationState;
   readonly #listeners: EventListener[] = [];
-  #draft: EventDraft | null = null;
+  #draft: TraceEventDraft | null = null;
 
   private constructor(state: SimulationState) {
     this.#state = state;
@@ -138,13 +145,13 @@ export class Simulation {
 
   /** Returns the messages in flight, in the order in which they were sent. With `id`, returns only that message, if it is in flight. */
   inFlight(id: MessageId | null = null): Envelope[] {
-    const found = id === null ? null : findInFlight(this.#state, id);
-    return id === null ? listInFlight(this.#state) : found === null ? [] : [found];
+    const found = id === null ? null : findMessageInFlight(this.#state, id);
+    return id === null ? listMessagesInFlight(this.#state) : found === null ? [] : [found];
   }
 
   /** Returns a node's pending disk writes and unhandled messages. O(queue). */
-  pendingWorkOf(id: NodeId): PendingWork {
-    return pendingWorkOf(this.#state, id);
+  pendingWorkOf(id: NodeId): NodePendingWork {
+    return nodePendingWorkOf(this.#state, id);
   }
 
   /** Returns the virtual times at which a node's timers fire. Null if the timer is off, the node is down, or the mode is manual. */
@@ -187,7 +194,7 @@ export class Simulation {
       .filter((slot) => slot.status === 'up')
       .map((slot) => {
         const prepared = assertDefined(setup.cluster.nodes[slot.position], slot.id);
-        return startParamsOf(setup, slot, 0, prepared.commitIndex);
+        return nodeStartParamsOf(setup, slot, 0, prepared.commitIndex);
       });
   }
 
@@ -198,12 +205,12 @@ export class Simulation {
       id,
     );
     slot.node = memory;
-    setDeadline(this.#state, slot, nextDeadline(memory), slot.deadlineCause);
+    setNodeTimerDeadline(this.#state, slot, nextDeadline(memory), slot.deadlineCause);
   }
 
   /** Returns the reason why `command` can't be executed at this moment, or null if it can. */
   checkCommand(command: RunCommand): CommandRefusal | null {
-    return checkCommand(this.#state, command);
+    return findCommandRefusal(this.#state, command);
   }
 
   /** Returns the limit if there are too many messages in flight to duplicate one, and null otherwise. */
@@ -247,8 +254,8 @@ export class Simulation {
   }
 
   /** Returns the steps that hosts with parallel nodes may compute ahead of their turn. Doesn't change the simulation. */
-  lookahead(until: VirtualMs): readonly LookaheadSteps[] {
-    return findLookaheadSteps(this.#state, this.nextEventAt(), until);
+  lookahead(until: VirtualMs): readonly PrecomputableNodeSteps[] {
+    return findPrecomputableNodeSteps(this.#state, this.nextEventAt(), until);
   }
 
   /**
@@ -259,19 +266,19 @@ export class Simulation {
    * that is Infinity, and so stays before any future event.
    * @throws LimitReached if the run has grown too large to continue. The state is unchanged in that case.
    */
-  next(until: VirtualMs): NodeWork | null {
+  next(until: VirtualMs): NodeWorkForEvent | null {
     const work = this.#next(until);
     return work === null || this.#draft?.slot?.isCodeNew !== true ? work : this.#withNewCode(work);
   }
 
-  #withNewCode(work: NodeWork): NodeWork {
+  #withNewCode(work: NodeWorkForEvent): NodeWorkForEvent {
     const slot = this.#draft?.slot;
     if (work.op !== 'step' || slot?.isCodeNew !== true || slot.code === undefined) return work;
     slot.isCodeNew = false;
     return { ...work, input: { ...work.input, code: slot.code } };
   }
 
-  #next(until: VirtualMs): NodeWork | null {
+  #next(until: VirtualMs): NodeWorkForEvent | null {
     assert(this.#draft === null, 'the event before has to be completed first');
     const state = this.#state;
     const recorded = this.#dueCommand();
@@ -284,14 +291,14 @@ export class Simulation {
       const draft = this.#begin('command', null, null);
       draft.event.command = recorded.command;
       // Live commands were validated when they were given, but an edited run may contain invalid ones.
-      const refused = checkCommand(state, recorded.command);
+      const refused = findCommandRefusal(state, recorded.command);
       if (refused === null) return executeCommand(state, draft, recorded.command);
       draft.event.refused = refused;
-      return NO_WORK;
+      return NO_NODE_WORK;
     }
     const top = state.queue[0];
     let time = top === undefined ? Infinity : top.time;
-    let waking: NodeSlot | null = null;
+    let waking: SimulatedNodeSlot | null = null;
     // On a tie, queued items go before timers, so a heartbeat that arrives exactly at the deadline is in time.
     for (const slot of state.slots) {
       if (slot.wakeAt >= time) continue;
@@ -317,7 +324,7 @@ export class Simulation {
    * Returns a copy of the simulation in which `input` has begun, now or at virtual time `at` if that is later. The caller must
    * follow up with the copy's `complete` or `fail`.
    */
-  forkWith(input: HypotheticalInput, at: VirtualMs): { readonly copy: Simulation; readonly work: NodeWork } {
+  forkWith(input: HypotheticalInput, at: VirtualMs): { readonly copy: Simulation; readonly work: NodeWorkForEvent } {
     const copy = new Simulation(this.checkpoint());
     copy.#idleUntil(at);
     const { draft, work } = beginHypotheticalEvent(copy.#state, input);
@@ -336,14 +343,14 @@ export class Simulation {
     state.eventCount = event.id;
     if (slot !== null && memory !== null) {
       slot.node = memory;
-      if (outcome === null) setDeadline(state, slot, nextDeadline(memory), event.id);
+      if (outcome === null) setNodeTimerDeadline(state, slot, nextDeadline(memory), event.id);
     }
     if (slot !== null && outcome !== null) {
-      applyOutcome(state, draft, slot, outcome);
+      applyNodeStepEffects(state, draft, slot, outcome);
       event.persist = outcome.persist;
       event.notes = outcome.notes;
       if (outcome.replies.length > 0) {
-        resolveRequests(state, outcome.replies);
+        resolveClientRequests(state, outcome.replies);
         event.replies = [...event.replies, ...outcome.replies];
       }
     }
@@ -358,14 +365,14 @@ export class Simulation {
     const draft = assertDefined(this.#draft, 'an event under way');
     const slot = assertDefined(draft.slot, 'a node that failed');
     this.#state.eventCount = draft.event.id;
-    draft.event.replies = stopProcess(this.#state, slot, { kind: 'stopped', node: slot.id, error });
+    draft.event.replies = killNodeProcess(this.#state, slot, { kind: 'stopped', node: slot.id, error });
     draft.event.error = error;
     slot.error = error;
     if (diagnostic !== undefined) draft.event.slip = slot.slip = diagnostic;
     this.#publish(draft);
   }
 
-  #begin(kind: EventKind, slot: NodeSlot | null, cause: EventId | null): EventDraft {
+  #begin(kind: EventKind, slot: SimulatedNodeSlot | null, cause: EventId | null): TraceEventDraft {
     const draft = createEventDraft(this.#state, kind, slot, cause);
     this.#draft = draft;
     return draft;
@@ -395,7 +402,7 @@ export class Simulation {
     return null;
   }
 
-  #wake(slot: NodeSlot): NodeWork {
+  #wake(slot: SimulatedNodeSlot): NodeWorkForEvent {
     // A process handles everything that is due before it stalls again, so even the slowest node makes progress.
     if (slot.slow !== null && timerDueAt(this.#state, slot) > this.#state.now) {
       const draft = this.#begin('command', slot, null);
@@ -410,7 +417,7 @@ export class Simulation {
     return { op: 'step', id: slot.id, input: { kind: 'timer', now }, message: null };
   }
 
-  #beginQueued(item: QueueItem, slot: NodeSlot): NodeWork {
+  #beginQueued(item: EventQueueItem, slot: SimulatedNodeSlot): NodeWorkForEvent {
     switch (item.kind) {
       case 'message':
         return handleMessageArrival(this.#state, this.#begin('deliver', slot, item.envelope.sentBy), slot, item.envelope, item.arrived);
@@ -419,7 +426,7 @@ export class Simulation {
       case 'request': {
         this.#begin('command', slot, null).event.command = item.command;
         const now = toLocalTime(slot.clock, this.#state.now);
-        const input = toNodeInput(item.command, item.request, now);
+        const input = requestToNodeInput(item.command, item.request, now);
         return { op: 'step', id: slot.id, input, message: null };
       }
       case 'clock': {
@@ -431,12 +438,12 @@ export class Simulation {
   }
 
   /** Begins the event for a client's turn: a step of its own, or the arrival of its request at a node. */
-  #beginClientTurn(client: SimulatedClient): NodeWork {
+  #beginClientTurn(client: SimulatedClient): NodeWorkForEvent {
     const state = this.#state;
-    const turn = takeClientTurn(state, client);
+    const turn = runNextClientStep(state, client);
     if (turn.kind === 'step') {
       this.#begin('client', null, turn.step.after).event.client = turn.step;
-      return NO_WORK;
+      return NO_NODE_WORK;
     }
     const draft = this.#begin('command', null, turn.cause);
     draft.event.command = turn.command;
@@ -444,7 +451,7 @@ export class Simulation {
     return executeCommand(state, draft, turn.command);
   }
 
-  #completeWrite({ done, durable }: Extract<QueueItem, { kind: 'disk' }>, slot: NodeSlot): NodeWork {
+  #completeWrite({ done, durable }: Extract<EventQueueItem, { kind: 'disk' }>, slot: SimulatedNodeSlot): NodeWorkForEvent {
     const draft = this.#begin('disk', slot, done.cause);
     if (!durable) {
       applyDiskWrite(slot.disk, done.write);
@@ -452,8 +459,8 @@ export class Simulation {
     }
     if (slot.status === 'paused') {
       slot.inbox.push({ kind: 'disk', done });
-      scheduleWakeUp(this.#state, slot);
-      return NO_WORK;
+      scheduleNodeWakeUp(this.#state, slot);
+      return NO_NODE_WORK;
     }
     draft.gated = done.gated;
     const now = toLocalTime(slot.clock, this.#state.now);
@@ -462,7 +469,7 @@ export class Simulation {
   }
 
   /** Finalises an event: sends its replies to the waiting clients and notifies the listeners. */
-  #publish({ event, slot }: EventDraft): void {
+  #publish({ event, slot }: TraceEventDraft): void {
     const state = this.#state;
     this.#draft = null;
     state.instantEvents += 1;

@@ -10,7 +10,7 @@ import type { RunSetup } from '../trace/run.ts';
 import { cloneClient, type SimulatedClient } from './clientActor.ts';
 import type { InFlightWrite } from './disk.ts';
 import { cloneNetwork, createNetwork, type Network } from './network.ts';
-import { cloneSlot, createSlots, type NodeSlot } from './slots.ts';
+import { cloneNodeSlot, createNodeSlots, type SimulatedNodeSlot } from './slots.ts';
 import { diskPrng } from './prngStreams.ts';
 
 /** The time at which a queue item is due, and the position of its node. `seq`, the insertion order, breaks ties. */
@@ -24,7 +24,7 @@ interface Due {
  * An item in the event queue: a message, a completed write, a client request or a clock check. The object is flat because one is
  * allocated for every message and write.
  */
-export type QueueItem = Due &
+export type EventQueueItem = Due &
   (
     | /** `arrived` is true if the message comes from the inbox of a paused process, so the network can no longer affect it. */
       { readonly kind: 'message'; readonly envelope: Envelope; readonly arrived: boolean }
@@ -42,11 +42,11 @@ export interface SimulationState {
   nextSeq: number;
   /** The number of events since virtual time last advanced, or since the last command. */
   instantEvents: number;
-  slots: NodeSlot[];
+  slots: SimulatedNodeSlot[];
   network: Network;
   disk: DiskSettings;
   diskPrng: Prng;
-  queue: QueueItem[];
+  queue: EventQueueItem[];
   /** The messages in flight that wait for manual delivery, by id. All others are in `queue`. */
   held: Map<MessageId, Envelope>;
   /** The automatic clients, in the order in which they started. */
@@ -71,7 +71,7 @@ export function createSimulationState(setup: RunSetup, commands: readonly Record
     eventCount: 0,
     nextSeq: 1,
     instantEvents: 0,
-    slots: createSlots(setup),
+    slots: createNodeSlots(setup),
     network: createNetwork(ids, setup.network, setup.seed),
     disk: setup.disk,
     diskPrng: diskPrng(setup.seed),
@@ -88,7 +88,7 @@ export function createSimulationState(setup: RunSetup, commands: readonly Record
 
 /** Returns a copy of `state` that can be advanced without affecting the original. Immutable parts are shared. */
 export function cloneSimulationState(state: SimulationState): SimulationState {
-  const slots = state.slots.map(cloneSlot);
+  const slots = state.slots.map(cloneNodeSlot);
   const copies = new Map<InFlightWrite, InFlightWrite>();
   slots.forEach(({ writes }, i) => {
     writes.forEach((write, j) => copies.set(assertDefined(state.slots[i]?.writes[j], 'the write it is a copy of'), write));
@@ -112,7 +112,7 @@ export function cloneSimulationState(state: SimulationState): SimulationState {
  * Copies a queue item. A pending write is referenced from both its slot and the queue, and messages are still added to it, so
  * both references in the copy must point to the same object. All other items are immutable.
  */
-function cloneItem(item: QueueItem, copies: ReadonlyMap<InFlightWrite, InFlightWrite>): QueueItem {
+function cloneItem(item: EventQueueItem, copies: ReadonlyMap<InFlightWrite, InFlightWrite>): EventQueueItem {
   if (item.kind !== 'disk' || item.durable) return item;
   return { ...item, done: assertDefined(copies.get(item.done), 'a write under way') };
 }
@@ -121,7 +121,7 @@ function cloneItem(item: QueueItem, copies: ReadonlyMap<InFlightWrite, InFlightW
  * Returns the slot of the node named `id`.
  * @throws RangeError if the cluster has no such node
  */
-export function slotOf(state: SimulationState, id: NodeId): NodeSlot {
+export function nodeSlotById(state: SimulationState, id: NodeId): SimulatedNodeSlot {
   const slot = state.slots.find((candidate) => candidate.id === id);
   if (slot === undefined) throw new RangeError(`no node ${id} in this cluster`);
   return slot;

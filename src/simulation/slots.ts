@@ -11,20 +11,20 @@ import type { RequestCommand, Slowness, Stall } from '../trace/command.ts';
 import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { freshNode, type ClusterSetup, type PreparedNode, type RunSetup } from '../trace/run.ts';
-import { toLocalTime, type NodeClock, createExactClock } from './clock.ts';
+import { toLocalTime, type NodeClock, createDriftFreeClock } from './clock.ts';
 import { cloneDisk, createInitialDisk, type InFlightWrite } from './disk.ts';
-import { processPrng } from './prngStreams.ts';
+import { nodeProcessPrng } from './prngStreams.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 
 /** An input that arrived while a node was paused, and waits until the node resumes. */
-export type InboxItem =
+export type PausedNodeInboxItem =
   | { readonly kind: 'message'; readonly envelope: Envelope }
   | { readonly kind: 'disk'; readonly done: InFlightWrite }
   | { readonly kind: 'clock' }
   | { readonly kind: 'request'; readonly request: RequestId; readonly command: RequestCommand };
 
 /** The state of a node that has been made slow: its settings, its current stall, and when the next stalls begin. */
-export interface SlownessState {
+export interface SlowNodeState {
   readonly settings: Slowness;
   /** The current stall. Null if the process is running, down, or paused by a command. */
   stall: Stall | null;
@@ -37,7 +37,7 @@ export interface SlownessState {
 }
 
 /** The simulation's mutable record of one node: its process, disk, clock, pending writes, inbox and timer. */
-export interface NodeSlot extends ObservedNode {
+export interface SimulatedNodeSlot extends ObservedNode {
   readonly id: NodeId;
   readonly position: number;
   status: 'up' | 'paused' | 'down';
@@ -48,9 +48,9 @@ export interface NodeSlot extends ObservedNode {
   disk: Disk;
   clockRate: number;
   clock: NodeClock;
-  slow: SlownessState | null;
+  slow: SlowNodeState | null;
   writes: InFlightWrite[];
-  inbox: InboxItem[];
+  inbox: PausedNodeInboxItem[];
   /** The node's next deadline on its own clock. `deadlineCause` is the event that set it. */
   deadline: LocalMs | null;
   deadlineCause: EventId | null;
@@ -67,16 +67,16 @@ export interface NodeSlot extends ObservedNode {
 }
 
 /** Creates a slot for each node in `setup`. Nodes that start up have no process until the host boots them. */
-export function createSlots(setup: RunSetup): NodeSlot[] {
+export function createNodeSlots(setup: RunSetup): SimulatedNodeSlot[] {
   return setup.cluster.nodes.map(createSlot);
 }
 
 /** Creates the slot of a node that joins a running cluster: up, with an empty disk. */
-export function createJoiningSlot(id: NodeId, position: number): NodeSlot {
+export function createJoiningNodeSlot(id: NodeId, position: number): SimulatedNodeSlot {
   return createSlot(freshNode(id), position);
 }
 
-function createSlot(prepared: PreparedNode, position: number): NodeSlot {
+function createSlot(prepared: PreparedNode, position: number): SimulatedNodeSlot {
   return {
     id: prepared.id,
     position,
@@ -85,7 +85,7 @@ function createSlot(prepared: PreparedNode, position: number): NodeSlot {
     node: null,
     disk: createInitialDisk(prepared),
     clockRate: 1,
-    clock: createExactClock(),
+    clock: createDriftFreeClock(),
     slow: null,
     writes: [],
     inbox: [],
@@ -100,7 +100,7 @@ function createSlot(prepared: PreparedNode, position: number): NodeSlot {
  * Returns a copy of `slot` that can be changed without affecting the original. Entries, messages and commands are immutable, and
  * shared.
  */
-export function cloneSlot(slot: NodeSlot): NodeSlot {
+export function cloneNodeSlot(slot: SimulatedNodeSlot): SimulatedNodeSlot {
   return {
     ...slot,
     node: slot.node === null ? null : cloneNode(slot.node),
@@ -113,9 +113,9 @@ export function cloneSlot(slot: NodeSlot): NodeSlot {
 }
 
 /** Returns the parameters for starting the slot's next process, with a random stream specific to this incarnation. */
-export function startParamsOf(setup: RunSetup, slot: NodeSlot, now: VirtualMs, commitIndex: LogIndex): NodeStartParams {
+export function nodeStartParamsOf(setup: RunSetup, slot: SimulatedNodeSlot, now: VirtualMs, commitIndex: LogIndex): NodeStartParams {
   const { cluster, seed } = setup;
-  const code = userCodeOf(cluster, slot);
+  const code = userCodeOfNode(cluster, slot);
   return {
     id: slot.id,
     options: cluster.options,
@@ -123,14 +123,14 @@ export function startParamsOf(setup: RunSetup, slot: NodeSlot, now: VirtualMs, c
     disk: slot.disk,
     commitIndex,
     restarted: slot.incarnation > 0,
-    prng: processPrng(seed, slot.position, slot.incarnation),
+    prng: nodeProcessPrng(seed, slot.position, slot.incarnation),
     now: toLocalTime(slot.clock, now),
     ...(code && { code }),
   };
 }
 
 /** Returns the user code that the node runs, or will run when it starts. Undefined if it runs the built-in implementation. */
-export function userCodeOf({ code }: ClusterSetup, slot: NodeSlot): NodeUserCode | undefined {
+export function userCodeOfNode({ code }: ClusterSetup, slot: SimulatedNodeSlot): NodeUserCode | undefined {
   if (code === undefined || slot.code !== undefined) return slot.code;
   const { nodes, ...nodeCode } = code;
   return nodes?.includes(slot.id) === false ? undefined : nodeCode;

@@ -10,18 +10,18 @@ import { nextDurationMs, type Prng } from '../base/prng.ts';
 import type { RunCommand, Slowness } from '../trace/command.ts';
 import type { VirtualMs } from '../trace/ids.ts';
 import { roundToMicros } from './clock.ts';
-import type { EventDraft } from './eventDraft.ts';
-import type { NodeSlot, SlownessState } from './slots.ts';
+import type { TraceEventDraft } from './eventDraft.ts';
+import type { SimulatedNodeSlot, SlowNodeState } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
-import { slownessPrng } from './prngStreams.ts';
+import { nodeStallPrng } from './prngStreams.ts';
 
 /** The maximum total length of one time slice on a busy machine and the wait that follows it. */
 const BUSY_ROUND_MS = 100;
 
 /** Applies new slowness settings to a node, and ends any stall in progress. */
-export function setSlowness(state: SimulationState, slot: NodeSlot, settings: Slowness): void {
+export function setNodeSlowness(state: SimulationState, slot: SimulatedNodeSlot, settings: Slowness): void {
   const { now } = state;
-  const prng = slot.slow?.prng ?? slownessPrng(state.setup.seed, slot.position);
+  const prng = slot.slow?.prng ?? nodeStallPrng(state.setup.seed, slot.position);
   const stall = slot.slow?.stall ?? null;
   slot.slow = {
     settings,
@@ -37,14 +37,14 @@ export function setSlowness(state: SimulationState, slot: NodeSlot, settings: Sl
  * Returns the time at which the node's next stall begins or its current one ends, which may be in the past. Infinity if neither
  * is scheduled.
  */
-export function nextStallChangeAt({ status, writes }: NodeSlot, { settings, stall, pauseAt, busyAt }: SlownessState): VirtualMs {
+export function nextStallChangeAt({ status, writes }: SimulatedNodeSlot, { settings, stall, pauseAt, busyAt }: SlowNodeState): VirtualMs {
   if (stall !== null) return stall.until ?? (writes.length === 0 ? 0 : Infinity);
   if (status !== 'up') return Infinity;
   return settings.waitsForDisk === true && writes.length > 0 ? 0 : Math.min(pauseAt, busyAt);
 }
 
 /** Begins or ends the stall that is due. Records the reason on the event, and returns the `pause` or `resume` command to execute. */
-export function beginOrEndStall({ now }: SimulationState, { event }: EventDraft, slot: NodeSlot): RunCommand {
+export function beginOrEndStall({ now }: SimulationState, { event }: TraceEventDraft, slot: SimulatedNodeSlot): RunCommand {
   const slow = assertDefined(slot.slow, 'a slow node');
   const { settings, stall, prng } = slow;
   const write = settings.waitsForDisk === true ? slot.writes.at(-1) : undefined;

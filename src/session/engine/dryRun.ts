@@ -21,8 +21,8 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import { toLocalTime } from '../../simulation/clock.ts';
 import { isCut } from '../../simulation/network.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { type SimulationState, slotOf } from '../../simulation/simulationState.ts';
-import type { NodeSlot } from '../../simulation/slots.ts';
+import { type SimulationState, nodeSlotById } from '../../simulation/simulationState.ts';
+import type { SimulatedNodeSlot } from '../../simulation/slots.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -155,7 +155,7 @@ function predictCrashLoss(
       diskVotedFor: disk.votedFor,
       diskLastIndex: lastIndex(disk.log),
       recovers: rules.recover === paperRules.recover,
-      unsent: slotOf(simulation.checkpoint(), id).writes.reduce((sum, { gated }) => sum + gated.length, 0),
+      unsent: nodeSlotById(simulation.checkpoint(), id).writes.reduce((sum, { gated }) => sum + gated.length, 0),
       leader,
       goesOn,
     },
@@ -255,7 +255,7 @@ function simulateRepeatedElections(state: SimulationState, candidate: NodeId, at
 
 /** Holds one trial election, in which `candidate`'s election timer fires at virtual time `at`. Mutates the nodes in `state`. */
 function simulateElection({ slots, network }: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): DryRunElection {
-  const slotOf = (id: NodeId): NodeSlot | undefined => slots.find((slot) => slot.id === id);
+  const slotOf = (id: NodeId): SimulatedNodeSlot | undefined => slots.find((slot) => slot.id === id);
   const asked = new Set<NodeId>();
   const unreached = new Set<NodeId>();
   const answers = new Map<NodeId, boolean>();
@@ -299,7 +299,7 @@ type ElectionInput = { readonly kind: 'campaign' } | { readonly kind: 'message';
  * Feeds one input to a node, completes its disk writes immediately, and returns all the messages that it sends. A node that
  * throws is marked as down.
  */
-function stepNodeInstantly(slot: NodeSlot | undefined, input: ElectionInput, at: VirtualMs, rules: Rules): Message[] {
+function stepNodeInstantly(slot: SimulatedNodeSlot | undefined, input: ElectionInput, at: VirtualMs, rules: Rules): Message[] {
   if (slot?.status !== 'up' || slot.node === null) return [];
   const { node, clock } = slot;
   const now = toLocalTime(clock, at);

@@ -11,7 +11,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import { toLocalTime } from '../../../simulation/clock.ts';
 import { isCut } from '../../../simulation/network.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
-import type { NodeSlot } from '../../../simulation/slots.ts';
+import type { SimulatedNodeSlot } from '../../../simulation/slots.ts';
 
 /** Enough heartbeat rounds to resend everything that a follower lacks, including a snapshot in small chunks. */
 const MAX_ROUNDS = 400;
@@ -27,7 +27,7 @@ type InputWithoutTime = NodeInput extends infer Input ? (Input extends NodeInput
 export function canCommit(simulation: Simulation, leader: NodeId): boolean {
   const { slots, network, setup } = simulation.checkpoint();
   const rules = rulesWithBugs(setup.cluster.bugs);
-  const slotOf = (id: NodeId): NodeSlot | undefined => slots.find((slot) => slot.id === id);
+  const slotOf = (id: NodeId): SimulatedNodeSlot | undefined => slots.find((slot) => slot.id === id);
   const memory = slotOf(leader)?.node ?? null;
   if (memory === null || slotOf(leader)?.status !== 'up') return false;
   const led = memory.currentTerm;

@@ -9,7 +9,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { Rules } from '../../../raft/rules.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
-import type { NodeSlot } from '../../../simulation/slots.ts';
+import type { SimulatedNodeSlot } from '../../../simulation/slots.ts';
 import type { SimulationState } from '../../../simulation/simulationState.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
@@ -153,8 +153,8 @@ export class ManualFork {
     }
   }
 
-  get #slots(): readonly NodeSlot[] {
-    return this.simulation.observed as readonly NodeSlot[];
+  get #slots(): readonly SimulatedNodeSlot[] {
+    return this.simulation.observed as readonly SimulatedNodeSlot[];
   }
 }
 
