@@ -1,6 +1,6 @@
 import { expect, test, type Page } from './support/test.ts';
 import type { WorkerTestHarness } from '../src/testing/browser/harness.ts';
-import type { CommandScript } from '../src/testing/browser/traces.ts';
+import type { TimedCommandScript } from '../src/testing/browser/traces.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../src/trace/run.ts';
 import { serveHarness } from '../tools/harness.mjs';
 
@@ -19,7 +19,7 @@ async function harness(page: Page): Promise<void> {
 
 type WithHarness = { harness: WorkerTestHarness };
 
-const quiet: CommandScript = {
+const quiet: TimedCommandScript = {
   setup: { seed: 11, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk },
   steps: [
     { at: 600, command: 'set' },
@@ -31,7 +31,7 @@ const quiet: CommandScript = {
   until: 4000,
 };
 
-const rough: CommandScript = {
+const rough: TimedCommandScript = {
   setup: {
     seed: 5,
     cluster: freshCluster(5, { maxEntriesPerAppend: 2, maxInflightAppends: 3 }),

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseSources, findTypeCycles, findArchitectureViolations } from '../src/testing/architecture.ts';
+import { parseProjectSourceFiles, findTypeCycles, findArchitectureViolations } from '../src/testing/architecture.ts';
 import { root } from './bootstrap.mjs';
 
 const paths = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
@@ -13,7 +13,7 @@ const paths = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8'
 /** The number of type import cycles that is tolerated. Never raise it. */
 const maxTypeCycles = 0;
 
-const files = parseSources(new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')])));
+const files = parseProjectSourceFiles(new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')])));
 const found = findArchitectureViolations(files);
 const cycles = findTypeCycles(files);
 for (const { path, line, rule, message } of found) {

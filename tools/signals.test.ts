@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { requireProgram } from '../src/testing/installed.ts';
-import { fullOnly } from '../src/testing/sweep.ts';
+import { requireInstalledProgram } from '../src/testing/installed.ts';
+import { onlyInFullTier } from '../src/testing/sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'signals-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -36,9 +36,9 @@ async function endOf(child: ChildProcessWithoutNullStreams, stop: () => void): P
 
 const namespace = [...(process.getuid?.() === 0 ? [] : ['--map-root-user']), '--pid', '--kill-child'];
 
-fullOnly(describe.runIf(process.platform === 'linux'))('as process 1', () => {
+onlyInFullTier(describe.runIf(process.platform === 'linux'))('as process 1', () => {
   beforeAll(() => {
-    requireProgram('unshare');
+    requireInstalledProgram('unshare');
     const { status, stderr } = spawnSync('unshare', [...namespace, 'true'], { encoding: 'utf8' });
     expect(status, `These tests need the right to create a PID namespace. ${stderr}`).toBe(0);
   });

@@ -13,7 +13,7 @@ import {
   isSameAnswer,
 } from '../../src/session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../src/session/lessons/lessonRun.ts';
-import { CONCLUSION_PATTERN } from '../../src/testing/conclusions.ts';
+import { ANSWER_SPOILER_PATTERN } from '../../src/testing/conclusions.ts';
 import type { Visitor } from './visitor.ts';
 
 /** How a test operates controls: by keyboard, mouse or touch. */
@@ -98,7 +98,7 @@ async function visibleConclusions(page: Page, title: string): Promise<string[]> 
     }
     return found;
   });
-  return texts.filter((text) => text !== title && CONCLUSION_PATTERN.test(text));
+  return texts.filter((text) => text !== title && ANSWER_SPOILER_PATTERN.test(text));
 }
 
 /** Presses the primary button for as long as it says *Read on*, which scrolls the panel's text to its end. */

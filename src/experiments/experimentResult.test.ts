@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
-import { fullOnly, sampleOf, sweep } from '../testing/sweep.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../testing/sweep.ts';
 import { summarizeTrials } from './experimentResult.ts';
 import { type ExperimentTrial, trialBatches, runTrials, planExperiment } from './trials.ts';
 import { builtInExperiment } from './builtInExperiments.ts';
@@ -63,11 +63,11 @@ describe('the figures of a column', () => {
   });
 
   it('are the same however the work was shared', () => {
-    const small = planExperiment({ ...question('election-timeout'), times: sweep(4, 7) });
+    const small = planExperiment({ ...question('election-timeout'), times: chooseByTestTier(4, 7) });
     const shared = trialBatches(small, 3)
       .reverse()
       .flatMap((batch) => [...runTrials(structuredClone(small), batch)]);
-    expect(shared).toHaveLength(14 * sweep(4, 7));
+    expect(shared).toHaveLength(14 * chooseByTestTier(4, 7));
     expect(summarizeTrials(small, shared)).toEqual(summarizeTrials(small, [...runTrials(small)]));
   });
 });
@@ -75,10 +75,10 @@ describe('the figures of a column', () => {
 describe('the six questions', () => {
   it('never advise a timeout that the cluster’s stalls would trip', () => {
     const values = { roundTripMs: 2, writeMs: [1, 10], stallMs: 580 } as const;
-    const { advised, advice } = ask('election-timeout', values, sweep(5, 40));
+    const { advised, advice } = ask('election-timeout', values, chooseByTestTier(5, 40));
     expect([advised?.settings.timeoutMs, advice]).toMatchObject([800, { shorter: 'stalls' }]);
     // 600 ms is longer than the stall, but not than a heartbeat interval and the stall.
-    const times = sweep(30, 100);
+    const times = chooseByTestTier(30, 100);
     const stalled = ask('elections-a-day', values, times, [600, 800]);
     expect([stalled.at(600).causes.replaced, stalled.at(800).causes]).toEqual([expect.any(Number), { waitedOut: times }]);
   });
@@ -97,13 +97,13 @@ describe('the six questions', () => {
   });
 
   it('let a minority be slow, but not the leader', () => {
-    for (const slowBy of sampleOf(['disk', 'pauses', 'busy'] as const, 1))
-      expect(ask('slow-nodes', { nodes: 5, roundTripMs: 2, slowBy }, sweep(10, 60)).advised?.settings.slowNodes).toBe(2);
-    expect(ask('slow-nodes', { slowFirst: 'leader' }, sweep(5, 20)).advised?.settings.slowNodes).toBe(0);
+    for (const slowBy of sampleForTestTier(['disk', 'pauses', 'busy'] as const, 1))
+      expect(ask('slow-nodes', { nodes: 5, roundTripMs: 2, slowBy }, chooseByTestTier(10, 60)).advised?.settings.slowNodes).toBe(2);
+    expect(ask('slow-nodes', { slowFirst: 'leader' }, chooseByTestTier(5, 20)).advised?.settings.slowNodes).toBe(0);
   });
 
   it('need PreVote for a node that comes back, and a hand-over for the leader', () => {
-    const times = sweep(3, 12);
+    const times = chooseByTestTier(3, 12);
     const { at, advised } = ask('rolling-restart', {}, times);
     expect(advised?.label).toBe('PreVote and hand-over');
     expect([at('hand-over').causes, at('PreVote').causes]).toEqual([{ disturbed: times }, { leaderStopped: times }]);
@@ -112,7 +112,7 @@ describe('the six questions', () => {
 
   it('commit as many commands as clients and messages allow', () => {
     const slowest = (values: PartialExperimentSettings) =>
-      ask('commands-a-second', { clients: 8, writeMs: 0, ...values }, sweep(1, 3)).columns[3]?.figure ?? null;
+      ask('commands-a-second', { clients: 8, writeMs: 0, ...values }, chooseByTestTier(1, 3)).columns[3]?.figure ?? null;
     // A round trip takes 100 ms: every client gets ten answers a second, or every message carries one entry.
     expect(off(slowest({ appendsInFlight: 100 }), 80)).toBeLessThan(0.05);
     expect(off(slowest({ appendsInFlight: 2, entriesPerAppend: 1 }), 20)).toBeLessThan(0.05);
@@ -145,7 +145,7 @@ describe('the six questions', () => {
 });
 
 describe('the paper’s Figure 16', () => {
-  fullOnly(it)('has its median at 150–155 ms and its worst case at 150–200 ms', () => {
+  onlyInFullTier(it)('has its median at 150–155 ms and its worst case at 150–200 ms', () => {
     const { at } = ask('paper-randomness', {}, 1000, ['150–155 ms', '150–200 ms']);
     expect(off(at('150–155 ms').half, 287)).toBeLessThan(0.05);
     expect(off(at('150–200 ms').longest, 513)).toBeLessThan(0.15);
@@ -155,14 +155,14 @@ describe('the paper’s Figure 16', () => {
     expect(ask('paper-randomness', {}, 5, ['150–150 ms']).columns[0]?.never).toBe(5);
   });
 
-  fullOnly(it)('has its mean and its worst case at 12–24 ms', () => {
+  onlyInFullTier(it)('has its mean and its worst case at 12–24 ms', () => {
     const { mean, longest } = ask('paper-timeouts', {}, 1000, ['12–24 ms']).at('12–24 ms');
     expect(off(mean, 35)).toBeLessThan(0.1);
     expect(off(longest, 152)).toBeLessThan(0.15);
   });
 });
 
-fullOnly(it)('the dissertation’s elections across a continent take as long as it says', () => {
+onlyInFullTier(it)('the dissertation’s elections across a continent take as long as it says', () => {
   const { at } = ask('wide-area', {}, 10_000, ['one down', 'two down']);
   expect(off(at('one down').mean, 475)).toBeLessThan(0.02);
   expect(off(at('two down').mean, 650)).toBeLessThan(0.05);
@@ -171,7 +171,7 @@ fullOnly(it)('the dissertation’s elections across a continent take as long as 
 });
 
 describe('incidents in which a timeout was changed', () => {
-  fullOnly(it)('hashicorp/raft 393: writes of 50 to 80 ms, and 500 ms in place of 50', () => {
+  onlyInFullTier(it)('hashicorp/raft 393: writes of 50 to 80 ms, and 500 ms in place of 50', () => {
     const { at, advised } = ask(
       'election-timeout',
       { roundTripMs: 0.1, writeMs: [50, 80], stallMs: 80 },
@@ -184,12 +184,12 @@ describe('incidents in which a timeout was changed', () => {
 
   it('gravitational/planet 730: writes that stall for up to 4 s, and 4,000 ms in place of 1,000', () => {
     const values = { roundTripMs: 1, writeMs: [1, 10] } as const;
-    expect(ask('election-timeout', { ...values, stallMs: 4000 }, sweep(5, 40)).advised?.settings.timeoutMs).toBe(5000);
+    expect(ask('election-timeout', { ...values, stallMs: 4000 }, chooseByTestTier(5, 40)).advised?.settings.timeoutMs).toBe(5000);
     const { at } = ask('elections-a-day', { ...values, stallMs: [1000, 4000] }, 60, [1000, 4000]);
     expect(at(4000).figure).toBeLessThan((at(1000).figure ?? 0) / 10);
   });
 
-  fullOnly(it)('cockroachdb/cockroach 91947: round trips of 400 to 600 ms, and 2 s in place of 3', () => {
+  onlyInFullTier(it)('cockroachdb/cockroach 91947: round trips of 400 to 600 ms, and 2 s in place of 3', () => {
     const { at, advice } = ask(
       'election-timeout',
       { roundTripMs: [400, 600], writeMs: [1, 10], stallMs: 0 },

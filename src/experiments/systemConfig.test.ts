@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
 import { createPrng, nextIntBelow, nextFloat } from '../base/prng.ts';
-import { sweep } from '../testing/sweep.ts';
+import { chooseByTestTier } from '../testing/sweep.ts';
 import { advisedTimeoutColumn, summarizeTrials } from './experimentResult.ts';
 import { type ExperimentTrial, type ExperimentPlan, runTrials, planExperiment } from './trials.ts';
 import { builtInExperiment } from './builtInExperiments.ts';
@@ -69,7 +69,7 @@ const RULES: Record<ModelledRaftSystem, SystemRules> = {
 };
 
 describe('whatever the runs show', () => {
-  const CASES = sweep(60, 400);
+  const CASES = chooseByTestTier(60, 400);
   /** Random inputs, with made-up dots that favour a random column, and often the shortest timeout. */
   function* cases(system: ModelledRaftSystem | null) {
     for (let seed = 1; seed <= CASES; seed += 1) {

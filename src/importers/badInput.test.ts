@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../base/resumable.ts';
 import { createPrng, nextIntBelow, type Prng } from '../base/prng.ts';
-import { sampleOf, sweep } from '../testing/sweep.ts';
+import { sampleForTestTier, chooseByTestTier } from '../testing/sweep.ts';
 import { importLogs } from './read.ts';
 import { detectFormat } from './sniff.ts';
 import {
@@ -75,7 +75,7 @@ describe('a text', () => {
   });
 });
 
-const RUNS = sweep(100, 2000);
+const RUNS = chooseByTestTier(100, 2000);
 const names = ['etcd-text/n1.log', 'etcd-zap/n2.log', 'etcdTla.ndjson', 'hashicorp/server2.log', 'lab.log', 'jepsen.log'];
 const insane = [
   '99999999999999999999',
@@ -177,7 +177,7 @@ it('gives the same answer with lines added that say nothing', () => {
 
 // A pattern that goes back over what it has read would take hours here.
 it.each(
-  sampleOf(
+  sampleForTestTier(
     [
       ['a', 'raft2026/11/27 17:44:19 INFO: a1 [', '] became follower'],
       ['[', 'I181218 18:38:55.202325 123 raft/raft.go:785 ', ''],

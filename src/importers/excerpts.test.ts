@@ -1,7 +1,7 @@
 // Tests realistic log excerpts (cut, filtered or pasted together). An excerpt from a correct cluster must pass every check, and a
 // similar one from a broken cluster must fail.
 import { describe, expect, it } from 'vitest';
-import { sweep } from '../testing/sweep.ts';
+import { chooseByTestTier } from '../testing/sweep.ts';
 import {
   nodeStatesAfter,
   leadersAndViolations,
@@ -78,7 +78,7 @@ describe('an excerpt', () => {
   it.each(['etcd-text/n', 'etcd-zap/n', 'hashicorp/server'])('of %s breaks no rule, however it is cut, doubled or joined', (name) => {
     const files = [1, 2, 3].map((n) => decode(sampleBytes(`${name}${n}.log`), 'utf-8').split(/(?<=\n)/));
     const wrong = (texts: readonly string[]): string[] => answer(...texts).filter((said) => !said.includes(' leads '));
-    for (let step = 2; step < sweep(3, 12); step += 1) {
+    for (let step = 2; step < chooseByTestTier(3, 12); step += 1) {
       const thinned = files.map((lines) => lines.filter((_, i) => i % step !== 0).join(''));
       const ends = files.map((lines, n) => lines.slice(step * (n + 3)).join(''));
       for (const texts of [thinned, ends, [...ends, ...thinned], [ends.join('')], ends.map((text) => text + text)])

@@ -1,7 +1,7 @@
 // Checks the state-space reductions (clusterSpace.ts, symmetry.ts and `isObsolete`) against searches without them, using bounds
 // small enough for those searches to finish.
 import { describe, expect, it } from 'vitest';
-import { sampleOf } from '../testing/sweep.ts';
+import { sampleForTestTier } from '../testing/sweep.ts';
 import { ClusterStateSpace } from './clusterSpace.ts';
 import { createRealRaftMachine } from './coreMachine.ts';
 import { exhaustivelyTestedBounds } from './exploration.ts';
@@ -49,7 +49,7 @@ const small = { ...exhaustivelyTestedBounds, terms: 1, entries: 1, crashes: 1 };
 
 describe('states that differ only in names', () => {
   it.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['the model', of(createAbstractRaftMachine(small))],
         ['the core', of(createRealRaftMachine(small))],
@@ -67,7 +67,7 @@ describe('states that differ only in names', () => {
 
 describe('answering at once and forgetting what is spent', () => {
   it.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['the model, one entry and a crash', of(createAbstractRaftMachine(small))],
         ['the core, one entry', of(createRealRaftMachine({ ...small, crashes: 0, anyAppends: false }))],

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { paperRules, type Rules } from '../raft/rules.ts';
-import { fullOnly, sampleOf } from '../testing/sweep.ts';
+import { onlyInFullTier, sampleForTestTier } from '../testing/sweep.ts';
 import { modelCheckRealRaft, exhaustivelyTestedBounds, checkRefinement } from './exploration.ts';
 import { createRealRaftMachine } from './coreMachine.ts';
 
 // The counts are exact: a search is deterministic. They change when the core does something else than before in some
 // state, or when the bounds or the reductions change; then look at why before writing the new ones.
 describe('the real core, every interleaving within the bounds, every invariant, every step a step of the model', () => {
-  fullOnly(it)('three nodes, two terms, two entries, one crash', { timeout: 300_000 }, () => {
+  onlyInFullTier(it)('three nodes, two terms, two entries, one crash', { timeout: 300_000 }, () => {
     const { counterexample, complete, states, represented, transitions, depth } = modelCheckRealRaft(exhaustivelyTestedBounds);
     expect(counterexample).toBeNull();
     expect({ complete, states, represented, transitions, depth }).toEqual({
@@ -20,7 +20,7 @@ describe('the real core, every interleaving within the bounds, every invariant, 
   });
 
   it.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['one term and one entry', { terms: 1, entries: 1 }, 368],
         ['only what its leaders send', { anyAppends: false, entries: 1 }, 5_426],
@@ -59,7 +59,7 @@ describe('a broken rule is found, with a shortest schedule', () => {
     ['earlier terms are listened to', { isStale: () => false }, 'Assertion', 5],
   ];
   // What may be forgotten is argued from the paper's rules, so without them nothing is.
-  it.each(sampleOf(broken, ([, , , actions]) => actions <= 5))('%s', { timeout: 60_000 }, (_what, rule, violates, actions) => {
+  it.each(sampleForTestTier(broken, ([, , , actions]) => actions <= 5))('%s', { timeout: 60_000 }, (_what, rule, violates, actions) => {
     const { counterexample } = modelCheckRealRaft(exhaustivelyTestedBounds, { ...paperRules, ...rule }, { reduced: false, refine: false });
     // Read it: npx vitest run src/model/core.test.ts
     console.log([counterexample?.violation, ...(counterexample?.schedule ?? [])].join('\n  '));

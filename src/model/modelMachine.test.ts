@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { fullOnly, sampleOf } from '../testing/sweep.ts';
+import { onlyInFullTier, sampleForTestTier } from '../testing/sweep.ts';
 import { modelCheckAbstractRaft } from './exploration.ts';
 import { correctModelRules, type ModelRules } from './modelMachine.ts';
 
 const bounds = { nodes: 3, terms: 2, entries: 2, crashes: 1 };
 
 describe('the abstract model, three nodes, two terms, two entries, one crash', () => {
-  fullOnly(it)('holds every invariant in every state', () => {
+  onlyInFullTier(it)('holds every invariant in every state', () => {
     const { counterexample, complete, states, represented, transitions, depth } = modelCheckAbstractRaft(bounds);
     expect(counterexample).toBeNull();
     expect({ complete, states, represented, transitions, depth }).toEqual({
@@ -24,7 +24,7 @@ describe('the abstract model, three nodes, two terms, two entries, one crash', (
     ['votes are given without comparing logs', { upToDate: () => true }, 'Leader Completeness', 12],
     ['entries of earlier terms are committed by counting', { mayCommit: () => true }, 'Commit Rule', 12],
   ];
-  it.each(sampleOf(broken, ([, , , actions]) => actions <= 4))(
+  it.each(sampleForTestTier(broken, ([, , , actions]) => actions <= 4))(
     'finds the shortest way to where it goes wrong when %s',
     (_what, rule, violates, actions) => {
       const { counterexample } = modelCheckAbstractRaft(bounds, { ...correctModelRules, ...rule });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow, nextDurationMs } from '../base/prng.ts';
-import { sweep } from '../testing/sweep.ts';
+import { chooseByTestTier } from '../testing/sweep.ts';
 import type { DiskSettings, RunCommand } from '../trace/command.ts';
 import { freshCluster } from '../trace/run.ts';
 import { jumpClockForward, floorToMicros, toLocalTime, setClockRate, createDriftFreeClock, toVirtualTime } from './clock.ts';
@@ -12,7 +12,7 @@ describe('a clock', () => {
   });
 
   it('never goes back, and wakes no deadline early by more than the rounding, whatever is done to it', () => {
-    for (let seed = 1; seed <= sweep(20, 200); seed += 1) {
+    for (let seed = 1; seed <= chooseByTestTier(20, 200); seed += 1) {
       const prng = createPrng(seed);
       const clock = createDriftFreeClock();
       let now = 0;
@@ -36,7 +36,7 @@ describe('a clock', () => {
 
 it('the last whole microsecond is never after the time it is asked for, and never a whole one before it', () => {
   const prng = createPrng(1);
-  for (let i = 0; i < sweep(1000, 20_000); i += 1) {
+  for (let i = 0; i < chooseByTestTier(1000, 20_000); i += 1) {
     const micros = nextIntBelow(prng, 2 ** (1 + nextIntBelow(prng, 24)));
     const whole = micros / 1000;
     expect(floorToMicros(whole)).toBe(whole);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sweep } from '../testing/sweep.ts';
+import { chooseByTestTier } from '../testing/sweep.ts';
 import { defaultClient } from '../trace/client.ts';
 import { IN_FLIGHT_MAX } from '../trace/inputLimits.ts';
 import { LimitReached } from './limits.ts';
@@ -51,7 +51,7 @@ describe('messages under way', () => {
         expect(Simulation.restore(driver.simulation.checkpoint()).nextEventAt()).toBe(next);
         expect(Simulation.restore(driver.simulation.checkpoint()).inFlight()).toEqual(driver.simulation.inFlight());
       }),
-      { seed: 1, numRuns: sweep(40, 150) },
+      { seed: 1, numRuns: chooseByTestTier(40, 150) },
     );
   });
 

@@ -2,9 +2,10 @@
 // the same rules to the real source tree.
 
 import { describe, expect, test } from 'vitest';
-import { type ArchitectureViolation, parseSources, findTypeCycles, findArchitectureViolations } from './architecture.ts';
+import { type ArchitectureViolation, parseProjectSourceFiles, findTypeCycles, findArchitectureViolations } from './architecture.ts';
 
-const violationsIn = (files: ReadonlyMap<string, string>): ArchitectureViolation[] => findArchitectureViolations(parseSources(files));
+const violationsIn = (files: ReadonlyMap<string, string>): ArchitectureViolation[] =>
+  findArchitectureViolations(parseProjectSourceFiles(files));
 
 type Planted = readonly [what: string, path: string, text: string];
 
@@ -165,7 +166,7 @@ test('files that need each other’s types are one circle, whoever else needs th
     ['src/raft/d.ts', `export type D = 1;`],
     ['src/raft/e.ts', `import type { A } from './a.ts';`],
   ]);
-  expect(findTypeCycles(parseSources(files))).toEqual([['src/raft/a.ts', 'src/raft/b.ts', 'src/raft/c.ts']]);
+  expect(findTypeCycles(parseProjectSourceFiles(files))).toEqual([['src/raft/a.ts', 'src/raft/b.ts', 'src/raft/c.ts']]);
 });
 
 test('a violation names its file and line', () => {

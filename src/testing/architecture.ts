@@ -3,7 +3,7 @@
 // violations. ARCHITECTURE.md gives the reasons.
 
 import { posix } from 'node:path';
-import { type ImportEdge, parseSourceFacts, type SourceFacts } from './imports.ts';
+import { type ImportEdge, parseImportsAndGlobals, type SourceImportsAndGlobals } from './imports.ts';
 
 /** One place where the source tree breaks an architecture rule. */
 export interface ArchitectureViolation {
@@ -116,15 +116,15 @@ const lowestRankOfPage = 7;
 /** Folders that may not use packages: third-party input is parsed only by our own code. */
 const placesWithoutPackages = ['importers'];
 
-type ParsedFile = SourceFacts & { readonly path: string };
+type ParsedFile = SourceImportsAndGlobals & { readonly path: string };
 
 /**
  * Parses source files for `findArchitectureViolations` and `findTypeCycles`.
  * @param files the text of every TypeScript file in src/, tests included, by path from the project root (such as
  * `src/raft/log.ts`)
  */
-export function parseSources(files: ReadonlyMap<string, string>): ParsedFile[] {
-  return [...files].map(([path, text]) => ({ path, ...parseSourceFacts(path, text, threadGlobals) }));
+export function parseProjectSourceFiles(files: ReadonlyMap<string, string>): ParsedFile[] {
+  return [...files].map(([path, text]) => ({ path, ...parseImportsAndGlobals(path, text, threadGlobals) }));
 }
 
 /** Returns all violations of the architecture rules: those of single files in file order, then those that span files. */

@@ -13,7 +13,7 @@ import { type NamedFile, unpackArchives } from '../session/importedLogs/archives
 import { decodeBytes } from '../session/importedLogs/decodeBytes.ts';
 import { inspectLogFile, loadLogSources } from '../session/importedLogs/sources.ts';
 import { logImporterWords } from '../i18n/en/importerWords.ts';
-import { sampleOf } from './sweep.ts';
+import { sampleForTestTier } from './sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'limits-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -56,7 +56,7 @@ async function judgeSaved(...before: string[]): Promise<{ code: number; notes: s
 }
 
 it.each(
-  sampleOf(
+  sampleForTestTier(
     [
       ['zip', zip],
       ['tar', tar],

@@ -25,8 +25,8 @@ import type { NodeStepEffects } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
 import type { RaftNode } from '../raft/state.ts';
 import { SimulationDriver, testRunSetup } from '../simulation/driver.testkit.ts';
-import { brokenVariants } from './brokenVariants.ts';
-import { type FeatureScenario, featureScenarios } from './featureScenarios.ts';
+import { brokenRuleVariants } from './brokenVariants.ts';
+import { type RuleMutationScenario, ruleMutationScenarios } from './featureScenarios.ts';
 
 const replies = ({ sendAfterPersist }: NodeStepEffects): readonly Message[] => sendAfterPersist;
 
@@ -57,8 +57,8 @@ function searching(fastBacktracking: boolean, rules: Rules): unknown {
   return next;
 }
 
-const scenarios: Record<keyof Rules, FeatureScenario> = {
-  ...featureScenarios,
+const scenarios: Record<keyof Rules, RuleMutationScenario> = {
+  ...ruleMutationScenarios,
   stepsDown: (rules) => {
     const node = createTestNode({ rules });
     electLeader(node, 0, rules);
@@ -201,7 +201,7 @@ const scenarios: Record<keyof Rules, FeatureScenario> = {
 };
 
 describe('every rule, broken, is seen', () => {
-  it.each(brokenVariants.map((variant) => [variant.rule, variant.does, variant.rules] as const))('%s: %s', (rule, _does, rules) => {
+  it.each(brokenRuleVariants.map((variant) => [variant.rule, variant.does, variant.rules] as const))('%s: %s', (rule, _does, rules) => {
     const right = scenarios[rule](paperRules);
     expect(scenarios[rule](paperRules)).toEqual(right);
     expect(scenarios[rule](rules)).not.toEqual(right);
@@ -209,7 +209,7 @@ describe('every rule, broken, is seen', () => {
 
   it('each in at least two ways', () => {
     const counts = Object.fromEntries(Object.keys(paperRules).map((rule) => [rule, 0]));
-    for (const { rule } of brokenVariants) counts[rule] = (counts[rule] ?? 0) + 1;
+    for (const { rule } of brokenRuleVariants) counts[rule] = (counts[rule] ?? 0) + 1;
     expect(Object.entries(counts).filter(([, count]) => count < 2)).toEqual([]);
   });
 });

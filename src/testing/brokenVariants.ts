@@ -2,14 +2,14 @@
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { DurableState } from '../raft/state.ts';
 
-export interface BrokenVariant {
+export interface BrokenRuleVariant {
   readonly rule: keyof Rules;
   /** A description of the wrong behaviour, which also identifies the variant within its rule. */
   readonly does: string;
   readonly rules: Rules;
 }
 
-function broken<R extends keyof Rules>(rule: R, does: string, wrong: Rules[R]): BrokenVariant {
+function broken<R extends keyof Rules>(rule: R, does: string, wrong: Rules[R]): BrokenRuleVariant {
   return { rule, does, rules: { ...paperRules, [rule]: wrong } };
 }
 
@@ -20,7 +20,7 @@ const emptyDisk: DurableState = {
   snapshot: null,
 };
 
-export const brokenVariants: readonly BrokenVariant[] = [
+export const brokenRuleVariants: readonly BrokenRuleVariant[] = [
   broken('stepsDown', 'never takes over a higher term', () => false),
   broken('stepsDown', 'steps down at an equal term, too', (messageTerm, currentTerm) => messageTerm >= currentTerm),
   broken('isStale', 'takes messages of earlier terms as current', () => false),
@@ -144,8 +144,8 @@ export const brokenVariants: readonly BrokenVariant[] = [
  * Returns the rules in which `rule` is replaced by the variant with the description `does`.
  * @throws if there is no such variant
  */
-export function brokenRulesFor(rule: keyof Rules, does: string): Rules {
-  const found = brokenVariants.find((variant) => variant.rule === rule && variant.does === does);
+export function rulesWithBrokenVariant(rule: keyof Rules, does: string): Rules {
+  const found = brokenRuleVariants.find((variant) => variant.rule === rule && variant.does === does);
   if (found === undefined) throw new Error(`no broken ${rule} that ${does}`);
   return found.rules;
 }

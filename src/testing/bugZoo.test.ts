@@ -13,7 +13,7 @@ import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
-import { sampleOf } from './sweep.ts';
+import { sampleForTestTier } from './sweep.ts';
 
 /** A run in which nobody leads for so many of the longest election timeouts, though a majority could, isn't live. */
 const LIVENESS_TIMEOUTS = 10;
@@ -118,7 +118,7 @@ describe('a leader doesn’t repeat one message for ever', () => {
       'with %j, whatever the bug',
       (options) => {
         const most = 1.5 * eventsOf(steps, options, []);
-        const spinning = sampleOf(bugZoo, 3)
+        const spinning = sampleForTestTier(bugZoo, 3)
           .filter(({ name }) => eventsOf(steps, options, [name]) > most)
           .map(({ name }) => name);
         expect(spinning).toEqual([]);

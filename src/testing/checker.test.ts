@@ -9,7 +9,7 @@ import { paperRules, type Rules } from '../raft/rules.ts';
 import type { Violation } from '../trace/verdict.ts';
 import { type BasicRunOptions, startBasicRun } from './basicRun.ts';
 import { nodesWithLogs, entriesWithTerms } from './preparedLogs.ts';
-import { sampleOf, sweep } from './sweep.ts';
+import { sampleForTestTier, chooseByTestTier } from './sweep.ts';
 
 /** Runs `seed` for about `events` events, and returns the violations that each of the two checkers found. */
 function runWithBothCheckers(seed: number, events: number, options: BasicRunOptions = {}) {
@@ -24,7 +24,7 @@ const CLEAN = { quick: [], thorough: [], failure: null };
 const namesOf = (violations: readonly Violation[]): string[] => [...new Set(violations.map(({ property }) => property))].sort();
 
 describe('the paper’s rules', () => {
-  it.each(Array.from({ length: sweep(4, 60) }, (_, i) => i + 1))('break nothing in random run %i', (seed) => {
+  it.each(Array.from({ length: chooseByTestTier(4, 60) }, (_, i) => i + 1))('break nothing in random run %i', (seed) => {
     expect(runWithBothCheckers(seed, 1200)).toEqual(CLEAN);
   });
 });
@@ -53,7 +53,7 @@ describe('the paper’s rules, from the paper’s figures', () => {
     ['Figure 8 (c)', figure8c],
   ] as const;
   it.each(starts)('break nothing from %s on', (_, nodes) => {
-    for (let seed = 1; seed <= sweep(1, 10); seed += 1) {
+    for (let seed = 1; seed <= chooseByTestTier(1, 10); seed += 1) {
       expect(runWithBothCheckers(seed, 800, { nodes }), `seed ${seed}`).toEqual(CLEAN);
     }
   });
@@ -127,7 +127,7 @@ function firstOf(violations: readonly Violation[]) {
 }
 
 describe('a mistake in one rule', () => {
-  it.each(sampleOf(mistakes, ({ rules }) => [forgetsItsVote, cutsAlways, passesVotesOver].includes(rules)))(
+  it.each(sampleForTestTier(mistakes, ({ rules }) => [forgetsItsVote, cutsAlways, passesVotesOver].includes(rules)))(
     '$name breaks $breaks',
     (mistake) => {
       const seed = seedThatShows(mistake);

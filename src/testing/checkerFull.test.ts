@@ -7,10 +7,10 @@ import { describe, expect, it } from 'vitest';
 import { runMixedFaults } from '../fuzzer/fuzzRun.ts';
 import type { Checker } from '../checking/checker.ts';
 import { attachChecker } from '../hosts/inline/harness.ts';
-import { sweep } from './sweep.ts';
+import { chooseByTestTier } from './sweep.ts';
 
-const SEEDS_PER_TEST = sweep(6, 20);
-const TESTS = sweep(1, 6);
+const SEEDS_PER_TEST = chooseByTestTier(6, 20);
+const TESTS = chooseByTestTier(1, 6);
 
 describe('the paper’s rules with everything on', () => {
   const batches = Array.from({ length: TESTS }, (_, i) => 5001 + i * SEEDS_PER_TEST);

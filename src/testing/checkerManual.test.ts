@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { Rules } from '../raft/rules.ts';
 import { freshCluster } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
-import { ManualCluster } from './manualCluster.ts';
+import { ManualDeliveryCluster } from './manualCluster.ts';
 import { nodesWithLogs, entriesWithTerms } from './preparedLogs.ts';
 
 const namesOf = (violations: readonly Violation[]): string[] => [...new Set(violations.map(({ property }) => property))].sort();
@@ -26,7 +26,7 @@ function figure8(rules: Partial<Rules>): string[] {
     entriesWithTerms(1),
     entriesWithTerms(1, 3),
   ]);
-  const world = new ManualCluster({ ...fresh, nodes }, rules);
+  const world = new ManualDeliveryCluster({ ...fresh, nodes }, rules);
   world.do('campaign', 'S1').deliverAmong('S1', 'S2', 'S3').do('heartbeat', 'S1').deliverAmong('S1', 'S2', 'S3');
   expect(world.simulation.observed[2]?.disk.log.entries).toHaveLength(2);
   world.do('crash', 'S1').do('campaign', 'S5', 'S5').deliverAmong('S2', 'S3', 'S4', 'S5');
@@ -38,14 +38,14 @@ function figure8(rules: Partial<Rules>): string[] {
 
 /** S2 votes for S1, crashes, and is asked by S3 in the same term. */
 function votesAfterCrash(rules: Partial<Rules>): string[] {
-  const world = new ManualCluster(freshCluster(3, { noOpOnElection: false }), rules);
+  const world = new ManualDeliveryCluster(freshCluster(3, { noOpOnElection: false }), rules);
   world.do('campaign', 'S1', 'S3').deliverAmong('S1', 'S2').do('crash', 'S2').do('restart', 'S2');
   return namesOf(world.deliverAmong('S2', 'S3').checker.violations);
 }
 
 /** S1, S2 and S4 campaign in term 1; S1 wins and S2 steps down within the term. What that one event breaks. */
 function stepsDownWithinTerm(rules: Partial<Rules>): string[] {
-  const world = new ManualCluster(freshCluster(5, { noOpOnElection: false }), rules);
+  const world = new ManualDeliveryCluster(freshCluster(5, { noOpOnElection: false }), rules);
   world.do('campaign', 'S1', 'S2', 'S4').deliver('RequestVote', 'S1', 'S3').deliver('RequestVote', 'S1', 'S5');
   world.deliver('RequestVoteReply', 'S3', 'S1').deliver('RequestVoteReply', 'S5', 'S1');
   expect(world.checker.violations).toEqual([]);
@@ -56,7 +56,7 @@ function stepsDownWithinTerm(rules: Partial<Rules>): string[] {
 
 /** S2's vote for S1 in term 1 is under way while S3 is elected in term 2, for which S1 campaigns too. */
 function staleVote(rules: Partial<Rules>): string[] {
-  const world = new ManualCluster(freshCluster(3), rules);
+  const world = new ManualDeliveryCluster(freshCluster(3), rules);
   world.do('campaign', 'S1').deliver('RequestVote', 'S1', 'S2').do('campaign', 'S1', 'S3', 'S3');
   world.deliverAmong('S2', 'S3').deliver('RequestVoteReply', 'S2', 'S1');
   return namesOf(world.checker.violations);

@@ -10,7 +10,7 @@ import { defaultClient, type ClientSettings, type ClientStep } from '../trace/cl
 import type { TraceEvent } from '../trace/event.ts';
 import { type ClusterSetup, defaultDisk, defaultNetwork, freshCluster, freshNode } from '../trace/run.ts';
 import { Simulation } from '../simulation/simulation.ts';
-import { sweep } from './sweep.ts';
+import { chooseByTestTier } from './sweep.ts';
 
 class Bench extends SimulationHarness {
   readonly events: TraceEvent[] = [];
@@ -223,7 +223,7 @@ describe('a leader that can commit', () => {
   /** Time in which a client asks every node twice and waits in vain for each. */
   const boundMs = (nodes: number) => 2 * nodes * (defaultClient.timeoutMs + defaultClient.thinkMs[1]);
 
-  it.each(Array.from({ length: sweep(10, 200) }, (_, seed) => seed))(
+  it.each(Array.from({ length: chooseByTestTier(10, 200) }, (_, seed) => seed))(
     'serves every client within a bounded time, whoever names whom (seed %i)',
     (seed) => {
       const { bench, lost } = withLosses(seed);

@@ -2,7 +2,7 @@
  * Matches the phrases with which the page states a conclusion: what a majority can do, what will happen, or what was violated.
  * While a lesson asks a question, no text may match, because it could give away the answer.
  */
-export const CONCLUSION_PATTERN = new RegExp(
+export const ANSWER_SPOILER_PATTERN = new RegExp(
   [
     'majority =',
     'are a majority',

@@ -18,11 +18,11 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { freshCluster, defaultNetwork, type Run, type RunSetup } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
-import { firstDataDifference } from './dataDifference.ts';
+import { findFirstDeepDifference } from './dataDifference.ts';
 import { replayRun, traceHashOfRun } from './replayRun.ts';
-import { sweep } from './sweep.ts';
+import { chooseByTestTier } from './sweep.ts';
 
-const SEEDS = Array.from({ length: sweep(2, 12) }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: chooseByTestTier(2, 12) }, (_, i) => i + 1);
 
 interface Recorded {
   readonly run: Run;
@@ -70,7 +70,7 @@ describe('a run', () => {
       expect(traceHashOfRun(parsed, events)).toBe(trace);
       const again = replayRun(run, events, () => undefined);
       // The setup of a replayed run is the run itself; all else is the same.
-      expect(firstDataDifference({ ...again.checkpoint(), setup: null }, { ...end, setup: null })).toBeNull();
+      expect(findFirstDeepDifference({ ...again.checkpoint(), setup: null }, { ...end, setup: null })).toBeNull();
     }
   });
 

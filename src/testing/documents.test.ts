@@ -4,9 +4,9 @@
 import { describe, expect, it } from 'vitest';
 import { generateMutatedScenario } from '../cli/formatFuzz/mutate.ts';
 import { tryFuzzedScenario, type ScenarioFuzzOutcome } from '../cli/formatFuzz/tryDocument.ts';
-import { sweep } from './sweep.ts';
+import { chooseByTestTier } from './sweep.ts';
 
-const READ = sweep(300, 9000);
+const READ = chooseByTestTier(300, 9000);
 const RUN_EVERY = 6;
 const EVENTS = 5000;
 

@@ -37,7 +37,9 @@ export async function createPageWithDriver(): Promise<{ readonly page: PageContr
 }
 
 /** Runs the `scenario` command on a document, with user code allowed, and returns its exit status and output. */
-export async function runScenarioCommand(document: ScenarioDocument | string): Promise<{ status: number; stdout: string; stderr: string }> {
+export async function runScenarioCliCommand(
+  document: ScenarioDocument | string,
+): Promise<{ status: number; stdout: string; stderr: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'driven-'));
   const file = join(folder, 'scenario.json');
   writeFileSync(file, typeof document === 'string' ? document : JSON.stringify(document));
@@ -57,25 +59,28 @@ export function rejectionMessageOf(call: Promise<unknown>): Promise<string | nul
   );
 }
 
-export const ELECTION_STEPS: readonly StepDocument[] = [{ campaign: 'S1' }, { settle: true }];
+export const ELECT_S1_SCENARIO_STEPS: readonly StepDocument[] = [{ campaign: 'S1' }, { settle: true }];
 
 /** Returns a scenario with these steps, by default for three nodes, on a manual network. */
-export function manualScenario(steps: readonly StepDocument[], cluster: Partial<ScenarioDocument['cluster']> = {}): ScenarioDocument {
+export function manualNetworkScenario(
+  steps: readonly StepDocument[],
+  cluster: Partial<ScenarioDocument['cluster']> = {},
+): ScenarioDocument {
   return { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'], ...cluster }, network: { mode: 'manual' }, steps };
 }
 
 const ON_TIMEOUT = 'export function onElectionTimeout(node) {';
 
 /** Returns the built-in Raft source with `statement` inserted at the start of `onElectionTimeout`, on line `ELECTION_TIMEOUT_LINE`. */
-export const raftWithTimeoutCode = (statement: string): string => WHOLE_RAFT.replace(ON_TIMEOUT, `${ON_TIMEOUT} ${statement}`);
-export const ELECTION_TIMEOUT_LINE = WHOLE_RAFT.split('\n').findIndex((line) => line.includes(ON_TIMEOUT)) + 1;
+export const injectIntoTimeoutHandler = (statement: string): string => WHOLE_RAFT.replace(ON_TIMEOUT, `${ON_TIMEOUT} ${statement}`);
+export const TIMEOUT_HANDLER_SOURCE_LINE = WHOLE_RAFT.split('\n').findIndex((line) => line.includes(ON_TIMEOUT)) + 1;
 
 /**
  * Steps that leave linearizability undecided: more appends with unknown outcome than the checker can track, then a read that
  * depends on all of them.
  */
-export const UNDECIDED_STEPS: readonly StepDocument[] = [
-  ...ELECTION_STEPS,
+export const UNDECIDED_LINEARIZABILITY_STEPS: readonly StepDocument[] = [
+  ...ELECT_S1_SCENARIO_STEPS,
   ...Array.from({ length: 70 }, (_, i): StepDocument => ({ propose: { to: 'S1', append: ['x', `${i}`] } })),
   { deliver: { from: 'S1' } },
   { crash: 'S1' },

@@ -3,8 +3,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { StepActionName, ScenarioDocument, StepDocument } from '../trace/scenario.ts';
-import { createPageWithDriver, ELECTION_STEPS, manualScenario, runScenarioCommand } from './driverFixtures.ts';
-import { sweep } from './sweep.ts';
+import { createPageWithDriver, ELECT_S1_SCENARIO_STEPS, manualNetworkScenario, runScenarioCliCommand } from './driverFixtures.ts';
+import { chooseByTestTier } from './sweep.ts';
 
 let driver: PlaygroundDriver;
 beforeEach(async () => {
@@ -12,7 +12,7 @@ beforeEach(async () => {
 });
 
 const WRITE = { propose: { to: 'S1', set: ['x', '1'] } } as const;
-const manual = (...steps: StepDocument[]): ScenarioDocument => manualScenario([...ELECTION_STEPS, ...steps]);
+const manual = (...steps: StepDocument[]): ScenarioDocument => manualNetworkScenario([...ELECT_S1_SCENARIO_STEPS, ...steps]);
 /** With disks that take time, which `settle` has to wait for. */
 const timed = (...steps: StepDocument[]): ScenarioDocument => ({
   ...manual(...steps, { run: 120 }),
@@ -42,7 +42,7 @@ const examples: Readonly<Record<StepActionName, ScenarioDocument>> = {
   stopClient: timed({ startClient: { client: 'c1' } }, { stopClient: 'c1' }),
   deliver: manual(WRITE, { deliver: { to: 'S2' } }),
   drop: manual(WRITE, { drop: { newest: true, count: 1 } }),
-  duplicate: manual(WRITE, ...Array.from({ length: sweep(3, 10) }, () => ({ duplicate: {} })), { drop: {} }),
+  duplicate: manual(WRITE, ...Array.from({ length: chooseByTestTier(3, 10) }, () => ({ duplicate: {} })), { drop: {} }),
   hold: timed(WRITE, { hold: {} }),
   delay: timed(WRITE, { delay: { byMs: 30 } }),
   settle: timed(WRITE, { settle: true }),
@@ -56,7 +56,9 @@ const examples: Readonly<Record<StepActionName, ScenarioDocument>> = {
   link: timed({ link: { from: 'S1', to: 'S2', latencyMs: [1, 2] } }),
   disk: timed({ disk: { fsyncMs: [5, 9] } }, WRITE),
   slow: timed({ slow: { node: 'S2', busy: 0.5 } }),
-  code: manualScenario([...ELECTION_STEPS, { code: { text: `${WHOLE_RAFT}// new` } }, WRITE], { code: { text: WHOLE_RAFT } }),
+  code: manualNetworkScenario([...ELECT_S1_SCENARIO_STEPS, { code: { text: `${WHOLE_RAFT}// new` } }, WRITE], {
+    code: { text: WHOLE_RAFT },
+  }),
   clockRate: timed({ clockRate: { node: 'S2', rate: 2 } }),
   expect: manual(
     { propose: { ...WRITE.propose, client: 'Ann', seq: 1 } },
@@ -68,7 +70,7 @@ const examples: Readonly<Record<StepActionName, ScenarioDocument>> = {
 it.each(Object.entries(examples))('%s', async (action, scenario) => {
   const { steps = [], version: _version, cluster, ...rest } = scenario;
   expect(steps.some((step) => action in step)).toBe(true);
-  const { status, stdout, stderr } = await runScenarioCommand(scenario);
+  const { status, stdout, stderr } = await runScenarioCliCommand(scenario);
   expect([status, stderr]).toEqual([0, '']);
   await driver.open({ ...cluster, ...rest });
   for (const step of steps) await driver.step(step);
@@ -95,7 +97,7 @@ it('runEvents throws when there are fewer events', async () => {
 });
 
 it('settle in the middle of a scenario leaves its later steps behind', async () => {
-  await driver.open({ scenario: manualScenario([{ campaign: 'S1' }, { crash: 'S1' }]) });
+  await driver.open({ scenario: manualNetworkScenario([{ campaign: 'S1' }, { crash: 'S1' }]) });
   await driver.step({ runEvents: 1 });
   expect((await driver.step({ settle: true })).leader).toBe('S1');
 });

@@ -10,15 +10,15 @@ import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { ScenarioDocument, ScenarioState, StepDocument } from '../trace/scenario.ts';
 import {
   createPageWithDriver,
-  ELECTION_STEPS,
+  ELECT_S1_SCENARIO_STEPS,
   rejectionMessageOf,
-  manualScenario,
-  raftWithTimeoutCode,
-  runScenarioCommand,
-  ELECTION_TIMEOUT_LINE,
-  UNDECIDED_STEPS,
+  manualNetworkScenario,
+  injectIntoTimeoutHandler,
+  runScenarioCliCommand,
+  TIMEOUT_HANDLER_SOURCE_LINE,
+  UNDECIDED_LINEARIZABILITY_STEPS,
 } from './driverFixtures.ts';
-import { sampleOf } from './sweep.ts';
+import { sampleForTestTier } from './sweep.ts';
 
 let page: PageController;
 let driver: PlaygroundDriver;
@@ -29,15 +29,15 @@ beforeEach(async () => {
 const verdict = async (): Promise<string> => (await driver.checkProperties()).verdict;
 const unknownBecause = (text: string) => ({ verdict: 'unknown', reasons: [expect.stringContaining(text) as string] });
 const zooText = (bug: string): string => knownBugScenarios.find(({ id }) => id === bug)?.text ?? '';
-const FALSE_EXPECT = manualScenario([...ELECTION_STEPS, { expect: { nodes: { S1: { term: 42 } } } }, { crash: 'S3' }]);
+const FALSE_EXPECT = manualNetworkScenario([...ELECT_S1_SCENARIO_STEPS, { expect: { nodes: { S1: { term: 42 } } } }, { crash: 'S3' }]);
 
-describe.each(sampleOf(knownBugScenarios, ({ id }) => id === 'forgets-its-vote'))('the zoo’s $id', ({ text }) => {
+describe.each(sampleForTestTier(knownBugScenarios, ({ id }) => id === 'forgets-its-vote'))('the zoo’s $id', ({ text }) => {
   const document = JSON.parse(text) as ScenarioDocument;
   it.each([
     ['with its bug', document],
     ['without it', { ...document, ending: {}, cluster: { ...document.cluster, bugs: [] } }],
   ])('%s ends as the scenario command says', async (_, scenario) => {
-    const { status, stdout, stderr } = await runScenarioCommand(scenario);
+    const { status, stdout, stderr } = await runScenarioCliCommand(scenario);
     await driver.open({ scenario });
     expect(await verdict()).not.toBe('holds');
 
@@ -59,7 +59,7 @@ describe('playToEnd', () => {
   });
 
   it('throws at a step that can’t be done', async () => {
-    await driver.open({ scenario: manualScenario([{ runEvents: 5 }, ...ELECTION_STEPS]) });
+    await driver.open({ scenario: manualNetworkScenario([{ runEvents: 5 }, ...ELECT_S1_SCENARIO_STEPS]) });
     await expect(driver.playToEnd()).rejects.toThrow('step 1 of 3');
     expect(await verdict()).toBe('unknown');
   });
@@ -71,8 +71,8 @@ describe('playToEnd', () => {
   });
 
   it('checks the expectations against the code that changeCode gave', async () => {
-    await driver.open({ scenario: manualScenario([...ELECTION_STEPS, { expect: { nodes: { S1: { role: 'leader' } } } }]) });
-    await driver.changeCode(raftWithTimeoutCode('return;'));
+    await driver.open({ scenario: manualNetworkScenario([...ELECT_S1_SCENARIO_STEPS, { expect: { nodes: { S1: { role: 'leader' } } } }]) });
+    await driver.changeCode(injectIntoTimeoutHandler('return;'));
     await expect(driver.playToEnd()).rejects.toThrow('expected "leader", got "follower"');
     await driver.changeCode(WHOLE_RAFT);
     await driver.playToEnd();
@@ -82,7 +82,7 @@ describe('playToEnd', () => {
 
 describe('a run is not said to hold', () => {
   it('while steps of its scenario are unplayed', async () => {
-    await driver.open({ scenario: manualScenario(ELECTION_STEPS) });
+    await driver.open({ scenario: manualNetworkScenario(ELECT_S1_SCENARIO_STEPS) });
     expect(await driver.checkProperties()).toEqual(unknownBecause('cluster.playToEnd()'));
     await driver.until(({ leader }) => leader !== null);
     expect(await driver.checkProperties()).toEqual(unknownBecause('step 2 of 2'));
@@ -95,7 +95,7 @@ describe('a run is not said to hold', () => {
     await driver.until(({ nodes }) => nodes['S3']?.up === false);
     await driver.step({ restart: 'S3' });
     expect(await driver.checkProperties()).toEqual(unknownBecause('expected 42'));
-    await driver.open({ scenario: manualScenario([{ expect: { time: 1 } }]) });
+    await driver.open({ scenario: manualNetworkScenario([{ expect: { time: 1 } }]) });
     expect(await driver.checkProperties()).toEqual(unknownBecause('expected 1'));
   });
 
@@ -121,20 +121,20 @@ describe('a run is not said to hold', () => {
   });
 
   it('when linearizability is undecided, and the command exits with 3 unless an expect says so', async () => {
-    const scenario = manualScenario(UNDECIDED_STEPS);
+    const scenario = manualNetworkScenario(UNDECIDED_LINEARIZABILITY_STEPS);
     await driver.open({ scenario });
     await driver.playToEnd();
     expect(await driver.checkProperties()).toEqual(unknownBecause('Linearizability is undecided'));
-    expect(await runScenarioCommand(scenario)).toMatchObject({ status: 3, stderr: expect.stringContaining('undecided') as string });
-    const expected = manualScenario([...UNDECIDED_STEPS, { expect: { linearizable: null } }]);
-    expect(await runScenarioCommand(expected)).toMatchObject({ status: 0, stderr: '' });
+    expect(await runScenarioCliCommand(scenario)).toMatchObject({ status: 3, stderr: expect.stringContaining('undecided') as string });
+    const expected = manualNetworkScenario([...UNDECIDED_LINEARIZABILITY_STEPS, { expect: { linearizable: null } }]);
+    expect(await runScenarioCliCommand(expected)).toMatchObject({ status: 0, stderr: '' });
   });
 
   it('when a node’s code threw, even if it was restarted since', async () => {
-    const code = { text: raftWithTimeoutCode("throw new Error('boom');") };
+    const code = { text: injectIntoTimeoutHandler("throw new Error('boom');") };
     const steps: StepDocument[] = [{ campaign: 'S1' }, { restart: 'S1' }];
-    const said = new RegExp(`S1 stopped by itself: .*line ${ELECTION_TIMEOUT_LINE}.*boom`);
-    expect(await runScenarioCommand(manualScenario(steps, { code }))).toMatchObject({
+    const said = new RegExp(`S1 stopped by itself: .*line ${TIMEOUT_HANDLER_SOURCE_LINE}.*boom`);
+    expect(await runScenarioCliCommand(manualNetworkScenario(steps, { code }))).toMatchObject({
       status: 1,
       stderr: expect.stringMatching(said) as string,
     });
@@ -153,9 +153,13 @@ describe('a scenario does not pass in silence', () => {
 
   it('with one automatic client too many', async () => {
     const message = 'steps[1000]: expected at most 1000 automatic clients';
-    expect(await runScenarioCommand(clients(1001))).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(message) as string });
+    expect(await runScenarioCliCommand(clients(1001))).toEqual({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringContaining(message) as string,
+    });
     await expect(driver.open({ scenario: clients(1001) })).rejects.toThrow(message);
-    expect(await runScenarioCommand(clients(1000))).toMatchObject({ status: 0, stderr: '' });
+    expect(await runScenarioCliCommand(clients(1000))).toMatchObject({ status: 0, stderr: '' });
   });
 
   it.each<[StepDocument, hasCode: boolean]>([
@@ -166,14 +170,14 @@ describe('a scenario does not pass in silence', () => {
     [{ addNode: 'S4' }, true],
   ])('with a step that the nodes’ code has no feature for: %#', async (step, hasCode) => {
     const cluster = hasCode ? { code: { text: WHOLE_RAFT } } : {};
-    const scenario = manualScenario([...ELECTION_STEPS, step, { crash: 'S3' }], cluster);
-    expect(await runScenarioCommand(scenario)).toMatchObject({ status: 1, stderr: expect.stringMatching(/^step 3 of 4/) as string });
+    const scenario = manualNetworkScenario([...ELECT_S1_SCENARIO_STEPS, step, { crash: 'S3' }], cluster);
+    expect(await runScenarioCliCommand(scenario)).toMatchObject({ status: 1, stderr: expect.stringMatching(/^step 3 of 4/) as string });
     await driver.open({ scenario });
     expect(page.store.getState().notices).toContainEqual(expect.objectContaining({ tone: 'bad' }));
     await expect(driver.playToEnd()).rejects.toThrow('step 3 of 4');
     expect((await driver.now()).nodes['S3']?.up).toBe(false);
-    const expected = manualScenario([...ELECTION_STEPS, step, { expect: { refusals: [{ step: 3 }] } }], cluster);
-    expect((await runScenarioCommand(expected)).status).toBe(0);
+    const expected = manualNetworkScenario([...ELECT_S1_SCENARIO_STEPS, step, { expect: { refusals: [{ step: 3 }] } }], cluster);
+    expect((await runScenarioCliCommand(expected)).status).toBe(0);
   });
 
   it.each([
@@ -182,8 +186,13 @@ describe('a scenario does not pass in silence', () => {
     [{ nodes: { S1: { term: 1, state: {} } } }, 'nodes.S1.state'],
     [{ nodes: { S1: { term: 1, sessions: {} } }, requests: [{}] }, null],
   ])('with an expect that checks nothing: %j', async (partial, note) => {
-    const steps: StepDocument[] = [...ELECTION_STEPS, { propose: { to: 'S1', set: ['x', '1'] } }, { settle: true }, { expect: partial }];
-    const { status, stderr } = await runScenarioCommand(manualScenario(steps));
+    const steps: StepDocument[] = [
+      ...ELECT_S1_SCENARIO_STEPS,
+      { propose: { to: 'S1', set: ['x', '1'] } },
+      { settle: true },
+      { expect: partial },
+    ];
+    const { status, stderr } = await runScenarioCliCommand(manualNetworkScenario(steps));
     expect([status, stderr]).toEqual([0, note === null ? '' : expect.stringContaining(note)]);
   });
 });

@@ -2,8 +2,14 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { StepDocument } from '../trace/scenario.ts';
-import { createPageWithDriver, ELECTION_STEPS, rejectionMessageOf, raftWithTimeoutCode, ELECTION_TIMEOUT_LINE } from './driverFixtures.ts';
-import { fullOnly } from './sweep.ts';
+import {
+  createPageWithDriver,
+  ELECT_S1_SCENARIO_STEPS,
+  rejectionMessageOf,
+  injectIntoTimeoutHandler,
+  TIMEOUT_HANDLER_SOURCE_LINE,
+} from './driverFixtures.ts';
+import { onlyInFullTier } from './sweep.ts';
 
 let driver: PlaygroundDriver;
 beforeEach(async () => {
@@ -23,7 +29,7 @@ async function expectError(call: Promise<unknown>, ...parts: string[]): Promise<
 }
 
 describe('a request to a leader that is cut off', () => {
-  beforeEach(() => play(...ELECTION_STEPS, cutOff('S1')));
+  beforeEach(() => play(...ELECT_S1_SCENARIO_STEPS, cutOff('S1')));
 
   it('is pending when `within` has passed', async () => {
     expect(await driver.write('x', '1', { to: 'S1', within: 200 })).toMatchObject({ op: 'propose', to: 'S1', status: 'pending' });
@@ -39,8 +45,8 @@ describe('a request to a leader that is cut off', () => {
   });
 });
 
-fullOnly(it)('a request keeps its own answer while hundreds of others come after it', async () => {
-  await play(...ELECTION_STEPS, { pause: 'S2' });
+onlyInFullTier(it)('a request keeps its own answer while hundreds of others come after it', async () => {
+  await play(...ELECT_S1_SCENARIO_STEPS, { pause: 'S2' });
   for (const client of ['a', 'b', 'c'])
     await play({ startClient: { client, reads: 'local', does: 'mixed', thinkMs: [0, 0], latencyMs: [0.1, 0.1], timeoutMs: 1 } });
   expect(await driver.read('mine', { from: 'S2', within: 100 })).toMatchObject({ op: 'read', to: 'S2', status: 'pending' });
@@ -48,7 +54,7 @@ fullOnly(it)('a request keeps its own answer while hundreds of others come after
 });
 
 describe('agreement', () => {
-  beforeEach(() => play(...ELECTION_STEPS));
+  beforeEach(() => play(...ELECT_S1_SCENARIO_STEPS));
 
   it.each<[StepDocument, string]>([
     [cutOff('S3'), 'S3 is cut off from S1, S2'],
@@ -81,13 +87,13 @@ describe('agreement', () => {
 
 describe('leader', () => {
   it('names the line and the error when the code throws', async () => {
-    await driver.open({ nodes: 3, code: { text: raftWithTimeoutCode("throw new Error('boom');") } });
-    await expectError(driver.leader(), 'a leader', 'S3 stopped', `line ${ELECTION_TIMEOUT_LINE}`, 'boom');
+    await driver.open({ nodes: 3, code: { text: injectIntoTimeoutHandler("throw new Error('boom');") } });
+    await expectError(driver.leader(), 'a leader', 'S3 stopped', `line ${TIMEOUT_HANDLER_SOURCE_LINE}`, 'boom');
   });
 
   it.each<[StepDocument[], ...string[]]>([
     [[{ crash: 'S1' }, { crash: 'S2' }], 'none can reach a majority', 'S1, S2 are down'],
-    [[...ELECTION_STEPS, { partition: [] }], 'S1 thinks it leads term 1', 'S2 is cut off from S3'],
+    [[...ELECT_S1_SCENARIO_STEPS, { partition: [] }], 'S1 thinks it leads term 1', 'S2 is cut off from S3'],
     [[{ network: { loss: 1 } }], 'loses 100 %'],
     [[{ network: { latencyMs: [400, 400] } }], 'round trip takes up to 800 ms'],
   ])('says what stands in the way: %j', async (steps, ...parts) => {

@@ -17,8 +17,8 @@ import type { TraceEvent } from '../trace/event.ts';
 import type { MessageId } from '../trace/ids.ts';
 import type { Run } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
-import { firstDataDifference } from './dataDifference.ts';
-import { sweep } from './sweep.ts';
+import { findFirstDeepDifference } from './dataDifference.ts';
+import { chooseByTestTier } from './sweep.ts';
 
 const EVENTS = 900;
 
@@ -99,7 +99,8 @@ class Again {
     if (foretold === null || what === null) return null;
     this.#told.add(what.kind === 'command' ? what.command.type : what.envelope.message.type);
     return (
-      firstDataDifference(foretold.event, happened) ?? firstDataDifference(placeOf(foretold.copy, known), placeOf(this.#simulation, known))
+      findFirstDeepDifference(foretold.event, happened) ??
+      findFirstDeepDifference(placeOf(foretold.copy, known), placeOf(this.#simulation, known))
     );
   }
 
@@ -123,11 +124,11 @@ class Again {
     try {
       const done = this.#host.step(id, input);
       this.#simulation.complete(done, null);
-      return firstDataDifference(outcome, done) ?? firstDataDifference(after, node);
+      return findFirstDeepDifference(outcome, done) ?? findFirstDeepDifference(after, node);
     } catch (thrown) {
       const reason = thrown instanceof Error ? thrown.message : String(thrown);
       this.#simulation.fail(reason);
-      return firstDataDifference(error, reason);
+      return findFirstDeepDifference(error, reason);
     }
   }
 }
@@ -185,10 +186,13 @@ describe('what is foretold happens', () => {
     ],
   ] as const)('%s, whatever it is', (_, zoo, seeds) => {
     const told = new Told();
-    for (let seed = 1; seed <= sweep(3, seeds); seed += 1) {
+    for (let seed = 1; seed <= chooseByTestTier(3, seeds); seed += 1) {
       expect(compare(seed, zoo[seed % zoo.length] ?? [], told)).toBeNull();
     }
-    const wanted = sweep(['AppendEntries', 'timer', 'crash'], [...types, ...inputs, 'crash', 'restart', 'campaign', 'heartbeat']);
+    const wanted = chooseByTestTier(
+      ['AppendEntries', 'timer', 'crash'],
+      [...types, ...inputs, 'crash', 'restart', 'campaign', 'heartbeat'],
+    );
     const missing = wanted.filter((what) => (told.counts.get(what) ?? 0) < 3);
     expect(missing).toEqual([]);
   });

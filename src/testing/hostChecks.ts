@@ -18,19 +18,19 @@ import type { RunCommand } from '../trace/command.ts';
 import type { VirtualMs } from '../trace/ids.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { defaultNetwork, defaultRaftOptions, freshCluster, type Run } from '../trace/run.ts';
-import { firstDataDifference } from './dataDifference.ts';
+import { findFirstDeepDifference } from './dataDifference.ts';
 
 /** Creates a fresh host. The check that calls it disposes of the host. */
 export type HostFactory = () => NodeHost;
 
-export interface HostCheck {
+export interface NodeHostContractCheck {
   readonly name: string;
   /** Runs the check, and rejects with a description of the problem if it fails. */
   readonly run: (makeHost: HostFactory) => Promise<void>;
 }
 
 function assertEqual(a: unknown, b: unknown, what: string): void {
-  const difference = firstDataDifference(a, b);
+  const difference = findFirstDeepDifference(a, b);
   if (difference !== null) throw new Error(`${what}: ${difference}`);
 }
 
@@ -350,7 +350,7 @@ const checks: Record<string, (host: NodeHost, makeHost: HostFactory) => Promise<
 };
 
 /** All host checks, each of which creates and disposes of its own host. */
-export const hostChecks: readonly HostCheck[] = Object.entries(checks).map(([name, check]) => ({
+export const nodeHostContractChecks: readonly NodeHostContractCheck[] = Object.entries(checks).map(([name, check]) => ({
   name,
   run: (makeHost) => withHost(makeHost, (host) => check(host, makeHost)),
 }));
@@ -358,7 +358,7 @@ export const hostChecks: readonly HostCheck[] = Object.entries(checks).map(([nam
 /** Runs every check and returns one message per failure. */
 export async function runHostChecks(makeHost: HostFactory): Promise<string[]> {
   const failures: string[] = [];
-  for (const { name, run } of hostChecks) {
+  for (const { name, run } of nodeHostContractChecks) {
     try {
       await run(makeHost);
     } catch (error) {

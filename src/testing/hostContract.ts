@@ -1,11 +1,11 @@
 /** Wraps the checks of hostChecks.ts as a Vitest suite. In a browser, use `runHostChecks` instead. */
 import { describe, it } from 'vitest';
-import { hostChecks, type HostFactory } from './hostChecks.ts';
+import { nodeHostContractChecks, type HostFactory } from './hostChecks.ts';
 
 /** Registers one test per host check for the hosts that `makeHost` creates. */
 export function describeHostContract(name: string, makeHost: HostFactory): void {
   describe(`${name} keeps the contract of hosts`, () => {
-    it.each(hostChecks.map((check) => [check.name, check] as const))('%s', async (_name, check) => {
+    it.each(nodeHostContractChecks.map((check) => [check.name, check] as const))('%s', async (_name, check) => {
       await check.run(makeHost);
     });
   });

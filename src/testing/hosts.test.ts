@@ -5,9 +5,9 @@ import type { MessagePortHandover, NodeWorkerRequest } from '../hosts/worker/pro
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
 import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
-import { hostChecks, runHostChecks } from './hostChecks.ts';
+import { nodeHostContractChecks, runHostChecks } from './hostChecks.ts';
 import { describeHostContract } from './hostContract.ts';
-import { fullOnly } from './sweep.ts';
+import { onlyInFullTier } from './sweep.ts';
 
 /**
  * Stands in for a Web Worker with a node worker in it: the real node process,
@@ -31,7 +31,7 @@ class NodeWorkerStandIn {
 vi.stubGlobal('Worker', NodeWorkerStandIn);
 afterAll(() => vi.unstubAllGlobals());
 
-fullOnly(describeHostContract)('InlineHost', () => new InlineHost());
+onlyInFullTier(describeHostContract)('InlineHost', () => new InlineHost());
 // In threads of their own the same checks run in a browser.
 describeHostContract('WorkerHost without its threads', () => new WorkerHost());
 
@@ -45,5 +45,5 @@ it('the contract sees a host that loses a part of the memory', async () => {
   }
   const failures = await runHostChecks(() => new Forgetful());
   expect(failures.join('\n')).toMatch(/memory of S\d: votes/);
-  expect(failures.length).toBeLessThan(hostChecks.length);
+  expect(failures.length).toBeLessThan(nodeHostContractChecks.length);
 });

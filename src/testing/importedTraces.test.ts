@@ -13,9 +13,9 @@ import type { LogCheckVerdict } from '../importers/checks/checkVerdict.ts';
 import { nodeStatesAfter } from '../importers/read.testkit.ts';
 import { importLogs } from '../importers/read.ts';
 import type { ImportedTrace } from '../importers/importedTrace.ts';
-import { requireProgram } from './installed.ts';
+import { requireInstalledProgram } from './installed.ts';
 import { loadEtcdHistories } from './linearizability/etcdHistories.ts';
-import { fullOnly, sampleOf, sweep } from './sweep.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from './sweep.ts';
 import { randomTrace, scenarioTrace } from './traceCheck/traces.testkit.ts';
 
 const decoder = new TextDecoder();
@@ -39,7 +39,7 @@ interface Node {
 }
 
 describe('a full trace of ours', () => {
-  it.each(sweep([1], [1, 2, 3, 4, 5, 6, 7, 8]))('of random run %i ends with each node as it was, and breaks no rule', (seed) => {
+  it.each(chooseByTestTier([1], [1, 2, 3, 4, 5, 6, 7, 8]))('of random run %i ends with each node as it was, and breaks no rule', (seed) => {
     const text = randomTrace({ seed, events: 600 });
     const trace = read(text);
     const last = JSON.parse(text.trimEnd().split('\n').at(-1) ?? '') as { nodes: Record<string, Node> };
@@ -81,7 +81,7 @@ function jepsenText(events: ReturnType<typeof loadEtcdHistories>[number]['events
 
 it('gives every recorded etcd history its verdict', () => {
   const histories = loadEtcdHistories();
-  const verdicts = sampleOf(histories, 4).map(({ name, linearizable, events }) => [
+  const verdicts = sampleForTestTier(histories, 4).map(({ name, linearizable, events }) => [
     name,
     wrong(read(jepsenText(events))).length === 0,
     linearizable,
@@ -91,8 +91,8 @@ it('gives every recorded etcd history its verdict', () => {
 });
 
 /** Only the Python example is run, because the one in Go takes seconds to compile. */
-fullOnly(it)('reads what the documented Python prints', () => {
-  requireProgram('python3');
+onlyInFullTier(it)('reads what the documented Python prints', () => {
+  requireInstalledProgram('python3');
   const doc = readFileSync(join(library, '..', '..', 'docs', 'operate', 'log-formats.md'), 'utf8');
   const trace = read(spawnSync('python3', ['-c', /```python\n(.*?)```/s.exec(doc)?.[1] ?? ''], { encoding: 'utf8' }).stderr);
   expect(trace.files[0]?.format).toBe('raftLine');

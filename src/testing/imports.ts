@@ -13,15 +13,15 @@ export interface ImportEdge {
   readonly line: number;
 }
 
-export interface GlobalUse {
+export interface GlobalVariableUse {
   readonly word: string;
   readonly line: number;
 }
 
-export interface SourceFacts {
+export interface SourceImportsAndGlobals {
   readonly edges: readonly ImportEdge[];
   /** Uses of the requested global names. A name that the file imports or declares itself doesn't count. */
-  readonly globalUses: readonly GlobalUse[];
+  readonly globalUses: readonly GlobalVariableUse[];
   /** The lines that use `import.meta.glob`, whose targets can't be determined from the source. */
   readonly globs: readonly number[];
   /** The interfaces, type aliases and classes that the file exports. */
@@ -40,7 +40,7 @@ export interface ExportedType {
  * @param path only its extension matters: `.tsx` is parsed with JSX
  * @param words the global names whose uses are reported
  */
-export function parseSourceFacts(path: string, text: string, words: ReadonlySet<string>): SourceFacts {
+export function parseImportsAndGlobals(path: string, text: string, words: ReadonlySet<string>): SourceImportsAndGlobals {
   const kind = path.endsWith('x') ? ts.ScriptKind.TSX : ts.ScriptKind.TS;
   const file = ts.createSourceFile(
     path,
@@ -50,7 +50,7 @@ export function parseSourceFacts(path: string, text: string, words: ReadonlySet<
     kind,
   );
   const edges: ImportEdge[] = [];
-  const globalUses: GlobalUse[] = [];
+  const globalUses: GlobalVariableUse[] = [];
   const globs: number[] = [];
   const declared = new Set<string>();
 

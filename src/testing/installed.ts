@@ -11,7 +11,7 @@ const programs = {
   unshare: { args: ['--version'], debianPackage: 'util-linux' },
 };
 
-export function requireProgram(name: keyof typeof programs): void {
+export function requireInstalledProgram(name: keyof typeof programs): void {
   const { args, debianPackage } = programs[name];
   if (spawnSync(name, args).status !== 0) throw new Error(`This test needs ${name}. Install the Debian package ${debianPackage}.`);
 }

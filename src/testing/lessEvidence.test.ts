@@ -4,8 +4,14 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { decode, loadExcerpts, type NamedText, importNamedTexts, sampleBytes } from '../importers/read.testkit.ts';
 import type { LeaderLossCause } from '../importers/why/leaderReport.ts';
-import { findContradictions, findFalseClaims, type KnownFault, nonEmptySubsets, reduceLogs } from './lessEvidence.ts';
-import { sampleOf } from './sweep.ts';
+import {
+  findLeaderReportContradictions,
+  findFalseDiagnosisClaims,
+  type ActuallyInjectedFault,
+  nonEmptySubsets,
+  generateFilteredLogSubsets,
+} from './lessEvidence.ts';
+import { sampleForTestTier } from './sweep.ts';
 
 const filesOf = (folder: string): NamedText[] =>
   readdirSync(new URL(`../importers/samples/${folder}`, import.meta.url))
@@ -55,7 +61,7 @@ describe.each(recordings)('%s', (folder, expected, causes) => {
 
   it('says nothing wrong when logs are missing, filtered or cut', { timeout: 120_000 }, () => {
     const changes = changesOf(files);
-    const truth: KnownFault = {
+    const truth: ActuallyInjectedFault = {
       causes,
       leaderlessMs: changes.reduce((sum, { withoutLeaderMs }) => sum + (withoutLeaderMs?.[1] ?? 0), 0),
       isWanted: causes.includes('moved'),
@@ -63,7 +69,9 @@ describe.each(recordings)('%s', (folder, expected, causes) => {
       endsWithLeader: changes.at(-1)?.to !== null,
       keepsLeader: changes.length === 0,
     };
-    expect(sampleOf(reduceLogs(files), 6).flatMap((reduced) => findFalseClaims(reduced, truth, changes))).toEqual([]);
+    expect(
+      sampleForTestTier(generateFilteredLogSubsets(files), 6).flatMap((reduced) => findFalseDiagnosisClaims(reduced, truth, changes)),
+    ).toEqual([]);
   });
 });
 
@@ -73,11 +81,11 @@ const others = [
   ...loadExcerpts(),
 ].filter(([, files]) => files.length > 1);
 
-it.each(sampleOf(others, 4))('bounds the time without a leader from some members of %s as from all', (_, files) => {
+it.each(sampleForTestTier(others, 4))('bounds the time without a leader from some members of %s as from all', (_, files) => {
   const whole = importNamedTexts(files).why.flatMap(({ changes }) => changes);
   const found = nonEmptySubsets(files).flatMap((chosen) =>
     importNamedTexts(chosen)
-      .why.flatMap((report) => findContradictions(report, whole))
+      .why.flatMap((report) => findLeaderReportContradictions(report, whole))
       .map((claim) => `${chosen.map(([name]) => name).join(' ')}: ${claim}`),
   );
   expect(found).toEqual([]);

@@ -5,14 +5,14 @@
 import { type NamedText, importNamedTexts } from '../importers/read.testkit.ts';
 import type { LeaderChange, LeaderChangeReport, LeaderLossCause, LeaderLossStatementKind } from '../importers/why/leaderReport.ts';
 
-export interface ReducedLogs {
+export interface FilteredLogSubset {
   /** How the logs were reduced, written like a shell command. */
   readonly how: string;
   readonly files: readonly NamedText[];
 }
 
 /** The fault that was really injected into a recorded cluster. */
-export interface KnownFault {
+export interface ActuallyInjectedFault {
   /** All causes that describe it correctly. For example, a clean stop is both a leadership transfer and a process exit. */
   readonly causes: readonly LeaderLossCause[];
   /** An upper bound on the time without a leader, taken from the complete logs. */
@@ -59,10 +59,10 @@ export const nonEmptySubsets = (files: readonly NamedText[]): NamedText[][] =>
  * Returns all reduced versions of the logs: each subset of files, unfiltered and through each grep filter, and each log cut at
  * every line, both alone and with the others.
  */
-export function reduceLogs(files: readonly NamedText[]): ReducedLogs[] {
+export function generateFilteredLogSubsets(files: readonly NamedText[]): FilteredLogSubset[] {
   const filtered = nonEmptySubsets(files).flatMap((chosen) => {
     const names = chosen.map(([name]) => name).join(' ');
-    const grep = (how: string, passes: (line: string) => boolean): ReducedLogs => ({
+    const grep = (how: string, passes: (line: string) => boolean): FilteredLogSubset => ({
       how: `${how} ${names}`,
       files: chosen.map(([name, text]) => [name, linesOf(text).filter(passes).join('')]),
     });
@@ -93,9 +93,13 @@ export function reduceLogs(files: readonly NamedText[]): ReducedLogs[] {
  * Diagnoses the reduced logs and returns every claim that contradicts the known fault.
  * @param whole the leader changes that the complete logs show
  */
-export function findFalseClaims({ how, files }: ReducedLogs, truth: KnownFault, whole: readonly LeaderChange[] = []): string[] {
+export function findFalseDiagnosisClaims(
+  { how, files }: FilteredLogSubset,
+  truth: ActuallyInjectedFault,
+  whole: readonly LeaderChange[] = [],
+): string[] {
   const claims = importNamedTexts(files).why.flatMap((report) => [
-    ...findContradictions(report, whole),
+    ...findLeaderReportContradictions(report, whole),
     ...(report.twoLeaders.length > 0 ? ['two leaders'] : []),
     ...(report.isSingleServer ? ['a single server'] : []),
     ...report.changes.flatMap((change) => falseClaimsOfChange(report, change, truth)),
@@ -103,7 +107,7 @@ export function findFalseClaims({ how, files }: ReducedLogs, truth: KnownFault, 
   return claims.map((claim) => `${how}: ${claim}`);
 }
 
-function falseClaimsOfChange({ electionTimeout }: LeaderChangeReport, change: LeaderChange, truth: KnownFault): string[] {
+function falseClaimsOfChange({ electionTimeout }: LeaderChangeReport, change: LeaderChange, truth: ActuallyInjectedFault): string[] {
   const { cause, certain, isTie, rivals = [], withoutLeaderMs, leaderlessUntil, until, from } = change;
   const named = isTie === true ? [cause, ...rivals] : [cause];
   const isTrue = cause === 'unknown' || named.some((each) => truth.causes.includes(each));
@@ -129,7 +133,7 @@ const STAMP_MS = 1000;
 const HEARTBEAT_MS = 100;
 
 /** Returns the places where a report on reduced logs contradicts itself, or contradicts the leaderless times from the complete logs. */
-export function findContradictions({ changes, coverage }: LeaderChangeReport, whole: readonly LeaderChange[]): string[] {
+export function findLeaderReportContradictions({ changes, coverage }: LeaderChangeReport, whole: readonly LeaderChange[]): string[] {
   const silences = changes
     .flatMap(({ went }) => went)
     .filter(({ kind, who }) => (kind === 'silent' || kind === 'logStops') && who.some((name) => coverage.filtered.includes(name)));

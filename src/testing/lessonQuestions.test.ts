@@ -22,8 +22,8 @@ import { buildClusterStatusHeadline } from '../i18n/en/headline.ts';
 import { logMatrixWords } from '../i18n/en/logWords.ts';
 import { stageNodeWords } from '../i18n/en/stageWords.ts';
 import { plainText } from '../i18n/text.ts';
-import { CONCLUSION_PATTERN } from './conclusions.ts';
-import { sampleOf } from './sweep.ts';
+import { ANSWER_SPOILER_PATTERN } from './conclusions.ts';
+import { sampleForTestTier } from './sweep.ts';
 
 /** All that the page says of the moment on show, apart from the lesson. */
 function saidOn({ first, store }: PageController): string[] {
@@ -54,12 +54,12 @@ beforeEach(() => {
   page = createPlaygroundPage(new FakeBrowser());
 });
 
-describe.each(sampleOf(questions, 8))('%s', (_question, lesson, step, at) => {
+describe.each(sampleForTestTier(questions, 8))('%s', (_question, lesson, step, at) => {
   it('is asked by a page that concludes nothing', async () => {
     await page.openSavedRun(
       lessonStepToSavedRun({ lesson, at, segment: simulateLessonSegment(step.run, step.at, step.at), shown: 'asks' }),
     );
-    expect(saidOn(page).filter((said) => CONCLUSION_PATTERN.test(said))).toEqual([]);
+    expect(saidOn(page).filter((said) => ANSWER_SPOILER_PATTERN.test(said))).toEqual([]);
     expect(page.first.store.getState().frame).toMatchObject({ hidesConclusions: true, invariants: [], bugs: [] });
   });
 });
@@ -72,5 +72,5 @@ it('the same moment in a run of one’s own is judged', async () => {
     ...lessonStepToSavedRun({ lesson, at: 4, segment: simulateLessonSegment(step.run, step.at, step.at), shown: 'plain' }),
     story: null,
   });
-  expect(saidOn(page).filter((said) => CONCLUSION_PATTERN.test(said))).not.toEqual([]);
+  expect(saidOn(page).filter((said) => ANSWER_SPOILER_PATTERN.test(said))).not.toEqual([]);
 });

@@ -17,7 +17,7 @@ import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptio
 import { conditionHolds, type LessonConditionContext } from '../session/lessons/conditions.ts';
 import { simulateLessonActions, type LessonRunSegment, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
 import { isPracticeStepDone } from '../session/lessons/practice.ts';
-import { sampleOf } from './sweep.ts';
+import { sampleForTestTier } from './sweep.ts';
 
 /** The texts of those that hold. */
 const right = (options: readonly MultipleChoiceOption[], seen: LessonConditionContext): string[] =>
@@ -73,7 +73,9 @@ it('the right drawing is the log of the node that is asked about', () => {
 });
 
 describe.each(
-  [...sampleOf(courseLessons, 5), ...sampleOf(challengeLessons, 2)].map((lesson) => [`${lesson.number} ${lesson.name}`, lesson] as const),
+  [...sampleForTestTier(courseLessons, 5), ...sampleForTestTier(challengeLessons, 2)].map(
+    (lesson) => [`${lesson.number} ${lesson.name}`, lesson] as const,
+  ),
 )('%s', (_name, { id, steps }) => {
   it.each(steps.map((step, i) => [i + 1, step.kind, step] as const))('step %d (%s)', (_number, _kind, step) => {
     if (step.kind === 'predict') checkPrediction(step);
@@ -91,7 +93,7 @@ it('lets every bug of the zoo be found', () => {
   expect(findTheBugLessons.map(({ bug }) => bug.name)).toEqual(bugNames);
 });
 
-describe.each(sampleOf(findTheBugLessons, 6).map((hunt) => [hunt.bug.name, hunt] as const))(
+describe.each(sampleForTestTier(findTheBugLessons, 6).map((hunt) => [hunt.bug.name, hunt] as const))(
   'find %s',
   (_name, { bug, steps: [show, question] }) => {
     const broken = (run: Scenario): readonly string[] => simulateLessonSegment(run, show.at, show.until).broken;

@@ -9,7 +9,7 @@ import { type LogCheckOutcome, overallLogOutcome } from '../importers/checks/cov
 import { importTexts } from '../importers/read.testkit.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
-import { sampleOf, sweep } from './sweep.ts';
+import { sampleForTestTier, chooseByTestTier } from './sweep.ts';
 import { randomTrace, scenarioTrace } from './traceCheck/traces.testkit.ts';
 
 function judged(...texts: readonly string[]): { outcome: LogCheckOutcome; violated: LogCheckId[] } {
@@ -41,7 +41,7 @@ const checkOf: Readonly<Record<string, LogCheckId>> = {
 };
 
 describe.each(
-  sampleOf(
+  sampleForTestTier(
     bugZoo.map((bug, i) => [bug.name, bug.breaks, knownBugScenarios[i]?.text ?? ''] as const),
     5,
   ),
@@ -87,7 +87,7 @@ function raftLines(trace: string, from: number, step: number): string[] {
   return [...files.values()];
 }
 
-const RUNS = sweep(1, 4);
+const RUNS = chooseByTestTier(1, 4);
 
 describe('a correct run raises no alarm', () => {
   it.each(Array.from({ length: RUNS }, (_, i) => 100 + i))('random run %i, also sampled, begun late and without clocks', (seed) => {

@@ -8,7 +8,7 @@ import { Simulation } from '../simulation/simulation.ts';
 import { type ClusterSetup, defaultDisk, defaultNetwork } from '../trace/run.ts';
 
 /** A cluster on a manual network: a message arrives only when the test delivers it. */
-export class ManualCluster extends SimulationHarness {
+export class ManualDeliveryCluster extends SimulationHarness {
   constructor(cluster: ClusterSetup, rules: Partial<Rules>) {
     const network = { ...defaultNetwork, mode: 'manual' } as const;
     super(Simulation.create({ seed: 1, cluster, network, disk: defaultDisk }), {

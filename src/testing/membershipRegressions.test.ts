@@ -18,7 +18,7 @@ import type { RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry } from '../raft/types.ts';
 import { SimulationDriver, testRunSetup } from '../simulation/driver.testkit.ts';
 import { freshCluster } from '../trace/run.ts';
-import { brokenRulesFor } from './brokenVariants.ts';
+import { rulesWithBrokenVariant } from './brokenVariants.ts';
 
 const three = ['S1', 'S2', 'S3'];
 const joint: Configuration = { voters: three, votersOutgoing: ['S1', 'S2'], learners: [] };
@@ -75,7 +75,7 @@ describe.each([
   });
 
   it('T3.10: and would often fail if the change went on', () => {
-    const rules = brokenRulesFor('changeRests', 'appends a configuration while handing over');
+    const rules = rulesWithBrokenVariant('changeRests', 'appends a configuration while handing over');
     expect(seeds.filter((seed) => handedOver(seed, rules) !== 'ok').length).toBeGreaterThan(4);
   });
 });

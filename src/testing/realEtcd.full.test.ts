@@ -6,7 +6,7 @@ import { checkImportedTrace } from '../importers/checks/checkImportedTrace.ts';
 import { importTexts } from '../importers/read.testkit.ts';
 import type { ImportedTrace } from '../importers/importedTrace.ts';
 import { EtcdCluster, type EtcdMember } from '../cli/bench/etcdCluster.ts';
-import { requireProgram } from './installed.ts';
+import { requireInstalledProgram } from './installed.ts';
 
 interface EtcdScene {
   readonly cluster: EtcdCluster;
@@ -84,7 +84,7 @@ async function attempt(
 
 describe.concurrent('a real etcd', { timeout: (ELECTION_TIMEOUTS.length + 1) * ATTEMPT_MS }, () => {
   it.for(Object.entries(faults))('breaks no rule, and its logs say: %s', async ([expected, fault], { expect }) => {
-    requireProgram('etcd');
+    requireInstalledProgram('etcd');
     const answers: (string | undefined)[] = [];
     for (const timeout of ELECTION_TIMEOUTS) {
       const { trace, term } = (await attempt(fault, timeout)) ?? {};

@@ -17,7 +17,7 @@ import { decodeFileBytes } from '../session/importedLogs/decodeBytes.ts';
 import { gradeClassSubmissions } from '../session/homework/batch.ts';
 import { findSubmissions } from '../session/homework/submissions.ts';
 import { makeAnswer, answerUrl, makeTask } from '../session/homework/class.testkit.ts';
-import { sweep } from './sweep.ts';
+import { chooseByTestTier } from './sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'saved-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -126,7 +126,7 @@ it.each(['utf8', 'utf16le'] as const)('reads lines that end with CR alone, in %s
   expect(await files[0]?.blob.text()).toBe(text);
 });
 
-const RUNS = sweep(30, 200);
+const RUNS = chooseByTestTier(30, 200);
 
 describe('damaged', () => {
   function* damaged(originals: readonly Uint8Array[]): Generator<Uint8Array<ArrayBuffer>> {

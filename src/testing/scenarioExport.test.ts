@@ -19,7 +19,7 @@ import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { startBasicRun } from './basicRun.ts';
 import { replayRun } from './replayRun.ts';
-import { sweep } from './sweep.ts';
+import { chooseByTestTier } from './sweep.ts';
 
 /** A run with random faults, some of them given while nothing happened, and the hash of its trace. */
 function troubledRun(seed: number): ExportedRun & { readonly hash: string } {
@@ -49,7 +49,7 @@ function replayed(document: ScenarioDocument) {
   return runScenario(scenario, createSameThreadSimulation(scenario.setup), englishScenarioReasonFormatter);
 }
 
-const seeds = Array.from({ length: sweep(2, 16) }, (_, i) => i + 1);
+const seeds = Array.from({ length: chooseByTestTier(2, 16) }, (_, i) => i + 1);
 
 describe('an exported run', () => {
   it.each([...seeds.map((seed) => ['trouble', seed, troubledRun] as const), ...seeds.map((seed) => ['fuzz', seed, fuzzedRun] as const)])(
@@ -63,7 +63,7 @@ describe('an exported run', () => {
     },
   );
 
-  it.each(sweep([9], [3, 4, 9]))('makes the same trace again in manual mode with times of its own (seed %i)', (seed) => {
+  it.each(chooseByTestTier([9], [3, 4, 9]))('makes the same trace again in manual mode with times of its own (seed %i)', (seed) => {
     const { simulation } = runMixedFaults(seed, { events: 300 });
     const { schedule, simulation: byHand } = compareScheduleWithRun(simulation.toRun(), simulation.eventCount);
     expect(schedule.timed).toBe(true);

@@ -6,7 +6,7 @@ import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario, type ScenarioOutcome } from '../scenarios/runner.ts';
 import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
-import { sampleOf } from './sweep.ts';
+import { sampleForTestTier } from './sweep.ts';
 
 function play(text: string): ScenarioOutcome {
   const scenario = decodeScenario(text);
@@ -18,24 +18,27 @@ it('has every scenario once', () => {
   expect(new Set(libraryScenarios.map(({ name }) => name)).size).toBe(libraryScenarios.length);
 });
 
-describe.each(sampleOf(libraryScenarios, 12).map((each) => [each.id, each] as const))('%s', (_id, { text, name, description, breaks }) => {
-  it('keeps what it promises, and violates nothing but what it means to', () => {
-    const violations = breaks.map((property) => ({ property }));
-    expect(play(text)).toMatchObject({ reports: [], ok: breaks.length === 0, state: { violations } });
-    expect(decodeScenario(text).steps.some(({ kind }) => kind === 'expect')).toBe(true);
-  });
+describe.each(sampleForTestTier(libraryScenarios, 12).map((each) => [each.id, each] as const))(
+  '%s',
+  (_id, { text, name, description, breaks }) => {
+    it('keeps what it promises, and violates nothing but what it means to', () => {
+      const violations = breaks.map((property) => ({ property }));
+      expect(play(text)).toMatchObject({ reports: [], ok: breaks.length === 0, state: { violations } });
+      expect(decodeScenario(text).steps.some(({ kind }) => kind === 'expect')).toBe(true);
+    });
 
-  it('can be told in a line and in a paragraph', () => {
-    expect(name.length).toBeLessThan(60);
-    expect(description).toMatch(/[.)]$|\d$/);
-  });
+    it('can be told in a line and in a paragraph', () => {
+      expect(name.length).toBeLessThan(60);
+      expect(description).toMatch(/[.)]$|\d$/);
+    });
 
-  it('comes back from an export with the same trace', () => {
-    const scenario = decodeScenario(text);
-    const world = createSameThreadSimulation(scenario.setup);
-    const { state } = runScenario(scenario, world, englishScenarioReasonFormatter);
-    const again = play(formatScenarioJson(runToScenarioDocument(captureRunForExport(world.simulation, name))));
-    expect(again).toMatchObject({ reports: [], ok: breaks.length === 0 });
-    expect(again.state).toEqual(state);
-  });
-});
+    it('comes back from an export with the same trace', () => {
+      const scenario = decodeScenario(text);
+      const world = createSameThreadSimulation(scenario.setup);
+      const { state } = runScenario(scenario, world, englishScenarioReasonFormatter);
+      const again = play(formatScenarioJson(runToScenarioDocument(captureRunForExport(world.simulation, name))));
+      expect(again).toMatchObject({ reports: [], ok: breaks.length === 0 });
+      expect(again.state).toEqual(state);
+    });
+  },
+);

@@ -10,11 +10,11 @@ import { expect, it } from 'vitest';
 import { generateMutatedScenario } from '../cli/formatFuzz/mutate.ts';
 import { ScenarioError } from '../scenarios/decode/reader.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
-import { fullOnly, sweep } from './sweep.ts';
+import { onlyInFullTier, chooseByTestTier } from './sweep.ts';
 
 const file = 'docs/scenario.schema.json';
 
-fullOnly(it)('is what the types say', () => {
+onlyInFullTier(it)('is what the types say', () => {
   const schema = createGenerator({
     path: 'src/trace/scenario.ts',
     type: 'ScenarioDocument',
@@ -28,7 +28,7 @@ fullOnly(it)('is what the types say', () => {
 
 it('takes whatever the reader takes, and refuses a word that no step has', () => {
   const isValid = new Ajv({ strict: false }).compile(JSON.parse(readFileSync(file, 'utf8')) as object);
-  const documents = sweep(60, 1500);
+  const documents = chooseByTestTier(60, 1500);
   let read = 0;
   for (let number = 1; number <= documents; number += 1) {
     const text = generateMutatedScenario(number);

@@ -14,8 +14,8 @@ import type { LinkSettings, RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { freshCluster } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
-import { brokenRulesFor } from './brokenVariants.ts';
-import { sampleOf, sweep } from './sweep.ts';
+import { rulesWithBrokenVariant } from './brokenVariants.ts';
+import { sampleForTestTier, chooseByTestTier } from './sweep.ts';
 
 /** A transfer takes about 20 round trips, in which more is written than the six entries that may be in flight. */
 const NARROW: Partial<RaftOptions> = {
@@ -26,7 +26,7 @@ const NARROW: Partial<RaftOptions> = {
   maxInflightAppends: 2,
 };
 const UNLIMITED = { maxEntriesPerAppend: null, maxInflightAppends: null };
-const WITHOUT_RETENTION = brokenRulesFor('keepsLog', 'keeps the log only while the snapshot is being sent');
+const WITHOUT_RETENTION = rulesWithBrokenVariant('keepsLog', 'keeps the log only while the snapshot is being sent');
 
 interface Start {
   readonly options?: Partial<RaftOptions>;
@@ -104,16 +104,19 @@ class BusyCluster {
 }
 
 describe('while writes outrun the replication window', () => {
-  it.each(sampleOf(['voter', 'learner'] as const, 1))('a %s catches up with one snapshot, and then the log is short again', (role) => {
-    const cluster = new BusyCluster({ role }).pass(3000);
-    expect(cluster.installs).toBe(1);
-    expect(cluster.lag).toBeLessThanOrEqual(2);
-    expect(cluster.notes('logKept')[0]).toMatchObject({ peer: 'S4' });
-    expect(cluster.node('S1').log.entries.length).toBeLessThan(8);
-    expect(new BusyCluster({ role, rules: WITHOUT_RETENTION }).pass(3000).installs).toBeGreaterThan(3);
-  });
+  it.each(sampleForTestTier(['voter', 'learner'] as const, 1))(
+    'a %s catches up with one snapshot, and then the log is short again',
+    (role) => {
+      const cluster = new BusyCluster({ role }).pass(3000);
+      expect(cluster.installs).toBe(1);
+      expect(cluster.lag).toBeLessThanOrEqual(2);
+      expect(cluster.notes('logKept')[0]).toMatchObject({ peer: 'S4' });
+      expect(cluster.node('S1').log.entries.length).toBeLessThan(8);
+      expect(new BusyCluster({ role, rules: WITHOUT_RETENTION }).pass(3000).installs).toBeGreaterThan(3);
+    },
+  );
 
-  it.each(sampleOf(['single', 'joint'] as const, 1))('a new voter is admitted by a %s change', (membership) => {
+  it.each(sampleForTestTier(['single', 'joint'] as const, 1))('a new voter is admitted by a %s change', (membership) => {
     const join = (rules: Rules): BusyCluster =>
       new BusyCluster({ role: 'outsider', options: { membership }, clients: 2, rules })
         .do({ type: 'change', via: 'S1', voters: ['S1', 'S2', 'S3', 'S4'], learners: [] })
@@ -141,7 +144,7 @@ describe('while writes outrun the replication window', () => {
   });
 
   it.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['narrow', 0.1, {}],
         ['narrow', 0.3, {}],
@@ -150,7 +153,7 @@ describe('while writes outrun the replication window', () => {
       1,
     ),
   )('a lossy link costs at most one snapshot more: %s window, loss %f', (_window, loss, options) => {
-    for (const seed of sweep([1], [1, 2, 3])) {
+    for (const seed of chooseByTestTier([1], [1, 2, 3])) {
       const cluster = new BusyCluster({ options, seed }).linkToS4({ loss, duplicate: 0.1 }).pass(6000);
       expect([1, 2], `seed ${seed}`).toContain(cluster.installs);
       expect(cluster.lag, `seed ${seed}`).toBeLessThan(10);
@@ -177,7 +180,7 @@ describe('the log that is kept is bounded', () => {
     for (const note of released) expect(note).toMatchObject({ peer: 'S4', backlog: 65, backlogLimit: 64 });
     // The limit, less than a threshold before it, and the one entry that isn't applied yet.
     expect(cluster.longestLog).toBeLessThanOrEqual(64 + 4 + 1);
-    expect(slowly(brokenRulesFor('keepsLog', 'keeps the log for a follower that is too slow')).longestLog).toBeGreaterThan(128);
+    expect(slowly(rulesWithBrokenVariant('keepsLog', 'keeps the log for a follower that is too slow')).longestLog).toBeGreaterThan(128);
   });
 
   it('for a follower that stops answering, which catches up when it is back', () => {

@@ -15,7 +15,7 @@ import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
 import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { Chapter, StoryPointer } from '../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
-import { sampleOf } from './sweep.ts';
+import { sampleForTestTier } from './sweep.ts';
 
 type Nodes = ReturnType<typeof scenarioNodeStatesOf>;
 
@@ -60,7 +60,7 @@ const offered = Object.entries({ library: libraryScenarios, zoo: knownBugScenari
   ([where, documents]) => documents.map(({ id, text }) => [`${where}: ${id}`, decodeScenario(text)] as const),
 );
 
-describe.each(sampleOf(offered, 20))('%s', (_id, scenario) => {
+describe.each(sampleForTestTier(offered, 20))('%s', (_id, scenario) => {
   it('ends every chapter later than the one before, and shows there what is to be looked at', () => {
     const chapters = play(scenario);
     expect(chapters).not.toEqual([]);

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { fullOnly, sampleOf, sweep } from './sweep.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from './sweep.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const sources = ['src', 'tools', 'e2e']
@@ -33,14 +33,14 @@ it('tests and their support modules read from the environment only whether to re
 
 it('a sample is spread over its list or chosen by a function, and is never empty', () => {
   const digits = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
-  expect(sampleOf(digits, 3)).toEqual(sweep([0, 4, 7], digits));
-  expect(sampleOf(digits, 12)).toEqual(digits);
-  expect(sampleOf(digits, (digit) => digit === 5)).toEqual(sweep([5], digits));
-  expect(() => sampleOf(digits, (digit) => digit > 9)).toThrow('empty');
+  expect(sampleForTestTier(digits, 3)).toEqual(chooseByTestTier([0, 4, 7], digits));
+  expect(sampleForTestTier(digits, 12)).toEqual(digits);
+  expect(sampleForTestTier(digits, (digit) => digit === 5)).toEqual(chooseByTestTier([5], digits));
+  expect(() => sampleForTestTier(digits, (digit) => digit > 9)).toThrow('empty');
 });
 
 it('a test of the full tier is registered there only', () => {
   const registered: string[] = [];
-  fullOnly((name: string) => registered.push(name))('a large search');
-  expect(registered).toEqual(sweep([], ['a large search']));
+  onlyInFullTier((name: string) => registered.push(name))('a large search');
+  expect(registered).toEqual(chooseByTestTier([], ['a large search']));
 });

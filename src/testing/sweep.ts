@@ -3,7 +3,7 @@
 const isFull = process.env['FULL'] === '1';
 
 /** Returns `sample` in the quick tier and `full` in the full tier. */
-export function sweep<T>(sample: T, full: T): T {
+export function chooseByTestTier<T>(sample: T, full: T): T {
   return isFull ? full : sample;
 }
 
@@ -12,13 +12,13 @@ export function sweep<T>(sample: T, full: T): T {
  * items, starting with the first, or a filter.
  * @throws if the sample is empty, for example after the items that the filter names were renamed
  */
-export function sampleOf<T>(list: readonly T[], which: number | ((item: T) => boolean)): readonly T[] {
+export function sampleForTestTier<T>(list: readonly T[], which: number | ((item: T) => boolean)): readonly T[] {
   const sample = list.filter(typeof which === 'number' ? (_, i) => (i * which) % list.length < which : which);
   if (sample.length === 0) throw new Error('The sample for the quick tier is empty.');
-  return sweep(sample, list);
+  return chooseByTestTier(sample, list);
 }
 
 /** Registers a test or a group in the full tier only, so that the quick tier has no skipped test: `fullOnly(it)('name', body)`. */
-export function fullOnly<Register extends (...args: never[]) => unknown>(register: Register): Register {
+export function onlyInFullTier<Register extends (...args: never[]) => unknown>(register: Register): Register {
   return isFull ? register : ((() => undefined) as unknown as Register);
 }

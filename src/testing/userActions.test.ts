@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { runRandomUserActions } from '../cli/sessionFuzz/runActions.ts';
-import { sweep } from './sweep.ts';
+import { chooseByTestTier } from './sweep.ts';
 
-const SLICES = sweep(1, 10);
-const SEQUENCES = sweep(3, 25);
+const SLICES = chooseByTestTier(1, 10);
+const SEQUENCES = chooseByTestTier(3, 25);
 
 describe('random acts at the engine', () => {
   it.each(Array.from({ length: SLICES }, (_, i) => 1 + i * SEQUENCES))(

@@ -15,8 +15,8 @@ import { traceNextEvent } from '../userCode/traceCode.ts';
 import { readRunLink, writeRunLink } from '../session/links/link.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import { defaultDisk, defaultNetwork, freshCluster, RUN_VERSION, type ClusterCode, type Run } from '../trace/run.ts';
-import { raftsByStyle } from './userRafts/correctRafts.ts';
-import { sampleOf, sweep } from './sweep.ts';
+import { raftsByCodingStyle } from './userRafts/correctRafts.ts';
+import { sampleForTestTier, chooseByTestTier } from './sweep.ts';
 
 allowUserCode(createUserCodeProgram);
 
@@ -31,8 +31,8 @@ function standIn(): Worker {
   return { postMessage, terminate: () => open?.close() } as unknown as Worker;
 }
 
-const EVENTS = sweep(150, 300);
-const SEEDS = sweep([1], [1, 2]);
+const EVENTS = chooseByTestTier(150, 300);
+const SEEDS = chooseByTestTier([1], [1, 2]);
 
 /** Random trouble, which goes on past whatever breaks. In its middle the code is changed. */
 function troubled(code: ClusterCode, seed: number): { run: Run; events: number } {
@@ -64,18 +64,18 @@ function listen(simulation: Simulation, told: string[] = []): string[] {
 }
 
 describe.each(
-  sampleOf<[string, ClusterCode]>(
+  sampleForTestTier<[string, ClusterCode]>(
     [
       ['the whole Raft among ours', { text: WHOLE_RAFT, nodes: ['S2'] }],
       ['snapshots', { text: SNAPSHOT_RAFT_SOURCE }],
-      ['classes', { text: raftsByStyle.classes }],
+      ['classes', { text: raftsByCodingStyle.classes }],
       [
         'entries of a class',
         {
           text: `${editReferenceRaft('{ term: node.currentTerm, command }', 'Object.assign(new Entry(), { term: node.currentTerm, command })', '  // 1. The', '  node.last = entries[0];\n  // 1. The')}class Entry {}`,
         },
       ],
-      ['types', { text: raftsByStyle.typed }],
+      ['types', { text: raftsByCodingStyle.typed }],
       ['one rule', { text: 'const mayCommit = () => true', rule: 'mayCommit' }],
       ['saves that are left out', { text: applyEdits(MANUAL_SAVE_RAFT_SOURCE, '  });\n  node.save();\n', '  });\n') }],
       ['any snapshot is installed', { text: applyEdits(SNAPSHOT_RAFT_SOURCE, 'lastIncludedIndex <= node.commitIndex', 'false') }],

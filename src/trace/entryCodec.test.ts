@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import type { Entry } from '../raft/types.ts';
-import { sweep } from '../testing/sweep.ts';
+import { chooseByTestTier } from '../testing/sweep.ts';
 import { EntryCodec, type EncodedEntries } from './entryCodec.ts';
 
 const entry = (index: number, term = 1): Entry => ({ index, term, command: { set: ['x', `${index} of ${term}`] } });
@@ -26,7 +26,7 @@ it('whatever is told is heard: logs that part, gaps, entries that were forgotten
   const ends = [new EntryCodec(), new EntryCodec()] as const;
   const logs = [log(40), log(3), [entry(900), entry(901)]];
   ends.forEach((end) => end.reset(log(2)));
-  for (let i = 0; i < sweep(1000, 5000); i += 1) {
+  for (let i = 0; i < chooseByTestTier(1000, 5000); i += 1) {
     const from = nextIntBelow(prng, 2);
     const which = nextIntBelow(prng, logs.length);
     const entries = logs[which] ?? [];

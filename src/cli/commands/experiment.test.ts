@@ -12,7 +12,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { fullOnly, sampleOf, sweep } from '../../testing/sweep.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../../testing/sweep.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { experimentWords } from '../../i18n/en/experimentWords.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
@@ -71,8 +71,8 @@ function gapsOf(events: readonly TraceEvent[]): number {
 describe('a trial', () => {
   it.each(Object.keys(builtInExperimentJson))('of %s plays as a scenario with the same measure, and breaks no invariant', async (id) => {
     const plan = planExperiment(assertDefined(builtInExperiment(id), id));
-    for (const column of sampleOf([1, plan.columns.length - 1], 1))
-      for (const number of sweep([1], [1, 2, 3])) {
+    for (const column of sampleForTestTier([1, plan.columns.length - 1], 1))
+      for (const number of chooseByTestTier([1], [1, 2, 3])) {
         const played = runTrial(plan, column, number);
         const scenario = decodeScenario((await call(id, '--play', `${column + 1}:${number}`)).out);
         const events: TraceEvent[] = [];
@@ -103,7 +103,7 @@ describe('a trial', () => {
 
 describe('experiment', () => {
   it.each(Object.keys(builtInExperimentJson))('reports %s in complete sentences', async (id) => {
-    const { code, out } = await call(id, '--times', sweep('1', '2'));
+    const { code, out } = await call(id, '--times', chooseByTestTier('1', '2'));
     expect([code, out]).toEqual([0, expect.stringContaining('What this leaves out')]);
     expect(out).not.toMatch(/undefined|NaN|null|nobody|Infinity|Counting/);
   });
@@ -175,7 +175,7 @@ describe('experiment', () => {
     expect(await call(...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(sentence) as string });
   });
 
-  fullOnly(it)('makes the same dots on three threads', { timeout: 120_000 }, async () => {
+  onlyInFullTier(it)('makes the same dots on three threads', { timeout: 120_000 }, async () => {
     const args = ['election-timeout', '--times', '100', '--csv'];
     const out = execFileSync(process.execPath, ['tools/cli.mjs', 'ask', ...args, '--threads', '3'], { encoding: 'utf8' });
     expect(out).toBe((await call(...args)).out);

@@ -11,7 +11,7 @@ import type { GradingOptions } from '../../session/homework/codeGrading.ts';
 import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { writeTaskLink } from '../../session/homework/taskLinks.ts';
 import { makeAnswer, answerUrl, makeTask } from '../../session/homework/class.testkit.ts';
-import { fullOnly } from '../../testing/sweep.ts';
+import { onlyInFullTier } from '../../testing/sweep.ts';
 import { gradeHomeworkCommand } from './homework.ts';
 import { runWith } from '../parser/command.testkit.ts';
 import { packageVersion } from '../io/packageFolder.ts';
@@ -75,7 +75,7 @@ it('runs no student’s code without --run-code', async () => {
   expect(await homework([file, '--run-code', '--seed', 'x'])).toMatchObject({ code: 2, printed: '' });
 });
 
-fullOnly(it)('judges each Raft again, also one that can’t be loaded', async () => {
+onlyInFullTier(it)('judges each Raft again, also one that can’t be loaded', async () => {
   const file = answers('vote', { Ann: coursePartSolutionSource('vote'), Ben: coursePartStarterSource('vote'), Cy: 'function (' });
   const { code, printed } = await homework([file, '--run-code']);
   expect(code).toBe(1);
@@ -84,7 +84,7 @@ fullOnly(it)('judges each Raft again, also one that can’t be loaded', async ()
   );
 });
 
-fullOnly(it)('lets no answer change the grade of the next, by a polyfill or by filling the memory', async () => {
+onlyInFullTier(it)('lets no answer change the grade of the next, by a polyfill or by filling the memory', async () => {
   const codes = {
     polyfill: `const lists = Object.getPrototypeOf([]);\nlists.at = function (i) { return this[i]; };\n${WHOLE_RAFT}`,
     loop: electing("const all = []; while (node.role !== 'leader') all.push(new Array(1e6).fill(0.5));"),
@@ -105,7 +105,7 @@ it('passes no wrong Raft that patches built-ins to hide its failures', async () 
   expect(await verdicts('vote', { cheat: editReferenceRaft('&& isFree', '') + hides })).toEqual({ cheat: 'notYet' });
 });
 
-fullOnly(it)('leaves a node nothing of another node or of its life before a crash, and lets it use what it inherits', async () => {
+onlyInFullTier(it)('leaves a node nothing of another node or of its life before a crash, and lets it use what it inherits', async () => {
   const looks = `
     const memo = /./;
     const thrown = (act) => { try { act(); } catch (error) { return error; } };

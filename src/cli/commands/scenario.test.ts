@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
-import { sampleOf } from '../../testing/sweep.ts';
+import { sampleForTestTier } from '../../testing/sweep.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { runScenarioFileCommand } from './scenario.ts';
 import { runWith } from '../parser/command.testkit.ts';
@@ -54,7 +54,7 @@ const run = (steps: readonly unknown[], ...more: string[]) => scenario([fileOf({
 
 describe('as a process', () => {
   it.each(
-    sampleOf(
+    sampleForTestTier(
       [
         [0, { ...head, steps: election }, ''],
         [1, { ...head, steps: [{ expect: { time: 1 } }] }, 'step 1 of 1 (steps[0]): time: expected 1, got 0\n'],

@@ -6,7 +6,7 @@ import { UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { readRunLink } from '../../session/links/link.ts';
-import { fullOnly, sampleOf } from '../../testing/sweep.ts';
+import { onlyInFullTier, sampleForTestTier } from '../../testing/sweep.ts';
 import { loadBundledStartCodeProcess } from '../userCode/bundledProcess.testkit.ts';
 import { type SourceFileTestRequest, testUserSourceFile } from '../userCode/testFile.ts';
 import { testUserRaftCommand, type TestCommandContext } from './test.ts';
@@ -71,7 +71,7 @@ test('its run is given as a link, and as a scenario that --kept plays with other
 });
 
 test.each(
-  sampleOf(
+  sampleForTestTier(
     [
       ['a byte order mark and CRLF', `\uFEFF${TWO_VOTES.replaceAll('\n', '\r\n')}`],
       ['UTF-16', Buffer.from(`\uFEFF${TWO_VOTES}`, 'utf16le')],
@@ -109,7 +109,7 @@ test('code that hangs is killed', { timeout: 120_000 }, async () => {
   expect([code, out]).toEqual([1, expect.stringContaining('didn’t come back')]);
 });
 
-fullOnly(
+onlyInFullTier(
   test.each([
     ['in a loop', 'const all = []; while (node.role !== "leader") all.push(new Array(1e6).fill(0.5));', 'number'],
     ['where the instrumentation can’t see it', UNTRACKED_ALLOCATION_SOURCE, 'object'],

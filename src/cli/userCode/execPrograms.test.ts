@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { requireProgram } from '../../testing/installed.ts';
-import { fullOnly } from '../../testing/sweep.ts';
+import { requireInstalledProgram } from '../../testing/installed.ts';
+import { onlyInFullTier } from '../../testing/sweep.ts';
 import { testUserRaftCommand } from '../commands/test.ts';
 import { runWith } from '../parser/command.testkit.ts';
 
@@ -20,13 +20,13 @@ async function tested(command: string, args: readonly string[], patienceMs = 60_
   return { code, said };
 }
 
-fullOnly(it)('passes the example in Python', { timeout: 600_000 }, async () => {
-  requireProgram('python3');
+onlyInFullTier(it)('passes the example in Python', { timeout: 600_000 }, async () => {
+  requireInstalledProgram('python3');
   expect(await tested('python3 docs/examples/raft_node.py', ['--quick'])).toMatchObject({ code: 0 });
 });
 
-fullOnly(it)('passes the example in Go', { timeout: 600_000 }, async () => {
-  requireProgram('go');
+onlyInFullTier(it)('passes the example in Go', { timeout: 600_000 }, async () => {
+  requireInstalledProgram('go');
   const built = join(folder, 'node');
   execFileSync('go', ['build', '-o', built, 'docs/examples/raft_node.go']);
   expect(await tested(`"${built}"`, ['--quick'])).toMatchObject({ code: 0 });

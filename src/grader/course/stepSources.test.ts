@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import { fullOnly, sampleOf } from '../../testing/sweep.ts';
+import { onlyInFullTier, sampleForTestTier } from '../../testing/sweep.ts';
 import { gradeUserCode } from '../gradeCode.ts';
 import { type CoursePart, courseParts } from '../testList.ts';
 import type { TestVerdict } from '../testVerdict.ts';
@@ -31,7 +31,7 @@ function unpassed(stage: CoursePart, text: string): readonly TestVerdict[] {
 
 const slipsIn = (verdicts: readonly TestVerdict[]) => verdicts.filter(({ finding }) => finding?.mismatch.kind === 'stopped');
 
-describe.each(sampleOf(courseSteps, 2))('$id', (step) => {
+describe.each(sampleForTestTier(courseSteps, 2))('$id', (step) => {
   const start = starterSourceOfStep(step, {});
 
   it('begins with a text that runs without a slip, and fails a test', () => {
@@ -47,13 +47,13 @@ describe.each(sampleOf(courseSteps, 2))('$id', (step) => {
   });
 });
 
-it.each(sampleOf(courseParts, 1))('as homework, %s runs and fails', (stage) => {
+it.each(sampleForTestTier(courseParts, 1))('as homework, %s runs and fails', (stage) => {
   const start = coursePartStarterSource(stage);
   expect(checkUserCode(start).runs).toBe(true);
   expect(unpassed(stage, start)).not.toEqual([]);
 });
 
-fullOnly(it)('carries a learner through all steps, each of which builds on the ones before', () => {
+onlyInFullTier(it)('carries a learner through all steps, each of which builds on the ones before', () => {
   let written: LearnerCodeByStep = {};
   for (const step of courseSteps) {
     const start = starterSourceOfStep(step, written);

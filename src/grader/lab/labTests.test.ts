@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { createNodeProgram } from '../../hosts/nodeProgram.ts';
-import { sampleOf, sweep } from '../../testing/sweep.ts';
+import { sampleForTestTier, chooseByTestTier } from '../../testing/sweep.ts';
 import { type LabTestId, labTestsByPart } from '../testList.ts';
 import type { LabCluster } from './labCluster.ts';
 import { type LabTest, labTests } from './labTests.ts';
@@ -31,13 +31,13 @@ const chancy: Partial<Record<LabTestId, { readonly seeds: number; readonly resto
 };
 
 test.each(
-  sampleOf(
+  sampleForTestTier(
     Object.entries(labTestsByPart).flatMap(([part, names]) => names.map((name) => [part, name] as const)),
     8,
   ),
 )('%s %s', (_, name) => {
   const { seeds = 1, restored = 0, terms = 1 } = chancy[name] ?? {};
-  for (let seed = 1; seed <= sweep(1, seeds); seed += 1) {
+  for (let seed = 1; seed <= chooseByTestTier(1, seeds); seed += 1) {
     const cluster = passed(labTests[name], seed);
     expect(cluster.snapshotRestoreCount).toBeGreaterThanOrEqual(restored);
     expect(Math.max(...cluster.servers.map((server) => cluster.term(server)))).toBeGreaterThanOrEqual(terms);

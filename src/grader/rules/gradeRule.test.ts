@@ -3,7 +3,7 @@ import { runToCompletion } from '../../base/resumable.ts';
 import { ClientHistoryChecker } from '../../checking/linearizability/clientHistory.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import { sampleOf, sweep } from '../../testing/sweep.ts';
+import { sampleForTestTier, chooseByTestTier } from '../../testing/sweep.ts';
 import { gradeRule, type RuleVerdict } from './gradeRule.ts';
 import { ruleArgumentsByName, runRuleTestCases, type RuleImplementation } from './ruleCases.ts';
 import { findRuleExercise, type RuleExercise, ruleExercises, wrapInRuleSignature } from './ruleExercises.ts';
@@ -12,7 +12,7 @@ import { findScenarioFailingRule } from './ruleFailure.ts';
 allowUserCode(createUserCodeProgram);
 
 const exercises = ruleExercises as readonly RuleExercise[];
-const SHORT = { events: sweep(1000, 3000), polish: 0 };
+const SHORT = { events: chooseByTestTier(1000, 3000), polish: 0 };
 
 function verdictOn(rule: string, body: string, budget = SHORT): RuleVerdict {
   return runToCompletion(gradeRule({ rule, text: wrapInRuleSignature(findRuleExercise(rule) as RuleExercise, body), shown: null }, budget));
@@ -28,7 +28,7 @@ it('has twenty rules', () => {
   expect(new Set(exercises.map(({ rule }) => rule)).size).toBe(20);
 });
 
-describe.each(sampleOf(exercises, 3))('$rule', (exercise) => {
+describe.each(sampleForTestTier(exercises, 3))('$rule', (exercise) => {
   const { rule, solution, temptingMistake, mistakes } = exercise;
 
   it('begins just before a node needs the rule, and no node runs the empty function', () => {
@@ -62,7 +62,7 @@ describe.each(sampleOf(exercises, 3))('$rule', (exercise) => {
 });
 
 it.each(
-  sampleOf(
+  sampleForTestTier(
     [
       ['quorumSize', 'return Math.ceil((voters + 1) / 2);'],
       ['quorumSize', 'let n = 0;\nwhile (2 * n <= voters) n++;\nreturn n;'],
@@ -88,7 +88,7 @@ it.each(
 });
 
 it.each(
-  sampleOf(
+  sampleForTestTier(
     [
       ['logIsUpToDate', 'return lastTerm * 1000 + lastIndex >= myTerm * 1000 + myIndex;'],
       ['logIsUpToDate', 'return `${lastTerm},${lastIndex}` >= `${myTerm},${myIndex}`;'],

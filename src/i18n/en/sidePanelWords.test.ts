@@ -5,7 +5,7 @@ import { lastWriteStatus } from '../../session/facts/headline/leaderFacts.ts';
 import { explainEntry } from '../../session/facts/why/whyEntry.ts';
 import { whyQuestionKeyOf, explainNode } from '../../session/facts/why/whyNode.ts';
 import { suggestWhyQuestion, suggestActions } from '../../session/facts/suggestions.ts';
-import { sweep } from '../../testing/sweep.ts';
+import { chooseByTestTier } from '../../testing/sweep.ts';
 import { defaultDisk, defaultNetwork, defaultRaftOptions, freshCluster } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
 import { buildClusterStatusHeadline } from './headline.ts';
@@ -110,7 +110,7 @@ it('calls a leader with three of five the leader, for ten seconds in which the o
   const { id, currentTerm, config } = reader.page.leader;
   const others = config.voters.filter((voter) => voter !== id);
   await reader.page.command({ type: 'partition', groups: [[id, ...others.slice(2)], others.slice(0, 2)] }, reader.time);
-  const stepMs = sweep(250, 10);
+  const stepMs = chooseByTestTier(250, 10);
   for (let ms = 0; ms < 10_000; ms += stepMs) {
     await reader.waits(stepMs);
     expect(reader.words).toMatch(new RegExp(`^${id} leads term ${currentTerm}(, with three of five)?\\. `));
@@ -120,7 +120,7 @@ it('calls a leader with three of five the leader, for ten seconds in which the o
 
 it('offers only questions that the inspector answers', async () => {
   const seen = new Set<string>();
-  for (const seed of sweep([1], [1, 2, 3])) {
+  for (const seed of chooseByTestTier([1], [1, 2, 3])) {
     const reader = await Reader.afterElection(5, seed);
     for (const row of [0, 2, 0, 1, 2, 1, 1, 0, 2, 1, 2]) {
       await reader.clicks(row);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sampleOf } from '../../testing/sweep.ts';
+import { sampleForTestTier } from '../../testing/sweep.ts';
 import { importTexts } from '../read.testkit.ts';
 import { looksLikeLogExport, exportToJsonLines } from './storeRecords.ts';
 import { logWrappers, formatSampleLog, sampleLogLines } from './wrappers.testkit.ts';
@@ -22,7 +22,7 @@ const programs = {
 
 const told = (text: string): unknown[] => importTexts(text).events.map(({ time, kind, reported }) => [time, kind, reported]);
 
-describe.each(sampleOf(Object.entries(programs), 1))('a story in %s', (_, lines) => {
+describe.each(sampleForTestTier(Object.entries(programs), 1))('a story in %s', (_, lines) => {
   const plain = told(`${lines.join('\n')}\n`);
 
   it('has its leader at its time, also with the newest line first', () => {

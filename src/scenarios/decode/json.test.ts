@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sweep } from '../../testing/sweep.ts';
+import { chooseByTestTier } from '../../testing/sweep.ts';
 import { parseJson } from './json.ts';
 import { oneMessagePerKind, type RejectionFacts, rejectionFacts, rejectionMessage } from './rejection.testkit.ts';
 
@@ -54,7 +54,7 @@ describe('parseJson', () => {
         fc.pre((text.match(/\d[\d.]*e\d+/g) ?? []).every((number) => Number(number) < Infinity));
         expect([text, accepts(parseJson, text)]).toEqual([text, accepts(JSON.parse, text)]);
       }),
-      { seed: 1, numRuns: sweep(500, 2000) },
+      { seed: 1, numRuns: chooseByTestTier(500, 2000) },
     );
   });
 

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { sweep } from '../../testing/sweep.ts';
+import { chooseByTestTier } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
 import { RandomFaultAutopilot } from '../page/autopilot.ts';
 import type { EngineUpdate, EncodedUpdate } from './engineProtocol.ts';
 import { EngineUpdateCodec } from './updateCodec.ts';
 
-const LENGTH_MS = sweep(8000, 20_000);
+const LENGTH_MS = chooseByTestTier(8000, 20_000);
 
 /** Updates of a run with trouble in it, and of going back and on. */
 async function updates(snapshotThreshold: number | null): Promise<EngineUpdate[]> {
@@ -27,15 +27,18 @@ async function updates(snapshotThreshold: number | null): Promise<EngineUpdate[]
 const entriesIn = ({ events }: EngineUpdate | EncodedUpdate): number =>
   JSON.stringify(events).match(/\{"index":\d+,"term":\d+,"command":/g)?.length ?? 0;
 
-it.each(sweep([20], [null, 20]))('what is told is heard, and each entry travels once (snapshots after %s entries)', async (threshold) => {
-  const [engine, page] = [new EngineUpdateCodec(), new EngineUpdateCodec()];
-  let whole = 0;
-  let sent = 0;
-  for (const update of await updates(threshold)) {
-    const told = engine.encode(update);
-    expect(page.decode(structuredClone(told))).toEqual(update);
-    whole += entriesIn(update);
-    sent += entriesIn(told);
-  }
-  expect(sent).toBeLessThan(whole / 10);
-});
+it.each(chooseByTestTier([20], [null, 20]))(
+  'what is told is heard, and each entry travels once (snapshots after %s entries)',
+  async (threshold) => {
+    const [engine, page] = [new EngineUpdateCodec(), new EngineUpdateCodec()];
+    let whole = 0;
+    let sent = 0;
+    for (const update of await updates(threshold)) {
+      const told = engine.encode(update);
+      expect(page.decode(structuredClone(told))).toEqual(update);
+      whole += entriesIn(update);
+      sent += entriesIn(told);
+    }
+    expect(sent).toBeLessThan(whole / 10);
+  },
+);

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
-import { fullOnly, sampleOf } from '../../testing/sweep.ts';
+import { onlyInFullTier, sampleForTestTier } from '../../testing/sweep.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { EngineReply, EngineRequest } from '../contract/engineProtocol.ts';
 import { Engine } from './engine.ts';
@@ -103,7 +103,7 @@ describe('what takes long', () => {
   });
 
   it.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['from the end of the run back', null, { op: 'seekTime', time: 40_000 }],
         ['from the past on', { op: 'seekTime', time: 1000 }, { op: 'seekEvent', event: 7000 }],
@@ -164,7 +164,7 @@ describe('a run that reaches a limit', () => {
     expect('update' in end ? end.update.frame.inFlightCount : null).toBe(20_001);
   });
 
-  fullOnly(it)('stands still when it is to go on, and goes on after a command that helps', async () => {
+  onlyInFullTier(it)('stands still when it is to go on, and goes on after a command that helps', async () => {
     const steps = [{ campaign: 'S1' }, ...Array.from({ length: 18 }, () => ({ duplicate: {} }))];
     const document = { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, network: { latencyMs: [10, 10] }, steps };
     await desk.ask({ op: 'scenario', text: JSON.stringify(document) });

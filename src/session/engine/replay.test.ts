@@ -4,7 +4,7 @@
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Simulation } from '../../simulation/simulation.ts';
-import { fullOnly } from '../../testing/sweep.ts';
+import { onlyInFullTier } from '../../testing/sweep.ts';
 import { freshCluster } from '../../trace/run.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
 import { type NodeRoleChange, summarizeNodeRole } from '../contract/dryRun.ts';
@@ -58,7 +58,7 @@ describe('a window of events', () => {
     }
   });
 
-  fullOnly(it)('is made once: no event twice for one seek', async () => {
+  onlyInFullTier(it)('is made once: no event twice for one seek', async () => {
     const page = await played(150_000);
     const made: number[] = [];
     let all = 0;
@@ -146,27 +146,30 @@ it('a node that is down stands with the term of its disk', async () => {
   ).toEqual({ node: id, status: 'down', role: 'follower', term: 7 });
 });
 
-fullOnly(it)('with whole logs in its events the window is shorter, and every moment still has those before and after it', async () => {
-  const page = new TestPage();
-  const log = Array.from({ length: 6000 }, (_, i) => ({ index: i + 1, term: 1, command: null }));
-  const cluster = freshCluster(3);
-  await page.open({
-    ...threeNodeSetup,
-    cluster: { ...cluster, nodes: cluster.nodes.map((node, i) => (i === 2 ? node : { ...node, term: 1, log })) },
-  });
-  // S3 has nothing, is down, and is sent all of it again and again.
-  await page.command({ type: 'crash', node: 'S3' }, 0);
-  for (let time = 1000; time <= 40_000; time += 10_000) await page.play(time);
-  const weight = (): number => page.state.events.reduce((sum, event) => sum + eventMemoryWeight(event), 0);
-  const { endEvents } = page.state.frame;
-  expect(endEvents).toBeGreaterThan(1500);
-  for (const event of [endEvents, 1000, 990, 700, 40, endEvents - 10]) {
-    page.applyUpdate(await page.engine.seekEvent(event));
-    expect(weight()).toBeLessThan(1.1 * MAX_EVENT_WINDOW_WEIGHT);
-    const { ids } = page;
-    expect(ids).toEqual(ids.map((_, i) => (ids[0] ?? 0) + i));
-    for (const near of [event - 10, event, Math.min(endEvents, event + 10)]) expect(ids).toContain(near);
-  }
-  const { workers, inline } = page.verify();
-  expect(workers).toBe(inline);
-});
+onlyInFullTier(it)(
+  'with whole logs in its events the window is shorter, and every moment still has those before and after it',
+  async () => {
+    const page = new TestPage();
+    const log = Array.from({ length: 6000 }, (_, i) => ({ index: i + 1, term: 1, command: null }));
+    const cluster = freshCluster(3);
+    await page.open({
+      ...threeNodeSetup,
+      cluster: { ...cluster, nodes: cluster.nodes.map((node, i) => (i === 2 ? node : { ...node, term: 1, log })) },
+    });
+    // S3 has nothing, is down, and is sent all of it again and again.
+    await page.command({ type: 'crash', node: 'S3' }, 0);
+    for (let time = 1000; time <= 40_000; time += 10_000) await page.play(time);
+    const weight = (): number => page.state.events.reduce((sum, event) => sum + eventMemoryWeight(event), 0);
+    const { endEvents } = page.state.frame;
+    expect(endEvents).toBeGreaterThan(1500);
+    for (const event of [endEvents, 1000, 990, 700, 40, endEvents - 10]) {
+      page.applyUpdate(await page.engine.seekEvent(event));
+      expect(weight()).toBeLessThan(1.1 * MAX_EVENT_WINDOW_WEIGHT);
+      const { ids } = page;
+      expect(ids).toEqual(ids.map((_, i) => (ids[0] ?? 0) + i));
+      for (const near of [event - 10, event, Math.min(endEvents, event + 10)]) expect(ids).toContain(near);
+    }
+    const { workers, inline } = page.verify();
+    expect(workers).toBe(inline);
+  },
+);

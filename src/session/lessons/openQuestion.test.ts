@@ -4,7 +4,7 @@
  */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
-import { sampleOf } from '../../testing/sweep.ts';
+import { sampleForTestTier } from '../../testing/sweep.ts';
 import { clusterHeadlineFacts } from '../facts/headline/headlineFacts.ts';
 import type { PageController } from '../contract/page.ts';
 import { createPlaygroundPage } from '../page/playgroundPage.ts';
@@ -30,7 +30,7 @@ const questions = courseLessons.flatMap((lesson) =>
   lesson.steps.flatMap((step, at) => (step.kind === 'predict' ? [[`${lesson.name}: ${step.question}`, lesson, step, at] as const] : [])),
 );
 
-describe.each(sampleOf(questions, 4))('%s', (_question, lesson, step, at) => {
+describe.each(sampleForTestTier(questions, 4))('%s', (_question, lesson, step, at) => {
   it('stands where it asks, with nothing of the future, and no conclusion', async () => {
     const shown = simulateLessonSegment(step.run, step.at, step.at);
     expect(await page.openSavedRun(lessonStepToSavedRun({ lesson, at, segment: shown, shown: 'asks' }))).toBeNull();

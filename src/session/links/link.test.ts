@@ -4,7 +4,7 @@ import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { formatScenarioJson } from '../../scenarios/export/export.ts';
 import { setupToScenarioFields } from '../../scenarios/export/writeRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { fullOnly, sweep } from '../../testing/sweep.ts';
+import { onlyInFullTier, chooseByTestTier } from '../../testing/sweep.ts';
 import type { ClusterCode } from '../../trace/run.ts';
 import type { RunLinkContents } from './linkContents.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
@@ -45,7 +45,7 @@ describe('the length of a link', () => {
     }
   });
 
-  fullOnly(it)('is 355 characters at most for half of the scenarios, and 614 for any; each comes out as it was', async () => {
+  onlyInFullTier(it)('is 355 characters at most for half of the scenarios, and 614 for any; each comes out as it was', async () => {
     const lengths: number[] = [];
     for (const { text } of allScenarioDocuments) {
       const link = await linkOfScenario(text);
@@ -59,7 +59,7 @@ describe('the length of a link', () => {
     expect(lengths.at(-1)).toBeLessThanOrEqual(614);
   });
 
-  fullOnly(it)('is under 2,000 for a lesson of a quarter of an hour with 60 actions and two futures', async () => {
+  onlyInFullTier(it)('is under 2,000 for a lesson of a quarter of an hour with 60 actions and two futures', async () => {
     const link = await linkOfLongLecture();
     expect(link.run.branches.map(({ commands }) => commands.length)).toEqual([29, 60]);
     const written = writeRunLink(link);
@@ -150,7 +150,7 @@ describe('a link of version 1', () => {
 });
 
 describe('whatever stands in an address', () => {
-  const TRIES = sweep(1000, 20_000);
+  const TRIES = chooseByTestTier(1000, 20_000);
   const prng = createPrng(10);
   const strange: readonly Json[] = [null, true, -1, 0.5, 1e300, 2 ** 53, '', 'S1', '__proto__', '\u0000', [], [[]], {}, { id: 3 }];
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { sweep } from '../../testing/sweep.ts';
+import { chooseByTestTier } from '../../testing/sweep.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
 import { RandomFaultAutopilot, autopilotFaultIntervals } from './autopilot.ts';
 
 /** Some virtual seconds with trouble, and what was done. */
-async function troubled(seed: number, ms = sweep(3000, 20_000)): Promise<{ page: TestPage; done: RunCommand[] }> {
+async function troubled(seed: number, ms = chooseByTestTier(3000, 20_000)): Promise<{ page: TestPage; done: RunCommand[] }> {
   const page = new TestPage();
   await page.open();
   const pilot = new RandomFaultAutopilot(seed, 'wild', threeNodeSetup.cluster.options.electionTimeoutMs[1]);

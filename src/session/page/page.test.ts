@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { findKnownBug } from '../../bugs/zoo.ts';
 import { type KnownBugScenario, knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
-import { sampleOf } from '../../testing/sweep.ts';
+import { sampleForTestTier } from '../../testing/sweep.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { canPlaybackAdvance, currentLeader } from '../facts/clusterFacts.ts';
 import type { PageController } from '../contract/page.ts';
@@ -115,7 +115,7 @@ describe('playing', () => {
     const breaks = findKnownBug(id)?.breaks ?? '';
     return network.mode === 'manual' ? [[id, breaks] as const] : [];
   };
-  it.each(sampleOf(knownBugScenarios.flatMap(byHand), 3))(
+  it.each(sampleForTestTier(knownBugScenarios.flatMap(byHand), 3))(
     '%s: stops at the event that breaks %s, and plays on from there',
     async (name, breaks) => {
       const zoo = knownBugScenarios.find(({ id }) => id === name);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
-import { sampleOf } from '../../testing/sweep.ts';
+import { sampleForTestTier } from '../../testing/sweep.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { FakeBrowser, waitForEngines } from './fakeBrowser.testkit.ts';
@@ -16,7 +16,7 @@ async function violatedAtEnd(page: ReturnType<typeof createPlaygroundPage>): Pro
 }
 
 it.each(
-  sampleOf(
+  sampleForTestTier(
     bugZoo.filter(({ breaks }) => breaks !== 'Liveness'),
     2,
   ),

@@ -4,14 +4,14 @@
  */
 import { runHostChecks } from '../hostChecks.ts';
 import { benchWorkers, type WorkerBenchResult } from '../../cli/bench/workerBench.ts';
-import { compareHosts, type CommandScript, type HostComparison } from './traces.ts';
+import { compareWorkersWithInline, type TimedCommandScript, type WorkerVsInlineHashes } from './traces.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 
 export interface WorkerTestHarness {
   /** Runs the host checks on the worker host and returns the failures. */
   contract(): Promise<readonly string[]>;
   /** Runs a script both in workers and on this thread, and returns the two trace hashes. */
-  traces(script: CommandScript): Promise<HostComparison>;
+  traces(script: TimedCommandScript): Promise<WorkerVsInlineHashes>;
   benchWorkers(virtualMs: number): Promise<WorkerBenchResult>;
 }
 
@@ -23,6 +23,6 @@ declare global {
 
 window.harness = {
   contract: () => runHostChecks(() => new WorkerHost()),
-  traces: compareHosts,
+  traces: compareWorkersWithInline,
   benchWorkers,
 };

@@ -8,13 +8,13 @@ import type { RunSetup } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 
 /** A run's setup and its commands, each with a virtual time. The times must not decrease. */
-export interface CommandScript {
+export interface TimedCommandScript {
   readonly setup: RunSetup;
   readonly steps: readonly { readonly at: number; readonly command: RunCommand | 'crash the leader' | 'set' }[];
   readonly until: number;
 }
 
-export interface HostComparison {
+export interface WorkerVsInlineHashes {
   readonly workers: string;
   readonly inline: string;
   readonly events: number;
@@ -23,7 +23,7 @@ export interface HostComparison {
 }
 
 /** Runs `script` with the nodes in workers and then on this thread, and returns both trace hashes. */
-export async function compareHosts(script: CommandScript): Promise<HostComparison> {
+export async function compareWorkersWithInline(script: TimedCommandScript): Promise<WorkerVsInlineHashes> {
   const workerHost = new WorkerHost();
   const there = withTraceHash(Simulation.create(script.setup));
   await bootNodes(there.simulation, workerHost);
@@ -62,13 +62,13 @@ function withTraceHash(simulation: Simulation): { simulation: Simulation; digest
   return { simulation, digest: () => traceDigest(hash) };
 }
 
-function applyIfPossible(simulation: Simulation, command: CommandScript['steps'][number]['command']): void {
+function applyIfPossible(simulation: Simulation, command: TimedCommandScript['steps'][number]['command']): void {
   const chosen = resolveCommand(simulation, command);
   if (chosen !== null) simulation.recordCommand(chosen);
 }
 
 /** Resolves a script step to a command. Returns null if it can't be applied at this moment, in which case both hosts skip it. */
-function resolveCommand(simulation: Simulation, command: CommandScript['steps'][number]['command']): RunCommand | null {
+function resolveCommand(simulation: Simulation, command: TimedCommandScript['steps'][number]['command']): RunCommand | null {
   const leader = simulation.observed.find(({ node }) => node?.role === 'leader');
   const chosen: RunCommand | null =
     typeof command !== 'string'

@@ -23,7 +23,7 @@ import { defaultDisk, defaultNetwork, defaultRaftOptions } from '../../trace/run
 import type { RaftOptions } from '../../raft/types.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { replayRun } from '../replayRun.ts';
-import { sampleOf } from '../sweep.ts';
+import { sampleForTestTier } from '../sweep.ts';
 
 const bytesOf = (file: string): Uint8Array => readFileSync(join(import.meta.dirname, file));
 const linesOf = (file: string): string[] =>
@@ -104,7 +104,7 @@ const untold = 'Leader Append-Only';
 
 const documents = linesOf('documents.ndjson').map((line) => JSON.parse(line) as EarlierDocument);
 
-describe.each(sampleOf(documents, 20).map((each) => [each.document.name, each] as const))(
+describe.each(sampleForTestTier(documents, 20).map((each) => [each.document.name, each] as const))(
   'the document “%s”',
   (_name, { ok, broken, says, document }) => {
     it('ends as it did', () => {
@@ -124,7 +124,7 @@ describe.each(sampleOf(documents, 20).map((each) => [each.document.name, each] a
 );
 
 it('a link opens the run that was shared', async () => {
-  for (const address of sampleOf(linesOf('links.txt'), 3)) {
+  for (const address of sampleForTestTier(linesOf('links.txt'), 3)) {
     const link = readRunLink(address);
     expect(await markOf(link), address).toBe(link.made.seen?.mark);
     expect(heldBy(writeRunLink(link))).toEqual(heldBy(address));
@@ -135,7 +135,7 @@ it.each([
   ['fewer', 1],
   ['more', -1],
 ])('a core that makes an event %s than the one that recorded a run comes to all its commands, at their times', async (_, by) => {
-  for (const address of sampleOf(linesOf('links.txt'), 3)) {
+  for (const address of sampleForTestTier(linesOf('links.txt'), 3)) {
     const { run } = readRunLink(address);
     const [branch] = run.branches;
     if (branch === undefined || run.branches.length > 1) continue;

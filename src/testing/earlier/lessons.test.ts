@@ -9,7 +9,7 @@ import { formatLessonLines } from '../../cli/reports/lessonReport.ts';
 import { readLesson } from '../../scenarios/lesson/readLesson.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { sampleOf } from '../sweep.ts';
+import { sampleForTestTier } from '../sweep.ts';
 
 interface EarlierLesson {
   readonly commit: string;
@@ -25,7 +25,7 @@ const lessons = readFileSync(join(import.meta.dirname, 'lessons.ndjson'), 'utf8'
 
 const isResult = (line: string): boolean => /^ {2}(x |answer: )|: (not )?done$/.test(line);
 
-it.each(sampleOf(lessons, 6))('$file of $commit has the answers and speeds that it had', ({ document, results }) => {
+it.each(sampleForTestTier(lessons, 6))('$file of $commit has the answers and speeds that it had', ({ document, results }) => {
   const lesson = { id: 'earlier', ...readLesson(document) };
   expect(formatLessonLines(lesson).filter(isResult)).toEqual(results);
   for (const [at, step] of lesson.steps.entries()) {

@@ -11,10 +11,10 @@ import { createFuzzTarget } from '../../fuzzer/fuzzTarget.ts';
 import { shrinkFailedRun } from '../../fuzzer/shrink.ts';
 import { CheckedRun } from '../../fuzzer/checkedRun.ts';
 import { paperRules } from '../../raft/rules.ts';
-import { brokenRulesFor } from '../brokenVariants.ts';
-import { fullOnly, sweep } from '../sweep.ts';
+import { rulesWithBrokenVariant } from '../brokenVariants.ts';
+import { onlyInFullTier, chooseByTestTier } from '../sweep.ts';
 
-const rules = brokenRulesFor('keepsLog', 'keeps the log only while the snapshot is being sent');
+const rules = rulesWithBrokenVariant('keepsLog', 'keeps the log only while the snapshot is being sent');
 const PROPERTY = 'Followers catch up under load';
 
 describe('a leader that compacts away what follows the snapshot it has just sent', () => {
@@ -24,7 +24,7 @@ describe('a leader that compacts away what follows the snapshot it has just sent
     expect(fuzzOneSeed(seed).finding).toBeNull();
   });
 
-  fullOnly(it)('is found within ten seeds of the load arm, in a run that can be shrunk', () => {
+  onlyInFullTier(it)('is found within ten seeds of the load arm, in a run that can be shrunk', () => {
     const found = findFirstFailingSeed(1, 10, { rules, arm: 'load' }).found ?? expect.fail('not found');
     expect(found.finding.property).toBe(PROPERTY);
     const trial = runToCompletion(shrinkFailedRun({ ...createFuzzTarget({}), rules }, found));
@@ -35,7 +35,7 @@ describe('a leader that compacts away what follows the snapshot it has just sent
 
 it('with the right rules the runs end with a verdict, and many of them need the log to be kept', () => {
   let needed = 0;
-  for (let seed = 101; seed <= sweep(105, 140); seed += 1) {
+  for (let seed = 101; seed <= chooseByTestTier(105, 140); seed += 1) {
     let isKept = false;
     const { verdict } = runWriteLoadStrategy(seed, (drawn) => {
       const run = new CheckedRun(drawn, paperRules);
@@ -45,5 +45,5 @@ it('with the right rules the runs end with a verdict, and many of them need the 
     expect(verdict, `npm run fuzz -- --arm load --seed ${seed}`).toBe('caughtUp');
     needed += Number(isKept);
   }
-  expect(needed).toBeGreaterThan(sweep(0, 5));
+  expect(needed).toBeGreaterThan(chooseByTestTier(0, 5));
 });

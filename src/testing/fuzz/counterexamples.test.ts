@@ -25,8 +25,8 @@ import { createLineBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { correctRafts } from '../userRafts/correctRafts.ts';
-import { applyReplacements } from '../userRafts/sourceEdits.ts';
-import { fullOnly, sampleOf, sweep } from '../sweep.ts';
+import { applySourceReplacements } from '../userRafts/sourceEdits.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../sweep.ts';
 
 allowUserCode(createUserCodeProgram);
 
@@ -45,11 +45,13 @@ function violatedBy(text: string): string[] {
 
 const stepsOf = ({ scenario }: FuzzCounterexample): number => scenario.steps?.length ?? Infinity;
 const lineWith = (text: string, part: string): number => text.split('\n').findIndex((line) => line.includes(part)) + 1;
-const withText = (was: string, is: string): { code: { text: string } } => ({ code: { text: applyReplacements(WHOLE_RAFT, [was, is]) } });
+const withText = (was: string, is: string): { code: { text: string } } => ({
+  code: { text: applySourceReplacements(WHOLE_RAFT, [was, is]) },
+});
 
 describe('a bug of the zoo', () => {
   it.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['votes-blindly', 'Leader Completeness', 6],
         ['truncates-always', 'Truncation Safety', 24],
@@ -58,7 +60,7 @@ describe('a bug of the zoo', () => {
       1,
     ),
   )('%s is shown by hand, as %s in at most %i steps, which are clean without it', (bug, property, most) => {
-    const find = found({ bugs: [bug] }, { polish: sweep(3000, 15_000) });
+    const find = found({ bugs: [bug] }, { polish: chooseByTestTier(3000, 15_000) });
     expect([find.property, find.run.network.mode, find.run.cluster.nodes.length]).toEqual([property, 'manual', 3]);
     expect(stepsOf(find)).toBeLessThanOrEqual(most);
     expect(find.moments.map(({ part }) => part)).toContain('mistake');
@@ -66,7 +68,7 @@ describe('a bug of the zoo', () => {
     expect(violatedBy(JSON.stringify({ ...find.scenario, cluster: { ...find.scenario.cluster, bugs: [] } }))).toEqual([]);
   });
 
-  fullOnly(it)('goes on from a broken promise to the two leaders that come of it, and finds the same again', () => {
+  onlyInFullTier(it)('goes on from a broken promise to the two leaders that come of it, and finds the same again', () => {
     const target = { bugs: ['half-is-enough'] };
     expect(found(target).harm).not.toMatchObject({ violation: { detail: { kind: 'secondLeader' } } });
     const worse = found(target, { polish: 15_000 });
@@ -74,7 +76,7 @@ describe('a bug of the zoo', () => {
     expect(found(target, { polish: 15_000 })).toEqual(worse);
   });
 
-  fullOnly(it)('that breaks no property is kept with the leader that never comes', () => {
+  onlyInFullTier(it)('that breaks no property is kept with the leader that never comes', () => {
     const { kept, harm } = found({ bugs: ['learners-refuse-votes'] });
     expect(replayCounterexample(kept).harm).toEqual(harm);
     expect(harm.kind).toBe('noLeader');
@@ -85,7 +87,7 @@ describe('a bug of the zoo', () => {
 
   it('isn’t found without the trouble that it needs, and a given cluster stays as it is', () => {
     const bugs = ['returns-with-empty-disk'];
-    const runs = sweep(8, 40);
+    const runs = chooseByTestTier(8, 40);
     expect(runToCompletion(hunt({ bugs, faults: ['partitions', 'messages'] }, 1, { runs }))).toMatchObject({ runs, counterexample: null });
     const setup = { cluster: freshCluster(4, { preVote: true }), network: defaultNetwork, disk: defaultDisk };
     const { nodes, options } = found({ bugs, setup }).run.cluster;
@@ -113,7 +115,7 @@ describe('somebody’s code', () => {
   });
 
   it.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['stopped', 'node.nextIndex[peer] - 1;', 'node.nextIndex[peer];'],
         ['noCommit', 'isMajority(node, holders.length + 1)', 'holders.length === node.peers.length'],
@@ -125,7 +127,7 @@ describe('somebody’s code', () => {
     expect(found(withText(was, is))).toMatchObject({ harm: { kind }, blame: { line: lineWith(WHOLE_RAFT, was) } });
   });
 
-  fullOnly(it)('is blamed at its own node among ours, and as one rule', () => {
+  onlyInFullTier(it)('is blamed at its own node among ours, and as one rule', () => {
     const { code } = withText('isFree && isUpToDate', 'isFree');
     expect(found({ code: { ...code, nodes: ['S2'] } }).moments.find(({ part }) => part === 'mistake')?.event.node).toBe('S2');
     const rule = { rule: 'mayCommit', text: 'function mayCommit(entryTerm, currentTerm) {\n  return true;\n}' };
@@ -133,12 +135,12 @@ describe('somebody’s code', () => {
   });
 
   it.each(
-    sampleOf(
+    sampleForTestTier(
       Object.entries(correctRafts).filter((_, i) => i % 5 === 0),
       1,
     ),
   )('is never condemned when it’s right: %s', (_name, text) => {
-    expect(runToCompletion(hunt({ code: { text } }, 3, { events: sweep(1000, 12_000) })).counterexample).toBeNull();
+    expect(runToCompletion(hunt({ code: { text } }, 3, { events: chooseByTestTier(1000, 12_000) })).counterexample).toBeNull();
   });
 });
 
@@ -159,7 +161,7 @@ describe('the command', () => {
 
   it('fails for a wrong Raft, however its file was saved, with the line and a link', async () => {
     // The command has no option for how long a find is polished, which takes most of its time.
-    const polish = sweep({ polish: 0 }, {});
+    const polish = chooseByTestTier({ polish: 0 }, {});
     const spy = vi
       .spyOn(hunts, 'runFuzzer')
       .mockImplementation((target, seed, budget, lens) => hunt(target, seed, { ...budget, ...polish }, lens));

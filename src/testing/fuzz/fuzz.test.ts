@@ -8,9 +8,9 @@ import { DEFAULT_MAX_RUN_EVENTS } from '../../fuzzer/checkedRun.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { replayRun } from '../replayRun.ts';
-import { fullOnly, sweep } from '../sweep.ts';
+import { onlyInFullTier, chooseByTestTier } from '../sweep.ts';
 
-const SEEDS_PER_TEST = sweep(4, 100);
+const SEEDS_PER_TEST = chooseByTestTier(4, 100);
 const TESTS: Record<FuzzStrategy, number> = {
   broad: 8,
   swarm: 5,
@@ -25,7 +25,7 @@ const TESTS: Record<FuzzStrategy, number> = {
 
 describe('random runs hold every invariant, elect a leader where that is possible, and become equal', () => {
   const batches = FUZZ_STRATEGIES.flatMap((arm) =>
-    Array.from({ length: sweep(1, TESTS[arm]) }, (_, i) => [arm, 1 + i * SEEDS_PER_TEST] as const),
+    Array.from({ length: chooseByTestTier(1, TESTS[arm]) }, (_, i) => [arm, 1 + i * SEEDS_PER_TEST] as const),
   );
   it.each(batches)(`%s: seeds from %i, ${SEEDS_PER_TEST} of them`, (arm, first) => {
     for (let seed = first; seed < first + SEEDS_PER_TEST; seed += 1) {
@@ -38,13 +38,13 @@ describe('random runs hold every invariant, elect a leader where that is possibl
 describe('the random runs', () => {
   it('are the same for the same seed', () => {
     for (const arm of FUZZ_STRATEGIES)
-      for (const seed of sweep([1], [1, 2, 3]))
+      for (const seed of chooseByTestTier([1], [1, 2, 3]))
         expect(fuzzOneSeed(seed, { arm, events: 300 })).toEqual(fuzzOneSeed(seed, { arm, events: 300 }));
   });
 
   it('are the same with the same bug, those that go on from where it mattered too', () => {
     const bugs = ['drops-stale-pre-votes'];
-    for (let seed = 1; seed <= sweep(4, 20); seed += 1) expect(fuzzOneSeed(seed, { bugs })).toEqual(fuzzOneSeed(seed, { bugs }));
+    for (let seed = 1; seed <= chooseByTestTier(4, 20); seed += 1) expect(fuzzOneSeed(seed, { bugs })).toEqual(fuzzOneSeed(seed, { bugs }));
   });
 
   it('share the arms out by seed, each in every shard', () => {
@@ -64,7 +64,7 @@ describe('the random runs', () => {
     expect(DEFAULT_MAX_RUN_EVENTS).toBeGreaterThan(100_000);
   });
 
-  fullOnly(it)('come to what is rare: every command, every role, conflicts, joint troubles of all kinds', () => {
+  onlyInFullTier(it)('come to what is rare: every command, every role, conflicts, joint troubles of all kinds', () => {
     const commands = new Set<CommandType>();
     const seen = new Set<string>();
     for (let seed = 1; seed <= 200; seed += 1) {

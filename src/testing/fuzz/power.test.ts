@@ -7,8 +7,8 @@ import { bugZoo } from '../../bugs/zoo.ts';
 import { fuzzOneSeed, type FuzzRunOptions } from '../../fuzzer/fuzzRun.ts';
 import { findFirstFailingSeed, type FuzzFailure } from '../../cli/fuzz/firstFailure.ts';
 import type { Rules } from '../../raft/rules.ts';
-import { brokenRulesFor } from '../brokenVariants.ts';
-import { fullOnly, sampleOf, sweep } from '../sweep.ts';
+import { rulesWithBrokenVariant } from '../brokenVariants.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../sweep.ts';
 
 /** The first run from seed 1 on in which something is wrong. @throws if there is none */
 function firstFinding(options: FuzzRunOptions, most = 300): FuzzFailure {
@@ -19,7 +19,7 @@ function firstFinding(options: FuzzRunOptions, most = 300): FuzzFailure {
 
 describe('every bug of the zoo is found from seed 1 on, and the seed that finds it is clean without it', () => {
   it.each(
-    sampleOf(bugZoo, ({ name }) => ['forgets-its-vote', 'half-is-enough'].includes(name)).map(
+    sampleForTestTier(bugZoo, ({ name }) => ['forgets-its-vote', 'half-is-enough'].includes(name)).map(
       ({ name, breaks }) => [name, breaks] as const,
     ),
   )('%s: %s', (name, breaks) => {
@@ -30,7 +30,7 @@ describe('every bug of the zoo is found from seed 1 on, and the seed that finds 
   });
 });
 
-fullOnly(describe)('so is what was once seen by tests of the core alone', () => {
+onlyInFullTier(describe)('so is what was once seen by tests of the core alone', () => {
   const cases: readonly [rule: keyof Rules, does: string, property: string][] = [
     ['countsAck', 'counts acknowledgements of earlier terms', 'Match Index'],
     ['confirmsLeadership', 'reads without a round', 'Linearizability'],
@@ -38,7 +38,7 @@ fullOnly(describe)('so is what was once seen by tests of the core alone', () => 
   ];
 
   it.each(cases)('%s: %s: %s', (rule, does, property) => {
-    const { seed, finding } = firstFinding({ rules: brokenRulesFor(rule, does) });
+    const { seed, finding } = firstFinding({ rules: rulesWithBrokenVariant(rule, does) });
     expect(finding.property).toBe(property);
     expect(fuzzOneSeed(seed).finding).toBeNull();
   });
@@ -46,7 +46,7 @@ fullOnly(describe)('so is what was once seen by tests of the core alone', () => 
 
 describe('a majority without a leader', () => {
   it('is nobody’s fault where the paper’s rules have none either, or the mistake has no part in it', () => {
-    for (let seed = 1; seed <= sweep(10, 200); seed += 1) {
+    for (let seed = 1; seed <= chooseByTestTier(10, 200); seed += 1) {
       const { finding } = fuzzOneSeed(seed, { bugs: ['lease-without-drift'], arm: 'liveness' });
       expect([null, 'Linearizability'], `seed ${seed}`).toContain(finding?.property ?? null);
     }
@@ -69,7 +69,7 @@ describe('long runs of everything at once find', () => {
     ['isStale', 'takes messages of earlier terms as current', 'No node stops by itself'],
   ];
 
-  it.each(sampleOf(cases, 2))('that %s %s: %s', (rule, does, property) => {
-    expect(firstFinding({ rules: brokenRulesFor(rule, does), arm: 'broad' }).finding.property).toBe(property);
+  it.each(sampleForTestTier(cases, 2))('that %s %s: %s', (rule, does, property) => {
+    expect(firstFinding({ rules: rulesWithBrokenVariant(rule, does), arm: 'broad' }).finding.property).toBe(property);
   });
 });

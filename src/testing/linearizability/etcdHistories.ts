@@ -8,7 +8,7 @@ export type HistoryEvent =
   | { readonly operation: number; readonly call: RegisterCall }
   | { readonly operation: number; readonly outcome: OperationEndStatus };
 
-export interface HistoryWithVerdict {
+export interface HistoryWithExpectedVerdict {
   readonly name: string;
   readonly linearizable: boolean;
   readonly events: readonly HistoryEvent[];
@@ -19,7 +19,7 @@ interface Fixture {
 }
 
 /** Reads and parses all recorded histories. */
-export function loadEtcdHistories(): HistoryWithVerdict[] {
+export function loadEtcdHistories(): HistoryWithExpectedVerdict[] {
   const text = readFileSync(new URL('./fixtures/etcdRegister.json', import.meta.url), 'utf8');
   const { histories } = JSON.parse(text) as Fixture;
   return Object.entries(histories).map(([name, { linearizable, events }]) => ({

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type DictCall, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
 import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
-import { sweep } from '../sweep.ts';
-import { arbitraryHistory, isLinearizableByBruteForce, feedHistoryEvent, type DictHistoryEvent } from './randomHistories.ts';
+import { chooseByTestTier } from '../sweep.ts';
+import { generateRandomHistory, isLinearizableByBruteForce, feedHistoryEvent, type DictHistoryEvent } from './randomHistories.ts';
 
 function fed(events: readonly DictHistoryEvent[]): LinearizabilityChecker<DictCall> {
   const check = createLinearizabilityChecker(dictSequentialSpec);
@@ -16,7 +16,7 @@ const inWords = (right: boolean): string => (right ? 'linearizable' : 'not');
 describe('against a checker that tries every order', () => {
   it.each([true, false])('gives the same verdict after every event of a short history (wrong answers: %s)', (lies) => {
     fc.assert(
-      fc.property(arbitraryHistory(7, lies), (events) => {
+      fc.property(generateRandomHistory(7, lies), (events) => {
         const check = createLinearizabilityChecker(dictSequentialSpec);
         let right = true;
         for (const [at, event] of events.entries()) {
@@ -25,16 +25,16 @@ describe('against a checker that tries every order', () => {
           expect(check.verdict()).toBe(inWords(right));
         }
       }),
-      { seed: 1, numRuns: sweep(100, 1000) },
+      { seed: 1, numRuns: chooseByTestTier(100, 1000) },
     );
   });
 
   it.each([true, false])('gives the same verdict on a history long enough to be forgotten (wrong answers: %s)', (lies) => {
     fc.assert(
-      fc.property(arbitraryHistory(40, lies), (events) => {
+      fc.property(generateRandomHistory(40, lies), (events) => {
         expect(fed(events).verdict()).toBe(inWords(isLinearizableByBruteForce(events)));
       }),
-      { seed: 1, numRuns: sweep(20, 300) },
+      { seed: 1, numRuns: chooseByTestTier(20, 300) },
     );
   });
 });
@@ -43,8 +43,8 @@ describe('a clone', () => {
   it('goes on by itself, and so does what it was made of', () => {
     fc.assert(
       fc.property(
-        arbitraryHistory(60, false),
-        arbitraryHistory(60, true),
+        generateRandomHistory(60, false),
+        generateRandomHistory(60, true),
         fc.double({ min: 0, max: 1, noNaN: true }),
         (events, others, share) => {
           const at = Math.floor(share * events.length);
@@ -58,7 +58,7 @@ describe('a clone', () => {
           expect(third.size).toBe(fed(events).size);
         },
       ),
-      { seed: 1, numRuns: sweep(8, 80) },
+      { seed: 1, numRuns: chooseByTestTier(8, 80) },
     );
   });
 });

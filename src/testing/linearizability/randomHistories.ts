@@ -87,7 +87,7 @@ interface Client {
  * Generates a history of up to `maxOperations` operations by five clients on a correct object. With `lies`, some replies are
  * replaced by wrong ones, which makes about half of the histories non-linearizable.
  */
-export function arbitraryHistory(maxOperations: number, lies: boolean): fc.Arbitrary<DictHistoryEvent[]> {
+export function generateRandomHistory(maxOperations: number, lies: boolean): fc.Arbitrary<DictHistoryEvent[]> {
   const steps = fc.array(anyStep, { minLength: 3 * maxOperations, maxLength: 3 * maxOperations });
   return fc
     .tuple(steps, fc.nat(99))

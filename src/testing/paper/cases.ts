@@ -2,7 +2,7 @@
  * Maps each case for which etcd's tests cite the Raft paper to the test that covers it here, either in this folder or among the
  * core's own tests. Each case has one test, is written from the paper's text, and names its section.
  */
-export interface PaperCase {
+export interface PaperClaimTestRef {
   readonly section: string;
   readonly says: string;
   /** The test file's path, relative to src/. */
@@ -51,4 +51,4 @@ const rows: readonly (readonly [section: string, says: string, file: string, tes
   ['5.4.2', 'a leader commits by counting only in its own term', commit, 'never commits an entry of an earlier term by counting'],
 ];
 
-export const paperCases: readonly PaperCase[] = rows.map(([section, says, file, test]) => ({ section, says, file, test }));
+export const paperClaimTestRefs: readonly PaperClaimTestRef[] = rows.map(([section, says, file, test]) => ({ section, says, file, test }));

@@ -12,7 +12,7 @@ import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts'
 import type { StepDocument } from '../../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { startBasicRun } from '../basicRun.ts';
-import { fullOnly, sampleOf, sweep } from '../sweep.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../sweep.ts';
 import { checkTrace } from '../traceCheck/checkTrace.ts';
 import { scenarioTrace } from '../traceCheck/traces.testkit.ts';
 
@@ -32,11 +32,11 @@ const stepsOf = (seed: number): readonly StepDocument[] => {
 };
 
 describe('a schedule', () => {
-  it.each(sampleOf(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks looked at)', (seed) => {
+  it.each(sampleForTestTier(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks looked at)', (seed) => {
     expect(fuzzScheduleExport(seed, { events: 400 }, 2).finding).toBeNull();
   });
 
-  it.each(sampleOf(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks hardly looked at)', (seed) => {
+  it.each(sampleForTestTier(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks hardly looked at)', (seed) => {
     const { run, events } = untimedRun(seed);
     expect(compareScheduleWithRun(run, events).differences).toEqual([]);
     expect(compareCausalConeReplay(run, events - (seed % 7)).differences).toEqual([]);
@@ -117,27 +117,26 @@ describe('a schedule', () => {
     for (const part of [1, 17, 90]) expect(compareScheduleWithRun(run, part).differences).toEqual([]);
   });
 
-  it.each(sampleOf(['forgets-its-vote', 'truncates-always', 'half-is-enough', 'counts-stale-votes', 'changes-members-too-early'], 1))(
-    'violates what the run violates, at the same event, with %s',
-    (bug) => {
-      const found = SEEDS.map((seed) => runMixedFaults(seed, { bugs: [bug], events: 500 })).filter(({ finding }) => finding !== null);
-      expect(found.length).toBeGreaterThan(0);
-      for (const { simulation, finding } of found.slice(0, sweep(1, 4))) {
-        const run = simulation.toRun();
-        const whole = compareScheduleWithRun(run, simulation.eventCount);
-        expect(whole.differences).toEqual([]);
-        expect(compareCausalConeReplay(run, finding?.event ?? 1).differences).toEqual([]);
-      }
-    },
-  );
+  it.each(
+    sampleForTestTier(['forgets-its-vote', 'truncates-always', 'half-is-enough', 'counts-stale-votes', 'changes-members-too-early'], 1),
+  )('violates what the run violates, at the same event, with %s', (bug) => {
+    const found = SEEDS.map((seed) => runMixedFaults(seed, { bugs: [bug], events: 500 })).filter(({ finding }) => finding !== null);
+    expect(found.length).toBeGreaterThan(0);
+    for (const { simulation, finding } of found.slice(0, chooseByTestTier(1, 4))) {
+      const run = simulation.toRun();
+      const whole = compareScheduleWithRun(run, simulation.eventCount);
+      expect(whole.differences).toEqual([]);
+      expect(compareCausalConeReplay(run, finding?.event ?? 1).differences).toEqual([]);
+    }
+  });
 
-  it.each(sweep([1], [1, 2, 6, 14]))('has a trace that holds when it is checked from outside (seed %i)', (seed) => {
+  it.each(chooseByTestTier([1], [1, 2, 6, 14]))('has a trace that holds when it is checked from outside (seed %i)', (seed) => {
     const { simulation } = runMixedFaults(seed, { events: 400 });
     const { document } = compareScheduleWithRun(simulation.toRun(), simulation.eventCount).schedule;
     expect(checkTrace(scenarioTrace(formatScenarioJson(document)))).toEqual([]);
   });
 
-  fullOnly(it)('is explicit: no chance is left, and no step waits for time', () => {
+  onlyInFullTier(it)('is explicit: no chance is left, and no step waits for time', () => {
     const untimed = SEEDS.map(stepsOf).filter((steps) => steps.length > 0);
     expect(untimed.length).toBeGreaterThan(SEEDS.length / 2);
     const actions = new Set(untimed.flat().flatMap((step) => Object.keys(step)));

@@ -12,7 +12,7 @@ import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
-import { sampleOf } from '../sweep.ts';
+import { sampleForTestTier } from '../sweep.ts';
 
 const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createSameThreadSimulation(setup, { commands });
 
@@ -30,7 +30,7 @@ function played(text: string) {
   return { run, state, events: world.simulation.eventCount };
 }
 
-const zoo = sampleOf(
+const zoo = sampleForTestTier(
   bugZoo.map((bug, i) => [bug.name, bug, knownBugScenarios[i]?.text ?? ''] as const),
   4,
 );

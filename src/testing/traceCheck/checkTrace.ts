@@ -2,39 +2,39 @@
  * An independent checker for exported full traces. It runs every check in this folder on the trace's text and shares no code with
  * the simulator.
  */
-import { commitsByQuorum, followersCommitWhatIsProven, leadersAreComplete, matchIsHeld } from './commits.ts';
-import { changesAreSafe, latestConfigInForce } from './configs.ts';
-import { disksChangeByWrites, persistsBeforeSending } from './disks.ts';
-import { oneLeaderPerTerm, oneVotePerTerm, termsNeverFall, votesForUpToDateLogs, wonElectionsAreTaken } from './elections.ts';
-import type { TracedLine, TracedCheck } from './format.ts';
-import { committedIsForEver, followersCutConflictsOnly, leadersAppendOnly, logsMatch } from './logs.ts';
-import { messagesBalance } from './messages.ts';
+import { commitsByQuorum, followersCommitVerifiedOnly, leadersHaveCommittedEntries, matchIndexIsDurable } from './commits.ts';
+import { membershipChangesAreSafe, latestConfigInForce } from './configs.ts';
+import { diskWritesAreAtomic, persistsBeforeSending } from './disks.ts';
+import { oneLeaderPerTerm, oneVotePerTerm, termsNeverFall, votesForUpToDateLogs, electionWinnersBecomeLeaders } from './elections.ts';
+import type { TraceFileLine, TraceLineCheck } from './format.ts';
+import { committedEntriesNeverChange, followersCutConflictsOnly, leadersAppendOnly, logsMatch } from './logs.ts';
+import { messagesAreAccountedFor } from './messages.ts';
 import { eventsInOrder, requestsAnsweredOnce } from './order.ts';
 import { preVotesChangeNothing } from './preVotes.ts';
-import { stateIsReplayed } from './replay.ts';
+import { stateMatchesLogReplay } from './replay.ts';
 
-const checks: Readonly<Record<string, () => TracedCheck>> = {
+const checks: Readonly<Record<string, () => TraceLineCheck>> = {
   eventsInOrder,
-  messagesBalance,
+  messagesBalance: messagesAreAccountedFor,
   requestsAnsweredOnce,
-  disksChangeByWrites,
+  disksChangeByWrites: diskWritesAreAtomic,
   persistsBeforeSending,
   termsNeverFall,
   oneVotePerTerm,
   votesForUpToDateLogs,
   oneLeaderPerTerm,
-  wonElectionsAreTaken,
+  wonElectionsAreTaken: electionWinnersBecomeLeaders,
   logsMatch,
   leadersAppendOnly,
   followersCutConflictsOnly,
-  committedIsForEver,
+  committedIsForEver: committedEntriesNeverChange,
   commitsByQuorum,
-  followersCommitWhatIsProven,
-  leadersAreComplete,
-  matchIsHeld,
-  stateIsReplayed,
+  followersCommitWhatIsProven: followersCommitVerifiedOnly,
+  leadersAreComplete: leadersHaveCommittedEntries,
+  matchIsHeld: matchIndexIsDurable,
+  stateIsReplayed: stateMatchesLogReplay,
   latestConfigInForce,
-  changesAreSafe,
+  changesAreSafe: membershipChangesAreSafe,
   preVotesChangeNothing,
 };
 
@@ -60,7 +60,7 @@ export class UnknownTrace extends Error {
 export function checkTrace(text: string): TraceProblem[] {
   const running = Object.entries(checks).map(([name, create]) => ({ name, check: create() }));
   const found: TraceProblem[] = [];
-  let before: TracedLine | null = null;
+  let before: TraceFileLine | null = null;
   for (const [i, written] of text.split('\n').entries()) {
     if (written === '') continue;
     const line = readLine(written, i + 1);
@@ -74,16 +74,16 @@ export function checkTrace(text: string): TraceProblem[] {
   return found;
 }
 
-function readLine(written: string, number: number): TracedLine {
+function readLine(written: string, number: number): TraceFileLine {
   try {
-    return JSON.parse(written) as TracedLine;
+    return JSON.parse(written) as TraceFileLine;
   } catch {
     throw new UnknownTrace(`Line ${number} of this trace isn’t JSON.`);
   }
 }
 
 /** Rejects anything but a full trace in the supported format, since another format would produce false violations. */
-function checkStart(line: Partial<TracedLine> | null): void {
+function checkStart(line: Partial<TraceFileLine> | null): void {
   const { kind, format } = line ?? {};
   if (format !== undefined && format !== FORMAT) {
     throw new UnknownTrace(

@@ -1,18 +1,18 @@
 /** Trace checks for commitment: commit indexes, match indexes and Leader Completeness. */
-import { handledMessageOf, isQuorum, lastIndex, type TracedLine, nodesOf, termAt, type TracedCheck } from './format.ts';
+import { handledMessageOf, isQuorum, lastIndex, type TraceFileLine, nodesInTraceLine, termAt, type TraceLineCheck } from './format.ts';
 
 /**
  * Checks that a leader only commits an entry of its own term that a quorum has on disk, and that other nodes only commit what a
  * leader has committed (paper §5.4.2).
  */
-export function commitsByQuorum(): TracedCheck {
+export function commitsByQuorum(): TraceLineCheck {
   let highest = 0;
   return function* ({ line, before }) {
     if (before === null) {
-      highest = Math.max(0, ...nodesOf(line).map(({ node }) => node.commitIndex));
+      highest = Math.max(0, ...nodesInTraceLine(line).map(({ node }) => node.commitIndex));
       return;
     }
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       const was = before.nodes[id];
       const index = node.commitIndex;
       if (was?.up !== true || !node.up || index <= was.commitIndex) continue;
@@ -27,7 +27,7 @@ export function commitsByQuorum(): TracedCheck {
   };
 }
 
-function holdsOnDisk(line: TracedLine, id: string, index: number, term: number | undefined): boolean {
+function holdsOnDisk(line: TraceFileLine, id: string, index: number, term: number | undefined): boolean {
   const disk = line.processes[id]?.disk;
   return disk !== undefined && (disk.snapshotIndex >= index || termAt(disk, index) === term);
 }
@@ -36,9 +36,9 @@ function holdsOnDisk(line: TracedLine, id: string, index: number, term: number |
  * Checks that a leader's matchIndex never falls within a term, and never exceeds the part of the follower's on-disk log that
  * matches the leader's (paper, Figure 2).
  */
-export function matchIsHeld(): TracedCheck {
+export function matchIndexIsDurable(): TraceLineCheck {
   return function* ({ line, before }) {
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       if (node.role !== 'leader') continue;
       const was = before?.nodes[id];
       for (const [peer, match] of Object.entries(node.matchIndex)) {
@@ -60,7 +60,7 @@ export function matchIsHeld(): TracedCheck {
 }
 
 /** Checks that a follower commits no further than min(leaderCommit, the last index that the message verified) (paper, Figure 2). */
-export function followersCommitWhatIsProven(): TracedCheck {
+export function followersCommitVerifiedOnly(): TraceLineCheck {
   return function* ({ line, before }) {
     const received = handledMessageOf(line);
     if (received?.type !== 'AppendEntries' && received?.type !== 'InstallSnapshot') return;
@@ -75,10 +75,10 @@ export function followersCommitWhatIsProven(): TracedCheck {
 }
 
 /** Checks Leader Completeness: a new leader has every entry that was committed in an earlier term (paper §5.4.3). */
-export function leadersAreComplete(): TracedCheck {
+export function leadersHaveCommittedEntries(): TraceLineCheck {
   const committed = new Map<number, { readonly term: number | undefined; readonly in: number }>();
   return function* ({ line, before }) {
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       const was = before?.nodes[id];
       if (node.role === 'leader' && (was?.role !== 'leader' || was.term !== node.term)) {
         for (const [index, entry] of committed) {

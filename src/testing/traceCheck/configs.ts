@@ -1,18 +1,18 @@
 /** Trace checks for cluster configurations and membership changes. */
-import { type TracedConfig, lastIndex, nodesOf, termAt, type TracedCheck, type TracedEntry } from './format.ts';
-import { TracedHistory } from './history.ts';
+import { type TracedConfig, lastIndex, nodesInTraceLine, termAt, type TraceLineCheck, type TracedEntry } from './format.ts';
+import { SeenLogEntryHistory } from './history.ts';
 
 function configOf({ command }: TracedEntry): TracedConfig | null {
   return (command as { readonly config?: TracedConfig } | null)?.config ?? null;
 }
 
 /** Checks that each node uses the latest configuration in its log, whether committed or not, including compacted entries (paper §6). */
-export function latestConfigInForce(): TracedCheck {
-  const history = new TracedHistory();
+export function latestConfigInForce(): TraceLineCheck {
+  const history = new SeenLogEntryHistory();
   const boot = new Map<string, TracedConfig>();
   return function* ({ line, before }) {
     history.record(line, before);
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       const { voters = [], learners = [] } = line.run?.cluster ?? {};
       if (!boot.has(id)) boot.set(id, before === null ? { voters, votersOutgoing: [], learners } : node.config);
       if (before !== null && id !== line.node) continue;
@@ -34,10 +34,10 @@ export function latestConfigInForce(): TracedCheck {
  * Checks that membership changes happen one at a time, only after the leader has committed an entry of its term, and with
  * overlapping majorities (paper §6, dissertation §4.1).
  */
-export function changesAreSafe(): TracedCheck {
+export function membershipChangesAreSafe(): TraceLineCheck {
   let committed = 0;
   return function* ({ line, before }) {
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       if (node.role === 'leader' || before === null) committed = Math.max(committed, node.commitIndex);
       const was = before?.nodes[id];
       if (node.role !== 'leader' || was?.role !== 'leader' || was.term !== node.term) continue;

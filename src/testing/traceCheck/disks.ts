@@ -1,14 +1,22 @@
 /** Trace checks for durability: how disks change, and what must be on disk before a message is sent. */
-import { type TracedDisk, lastIndex, type TracedLine, nodesOf, termAt, type TracedCheck, type TracedWrite } from './format.ts';
+import {
+  type TracedDisk,
+  lastIndex,
+  type TraceFileLine,
+  nodesInTraceLine,
+  termAt,
+  type TraceLineCheck,
+  type TracedWrite,
+} from './format.ts';
 
 /**
  * Checks that a disk changes only by whole writes, in the order in which they were issued, and that a node restarts with exactly
  * its disk's state.
  */
-export function disksChangeByWrites(): TracedCheck {
+export function diskWritesAreAtomic(): TraceLineCheck {
   const pending = new Map<string, TracedWrite[]>();
   return function* ({ line, before }) {
-    for (const { id, node, process } of nodesOf(line)) {
+    for (const { id, node, process } of nodesInTraceLine(line)) {
       const was = before?.processes[id];
       if (was === undefined) continue;
       const writes = pending.get(id) ?? [];
@@ -50,10 +58,10 @@ function afterWrite(disk: TracedDisk, { hardState, truncateFrom, snapshot, appen
 }
 
 /** Checks that the term, vote or entries that a message vouches for are on disk before it is sent (paper, Figure 2). */
-export function persistsBeforeSending(): TracedCheck {
+export function persistsBeforeSending(): TraceLineCheck {
   const leaderLogs = new Map<number, Map<number, number>>();
   return function* ({ line }) {
-    for (const { node } of nodesOf(line)) if (node.role === 'leader') rememberLog(leaderLogs, node.term, node);
+    for (const { node } of nodesInTraceLine(line)) if (node.role === 'leader') rememberLog(leaderLogs, node.term, node);
     for (const { message, copyOf } of newlySent(line)) {
       const disk = line.processes[message.from]?.disk;
       const { type, term, from, to } = message;
@@ -78,13 +86,13 @@ export function persistsBeforeSending(): TracedCheck {
   };
 }
 
-function rememberLog(logs: Map<number, Map<number, number>>, term: number, { log }: TracedLine['nodes'][string]): void {
+function rememberLog(logs: Map<number, Map<number, number>>, term: number, { log }: TraceFileLine['nodes'][string]): void {
   const known = logs.get(term) ?? new Map<number, number>();
   logs.set(term, known);
   for (const entry of log) known.set(entry.index, entry.term);
 }
 
 /** Returns the messages that this event put on the network, excluding those that were only rescheduled. */
-function newlySent(line: TracedLine): TracedLine['sent'] {
+function newlySent(line: TraceFileLine): TraceFileLine['sent'] {
   return line.sent.filter(({ id }) => !line.removed.includes(id));
 }

@@ -1,14 +1,14 @@
 /** Trace checks for terms, votes and elections. */
-import { handledMessageOf, isQuorum, lastIndex, nodesOf, termAt, type TracedCheck } from './format.ts';
+import { handledMessageOf, isQuorum, lastIndex, nodesInTraceLine, termAt, type TraceLineCheck } from './format.ts';
 
 /**
  * Checks that each term has at most one leader, elected by a majority, and that followers in that term name no other leader
  * (paper §5.2).
  */
-export function oneLeaderPerTerm(): TracedCheck {
+export function oneLeaderPerTerm(): TraceLineCheck {
   const leaders = new Map<number, string>();
   return function* ({ line, before }) {
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       if (node.role !== 'leader') continue;
       const known = leaders.get(node.term);
       if (known !== undefined && known !== id) yield `${known} and ${id} lead term ${node.term}`;
@@ -20,7 +20,7 @@ export function oneLeaderPerTerm(): TracedCheck {
         yield `${id} leads term ${node.term} with the votes of ${node.votesGranted.join(' ') || 'nobody'}`;
       }
     }
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       if (!node.up || node.leader === null || leaders.get(node.term) === node.leader) continue;
       yield `${id} takes ${node.leader} for the leader of term ${node.term}`;
     }
@@ -31,7 +31,7 @@ export function oneLeaderPerTerm(): TracedCheck {
  * Checks that a node votes at most once per term, even across crashes, and that every counted vote was received, is on the
  * voter's disk and is never withdrawn (paper §5.2).
  */
-export function oneVotePerTerm(): TracedCheck {
+export function oneVotePerTerm(): TraceLineCheck {
   const votes = new Map<string, string>();
   const heard = new Set<string>();
   const votesOnce = (voter: string, term: number, candidate: string): string | null => {
@@ -41,7 +41,7 @@ export function oneVotePerTerm(): TracedCheck {
   };
   return function* ({ line, before }) {
     const said: (string | null)[] = [];
-    for (const { id, node, process } of nodesOf(line)) {
+    for (const { id, node, process } of nodesInTraceLine(line)) {
       const was = before?.nodes[id];
       if (was?.up === true && node.up && was.term === node.term && was.votedFor !== null && node.votedFor === null) {
         yield `${id} takes its vote for ${was.votedFor} back within term ${node.term}`;
@@ -56,7 +56,7 @@ export function oneVotePerTerm(): TracedCheck {
     const received = handledMessageOf(line);
     if (received?.type === 'RequestVoteReply' && received.voteGranted === true)
       heard.add(`${received.from} ${received.to} ${received.forTerm}`);
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       if (node.role !== 'candidate' && node.role !== 'leader') continue;
       for (const voter of node.votesGranted) {
         if (voter !== id && !heard.has(`${voter} ${id} ${node.term}`)) yield `${id} counts a vote of ${voter} that it has not heard`;
@@ -72,7 +72,7 @@ export function oneVotePerTerm(): TracedCheck {
  * Checks that a candidate becomes leader once it has received a majority of votes for its term (paper §5.2). Its own vote counts
  * once it appears in `votesGranted`.
  */
-export function wonElectionsAreTaken(): TracedCheck {
+export function electionWinnersBecomeLeaders(): TraceLineCheck {
   const heard = new Set<string>();
   return function* ({ line, before }) {
     const received = handledMessageOf(line);
@@ -80,7 +80,7 @@ export function wonElectionsAreTaken(): TracedCheck {
       const asked = before?.nodes[received.to];
       if (asked?.role === 'candidate' && asked.term === received.forTerm) heard.add(`${received.from} ${received.to} ${received.forTerm}`);
     }
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       if (node.role !== 'candidate') continue;
       const has = (voter: string): boolean => (voter === id ? node.votesGranted.includes(id) : heard.has(`${voter} ${id} ${node.term}`));
       if (isQuorum(node.config, has)) yield `${id} has heard the votes of a majority for term ${node.term} and doesn't lead`;
@@ -89,9 +89,9 @@ export function wonElectionsAreTaken(): TracedCheck {
 }
 
 /** Checks that terms never decrease, and that a node which hears from the leader of a later term adopts that term (paper §5.1). */
-export function termsNeverFall(): TracedCheck {
+export function termsNeverFall(): TraceLineCheck {
   return function* ({ line, before }) {
-    for (const { id, node, process } of nodesOf(line)) {
+    for (const { id, node, process } of nodesInTraceLine(line)) {
       const was = before?.nodes[id];
       const disk = before?.processes[id]?.disk;
       if (disk !== undefined && process.disk.term < disk.term) yield `${id}'s term on disk falls from ${disk.term} to ${process.disk.term}`;
@@ -107,7 +107,7 @@ export function termsNeverFall(): TracedCheck {
 }
 
 /** Checks that a node only votes for a candidate whose log is at least as up to date as its own (paper §5.4.1). */
-export function votesForUpToDateLogs(): TracedCheck {
+export function votesForUpToDateLogs(): TraceLineCheck {
   return function* ({ line, before }) {
     const asks = handledMessageOf(line);
     if (asks?.type !== 'RequestVote') return;

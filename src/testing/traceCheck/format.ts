@@ -43,7 +43,7 @@ export interface TracedDisk {
   readonly snapshotTerm: number;
 }
 
-export interface TracedProcess {
+export interface TraceFileProcess {
   readonly status: string;
   readonly disk: TracedDisk;
   readonly pendingWrites: readonly number[];
@@ -89,7 +89,7 @@ export interface TracedEnvelope {
 }
 
 /** One line of a full trace: an event, and the state of the whole cluster after it. */
-export interface TracedLine {
+export interface TraceFileLine {
   readonly id: number;
   readonly time: number;
   readonly kind: string;
@@ -104,7 +104,7 @@ export interface TracedLine {
   readonly lost: readonly number[];
   readonly requests: readonly { readonly id: number; readonly status: string }[];
   readonly nodes: Readonly<Record<string, TracedNode>>;
-  readonly processes: Readonly<Record<string, TracedProcess>>;
+  readonly processes: Readonly<Record<string, TraceFileProcess>>;
   /** The format version. Like `run`, it is only present on the first line. */
   readonly format?: number;
   readonly run?: {
@@ -118,13 +118,13 @@ export interface TracedLine {
 }
 
 /** A trace line together with the previous one, which is null for the first line. */
-export interface TracedStep {
-  readonly line: TracedLine;
-  readonly before: TracedLine | null;
+export interface TraceLineWithPrevious {
+  readonly line: TraceFileLine;
+  readonly before: TraceFileLine | null;
 }
 
 /** A check that is called with every line in order, and yields one message per problem. */
-export type TracedCheck = (step: TracedStep) => Iterable<string>;
+export type TraceLineCheck = (step: TraceLineWithPrevious) => Iterable<string>;
 
 /** Returns the index of a log's last entry. */
 export function lastIndex({ snapshotIndex, logTerms }: Pick<TracedDisk, 'snapshotIndex' | 'logTerms'>): number {
@@ -142,11 +142,11 @@ export function isQuorum({ voters, votersOutgoing }: TracedConfig, yes: (id: str
 }
 
 /** Returns the message that this event's node handled, or null. */
-export function handledMessageOf({ consumed, message }: TracedLine): TracedMessage | null {
+export function handledMessageOf({ consumed, message }: TraceFileLine): TracedMessage | null {
   return consumed === null ? null : (message?.message ?? null);
 }
 
 /** Returns each node of a line together with its process state (status, disk and inbox). */
-export function nodesOf({ nodes, processes }: TracedLine): { id: string; node: TracedNode; process: TracedProcess }[] {
-  return Object.entries(nodes).map(([id, node]) => ({ id, node, process: processes[id] as TracedProcess }));
+export function nodesInTraceLine({ nodes, processes }: TraceFileLine): { id: string; node: TracedNode; process: TraceFileProcess }[] {
+  return Object.entries(nodes).map(([id, node]) => ({ id, node, process: processes[id] as TraceFileProcess }));
 }

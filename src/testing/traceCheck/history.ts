@@ -1,13 +1,13 @@
 /** Lets the trace checks reconstruct a node's complete log, including compacted entries. */
-import type { TracedLine, TracedEntry } from './format.ts';
+import type { TraceFileLine, TracedEntry } from './format.ts';
 import { termAt } from './format.ts';
 
 /** Remembers every entry that ever appeared in a log or a message, together with the term of the entry before it. */
-export class TracedHistory {
+export class SeenLogEntryHistory {
   readonly #entries = new Map<string, { readonly command: unknown; readonly termBefore: number }>();
 
   /** Records the entries that appear for the first time in this line. */
-  record(line: TracedLine, before: TracedLine | null): void {
+  record(line: TraceFileLine, before: TraceFileLine | null): void {
     for (const [id, node] of Object.entries(line.nodes)) {
       if (before !== null && id !== line.node) continue;
       for (const entry of node.log) this.#add(entry, termAt(node, entry.index - 1));

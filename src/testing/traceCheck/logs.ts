@@ -1,11 +1,11 @@
 /** Trace checks for logs: Log Matching, Leader Append-Only, truncation, and State Machine Safety. */
-import { type TracedCheck, handledMessageOf, type TracedEntry, lastIndex, type TracedNode, nodesOf, termAt } from './format.ts';
+import { type TraceLineCheck, handledMessageOf, type TracedEntry, lastIndex, type TracedNode, nodesInTraceLine, termAt } from './format.ts';
 
 /**
  * Checks Log Matching: entries with the same index and term have the same command and the same preceding term, in every log and
  * message at any time (paper §5.3).
  */
-export function logsMatch(): TracedCheck {
+export function logsMatch(): TraceLineCheck {
   const known = new Map<string, string>();
   const compare = function* (who: string, { index, term, command }: TracedEntry, previousTerm: number | undefined): Iterable<string> {
     const content = JSON.stringify([command, previousTerm]);
@@ -15,7 +15,7 @@ export function logsMatch(): TracedCheck {
     known.set(place, content);
   };
   return function* ({ line, before }) {
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       if (before !== null && id !== line.node && before.nodes[id] !== undefined) continue;
       yield* isWellFormed(id, node);
       for (const entry of node.log) yield* compare(id, entry, termAt(node, entry.index - 1));
@@ -46,9 +46,9 @@ function* isWellFormed(id: string, node: TracedNode): Iterable<string> {
 }
 
 /** Checks that a leader never deletes or overwrites entries in its own log (paper §5.3). */
-export function leadersAppendOnly(): TracedCheck {
+export function leadersAppendOnly(): TraceLineCheck {
   return function* ({ line, before }) {
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       const was = before?.nodes[id];
       if (node.role !== 'leader' || was?.role !== 'leader' || was.term !== node.term) continue;
       const lost = was.log.filter(({ index }) => index >= node.firstIndex).find(({ index, term }) => termAt(node, index) !== term);
@@ -58,7 +58,7 @@ export function leadersAppendOnly(): TracedCheck {
 }
 
 /** Checks that a follower truncates its log only where a received entry conflicts with its own (paper §5.3). */
-export function followersCutConflictsOnly(): TracedCheck {
+export function followersCutConflictsOnly(): TraceLineCheck {
   return function* ({ line, before }) {
     const received = handledMessageOf(line);
     if (received?.type !== 'AppendEntries') return;
@@ -76,12 +76,12 @@ export function followersCutConflictsOnly(): TracedCheck {
  * Checks State Machine Safety: all nodes commit the same entry at each index for good, and nodes that have applied the same
  * entries have the same state (paper §5.4.3).
  */
-export function committedIsForEver(): TracedCheck {
+export function committedEntriesNeverChange(): TraceLineCheck {
   const committed = new Map<number, string>();
   const states = new Map<number, string>();
   const placeOf = ({ term, command }: TracedEntry): string => JSON.stringify([term, command]);
   return function* ({ line, before }) {
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       if (before !== null && id !== line.node && before.nodes[id] !== undefined) continue;
       const was = before?.nodes[id];
       if (was?.up === true && node.up) {

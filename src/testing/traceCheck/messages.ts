@@ -1,5 +1,5 @@
 /** The trace check that accounts for every message, from sending to delivery or loss. */
-import type { TracedLine, TracedCheck, TracedEnvelope } from './format.ts';
+import type { TraceFileLine, TraceLineCheck, TracedEnvelope } from './format.ts';
 
 interface PendingMessages {
   readonly inFlight: Set<number>;
@@ -10,7 +10,7 @@ interface PendingMessages {
  * Checks that every message is sent once and is then handled once, lost or still pending. The messages in flight and in inboxes
  * must be exactly those sent minus those handled or lost.
  */
-export function messagesBalance(): TracedCheck {
+export function messagesAreAccountedFor(): TraceLineCheck {
   const sent = new Map<number, TracedEnvelope>();
   const gone = new Set<number>();
   const carried: PendingMessages = { inFlight: new Set(), inboxes: new Map() };
@@ -40,7 +40,7 @@ export function messagesBalance(): TracedCheck {
 
 /** Removes the messages that this event delivered, queued or lost from the tracked network, and yields any inconsistency. */
 function* removeDeparted(
-  line: TracedLine,
+  line: TraceFileLine,
   { inFlight, inboxes }: PendingMessages,
   sent: ReadonlyMap<number, TracedEnvelope>,
   gone: Set<number>,
@@ -71,7 +71,7 @@ function* removeDeparted(
 }
 
 function* comparePending(
-  line: TracedLine,
+  line: TraceFileLine,
   { inFlight, inboxes }: PendingMessages,
   sent: ReadonlyMap<number, TracedEnvelope>,
 ): Iterable<string> {

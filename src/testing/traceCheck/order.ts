@@ -1,8 +1,8 @@
 /** Trace checks for the order of events and of client requests. */
-import type { TracedCheck } from './format.ts';
+import type { TraceLineCheck } from './format.ts';
 
 /** Checks that event ids are consecutive, that time never goes backwards, and that an event changes only its own node. */
-export function eventsInOrder(): TracedCheck {
+export function eventsInOrder(): TraceLineCheck {
   return function* ({ line, before }) {
     if (before === null) return;
     if (line.id !== before.id + 1) yield `event ${line.id} follows event ${before.id}`;
@@ -17,7 +17,7 @@ export function eventsInOrder(): TracedCheck {
 }
 
 /** Checks that client requests are numbered consecutively and that each gets at most one reply. */
-export function requestsAnsweredOnce(): TracedCheck {
+export function requestsAnsweredOnce(): TraceLineCheck {
   const status = new Map<number, string>();
   return function* ({ line }) {
     for (const request of line.requests) {

@@ -1,16 +1,16 @@
 /** The trace check for the PreVote extension. */
-import { handledMessageOf, isQuorum, nodesOf, type TracedCheck } from './format.ts';
+import { handledMessageOf, isQuorum, nodesInTraceLine, type TraceLineCheck } from './format.ts';
 
 /**
  * Checks that a pre-vote changes neither term nor vote, and that a node only starts a real election with a majority of pre-votes
  * or on a leadership transfer (dissertation §9.6).
  */
-export function preVotesChangeNothing(): TracedCheck {
+export function preVotesChangeNothing(): TraceLineCheck {
   let preVote = false;
   return function* ({ line, before }) {
     if (before === null) preVote = line.run?.cluster.options?.preVote ?? false;
     const received = handledMessageOf(line);
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       const was = before?.nodes[id];
       if (was?.up !== true || !node.up) continue;
       const isSame = node.term === was.term && node.votedFor === was.votedFor;

@@ -1,6 +1,6 @@
 /** The trace check for the key-value state machine, which it reimplements from docs/reference/trace-format.md. */
-import { nodesOf, termAt, type TracedCheck } from './format.ts';
-import { TracedHistory } from './history.ts';
+import { nodesInTraceLine, termAt, type TraceLineCheck } from './format.ts';
+import { SeenLogEntryHistory } from './history.ts';
 
 interface Session {
   seq: number;
@@ -18,8 +18,8 @@ interface Command {
 }
 
 /** Checks that each node's state equals the result of applying its entries to an independent state machine, including client sessions. */
-export function stateIsReplayed(): TracedCheck {
-  const history = new TracedHistory();
+export function stateMatchesLogReplay(): TraceLineCheck {
+  const history = new SeenLogEntryHistory();
   const dict = new Map<string, unknown>();
   const sessions = new Map<string, Session>();
   const states: string[] = ['[]'];
@@ -27,7 +27,7 @@ export function stateIsReplayed(): TracedCheck {
   return function* ({ line, before }) {
     history.record(line, before);
     if (before === null) maxSessions = line.run?.cluster.options?.maxSessions ?? null;
-    for (const { id, node } of nodesOf(line)) {
+    for (const { id, node } of nodesInTraceLine(line)) {
       if (!node.up || (before !== null && id !== line.node)) continue;
       const { lastApplied } = node;
       const done = states.length - 1;

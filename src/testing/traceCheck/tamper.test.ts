@@ -1,13 +1,13 @@
 // Corrupts a valid trace in many ways, and checks that the responsible trace check reports each corruption.
 
 import { describe, expect, it } from 'vitest';
-import { sampleOf } from '../sweep.ts';
+import { sampleForTestTier } from '../sweep.ts';
 import { traceCheckNames, checkTrace } from './checkTrace.ts';
-import type { TracedLine, TracedNode } from './format.ts';
+import type { TraceFileLine, TracedNode } from './format.ts';
 import { scenarioTrace } from './traces.testkit.ts';
 
 type Mutable<T> = T extends object ? { -readonly [K in keyof T]: Mutable<T[K]> } : T;
-type Draft = Mutable<TracedLine>;
+type Draft = Mutable<TraceFileLine>;
 
 const document = JSON.stringify({
   version: 1,
@@ -289,15 +289,18 @@ const changes: readonly [check: string, what: string, change: (lines: Draft[]) =
 describe('a trace that somebody changed', () => {
   it('held before', () => expect(checkTrace(trace)).toEqual([]));
 
-  it.each(sampleOf(changes, (change) => change === changes.find(([check]) => check === change[0])))('%s: %s', (check, _what, change) => {
-    const lines = trace
-      .trimEnd()
-      .split('\n')
-      .map((line) => JSON.parse(line) as Draft);
-    change(lines);
-    const found = checkTrace(lines.map((line) => JSON.stringify(line)).join('\n'));
-    expect(found.map((complaint) => complaint.check)).toContain(check);
-  });
+  it.each(sampleForTestTier(changes, (change) => change === changes.find(([check]) => check === change[0])))(
+    '%s: %s',
+    (check, _what, change) => {
+      const lines = trace
+        .trimEnd()
+        .split('\n')
+        .map((line) => JSON.parse(line) as Draft);
+      change(lines);
+      const found = checkTrace(lines.map((line) => JSON.stringify(line)).join('\n'));
+      expect(found.map((complaint) => complaint.check)).toContain(check);
+    },
+  );
 
   it('is seen by every check that there is', () => {
     expect([...new Set(changes.map(([check]) => check))].sort()).toEqual([...traceCheckNames].sort());

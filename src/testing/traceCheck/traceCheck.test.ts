@@ -6,13 +6,13 @@ import { describe, expect, it } from 'vitest';
 import type { BugName } from '../../bugs/zoo.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
-import { fullOnly, sampleOf, sweep } from '../sweep.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../sweep.ts';
 import { checkTrace } from './checkTrace.ts';
-import type { TracedLine } from './format.ts';
+import type { TraceFileLine } from './format.ts';
 import { randomTrace, scenarioTrace } from './traces.testkit.ts';
 
 describe('the traces of the library', () => {
-  it.each(sampleOf(libraryScenarios, 4).map(({ id, text }) => [id, text] as const))('%s holds', (_id, document) => {
+  it.each(sampleForTestTier(libraryScenarios, 4).map(({ id, text }) => [id, text] as const))('%s holds', (_id, document) => {
     const text = scenarioTrace(document);
     expect(text.split('\n').length).toBeGreaterThan(10);
     expect(checkTrace(text)).toEqual([]);
@@ -20,14 +20,14 @@ describe('the traces of the library', () => {
 });
 
 describe('the traces of random runs', () => {
-  it.each(Array.from({ length: sweep(1, 10) }, (_, i) => i + 1))('seed %i holds', (seed) => {
+  it.each(Array.from({ length: chooseByTestTier(1, 10) }, (_, i) => i + 1))('seed %i holds', (seed) => {
     const text = randomTrace({ seed, events: 400 });
     expect(checkTrace(text)).toEqual([]);
   });
 
-  fullOnly(it)('have everything that is there to check', () => {
+  onlyInFullTier(it)('have everything that is there to check', () => {
     const lines = Array.from({ length: 24 }, (_, i) => randomTrace({ seed: i + 1, events: 500 }).split('\n')).flat();
-    const events = lines.map((line) => JSON.parse(line) as TracedLine);
+    const events = lines.map((line) => JSON.parse(line) as TraceFileLine);
     const kinds = new Set(events.map(({ kind }) => kind));
     expect([...kinds].sort()).toEqual(['client', 'command', 'deliver', 'disk', 'inbox', 'lost', 'start', 'timer']);
     const messages = new Set(events.flatMap(({ consumed, message }) => (consumed === null ? [] : String(message?.message.type))));
@@ -99,11 +99,11 @@ describe('with a bug of the zoo switched on, the text of its schedule shows it',
   ];
   const textOf = (bug: BugName): string => knownBugScenarios.find(({ id }) => id === bug)?.text ?? '';
 
-  it.each(sampleOf(bugs, 4))('%s: %s', (bug, check) => {
+  it.each(sampleForTestTier(bugs, 4))('%s: %s', (bug, check) => {
     expect(checkTrace(scenarioTrace(textOf(bug))).map((complaint) => complaint.check)).toContain(check);
   });
 
-  it.each(sampleOf(bugs, 4))('and without %s the same schedule holds', (bug) => {
+  it.each(sampleForTestTier(bugs, 4))('and without %s the same schedule holds', (bug) => {
     const document = JSON.parse(textOf(bug)) as { cluster: object };
     // What to try at its end speaks of the bug.
     const without = { ...document, ending: undefined, cluster: { ...document.cluster, bugs: [] } };

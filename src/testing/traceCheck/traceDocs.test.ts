@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { sweep } from '../sweep.ts';
+import { chooseByTestTier } from '../sweep.ts';
 import { randomTrace, scenarioTrace } from './traces.testkit.ts';
 
 const doc = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'reference', 'trace-format.md'), 'utf8');
@@ -22,7 +22,7 @@ function keysOf(value: unknown, into: Set<string>): void {
 
 it('names every field', () => {
   const keys = new Set<string>();
-  for (let seed = 1; seed <= sweep(2, 12); seed += 1) {
+  for (let seed = 1; seed <= chooseByTestTier(2, 12); seed += 1) {
     for (const line of randomTrace({ seed, events: 300 }).split('\n')) keysOf(JSON.parse(line), keys);
   }
   expect(keys.size).toBeGreaterThan(70);

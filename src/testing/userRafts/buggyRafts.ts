@@ -2,19 +2,19 @@
 import type { GraderTestId } from '../../grader/testList.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
-import { raftsByStyle } from './correctRafts.ts';
+import { raftsByCodingStyle } from './correctRafts.ts';
 import {
-  insertAfter,
-  backtrackTo,
-  limitBatchSize,
-  insertBefore,
-  applyReplacements,
-  commitMedianMatchIndex,
+  insertAfterEdit,
+  nextIndexBacktrackEdit,
+  batchSizeLimitEdit,
+  insertBeforeEdit,
+  applySourceReplacements,
+  medianMatchCommitEdit,
   appendNoOpOnElection,
-  optimisticNextIndex,
-  addPersistentField,
+  optimisticNextIndexEdit,
+  addPersistentFieldEdit,
   type SourceReplacement,
-  addVolatileField,
+  addVolatileFieldEdit,
 } from './sourceEdits.ts';
 
 export interface BuggyRaft {
@@ -31,7 +31,7 @@ const variantsOf =
   (does: string, firstFailingTest: GraderTestId, ...edits: readonly SourceReplacement[]): BuggyRaft => ({
     does,
     firstFailingTest,
-    text: applyReplacements(text, ...edits),
+    text: applySourceReplacements(text, ...edits),
   });
 const wrong = variantsOf(WHOLE_RAFT);
 const breaks = (...given: Parameters<typeof wrong>): BuggyRaft => ({ ...wrong(...given), breaks: true });
@@ -47,7 +47,7 @@ const FOLLOWS = "  node.role = 'follower';\n  node.leaderId = from;\n";
 const LOG = '  log: [{ term: 0 }], // A placeholder, so that the first entry is log[1].\n';
 
 /** Rafts with the mistakes that implementers commonly make. */
-export const commonMistakes: readonly BuggyRaft[] = [
+export const raftsWithCommonMistakes: readonly BuggyRaft[] = [
   breaks('takes half of the nodes for a majority', 'halfIsTooFew', [MAJORITY, 'count > node.peers.length / 2']),
   wrong('never switches to a higher term', 'takesHigherTerm', [HIGHER_TERM, 'return;']),
   breaks('steps down and votes again at an equal term', 'staysCandidate', [HIGHER_TERM, 'if (term < node.currentTerm) return;']),
@@ -68,7 +68,7 @@ export const commonMistakes: readonly BuggyRaft[] = [
   breaks(
     'truncates on heartbeats as well',
     'lateMessageDeletesNothing',
-    insertBefore('  entries.forEach(', '  node.log.length = prevLogIndex + 1;\n'),
+    insertBeforeEdit('  entries.forEach(', '  node.log.length = prevLogIndex + 1;\n'),
   ),
   breaks('overwrites, and keeps what follows', 'deletesConflicts', ['node.log.splice(index, Infinity, entry)', 'node.log[index] = entry']),
   breaks('commits old terms by counting', 'oldEntryIsNotCounted', without('isOfMyTerm && ')),
@@ -77,25 +77,29 @@ export const commonMistakes: readonly BuggyRaft[] = [
   breaks('counts answers from earlier terms', 'oldAnswerIsVoid', ["'leader' || term !== node.currentTerm", "'leader'"]),
   breaks('confirms all of its log', 'confirmsOnlyChecked', ['prevLogIndex + entries.length', 'node.log.length - 1']),
   breaks('believes its old matchIndex', 'leadsAfresh', ['node.matchIndex[peer] = 0', 'node.matchIndex[peer] ??= 0']),
-  breaks('has votedFor in memory', 'keepsVote', without('  votedFor: null,\n'), addVolatileField('votedFor: null')),
-  breaks('has currentTerm in memory', 'keepsTerm', without('  currentTerm: 0,\n'), addVolatileField('currentTerm: 0')),
-  breaks('has the log in memory', 'keepsLog', without(LOG), addVolatileField('log: [{ term: 0 }]')),
+  breaks('has votedFor in memory', 'keepsVote', without('  votedFor: null,\n'), addVolatileFieldEdit('votedFor: null')),
+  breaks('has currentTerm in memory', 'keepsTerm', without('  currentTerm: 0,\n'), addVolatileFieldEdit('currentTerm: 0')),
+  breaks('has the log in memory', 'keepsLog', without(LOG), addVolatileFieldEdit('log: [{ term: 0 }]')),
   wrong(
     'restarts the timer on any request',
     'refusalKeepsTimer',
     without('    node.resetElectionTimer();\n'),
-    insertBefore('  if (voteGranted) {', '  node.resetElectionTimer();\n'),
+    insertBeforeEdit('  if (voteGranted) {', '  node.resetElectionTimer();\n'),
   ),
   wrong('keeps the timer when it hears the leader', 'leaderRestartsTimer', [`${FOLLOWS}  node.resetElectionTimer();\n`, FOLLOWS]),
   wrong('lets a candidate’s timer run once', 'standsAgain', ['[node.id]);\n  node.resetElectionTimer();', '[node.id]);']),
-  wrong('restarts the timer for an old leader', 'oldLeaderKeepsTimer', insertBefore('  // 1. ', '  node.resetElectionTimer();\n')),
-  wrong('erases its log when it stands', 'tellsItsLog', insertBefore('  becomeLeaderIfElected(node); // In', '  node.log.length = 1;\n')),
+  wrong('restarts the timer for an old leader', 'oldLeaderKeepsTimer', insertBeforeEdit('  // 1. ', '  node.resetElectionTimer();\n')),
+  wrong(
+    'erases its log when it stands',
+    'tellsItsLog',
+    insertBeforeEdit('  becomeLeaderIfElected(node); // In', '  node.log.length = 1;\n'),
+  ),
   wrong(
     'drops its last entry when it wins',
     'tellsItsLog',
-    insertAfter("  node.role = 'leader';\n", '  if (node.log.length > 2) node.log.pop();\n'),
+    insertAfterEdit("  node.role = 'leader';\n", '  if (node.log.length > 2) node.log.pop();\n'),
   ),
-  wrong('erases its log when it votes', 'voterKeepsLog', insertAfter('  if (voteGranted) {\n', '    node.log.length = 1;\n')),
+  wrong('erases its log when it votes', 'voterKeepsLog', insertAfterEdit('  if (voteGranted) {\n', '    node.log.length = 1;\n')),
   wrong('stays a candidate under a leader', 'candidateFollows', [FOLLOWS, '  node.leaderId = from;\n']),
   wrong('sends the same after a refusal', 'backsUp', without('    node.nextIndex[from] = Math.ceil(between / 2);\n')),
   wrong('takes nextIndex for prevLogIndex', 'announcesItself', ['node.nextIndex[peer] - 1', 'node.nextIndex[peer]']),
@@ -103,21 +107,21 @@ export const commonMistakes: readonly BuggyRaft[] = [
     'applies the entry before',
     'appliesInOrder',
     without('    node.lastApplied += 1;\n'),
-    insertAfter('lastApplied].command);\n', '    node.lastApplied += 1;\n'),
+    insertAfterEdit('lastApplied].command);\n', '    node.lastApplied += 1;\n'),
   ),
   wrong('doesn’t count its own copy', 'majorityCommits', ['holders.length + 1', 'holders.length']),
 ];
 
 const saving = variantsOf(MANUAL_SAVE_RAFT_SOURCE);
 const snapshots = variantsOf(SNAPSHOT_RAFT_SOURCE);
-const assistant = variantsOf(raftsByStyle.assistant);
-const typed = variantsOf(raftsByStyle.typed);
-const classes = variantsOf(raftsByStyle.classes);
-const literal = variantsOf(raftsByStyle.literal);
+const assistant = variantsOf(raftsByCodingStyle.assistant);
+const typed = variantsOf(raftsByCodingStyle.typed);
+const classes = variantsOf(raftsByCodingStyle.classes);
+const literal = variantsOf(raftsByCodingStyle.literal);
 const unsaved = (line: string): SourceReplacement => [`${line}\n${/^ */.exec(line)?.[0]}node.save();`, line];
 
 /** Rafts whose mistake only shows with certain cluster sizes, values or message orders, and mistakes in Rafts of other coding styles. */
-export const subtleMistakes: readonly BuggyRaft[] = [
+export const raftsWithSubtleMistakes: readonly BuggyRaft[] = [
   wrong('has a majority that is right for odd sizes', 'halfIsTooFew', [MAJORITY, 'count >= Math.ceil((node.peers.length + 1) / 2)']),
   wrong('takes three for a majority of seven', 'halfIsTooFew', [MAJORITY, `count >= 3 || ${MAJORITY}`]),
   wrong('wants a majority of its peers too', 'majorityWins', [MAJORITY, 'count - 1 > node.peers.length / 2']),
@@ -145,7 +149,7 @@ export const subtleMistakes: readonly BuggyRaft[] = [
   ]),
   wrong('doesn’t note its vote', 'secondGetsNone', without('    node.votedFor = from;\n')),
   wrong('votes in earlier terms', 'oldTermGetsNone', without('term === node.currentTerm && ')),
-  wrong('frees its vote when it follows', 'followingKeepsVote', insertAfter(FOLLOWS, '  node.votedFor = null;\n')),
+  wrong('frees its vote when it follows', 'followingKeepsVote', insertAfterEdit(FOLLOWS, '  node.votedFor = null;\n')),
   wrong('ignores the term of answers', 'takesHigherTerm', ['{ term }) {\n', "{ term, type }) {\n  if (type.endsWith('Reply')) return;\n"]),
   wrong('ignores the term of a candidate whose log is shorter', 'takesHigherTerm', [
     '{ term }) {\n',
@@ -166,7 +170,7 @@ export const subtleMistakes: readonly BuggyRaft[] = [
     'commits only with the next command',
     'appliesInOrder',
     without('    advanceCommitIndex(node);\n  } else {\n    // I'),
-    insertBefore(' go half way', '  } else {\n    // I'),
+    insertBeforeEdit(' go half way', '  } else {\n    // I'),
     ['let index = node.log.length - 1', 'let index = node.log.length - 2'],
   ),
   wrong('commits as a follower only with entries', 'appliesInOrder', [
@@ -179,9 +183,9 @@ export const subtleMistakes: readonly BuggyRaft[] = [
   wrong(
     'commits the upper median',
     'minorityCommitsNothing',
-    commitMedianMatchIndex('all.sort((a, b) => a - b)[Math.floor(all.length / 2)]'),
+    medianMatchCommitEdit('all.sort((a, b) => a - b)[Math.floor(all.length / 2)]'),
   ),
-  wrong('sorts matchIndex as texts', 'largeNumbers', commitMedianMatchIndex('all.sort()[Math.floor((all.length - 1) / 2)]')),
+  wrong('sorts matchIndex as texts', 'largeNumbers', medianMatchCommitEdit('all.sort()[Math.floor((all.length - 1) / 2)]')),
   wrong('looks at the term of its last entry', 'oldEntryIsNotCounted', [
     'node.log[index].term === node.currentTerm',
     'node.log.at(-1).term === node.currentTerm',
@@ -190,17 +194,20 @@ export const subtleMistakes: readonly BuggyRaft[] = [
     'counts old entries, after an empty one, in batches',
     'oldEntryIsNotCounted',
     appendNoOpOnElection('{ term: node.currentTerm }'),
-    limitBatchSize(16),
+    batchSizeLimitEdit(16),
     without('isOfMyTerm && '),
   ),
   wrong('takes an answer for all that it has', 'confirmsOnlyChecked', [
     'Math.max(node.matchIndex[from], matchIndex)',
     'node.log.length - 1',
   ]),
-  wrong('takes an answer for all that it has sent', 'confirmsOnlyChecked', optimisticNextIndex, backtrackTo('node.matchIndex[from] + 1'), [
-    '[from], matchIndex)',
-    '[from], node.nextIndex[from] - 1)',
-  ]),
+  wrong(
+    'takes an answer for all that it has sent',
+    'confirmsOnlyChecked',
+    optimisticNextIndexEdit,
+    nextIndexBacktrackEdit('node.matchIndex[from] + 1'),
+    ['[from], matchIndex)', '[from], node.nextIndex[from] - 1)'],
+  ),
   wrong('checks only that the entry before exists', 'checksEntryBefore', [ENTRY_BEFORE, 'node.log[prevLogIndex] === undefined']),
   wrong('doesn’t check heartbeats', 'commitsOnlyChecked', [
     ENTRY_BEFORE,
@@ -210,18 +217,18 @@ export const subtleMistakes: readonly BuggyRaft[] = [
   wrong('replaces only by later terms', 'deletesConflicts', [CONFLICT, '!(node.log[index]?.term >= entry.term)']),
   wrong('gives entries its own term', 'deletesConflicts', ['Infinity, entry)', 'Infinity, { ...entry, term })']),
   wrong('stores ten entries of a message, and confirms all', 'manyAtOnce', ['entries.forEach', 'entries.slice(0, 10).forEach']),
-  wrong('can’t back up to the beginning', 'backsUp', backtrackTo('Math.max(2, node.nextIndex[from] - 1)')),
-  wrong('backs up below the beginning', 'lateRefusalDoesNoHarm', backtrackTo('node.nextIndex[from] - 1')),
+  wrong('can’t back up to the beginning', 'backsUp', nextIndexBacktrackEdit('Math.max(2, node.nextIndex[from] - 1)')),
+  wrong('backs up below the beginning', 'lateRefusalDoesNoHarm', nextIndexBacktrackEdit('node.nextIndex[from] - 1')),
   wrong(
     'restarts the timer only if logs match',
     'leaderRestartsTimer',
     [`${FOLLOWS}  node.resetElectionTimer();\n`, FOLLOWS],
-    insertBefore('  // 3. and 4.', '  node.resetElectionTimer();\n'),
+    insertBeforeEdit('  // 3. and 4.', '  node.resetElectionTimer();\n'),
   ),
   wrong(
     'sends entries only with a command',
     'backsUp',
-    addVolatileField('fresh: false'),
+    addVolatileFieldEdit('fresh: false'),
     ['command });\n  onHeartbeatTimeout(node);', 'command });\n  node.fresh = true;\n  onHeartbeatTimeout(node);\n  node.fresh = false;'],
     ['entries: node.log', 'entries: !node.fresh ? [] : node.log'],
   ),
@@ -232,20 +239,20 @@ export const subtleMistakes: readonly BuggyRaft[] = [
   wrong(
     'drops a command equal to the last',
     'manyAtOnce',
-    insertBefore('  node.log.push(', '  if (JSON.stringify(node.log.at(-1).command) === JSON.stringify(command)) return;\n'),
+    insertBeforeEdit('  node.log.push(', '  if (JSON.stringify(node.log.at(-1).command) === JSON.stringify(command)) return;\n'),
   ),
-  wrong('has lastApplied on disk', 'appliesAgain', without('  lastApplied: 0,\n'), addPersistentField('lastApplied: 0')),
+  wrong('has lastApplied on disk', 'appliesAgain', without('  lastApplied: 0,\n'), addPersistentFieldEdit('lastApplied: 0')),
   wrong(
     'has its role on disk',
     'returnsAsFollower',
     without("  role: 'follower', // or 'candidate', or 'leader'\n"),
-    addPersistentField("role: 'follower'"),
+    addPersistentFieldEdit("role: 'follower'"),
   ),
   saving('doesn’t save its vote', 'keepsVote', unsaved('    node.votedFor = from;')),
   saving('doesn’t save its own vote', 'keepsTerm', unsaved('  node.votedFor = node.id;')),
   saving('doesn’t save as leader', 'leaderKeepsLog', unsaved('  node.log.push({ term: node.currentTerm, command });')),
   saving('doesn’t save as follower', 'keepsLog', ['entry);\n  });\n  node.save();', 'entry);\n  });']),
-  saving('saves only a log that has grown', 'keepsRepair', insertBefore('  entries.forEach', '  const { length } = node.log;\n'), [
+  saving('saves only a log that has grown', 'keepsRepair', insertBeforeEdit('  entries.forEach', '  const { length } = node.log;\n'), [
     'entry);\n  });\n  node.save();',
     'entry);\n  });\n  if (node.log.length > length) node.save();',
   ]),
@@ -254,7 +261,7 @@ export const subtleMistakes: readonly BuggyRaft[] = [
   snapshots(
     'drops its log for a leader’s snapshot',
     'snapshotKeepsTail',
-    insertBefore('  onSnapshot(node, { last', '  node.log.length = 1;\n'),
+    insertBeforeEdit('  onSnapshot(node, { last', '  node.log.length = 1;\n'),
   ),
   snapshots(
     'installs old snapshots',
@@ -281,7 +288,7 @@ export const subtleMistakes: readonly BuggyRaft[] = [
   assistant(
     'an assistant’s, which frees its vote whenever it steps down',
     'followingKeepsVote',
-    insertBefore('  node.role = FOLLOWER;', '  node.votedFor = null;\n'),
+    insertBeforeEdit('  node.role = FOLLOWER;', '  node.votedFor = null;\n'),
   ),
   assistant('an assistant’s, which commits up to its own last entry', 'commitsOnlyChecked', [
     'leaderCommit, lastNewIndex',
@@ -298,14 +305,14 @@ export const subtleMistakes: readonly BuggyRaft[] = [
     'counts answers from earlier terms, two entries at a time',
     'oldAnswerIsVoid',
     appendNoOpOnElection('{ term: node.currentTerm }'),
-    limitBatchSize(2),
+    batchSizeLimitEdit(2),
     ["'leader' || term !== node.currentTerm", "'leader'"],
   ),
   wrong(
     'counts a vote twice, with a field of its own on disk',
     'voteCountsOnce',
-    addPersistentField('elections: 0'),
-    insertAfter('  node.currentTerm += 1;\n', '  node.elections += 1;\n'),
+    addPersistentFieldEdit('elections: 0'),
+    insertAfterEdit('  node.currentTerm += 1;\n', '  node.elections += 1;\n'),
     ['node.votes.add(from)', 'node.votes.add(from + node.votes.size)'],
   ),
   classes('with classes, and a majority for odd sizes', 'halfIsTooFew', ['Math.ceil(this', 'Math.floor(this']),

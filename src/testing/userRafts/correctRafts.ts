@@ -7,17 +7,17 @@ import { join } from 'node:path';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import {
-  applyReplacements,
-  insertAfter,
-  insertBefore,
+  applySourceReplacements,
+  insertAfterEdit,
+  insertBeforeEdit,
   editBuiltIn,
   appendNoOpOnElection,
-  limitBatchSize,
-  backtrackTo,
-  addVolatileField,
-  addPersistentField,
-  optimisticNextIndex,
-  commitMedianMatchIndex,
+  batchSizeLimitEdit,
+  nextIndexBacktrackEdit,
+  addVolatileFieldEdit,
+  addPersistentFieldEdit,
+  optimisticNextIndexEdit,
+  medianMatchCommitEdit,
   sendOnlyOnHeartbeats,
 } from './sourceEdits.ts';
 
@@ -26,7 +26,7 @@ function readStyle(file: string): string {
 }
 
 /** Complete Rafts in different coding styles, read from the styles/ folder. */
-export const raftsByStyle = {
+export const raftsByCodingStyle = {
   assistant: readStyle('assistant.js'),
   typed: readStyle('typed.ts'),
   classes: readStyle('classes.js'),
@@ -39,16 +39,16 @@ export const raftsByStyle = {
 export const heldOutRaftsByStyle = Object.fromEntries(
   ['hashicorpLike', 'reducer', 'specActions', 'pulling', 'callbacks', 'fromCommit'].map((name) => [name, readStyle(`${name}.js`)]),
 );
-const byOne = backtrackTo('Math.max(1, node.nextIndex[from] - 1)');
+const byOne = nextIndexBacktrackEdit('Math.max(1, node.nextIndex[from] - 1)');
 
 export const correctRafts: Readonly<Record<string, string>> = {
   ours: WHOLE_RAFT,
   'ours, saving by hand': MANUAL_SAVE_RAFT_SOURCE,
   'ours, with snapshots': SNAPSHOT_RAFT_SOURCE,
-  'as an assistant writes it, with snapshots': raftsByStyle.assistant,
-  'TypeScript, Maps, other messages': raftsByStyle.typed,
-  'classes, lists, etcd’s names': raftsByStyle.classes,
-  'Figure 2 word for word': raftsByStyle.literal,
+  'as an assistant writes it, with snapshots': raftsByCodingStyle.assistant,
+  'TypeScript, Maps, other messages': raftsByCodingStyle.typed,
+  'classes, lists, etcd’s names': raftsByCodingStyle.classes,
+  'Figure 2 word for word': raftsByCodingStyle.literal,
   'an empty entry on election': editBuiltIn(appendNoOpOnElection('{ term: node.currentTerm }')),
   'an empty entry that isn’t applied': editBuiltIn(appendNoOpOnElection("{ term: node.currentTerm, command: 'no-op' }"), [
     '    node.apply(',
@@ -65,46 +65,48 @@ export const correctRafts: Readonly<Record<string, string>> = {
   }`,
     ],
     ['success, matchIndex }) {', 'success, matchIndex, conflictTerm, conflictIndex = 1 }) {'],
-    backtrackTo('Math.min(node.log.length, node.log.findLastIndex((entry) => entry.term === conflictTerm) + 1 || conflictIndex)'),
+    nextIndexBacktrackEdit(
+      'Math.min(node.log.length, node.log.findLastIndex((entry) => entry.term === conflictTerm) + 1 || conflictIndex)',
+    ),
   ),
   'from the beginning of the log': editBuiltIn(['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] = 1']),
-  'one entry to a message': editBuiltIn(limitBatchSize(1)),
+  'one entry to a message': editBuiltIn(batchSizeLimitEdit(1)),
   'only with heartbeats': editBuiltIn(...sendOnlyOnHeartbeats),
-  'only with heartbeats, three entries, back by one': editBuiltIn(...sendOnlyOnHeartbeats, limitBatchSize(3), byOne),
+  'only with heartbeats, three entries, back by one': editBuiltIn(...sendOnlyOnHeartbeats, batchSizeLimitEdit(3), byOne),
   'takes commands and counts copies with its heartbeats': editBuiltIn(
-    addVolatileField('queue: []'),
+    addVolatileFieldEdit('queue: []'),
     ['  node.log.push({ term: node.currentTerm, command });\n  onHeartbeatTimeout(node);\n', '  node.queue.push(command);\n'],
-    insertAfter("  node.role = 'leader';\n", '  node.queue = [];\n'),
+    insertAfterEdit("  node.role = 'leader';\n", '  node.queue = [];\n'),
     ['    advanceCommitIndex(node);\n', ''],
-    insertAfter(
+    insertAfterEdit(
       'export function onHeartbeatTimeout(node) {\n',
       '  for (const command of node.queue.splice(0)) node.log.push({ term: node.currentTerm, command });\n  advanceCommitIndex(node);\n',
     ),
   ),
   'an optimistic nextIndex': editBuiltIn(
-    optimisticNextIndex,
+    optimisticNextIndexEdit,
     ['node.nextIndex[from] = node.matchIndex[from] + 1;', ''],
-    backtrackTo('node.matchIndex[from] + 1'),
+    nextIndexBacktrackEdit('node.matchIndex[from] + 1'),
   ),
   'tells of each commit at once': editBuiltIn([
     '    advanceCommitIndex(node);\n  } else',
     '    const known = node.commitIndex;\n    advanceCommitIndex(node);\n    if (node.commitIndex > known) onHeartbeatTimeout(node);\n  } else',
   ]),
   'the term of its vote on disk': editBuiltIn(
-    addPersistentField('votedIn: 0'),
-    insertAfter('  node.votedFor = node.id;\n', '  node.votedIn = node.currentTerm;\n'),
-    insertAfter('    node.votedFor = from;\n', '    node.votedIn = term;\n'),
+    addPersistentFieldEdit('votedIn: 0'),
+    insertAfterEdit('  node.votedFor = node.id;\n', '  node.votedIn = node.currentTerm;\n'),
+    insertAfterEdit('    node.votedFor = from;\n', '    node.votedIn = term;\n'),
     ['node.votedFor === null ||', '(node.votedFor === null && node.votedIn < term) ||'],
   ),
   'its last term on disk': editBuiltIn(
-    addPersistentField('lastTerm: 0'),
-    insertAfter('command });\n', '  node.lastTerm = node.currentTerm;\n'),
-    insertAfter('Infinity, entry);\n  });\n', '  node.lastTerm = node.log.at(-1).term;\n'),
+    addPersistentFieldEdit('lastTerm: 0'),
+    insertAfterEdit('command });\n', '  node.lastTerm = node.currentTerm;\n'),
+    insertAfterEdit('Infinity, entry);\n  });\n', '  node.lastTerm = node.log.at(-1).term;\n'),
     ['lastLogTerm: node.log.at(-1).term', 'lastLogTerm: node.lastTerm'],
     ['myLastTerm = node.log.at(-1).term', 'myLastTerm = node.lastTerm'],
   ),
-  'commitIndex on disk': editBuiltIn(['  commitIndex: 0,\n', ''], addPersistentField('commitIndex: 0')),
-  'the median is committed': editBuiltIn(commitMedianMatchIndex('all.sort((a, b) => a - b)[Math.floor((all.length - 1) / 2)]')),
+  'commitIndex on disk': editBuiltIn(['  commitIndex: 0,\n', ''], addPersistentFieldEdit('commitIndex: 0')),
+  'the median is committed': editBuiltIn(medianMatchCommitEdit('all.sort((a, b) => a - b)[Math.floor((all.length - 1) / 2)]')),
   'copies every entry': editBuiltIn(
     ['node.log.slice(prevLogIndex + 1)', 'structuredClone(node.log.slice(prevLogIndex + 1))'],
     ['Infinity, entry)', 'Infinity, { ...entry })'],
@@ -115,23 +117,23 @@ export const correctRafts: Readonly<Record<string, string>> = {
       'onMessage(node, { term }) {\n',
       "onMessage(node, { type, term }) {\n  if (type === 'RequestVote' && node.leaderId !== null) return;\n",
     ],
-    insertBefore('  const myLastIndex', '  if (node.leaderId !== null) return;\n'),
+    insertBeforeEdit('  const myLastIndex', '  if (node.leaderId !== null) return;\n'),
   ),
   'notes a heartbeat, and looks when the timer runs out': editBuiltIn(
-    addVolatileField('heard: false'),
+    addVolatileFieldEdit('heard: false'),
     ['  node.leaderId = from;\n  node.resetElectionTimer();', '  node.leaderId = from;\n  node.heard = true;'],
-    insertAfter(
+    insertAfterEdit(
       'onElectionTimeout(node) {\n',
       '  if (node.heard) {\n    node.heard = false;\n    return node.resetElectionTimer();\n  }\n',
     ),
   ),
   'steps down when no majority answers': editBuiltIn(
-    addVolatileField('beats: 0'),
-    addVolatileField('answered: new Set()'),
+    addVolatileFieldEdit('beats: 0'),
+    addVolatileFieldEdit('answered: new Set()'),
     ['  }\n  onHeartbeatTimeout(node);', '  }\n  node.beats = 0;\n  broadcast(node);'],
     ['command });\n  onHeartbeatTimeout(node);', 'command });\n  broadcast(node);'],
-    insertBefore('  if (success) {', '  node.answered.add(from);\n'),
-    insertAfter(
+    insertBeforeEdit('  if (success) {', '  node.answered.add(from);\n'),
+    insertAfterEdit(
       'export function onHeartbeatTimeout(node) {\n',
       `  if (++node.beats % 6 === 0) {
     if (!isMajority(node, node.answered.size + 1)) return void (node.role = 'follower');
@@ -145,9 +147,9 @@ function broadcast(node) {
     ),
   ),
   'asks before it stands': editBuiltIn(
-    addVolatileField('willing: new Set()'),
+    addVolatileFieldEdit('willing: new Set()'),
     ['onMessage(node, { term }) {\n', "onMessage(node, { type, term }) {\n  if (type === 'PreVote') return;\n"],
-    insertAfter(
+    insertAfterEdit(
       'export function onElectionTimeout(node) {\n',
       `  node.resetElectionTimer();
   node.leaderId = null;
@@ -172,8 +174,8 @@ function stand(node) {
 `,
     ),
   ),
-  'saves only before it sends': applyReplacements(
+  'saves only before it sends': applySourceReplacements(
     MANUAL_SAVE_RAFT_SOURCE.replaceAll(/^ +node\.save\(\);\n/gm, '').replaceAll(/node\.send\((?=peer|from)/g, 'post(node, '),
-    insertBefore('// ── Elections', 'function post(node, to, message) {\n  node.save();\n  node.send(to, message);\n}\n\n'),
+    insertBeforeEdit('// ── Elections', 'function post(node, to, message) {\n  node.save();\n  node.send(to, message);\n}\n\n'),
   ),
 };

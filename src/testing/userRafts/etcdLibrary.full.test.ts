@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { testUserRaftCommand } from '../../cli/commands/test.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
-import { requireProgram } from '../installed.ts';
+import { requireInstalledProgram } from '../installed.ts';
 
 const GOPATH = '/usr/share/gocode';
 const folder = mkdtempSync(join(tmpdir(), 'etcd-'));
@@ -22,7 +22,7 @@ test.for([
   { options: 'PreVote', flags: '-prevote', mostSkipped: 9 },
   { options: 'PreVote and CheckQuorum', flags: '-prevote -checkquorum', mostSkipped: 10 },
 ])('etcd’s library passes with $options', { timeout: 900_000 }, async ({ flags, mostSkipped }) => {
-  requireProgram('go');
+  requireInstalledProgram('go');
   expect(existsSync(join(GOPATH, 'src/go.etcd.io/etcd/raft')), 'Install the Debian package golang-etcd-server-dev.').toBe(true);
   const env = { ...process.env, GOPATH, GO111MODULE: 'off', CGO_ENABLED: '0' };
   if (!existsSync(program)) execFileSync('go', ['build', '-o', program, join(import.meta.dirname, 'etcdNode.go')], { env });

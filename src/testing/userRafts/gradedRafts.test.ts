@@ -18,12 +18,12 @@ import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { graderWords } from '../../i18n/en/graderWords.ts';
 import { specTestWords } from '../../i18n/en/graderTestTitles.ts';
 import { plainText } from '../../i18n/text.ts';
-import { fullOnly, sampleOf, sweep } from '../sweep.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../sweep.ts';
 import { heldOutCorrectRafts, heldOutBuggyRafts } from './heldOutRafts.ts';
 import { legalRaftVariants } from './legalVariants.ts';
-import { correctRafts, raftsByStyle } from './correctRafts.ts';
-import { applyReplacements } from './sourceEdits.ts';
-import { commonMistakes, subtleMistakes, type BuggyRaft } from './buggyRafts.ts';
+import { correctRafts, raftsByCodingStyle } from './correctRafts.ts';
+import { applySourceReplacements } from './sourceEdits.ts';
+import { raftsWithCommonMistakes, raftsWithSubtleMistakes, type BuggyRaft } from './buggyRafts.ts';
 
 allowUserCode(createUserCodeProgram);
 
@@ -32,7 +32,7 @@ const judged = (text: string, more: Partial<GradeRequest> = {}): CodeGradeResult
 const failed = ({ verdicts }: CodeGradeResult): TestVerdict[] => verdicts.filter(({ status }) => status === 'failed');
 const notPassed = ({ verdicts }: CodeGradeResult): string[] =>
   verdicts.filter(({ status }) => status === 'failed' || status === 'waiting').map((each) => `${each.test}: ${said(each)}`);
-const mistake = (does: string): string => commonMistakes.find((each) => each.does === does)?.text ?? '';
+const mistake = (does: string): string => raftsWithCommonMistakes.find((each) => each.does === does)?.text ?? '';
 
 function said(verdict: TestVerdict | undefined): string {
   const told = verdict && graderWords.finding(verdict);
@@ -45,7 +45,7 @@ function upToItsStage({ text, firstFailingTest }: BuggyRaft): CodeGradeResult {
 }
 
 describe('a right Raft is never condemned', () => {
-  test.each(sampleOf(Object.entries({ ...correctRafts, ...heldOutCorrectRafts, ...legalRaftVariants }), 1))(
+  test.each(sampleForTestTier(Object.entries({ ...correctRafts, ...heldOutCorrectRafts, ...legalRaftVariants }), 1))(
     '%s',
     { timeout: 300_000 },
     (_, text) => {
@@ -53,7 +53,7 @@ describe('a right Raft is never condemned', () => {
     },
   );
 
-  fullOnly(test)('ours passes every test that there is, with no remark', { timeout: 120_000 }, () => {
+  onlyInFullTier(test)('ours passes every test that there is, with no remark', { timeout: 120_000 }, () => {
     const { verdicts, randomRuns } = judged(SNAPSHOT_RAFT_SOURCE, { quick: false });
     expect(verdicts.filter(({ status, finding }) => status !== 'passed' || finding !== null)).toEqual([]);
     expect(randomRuns).toBeGreaterThan(50);
@@ -65,13 +65,13 @@ describe('a right Raft is never condemned', () => {
   });
 
   test('what etcd does too is a remark', () => {
-    const remarks = judged(raftsByStyle.assistant, { stages: ['vote'] }).verdicts.filter(({ finding }) => finding !== null);
+    const remarks = judged(raftsByCodingStyle.assistant, { stages: ['vote'] }).verdicts.filter(({ finding }) => finding !== null);
     expect(remarks).toMatchObject([{ test: 'refusalKeepsTimer', status: 'passed' }]);
   });
 });
 
 describe('the first test that fails names the rule', () => {
-  test.each(sampleOf(commonMistakes, 2))('$does', (wrong) => {
+  test.each(sampleForTestTier(raftsWithCommonMistakes, 2))('$does', (wrong) => {
     const judgement = upToItsStage(wrong);
     expect(failed(judgement)[0]?.test).toBe(wrong.firstFailingTest);
     expect(failed(judgement)[0]?.finding?.line).toBeGreaterThan(0);
@@ -82,12 +82,12 @@ describe('the first test that fails names the rule', () => {
     ).toBe('violated');
   });
 
-  test.each(sampleOf(subtleMistakes, 2))('$does', (wrong) => {
+  test.each(sampleForTestTier(raftsWithSubtleMistakes, 2))('$does', (wrong) => {
     expect(failed(upToItsStage(wrong))[0]?.test).toBe(wrong.firstFailingTest);
   });
 });
 
-fullOnly(test.each(Object.entries(heldOutBuggyRafts)))('a Raft is caught that %s', { timeout: 300_000 }, (_, text) => {
+onlyInFullTier(test.each(Object.entries(heldOutBuggyRafts)))('a Raft is caught that %s', { timeout: 300_000 }, (_, text) => {
   const verdicts = gradeUserCode({ code: { text } });
   let next = verdicts.next();
   while (next.done !== true && next.value?.status !== 'failed') next = verdicts.next();
@@ -97,7 +97,7 @@ fullOnly(test.each(Object.entries(heldOutBuggyRafts)))('a Raft is caught that %s
 describe('a verdict', () => {
   const comparesLengths = mistake('compares only lengths');
   /** The quick tier runs only the stage that shows the mistake. */
-  const within = (stage: CoursePart): Partial<GradeRequest> => sweep({ stages: [stage] }, {});
+  const within = (stage: CoursePart): Partial<GradeRequest> => chooseByTestTier({ stages: [stage] }, {});
 
   test('says what should have happened and what did, and names the line', () => {
     const [verdict, ...others] = failed(judged(comparesLengths, within('vote')));
@@ -119,7 +119,10 @@ describe('a verdict', () => {
   });
 
   test('names the deciding line of a text that was never ours', () => {
-    const text = applyReplacements(raftsByStyle.literal, ['length * 2 > n.peers.length + 1', 'length * 2 >= n.peers.length + 1']);
+    const text = applySourceReplacements(raftsByCodingStyle.literal, [
+      'length * 2 > n.peers.length + 1',
+      'length * 2 >= n.peers.length + 1',
+    ]);
     const line = failed(judged(text, { stages: ['stand'] }))[0]?.finding?.line ?? 0;
     expect(text.split('\n')[line - 1]).toContain('length * 2 >=');
   });
@@ -143,7 +146,7 @@ describe('a verdict', () => {
   });
 
   test('names the handler that doesn’t answer', () => {
-    const text = raftsByStyle.typed.replace(/(?<=onRequestVote = .*\n)[^]*?(?=^\};)/m, '');
+    const text = raftsByCodingStyle.typed.replace(/(?<=onRequestVote = .*\n)[^]*?(?=^\};)/m, '');
     const { finding } = failed(judged('', { code: { text, nodes: ['S2'] }, stages: ['vote'] }))[0] ?? expect.unreachable();
     expect(text.split('\n')[(finding?.line ?? 0) - 1]).toContain('onRequestVote =');
   });
@@ -154,7 +157,7 @@ describe('a verdict', () => {
   });
 
   test('tells a slip of the pen once', () => {
-    const judgement = judged(applyReplacements(WHOLE_RAFT, ['node.votes.add(from)', 'node.votes.push(from)']));
+    const judgement = judged(applySourceReplacements(WHOLE_RAFT, ['node.votes.add(from)', 'node.votes.push(from)']));
     expect(failed(judgement)).toMatchObject([{ finding: { mismatch: { kind: 'stopped' }, line: 82 } }]);
   });
 

@@ -18,8 +18,8 @@ import { parseClassCodeAnswers } from '../../session/homework/codeBatch.ts';
 import { gradeCodeAnswer, type GradingOptions, GRADING_TIMEOUT_MS } from '../../session/homework/codeGrading.ts';
 import { summarizeTestVerdicts, writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
-import { fullOnly, sampleOf, sweep } from '../sweep.ts';
-import { heldOutRaftsByStyle, correctRafts, raftsByStyle } from './correctRafts.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../sweep.ts';
+import { heldOutRaftsByStyle, correctRafts, raftsByCodingStyle } from './correctRafts.ts';
 
 const TWO_VOTES = editReferenceRaft('&& isFree', '');
 
@@ -44,9 +44,9 @@ function direct(request: GradeRequest) {
 
 describe('the grader, without the code', () => {
   it.each(
-    sampleOf(
+    sampleForTestTier(
       [
-        ['classes', raftsByStyle.classes],
+        ['classes', raftsByCodingStyle.classes],
         ['snapshots', SNAPSHOT_RAFT_SOURCE],
         ['two votes', TWO_VOTES],
         [
@@ -62,12 +62,12 @@ describe('the grader, without the code', () => {
       code: { text },
       quick: true,
       seed: 20_240,
-      ...sweep({ stages: ['vote'] as const }, {}),
+      ...chooseByTestTier({ stages: ['vote'] as const }, {}),
     };
     expect(statuses(graded(request))).toEqual(statuses(direct(request)));
   });
 
-  fullOnly(it)('follows the lab, checkpoints and random faults', { timeout: 600_000 }, () => {
+  onlyInFullTier(it)('follows the lab, checkpoints and random faults', { timeout: 600_000 }, () => {
     const all = statuses(graded({ code: { text: WHOLE_RAFT }, stages: ['holdOut'], seed: 3_000_000_019 }));
     expect(all).toEqual(expect.arrayContaining(['Figure8 passed', 'sameAgain passed', 'randomFaults passed']));
     expect(all.filter((each) => !/passed|skipped/.test(each))).toEqual([]);
@@ -151,7 +151,7 @@ it('seed 271246: a repeated command right after an entry that the code doesn’t
   expect(run.violatedProperties).toEqual([]);
 });
 
-fullOnly(it)('says in a row’s note and in the CSV which tests a pass doesn’t cover', () => {
+onlyInFullTier(it)('says in a row’s note and in the CSV which tests a pass doesn’t cover', () => {
   const code = heldOutRaftsByStyle['hashicorpLike'] ?? expect.unreachable();
   const request: GradeRequest = { code: { text: code }, stages: ['repair', 'snapshots'] };
   const report = graded(request);

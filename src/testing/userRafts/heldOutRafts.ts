@@ -4,25 +4,25 @@
  */
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
-import { heldOutRaftsByStyle, raftsByStyle } from './correctRafts.ts';
+import { heldOutRaftsByStyle, raftsByCodingStyle } from './correctRafts.ts';
 import {
   editBuiltIn,
-  insertAfter,
-  backtrackTo,
-  limitBatchSize,
-  insertBefore,
-  applyReplacements,
+  insertAfterEdit,
+  nextIndexBacktrackEdit,
+  batchSizeLimitEdit,
+  insertBeforeEdit,
+  applySourceReplacements,
   appendNoOpOnElection,
-  optimisticNextIndex,
-  addPersistentField,
-  addVolatileField,
+  optimisticNextIndexEdit,
+  addPersistentFieldEdit,
+  addVolatileFieldEdit,
 } from './sourceEdits.ts';
 
 const STORES = 'if (node.log[index]?.term !== entry.term) node.log.splice(index, Infinity, entry);';
 
 export const heldOutCorrectRafts: Readonly<Record<string, string>> = {
   ...heldOutRaftsByStyle,
-  'no placeholder in the log': applyReplacements(
+  'no placeholder in the log': applySourceReplacements(
     WHOLE_RAFT.replaceAll('node.log.length - 1', 'node.log.length').replaceAll('node.log.at(-1).term', '(node.log.at(-1)?.term ?? 0)'),
     ['log: [{ term: 0 }]', 'log: []'],
     ['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] = node.log.length + 1'],
@@ -34,30 +34,30 @@ export const heldOutCorrectRafts: Readonly<Record<string, string>> = {
     ['node.log[node.lastApplied]', 'node.log[node.lastApplied - 1]'],
   ),
   'one message under way to each peer': editBuiltIn(
-    addVolatileField('busy: {}'),
+    addVolatileFieldEdit('busy: {}'),
     [
       'command });\n  onHeartbeatTimeout(node);',
       'command });\n  for (const peer of node.peers) if (!node.busy[peer]) sendEntries(node, peer);',
     ],
-    insertAfter('function sendEntries(node, peer) {\n', '  node.busy[peer] = true;\n'),
-    insertBefore('  if (success) {', '  node.busy[from] = false;\n'),
-    insertAfter('    advanceCommitIndex(node);\n', '    if (node.nextIndex[from] < node.log.length) sendEntries(node, from);\n'),
+    insertAfterEdit('function sendEntries(node, peer) {\n', '  node.busy[peer] = true;\n'),
+    insertBeforeEdit('  if (success) {', '  node.busy[from] = false;\n'),
+    insertAfterEdit('    advanceCommitIndex(node);\n', '    if (node.nextIndex[from] < node.log.length) sendEntries(node, from);\n'),
   ),
   'deletes the conflict when it refuses': editBuiltIn([
     'prevLogTerm) return reply({ success: false });',
     'prevLogTerm) {\n    node.log.splice(prevLogIndex);\n    return reply({ success: false });\n  }',
   ]),
   'gives up when a majority refuses': editBuiltIn(
-    addVolatileField('refusals: new Set()'),
-    insertAfter('  node.votes = new Set([node.id]);\n', '  node.refusals = new Set();\n'),
-    insertBefore(
+    addVolatileFieldEdit('refusals: new Set()'),
+    insertAfterEdit('  node.votes = new Set([node.id]);\n', '  node.refusals = new Set();\n'),
+    insertBeforeEdit(
       '  if (voteGranted) node.votes.add',
       "  if (!voteGranted && isMajority(node, node.refusals.add(from).size)) return void (node.role = 'follower');\n",
     ),
   ),
   'ignores whatever comes from an earlier term': editBuiltIn(
     ['if (term < node.currentTerm) return reply({ success: false });', 'if (term < node.currentTerm) return;'],
-    insertBefore('  const myLastIndex', '  if (term < node.currentTerm) return;\n'),
+    insertBeforeEdit('  const myLastIndex', '  if (term < node.currentTerm) return;\n'),
   ),
   'answers only when it votes': editBuiltIn([
     "  node.send(from, { type: 'RequestVoteReply'",
@@ -65,17 +65,17 @@ export const heldOutCorrectRafts: Readonly<Record<string, string>> = {
   ]),
   'applies when the next message or heartbeat comes': editBuiltIn(
     ['index);\n  while (', 'index);\n}\n\nfunction applyAll(node) {\n  while ('],
-    insertAfter('onMessage(node, { term }) {\n', '  applyAll(node);\n'),
-    insertAfter('export function onHeartbeatTimeout(node) {\n', '  applyAll(node);\n'),
+    insertAfterEdit('onMessage(node, { term }) {\n', '  applyAll(node);\n'),
+    insertAfterEdit('export function onHeartbeatTimeout(node) {\n', '  applyAll(node);\n'),
   ),
   'counts its restarts on disk, with an empty entry and batches': editBuiltIn(
-    addPersistentField('elections: 0'),
-    insertAfter('  node.currentTerm += 1;\n', '  node.elections += 1;\n'),
+    addPersistentFieldEdit('elections: 0'),
+    insertAfterEdit('  node.currentTerm += 1;\n', '  node.elections += 1;\n'),
     appendNoOpOnElection('{ term: node.currentTerm, command: {} }'),
-    limitBatchSize(5),
+    batchSizeLimitEdit(5),
   ),
   'backs up by chance': editBuiltIn(
-    backtrackTo('node.matchIndex[from] + 1 + Math.floor(node.random() * (node.nextIndex[from] - node.matchIndex[from] - 1))'),
+    nextIndexBacktrackEdit('node.matchIndex[from] + 1 + Math.floor(node.random() * (node.nextIndex[from] - node.matchIndex[from] - 1))'),
   ),
   'has itself in matchIndex': editBuiltIn(
     [
@@ -83,7 +83,7 @@ export const heldOutCorrectRafts: Readonly<Record<string, string>> = {
       'const holders = Object.values(node.matchIndex).filter((match) => match >= index);',
     ],
     ['holders.length + 1', 'holders.length'],
-    insertAfter('function advanceCommitIndex(node) {\n', '  node.matchIndex[node.id] = node.log.length - 1;\n'),
+    insertAfterEdit('function advanceCommitIndex(node) {\n', '  node.matchIndex[node.id] = node.log.length - 1;\n'),
   ),
 };
 
@@ -94,7 +94,7 @@ export const heldOutBuggyRafts: Readonly<Record<string, string>> = {
   ]),
   'raises its term by one for a higher term': editBuiltIn(['  node.currentTerm = term;', '  node.currentTerm += 1;']),
   'steps down for a higher term only if it is two ahead, as leader': editBuiltIn(
-    insertAfter('onMessage(node, { term }) {\n', "  if (node.role === 'leader' && term === node.currentTerm + 1) return;\n"),
+    insertAfterEdit('onMessage(node, { term }) {\n', "  if (node.role === 'leader' && term === node.currentTerm + 1) return;\n"),
   ),
   'frees its vote when its timer was restarted by a second request': editBuiltIn([
     '    node.votedFor = from;',
@@ -105,13 +105,13 @@ export const heldOutBuggyRafts: Readonly<Record<string, string>> = {
     'myLastTerm = (node.log[1] ?? node.log[0]).term',
   ]),
   'votes for any log after a restart': editBuiltIn(
-    addVolatileField('hasHeard: false'),
-    insertAfter('  node.leaderId = from;\n', '  node.hasHeard = true;\n'),
+    addVolatileFieldEdit('hasHeard: false'),
+    insertAfterEdit('  node.leaderId = from;\n', '  node.hasHeard = true;\n'),
     ['isFree && isUpToDate', 'isFree && (isUpToDate || !node.hasHeard)'],
   ),
   'votes for any log of its former leader': editBuiltIn(
-    addVolatileField('former: null'),
-    insertAfter('  node.leaderId = from;\n', '  node.former = from;\n'),
+    addVolatileFieldEdit('former: null'),
+    insertAfterEdit('  node.leaderId = from;\n', '  node.former = from;\n'),
     ['isFree && isUpToDate', 'isFree && (isUpToDate || node.former === from)'],
   ),
   'begins matchIndex at its commitIndex': editBuiltIn(['node.matchIndex[peer] = 0', 'node.matchIndex[peer] = node.commitIndex']),
@@ -126,27 +126,27 @@ export const heldOutBuggyRafts: Readonly<Record<string, string>> = {
     'if (node.log[index] === undefined || (i === 0 && node.log[index].term !== entry.term)) node.log.splice(index, Infinity, entry);',
   ]),
   'cuts its log after the last entry of a message with several': editBuiltIn(
-    insertBefore('  // 5. ', '  if (entries.length > 2) node.log.length = prevLogIndex + entries.length + 1;\n'),
+    insertBeforeEdit('  // 5. ', '  if (entries.length > 2) node.log.length = prevLogIndex + entries.length + 1;\n'),
   ),
   'accepts a later term at the entry before': editBuiltIn([
     'node.log[prevLogIndex]?.term !== prevLogTerm',
     '!(node.log[prevLogIndex]?.term >= prevLogTerm)',
   ]),
   'commits before it checks': editBuiltIn(
-    insertBefore('  // 2. ', '  commit(node, Math.min(leaderCommit, prevLogIndex, node.log.length - 1));\n'),
+    insertBeforeEdit('  // 2. ', '  commit(node, Math.min(leaderCommit, prevLogIndex, node.log.length - 1));\n'),
   ),
   'commits entries from the term before its own': editBuiltIn([
     'node.log[index].term === node.currentTerm',
     'node.log[index].term >= node.currentTerm - 1',
   ]),
   'deletes what isn’t committed when it steps down': editBuiltIn(
-    insertBefore('  node.votedFor = null;\n  node.role', "  if (node.role === 'leader') node.log.length = node.commitIndex + 1;\n"),
+    insertBeforeEdit('  node.votedFor = null;\n  node.role', "  if (node.role === 'leader') node.log.length = node.commitIndex + 1;\n"),
   ),
   'deletes what isn’t committed when it wins': editBuiltIn(
-    insertAfter("  node.role = 'leader';\n", '  if (node.commitIndex > 0) node.log.length = node.commitIndex + 1;\n'),
+    insertAfterEdit("  node.role = 'leader';\n", '  if (node.commitIndex > 0) node.log.length = node.commitIndex + 1;\n'),
   ),
   'gives old entries its own term when it wins': editBuiltIn(
-    insertAfter(
+    insertAfterEdit(
       "  node.role = 'leader';\n",
       '  node.log = node.log.map((entry, i) => (i > node.commitIndex ? { ...entry, term: node.currentTerm } : entry));\n',
     ),
@@ -156,44 +156,44 @@ export const heldOutBuggyRafts: Readonly<Record<string, string>> = {
     'node.peers) if (node.matchIndex[peer] === 0 || node.matchIndex[peer] < node.log.length - 1) sendEntries(node, peer);',
   ]),
   'gives a peer up after twenty unanswered messages': editBuiltIn(
-    addVolatileField('unanswered: {}'),
-    insertAfter(
+    addVolatileFieldEdit('unanswered: {}'),
+    insertAfterEdit(
       'function sendEntries(node, peer) {\n',
       '  node.unanswered[peer] = (node.unanswered[peer] ?? 0) + 1;\n  if (node.unanswered[peer] > 20) return;\n',
     ),
-    insertBefore('  if (success) {', '  node.unanswered[from] = 0;\n'),
+    insertBeforeEdit('  if (success) {', '  node.unanswered[from] = 0;\n'),
   ),
-  'is optimistic, and never takes nextIndex back': editBuiltIn(optimisticNextIndex, backtrackTo('node.nextIndex[from]')),
+  'is optimistic, and never takes nextIndex back': editBuiltIn(optimisticNextIndexEdit, nextIndexBacktrackEdit('node.nextIndex[from]')),
   'keeps indexes in a byte': editBuiltIn([
     'reply({ success: true, matchIndex })',
     'reply({ success: true, matchIndex: matchIndex & 255 })',
   ]),
   'applies at most eight commands and skips the rest': editBuiltIn(
-    insertAfter('Math.max(node.commitIndex, index);\n', '  node.lastApplied = Math.max(node.lastApplied, node.commitIndex - 8);\n'),
+    insertAfterEdit('Math.max(node.commitIndex, index);\n', '  node.lastApplied = Math.max(node.lastApplied, node.commitIndex - 8);\n'),
   ),
-  'saves its vote after it has answered': applyReplacements(
+  'saves its vote after it has answered': applySourceReplacements(
     MANUAL_SAVE_RAFT_SOURCE,
     ['    node.votedFor = from;\n    node.save();\n', '    node.votedFor = from;\n'],
-    insertAfter('voteGranted });\n', '  node.save();\n'),
+    insertAfterEdit('voteGranted });\n', '  node.save();\n'),
   ),
-  'saves entries after it has confirmed them': applyReplacements(
+  'saves entries after it has confirmed them': applySourceReplacements(
     MANUAL_SAVE_RAFT_SOURCE,
     ['entry);\n  });\n  node.save();', 'entry);\n  });'],
-    insertAfter('  reply({ success: true, matchIndex });\n', '  node.save();\n'),
+    insertAfterEdit('  reply({ success: true, matchIndex });\n', '  node.save();\n'),
   ),
-  'keeps lastApplied when it installs a snapshot': applyReplacements(SNAPSHOT_RAFT_SOURCE, [
+  'keeps lastApplied when it installs a snapshot': applySourceReplacements(SNAPSHOT_RAFT_SOURCE, [
     '  node.lastApplied = lastIncludedIndex;\n',
     '',
   ]),
-  'gives its snapshot’s last entry its own term': applyReplacements(SNAPSHOT_RAFT_SOURCE, [
+  'gives its snapshot’s last entry its own term': applySourceReplacements(SNAPSHOT_RAFT_SOURCE, [
     '[{ term: lastIncludedTerm }, ...later]',
     '[{ term: node.currentTerm }, ...later]',
   ]),
-  'an assistant’s, which takes a snapshot’s answer for its whole log': applyReplacements(raftsByStyle.assistant, [
+  'an assistant’s, which takes a snapshot’s answer for its whole log': applySourceReplacements(raftsByCodingStyle.assistant, [
     'recordMatch(node, msg.from, msg.upTo)',
     'recordMatch(node, msg.from, getLastLogIndex(node))',
   ]),
-  'with classes, which keeps its votes for the next election': applyReplacements(raftsByStyle.classes, [
+  'with classes, which keeps its votes for the next election': applySourceReplacements(raftsByCodingStyle.classes, [
     'node.peers.map(() => false)',
     'node.peers.map((_, place) => node.granted[place] === true)',
   ]),

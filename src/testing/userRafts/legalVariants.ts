@@ -3,19 +3,19 @@
  * stress some test or check, and has its safety argument beside it where that isn't obvious. Model-written and model-labelled.
  */
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
-import { raftsByStyle } from './correctRafts.ts';
+import { raftsByCodingStyle } from './correctRafts.ts';
 import {
   editBuiltIn,
-  insertAfter,
-  backtrackTo,
-  limitBatchSize,
-  insertBefore,
-  applyReplacements,
+  insertAfterEdit,
+  nextIndexBacktrackEdit,
+  batchSizeLimitEdit,
+  insertBeforeEdit,
+  applySourceReplacements,
   appendNoOpOnElection,
   sendOnlyOnHeartbeats,
-  addPersistentField,
+  addPersistentFieldEdit,
   type SourceReplacement,
-  addVolatileField,
+  addVolatileFieldEdit,
 } from './sourceEdits.ts';
 
 const ON_MESSAGE = 'onMessage(node, { term }) {\n';
@@ -38,14 +38,14 @@ const firstInOnMessage = (code: string): SourceReplacement => [
  */
 const onTick = (code: string): readonly SourceReplacement[] => [
   ['  }\n  onHeartbeatTimeout(node);', '  }\n  broadcast(node);'],
-  insertAfter(ON_HEARTBEAT, `${code}\n}\n\nfunction broadcast(node) {\n`),
+  insertAfterEdit(ON_HEARTBEAT, `${code}\n}\n\nfunction broadcast(node) {\n`),
 ];
 const commandsBroadcast: SourceReplacement = ['command });\n  onHeartbeatTimeout(node);', 'command });\n  broadcast(node);'];
 
 const checkQuorum = (beats: number): readonly SourceReplacement[] => [
-  addVolatileField('silence: {}'),
-  insertAfter(WINS, '  node.silence = {};\n'),
-  insertBefore('  if (success) {', '  node.silence[from] = 0;\n'),
+  addVolatileFieldEdit('silence: {}'),
+  insertAfterEdit(WINS, '  node.silence = {};\n'),
+  insertBeforeEdit('  if (success) {', '  node.silence[from] = 0;\n'),
   ...onTick(`  for (const peer of node.peers) node.silence[peer] = (node.silence[peer] ?? 0) + 1;
   if (isMajority(node, 1 + node.peers.filter((peer) => node.silence[peer] <= ${beats}).length)) broadcast(node);
   else node.role = 'follower';`),
@@ -53,11 +53,11 @@ const checkQuorum = (beats: number): readonly SourceReplacement[] => [
 
 /** Returns edits that queue commands while the expression `isBusy` is true. The expression `drained` takes them out of the queue. */
 const queued = (isBusy: string, drained = 'node.queue.splice(0)'): readonly SourceReplacement[] => [
-  addVolatileField('queue: []'),
-  insertAfter(WINS, '  node.queue = [];\n'),
+  addVolatileFieldEdit('queue: []'),
+  insertAfterEdit(WINS, '  node.queue = [];\n'),
   [TAKES_COMMAND, '  node.queue.push(command);\n  flush(node);\n'],
-  insertAfter('    advanceCommitIndex(node);\n', '    flush(node);\n'),
-  insertBefore(
+  insertAfterEdit('    advanceCommitIndex(node);\n', '    flush(node);\n'),
+  insertBeforeEdit(
     '// ── Commitment',
     `function flush(node) {
   if (node.queue.length === 0 || (${isBusy})) return;
@@ -70,21 +70,24 @@ const queued = (isBusy: string, drained = 'node.queue.splice(0)'): readonly Sour
 ];
 
 const elections: Readonly<Record<string, string>> = {
-  'PreVote as in etcd': raftsByStyle.etcdLike,
-  'PreVote and CheckQuorum as in etcd': applyReplacements(raftsByStyle.etcdLike, ['CHECK_QUORUM = false', 'CHECK_QUORUM = true']),
-  'takes the term that a pre-candidate is in, with one handler for all messages': applyReplacements(
-    raftsByStyle.etcdLike.replace(
+  'PreVote as in etcd': raftsByCodingStyle.etcdLike,
+  'PreVote and CheckQuorum as in etcd': applySourceReplacements(raftsByCodingStyle.etcdLike, [
+    'CHECK_QUORUM = false',
+    'CHECK_QUORUM = true',
+  ]),
+  'takes the term that a pre-candidate is in, with one handler for all messages': applySourceReplacements(
+    raftsByCodingStyle.etcdLike.replace(
       /(export const on\w+ = \(r, m\) => step\(r, m\);\n)+/,
       'export const onMessage = (r, m) => step(r, m);\n',
     ),
-    insertBefore(
+    insertBeforeEdit(
       '  if (m.term > r.currentTerm) {\n',
       "  if (m.type === 'PreVote' && m.term - 1 > r.currentTerm) follow(r, m.term - 1, null);\n",
     ),
   ),
   'answers a repeated request for its vote with no': editBuiltIn([' || node.votedFor === from', '']),
   'asks for votes three times before the next term': editBuiltIn(
-    addVolatileField('tries: 0'),
+    addVolatileFieldEdit('tries: 0'),
     [
       '  node.currentTerm += 1;\n',
       "  const isAgain = node.role === 'candidate' && node.tries < 3;\n  node.tries = isAgain ? node.tries + 1 : 0;\n  if (!isAgain) node.currentTerm += 1;\n",
@@ -93,17 +96,17 @@ const elections: Readonly<Record<string, string>> = {
   ),
   // The next two are safe because no other node has counted the candidate's vote for itself.
   'gives way to a rival with a later name': editBuiltIn(
-    insertBefore(
+    insertBeforeEdit(
       '  const isFree',
       `  const yields = node.role === 'candidate' && term === node.currentTerm && from > node.id && isUpToDate;
   if (yields) Object.assign(node, { role: 'follower', votedFor: null });\n`,
     ),
   ),
   'frees the vote for itself when it has lost': editBuiltIn(
-    insertBefore(FOLLOWS, "  if (node.role === 'candidate') node.votedFor = null;\n"),
+    insertBeforeEdit(FOLLOWS, "  if (node.role === 'candidate') node.votedFor = null;\n"),
   ),
   // Safe because the leader has already won, and any recorded vote stops the node from voting for a rival.
-  'notes the leader as its vote': editBuiltIn(insertAfter(FOLLOWS, '  node.votedFor = from;\n')),
+  'notes the leader as its vote': editBuiltIn(insertAfterEdit(FOLLOWS, '  node.votedFor = from;\n')),
   'skips a term when an election has failed': editBuiltIn([
     'node.currentTerm += 1',
     "node.currentTerm += node.role === 'candidate' ? 2 : 1",
@@ -113,9 +116,9 @@ const elections: Readonly<Record<string, string>> = {
     '  do node.currentTerm += 1;\n  while ((node.currentTerm - Number(node.id.slice(1))) % (node.peers.length + 1) !== 0);\n',
   ]),
   'restarts its timer in a new term, at each vote that it gets, and when it wins': editBuiltIn(
-    insertBefore('  node.currentTerm = term;\n', '  node.resetElectionTimer();\n'),
-    insertBefore(COUNTS_VOTE, '  if (voteGranted) node.resetElectionTimer();\n'),
-    insertAfter(WINS, '  node.resetElectionTimer();\n'),
+    insertBeforeEdit('  node.currentTerm = term;\n', '  node.resetElectionTimer();\n'),
+    insertBeforeEdit(COUNTS_VOTE, '  if (voteGranted) node.resetElectionTimer();\n'),
+    insertAfterEdit(WINS, '  node.resetElectionTimer();\n'),
   ),
   'keeps the timer when it votes': editBuiltIn(['    node.resetElectionTimer();\n', '']),
   'waits for its first heartbeat': editBuiltIn(['  }\n  onHeartbeatTimeout(node);', '  }']),
@@ -129,24 +132,27 @@ const elections: Readonly<Record<string, string>> = {
 };
 
 const replication: Readonly<Record<string, string>> = {
-  'closures, and lengths in place of indexes': raftsByStyle.closures,
+  'closures, and lengths in place of indexes': raftsByCodingStyle.closures,
   'leaves out a heartbeat to a peer that has just had entries': editBuiltIn(
-    addVolatileField('served: {}'),
+    addVolatileFieldEdit('served: {}'),
     ...onTick(`  for (const peer of node.peers) if (!node.served[peer]) sendEntries(node, peer);
   node.served = {};`),
     commandsBroadcast,
-    insertAfter('function sendEntries(node, peer) {\n', '  node.served[peer] = true;\n'),
+    insertAfterEdit('function sendEntries(node, peer) {\n', '  node.served[peer] = true;\n'),
   ),
   'pipelines two entries to a message': editBuiltIn(
-    limitBatchSize(2),
-    insertAfter('    leaderCommit: node.commitIndex,\n  });\n', '  node.nextIndex[peer] = Math.min(node.log.length, prevLogIndex + 3);\n'),
+    batchSizeLimitEdit(2),
+    insertAfterEdit(
+      '    leaderCommit: node.commitIndex,\n  });\n',
+      '  node.nextIndex[peer] = Math.min(node.log.length, prevLogIndex + 3);\n',
+    ),
     ['prevLogTerm) return reply({ success: false })', 'prevLogTerm) return reply({ success: false, retry: node.commitIndex + 1 })'],
     ['success, matchIndex }) {', 'success, matchIndex, retry = 1 }) {'],
     ['node.nextIndex[from] = node.matchIndex[from] + 1;', ''],
-    backtrackTo('Math.max(node.matchIndex[from] + 1, Math.min(retry, node.log.length))'),
+    nextIndexBacktrackEdit('Math.max(node.matchIndex[from] + 1, Math.min(retry, node.log.length))'),
     ['    sendEntries(node, from);\n', ''],
   ),
-  'forgets matchIndex at a refusal': editBuiltIn(insertBefore('    const between', '    node.matchIndex[from] = 0;\n')),
+  'forgets matchIndex at a refusal': editBuiltIn(insertBeforeEdit('    const between', '    node.matchIndex[from] = 0;\n')),
   // As the dissertation's TLA+ specification does.
   'lets a late answer set matchIndex back': editBuiltIn(['Math.max(node.matchIndex[from], matchIndex)', 'matchIndex']),
   'confirms its whole log if that ends in the leader’s term': editBuiltIn([
@@ -160,7 +166,7 @@ const replication: Readonly<Record<string, string>> = {
     ['success, matchIndex }) {', 'success, upTo: matchIndex }) {'],
   ),
   'confirms entries only with the message after them': editBuiltIn(
-    insertBefore(
+    insertBeforeEdit(
       '  // 3. and 4.',
       '  const had = entries.filter((entry, i) => node.log[prevLogIndex + 1 + i]?.term === entry.term).length;\n',
     ),
@@ -189,47 +195,47 @@ const commitment: Readonly<Record<string, string>> = {
   'learns from its followers what is committed': editBuiltIn(
     ['reply({ success: true, matchIndex })', 'reply({ success: true, matchIndex, known: Math.min(node.commitIndex, matchIndex) })'],
     ['success, matchIndex }) {', 'success, matchIndex, known = 0 }) {'],
-    insertBefore('    advanceCommitIndex(node);\n', '    commit(node, known);\n'),
+    insertBeforeEdit('    advanceCommitIndex(node);\n', '    commit(node, known);\n'),
   ),
   // As the dissertation's TLA+ specification does.
   'lets commitIndex fall': editBuiltIn([
     'Math.max(node.commitIndex, index)',
     "node.role === 'leader' ? Math.max(node.commitIndex, index) : index",
   ]),
-  'as a follower, commits one message late': editBuiltIn(addVolatileField('due: 0'), [
+  'as a follower, commits one message late': editBuiltIn(addVolatileFieldEdit('due: 0'), [
     '  commit(node, Math.min(leaderCommit, matchIndex));',
     '  commit(node, node.due);\n  node.due = Math.min(leaderCommit, matchIndex);',
   ]),
   'counts copies at every second heartbeat': editBuiltIn(
-    addVolatileField('beats: 0'),
+    addVolatileFieldEdit('beats: 0'),
     ['    advanceCommitIndex(node);\n', ''],
     ...onTick('  if (++node.beats % 2 === 0) advanceCommitIndex(node);\n  broadcast(node);'),
     commandsBroadcast,
   ),
   'applies three entries at a time': editBuiltIn(
     ['while (node.lastApplied < node.commitIndex) {', 'for (let i = 0; i < 3 && node.lastApplied < node.commitIndex; i += 1) {'],
-    insertAfter(ON_HEARTBEAT, '  commit(node, 0);\n'),
+    insertAfterEdit(ON_HEARTBEAT, '  commit(node, 0);\n'),
   ),
 };
 
 const storage: Readonly<Record<string, string>> = {
-  'saves before and after everything': applyReplacements(
+  'saves before and after everything': applySourceReplacements(
     MANUAL_SAVE_RAFT_SOURCE,
-    insertAfter(ON_MESSAGE, '  node.save();\n'),
-    insertAfter(ON_TIMEOUT, '  node.save();\n'),
-    insertAfter(ON_HEARTBEAT, '  node.save();\n'),
-    insertAfter('node.lastApplied].command);\n', '    node.save();\n'),
+    insertAfterEdit(ON_MESSAGE, '  node.save();\n'),
+    insertAfterEdit(ON_TIMEOUT, '  node.save();\n'),
+    insertAfterEdit(ON_HEARTBEAT, '  node.save();\n'),
+    insertAfterEdit('node.lastApplied].command);\n', '    node.save();\n'),
   ),
   // See §10.2.1 of the dissertation.
-  'as the leader, sends first and saves then': applyReplacements(MANUAL_SAVE_RAFT_SOURCE, [
+  'as the leader, sends first and saves then': applySourceReplacements(MANUAL_SAVE_RAFT_SOURCE, [
     'command });\n  node.save();\n  onHeartbeatTimeout(node);\n',
     'command });\n  onHeartbeatTimeout(node);\n  node.save();\n',
   ]),
   // Safe because everything that it sends later waits for that write.
-  'asks for votes first and saves then': applyReplacements(
+  'asks for votes first and saves then': applySourceReplacements(
     MANUAL_SAVE_RAFT_SOURCE,
     ['  node.votedFor = node.id;\n  node.save();\n', '  node.votedFor = node.id;\n'],
-    insertBefore('  becomeLeaderIfElected(node); // In', '  node.save();\n'),
+    insertBeforeEdit('  becomeLeaderIfElected(node); // In', '  node.save();\n'),
   ),
   'marks the entries that hold a command': editBuiltIn(
     ['currentTerm, command }', "currentTerm, type: 'command', command }"],
@@ -242,14 +248,14 @@ const storage: Readonly<Record<string, string>> = {
   'has its leader and commitIndex on disk, with an empty entry': editBuiltIn(
     ['  commitIndex: 0,\n', ''],
     ['  leaderId: null, // Where I send clients.\n', ''],
-    addPersistentField('commitIndex: 0'),
-    addPersistentField('leaderId: null'),
+    addPersistentFieldEdit('commitIndex: 0'),
+    addPersistentFieldEdit('leaderId: null'),
     EMPTY_ENTRY,
   ),
-  'keeps eight entries behind its snapshot for slow peers': applyReplacements(
+  'keeps eight entries behind its snapshot for slow peers': applySourceReplacements(
     SNAPSHOT_RAFT_SOURCE,
-    addVolatileField('trail: []'),
-    insertBefore(
+    addVolatileFieldEdit('trail: []'),
+    insertBeforeEdit(
       '  node.log = [{ term: lastIncludedTerm }',
       '  node.trail = fits ? [...(node.trail.length > 0 ? node.trail : [node.log[0]]), ...node.log.slice(1, placeOf(node, lastIncludedIndex) + 1)].slice(-9) : [];\n',
     ),
@@ -262,16 +268,16 @@ const storage: Readonly<Record<string, string>> = {
     ['entryAt(node, prevLogIndex).term', 'known[at].term'],
     ['node.log.slice(placeOf(node, prevLogIndex) + 1)', 'known.slice(at + 1)'],
   ),
-  'takes a snapshot only if it saves five entries': applyReplacements(
+  'takes a snapshot only if it saves five entries': applySourceReplacements(
     SNAPSHOT_RAFT_SOURCE,
-    insertAfter(
+    insertAfterEdit(
       'export function onSnapshot(node, snapshot) {\n',
       '  if (placeOf(node, snapshot.lastIncludedIndex) >= 5) compact(node, snapshot);\n}\n\nfunction compact(node, snapshot) {\n',
     ),
     ['  onSnapshot(node, { last', '  compact(node, { last'],
   ),
   // Safe because a snapshot contains only committed entries, whoever sends it.
-  'takes the data of an old leader’s snapshot, and nothing else': applyReplacements(SNAPSHOT_RAFT_SOURCE, [
+  'takes the data of an old leader’s snapshot, and nothing else': applySourceReplacements(SNAPSHOT_RAFT_SOURCE, [
     "  if (term < node.currentTerm) return reply(false);\n  node.role = 'follower';\n  node.leaderId = from;\n  node.resetElectionTimer();\n",
     `  if (term < node.currentTerm && node.role === 'leader') return reply(false);
   if (term === node.currentTerm) {

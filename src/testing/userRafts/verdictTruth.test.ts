@@ -17,11 +17,11 @@ import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { summarizeTestVerdicts } from '../../session/homework/codeHomework.ts';
 import { specTestWords } from '../../i18n/en/graderTestTitles.ts';
 import { graderWords } from '../../i18n/en/graderWords.ts';
-import { sampleOf, sweep } from '../sweep.ts';
+import { sampleForTestTier, chooseByTestTier } from '../sweep.ts';
 import { legalRaftVariants } from './legalVariants.ts';
-import { heldOutRaftsByStyle, raftsByStyle } from './correctRafts.ts';
-import { insertBefore, applyReplacements, type SourceReplacement } from './sourceEdits.ts';
-import { commonMistakes, subtleMistakes } from './buggyRafts.ts';
+import { heldOutRaftsByStyle, raftsByCodingStyle } from './correctRafts.ts';
+import { insertBeforeEdit, applySourceReplacements, type SourceReplacement } from './sourceEdits.ts';
+import { raftsWithCommonMistakes, raftsWithSubtleMistakes } from './buggyRafts.ts';
 
 allowUserCode(createUserCodeProgram);
 
@@ -29,7 +29,7 @@ const judged = (text: string, ...stages: CoursePart[]): CodeGradeResult =>
   runToCompletion(gradeUserCode({ code: { text }, quick: true, stages }));
 const legal = (name: string): string => legalRaftVariants[name] ?? expect.unreachable(name);
 const wrong = (name: string): string =>
-  [...commonMistakes, ...subtleMistakes].find(({ does }) => does === name)?.text ?? expect.unreachable(name);
+  [...raftsWithCommonMistakes, ...raftsWithSubtleMistakes].find(({ does }) => does === name)?.text ?? expect.unreachable(name);
 const verdictOn = ({ verdicts }: CodeGradeResult, id: GraderTestId): TestVerdict =>
   verdicts.find((each) => each.test === id) ?? expect.unreachable();
 
@@ -43,7 +43,7 @@ function printed(judgement: CodeGradeResult): string {
 
 describe('a harmless deviation is a remark', () => {
   test.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['has terms of its own, like ballots in Paxos', 'stand', 'standsOnTimeout'],
         ['answers a repeated request for its vote with no', 'vote', 'mayAskAgain'],
@@ -67,7 +67,7 @@ describe('a harmless deviation is a remark', () => {
   });
 
   test.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['learns from its followers what is committed', 'Persist3'],
         ['has one batch under way, the newest command first', 'ConcurrentStarts'],
@@ -80,7 +80,7 @@ describe('a harmless deviation is a remark', () => {
   });
 
   test.each(
-    sampleOf(
+    sampleForTestTier(
       [
         'forgets matchIndex at a refusal',
         'gives way to a rival with a later name',
@@ -91,14 +91,15 @@ describe('a harmless deviation is a remark', () => {
     ),
   )('under random faults: %s', (name) => {
     expect(
-      runToCompletion(runFuzzer({ code: { text: legal(name) } }, 1, { events: sweep(3000, 25_000), polish: 0 })).counterexample?.harm,
+      runToCompletion(runFuzzer({ code: { text: legal(name) } }, 1, { events: chooseByTestTier(3000, 25_000), polish: 0 })).counterexample
+        ?.harm,
     ).toBeUndefined();
   });
 });
 
 describe('a test that didn’t ask its question is no pass', () => {
   test('with pre-vote, one that needs a hopeless candidate is skipped, also when only its stage is asked for', () => {
-    const judgement = judged(raftsByStyle.etcdLike, 'vote');
+    const judgement = judged(raftsByCodingStyle.etcdLike, 'vote');
     expect(verdictOn(judgement, 'oldTermGetsNone')).toMatchObject({
       status: 'skipped',
       finding: { mismatch: { reason: 'refusedPreVote' } },
@@ -124,7 +125,7 @@ describe('a test that didn’t ask its question is no pass', () => {
   });
 
   test.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['left out', WHOLE_RAFT],
         ['skipped', legal('takes a snapshot only if it saves five entries')],
@@ -139,7 +140,7 @@ describe('a test that didn’t ask its question is no pass', () => {
   });
 
   test('one that waits for a stage that wasn’t asked for keeps the whole from passing', () => {
-    const text = applyReplacements(raftsByStyle.etcdLike, ['const voteGranted = mayVote &&', 'const voteGranted = false &&']);
+    const text = applySourceReplacements(raftsByCodingStyle.etcdLike, ['const voteGranted = mayVote &&', 'const voteGranted = false &&']);
     const judgement = judged(text, 'vote');
     expect(countTestStatuses(judgement.verdicts)).toMatchObject({ passed: 0, skipped: 0 });
     expect(didAllTestsPass(judgement)).toBe(false);
@@ -152,7 +153,7 @@ describe('among our nodes, code with other messages', () => {
     runToCompletion(gradeUserCode({ code: { text, nodes: ['S2'] }, quick: true, stages }));
 
   test.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['etcdLike', 'stand', 'standsAgain', { preVotes: true }],
         ['etcdLike', 'repair', 'backsUp', { fields: expect.arrayContaining(['refused', 'hint']) }],
@@ -161,21 +162,21 @@ describe('among our nodes, code with other messages', () => {
       1,
     ),
   )('skips what can’t be judged, and says why: %s, %s', (style, stage, id, difference) => {
-    const judgement = amongOurs(raftsByStyle[style], stage);
+    const judgement = amongOurs(raftsByCodingStyle[style], stage);
     expect(verdictOn(judgement, id)).toMatchObject({ status: 'skipped', finding: { mismatch: { kind: 'otherFormat', ...difference } } });
     expect(countTestStatuses(judgement.verdicts)).toMatchObject({ failed: 0, waiting: 0 });
     expect(printed(judgement)).toMatch(/\d+ tests? can’t be judged among our nodes/);
   });
 
   test('still fails for its own mistake, and only for that', () => {
-    const text = applyReplacements(raftsByStyle.etcdLike, ['r.votedFor === null && r.lead === null', 'r.lead === null']);
+    const text = applySourceReplacements(raftsByCodingStyle.etcdLike, ['r.votedFor === null && r.lead === null', 'r.lead === null']);
     const failed = amongOurs(text, 'stand', 'vote').verdicts.filter(({ status }) => status === 'failed');
     expect(failed.map((each) => each.test)).toEqual(['secondGetsNone']);
   });
 
   test('isn’t excused by a field that Figure 2 has too', () => {
     // Both sides count one entry too many, which works only among themselves.
-    const text = applyReplacements(
+    const text = applySourceReplacements(
       WHOLE_RAFT,
       ['lastLogIndex: node.log.length - 1', 'candidateId: node.id, lastLogIndex: node.log.length'],
       ['myLastIndex = node.log.length - 1', 'myLastIndex = node.log.length'],
@@ -185,9 +186,9 @@ describe('among our nodes, code with other messages', () => {
 });
 
 describe('what is legal excuses no mistake', () => {
-  const etcdLike = (edit: SourceReplacement): string => applyReplacements(raftsByStyle.etcdLike, edit);
+  const etcdLike = (edit: SourceReplacement): string => applySourceReplacements(raftsByCodingStyle.etcdLike, edit);
   test.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['pre-vote, and two votes', etcdLike(['r.votedFor === null && r.lead === null', 'r.lead === null']), 'vote', 'secondGetsNone'],
         [
@@ -198,19 +199,19 @@ describe('what is legal excuses no mistake', () => {
         ],
         [
           'entries with a field of their own, and old terms that are committed by counting',
-          applyReplacements(heldOutRaftsByStyle['hashicorpLike'] ?? '', ['if (termAt(r, index) === r.currentTerm) ', '']),
+          applySourceReplacements(heldOutRaftsByStyle['hashicorpLike'] ?? '', ['if (termAt(r, index) === r.currentTerm) ', '']),
           'forgotten',
           'oldEntryIsNotCounted',
         ],
         [
           'entries with a field of their own, and no command that is applied',
-          applyReplacements(heldOutRaftsByStyle['hashicorpLike'] ?? '', ["entry.kind === 'command'", "entry.kind === 'cmd'"]),
+          applySourceReplacements(heldOutRaftsByStyle['hashicorpLike'] ?? '', ["entry.kind === 'command'", "entry.kind === 'cmd'"]),
           'forgotten',
           'newEntryCommitsOld',
         ],
         [
           'asking before saving, and no save at all',
-          applyReplacements(legal('asks for votes first and saves then'), [
+          applySourceReplacements(legal('asks for votes first and saves then'), [
             '  node.save();\n  becomeLeaderIfElected',
             '  becomeLeaderIfElected',
           ]),
@@ -219,16 +220,16 @@ describe('what is legal excuses no mistake', () => {
         ],
         [
           'skipped terms, and no votes',
-          applyReplacements(legal('has terms of its own, like ballots in Paxos'), ['isFree && isUpToDate', 'false']),
+          applySourceReplacements(legal('has terms of its own, like ballots in Paxos'), ['isFree && isUpToDate', 'false']),
           'vote',
           'firstGetsVote',
         ],
         [
           'a leader that steps down with a quorum',
-          applyReplacements(
+          applySourceReplacements(
             WHOLE_RAFT,
             ['  }\n  onHeartbeatTimeout(node);', '  }\n  for (const peer of node.peers) sendEntries(node, peer);'],
-            insertBefore(
+            insertBeforeEdit(
               '  for (const peer of node.peers) sendEntries(node, peer);\n}\n\n/** I send',
               "  return void (node.role = 'follower');\n",
             ),
@@ -238,7 +239,7 @@ describe('what is legal excuses no mistake', () => {
         ],
         [
           'a leader that steps down and frees its vote',
-          applyReplacements(legal('sends only with heartbeats, and steps down after two without a quorum'), [
+          applySourceReplacements(legal('sends only with heartbeats, and steps down after two without a quorum'), [
             "else node.role = 'follower';",
             "else Object.assign(node, { role: 'follower', votedFor: null });",
           ]),
@@ -247,7 +248,7 @@ describe('what is legal excuses no mistake', () => {
         ],
         [
           'snapshots that are never taken',
-          applyReplacements(legal('takes a snapshot only if it saves five entries'), ['>= 5', '>= Infinity']),
+          applySourceReplacements(legal('takes a snapshot only if it saves five entries'), ['>= 5', '>= Infinity']),
           'snapshots',
           'compacts',
         ],
@@ -263,7 +264,7 @@ describe('what is legal excuses no mistake', () => {
 
 describe('a failure claims the harm that its run shows', () => {
   test.each(
-    sampleOf(
+    sampleForTestTier(
       [
         ['restarts the timer on any request', 'vote', 'refusalKeepsTimer', 'differs'],
         // The leader and S3 still have the entries that S2 has cut off.

@@ -11,7 +11,7 @@ import type { PageController } from '../../session/contract/page.ts';
 import { storyPosition } from '../../session/facts/story/storyFacts.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../../session/page/fakeBrowser.testkit.ts';
-import { sampleOf } from '../../testing/sweep.ts';
+import { sampleForTestTier } from '../../testing/sweep.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { goToStoryMoment, isAtLastStoryStop, goToNextChapter, goToPreviousChapter, storyRailStore } from './storyNavigation.ts';
 
@@ -62,7 +62,7 @@ describe.each([
   ['with motion', false],
   ['with reduced motion', true],
 ])('Next, %s', (_name, reducedMotion) => {
-  it.each(sampleOf(stories, isInSample).map(({ id }) => id))(
+  it.each(sampleForTestTier(stories, isInSample).map(({ id }) => id))(
     'stops at the end of every chapter of %s, and then opens the ending',
     async (id) => {
       const { bench, page, story } = await openStory(id, reducedMotion);

@@ -24,7 +24,7 @@ type InputWithoutTime = NodeInput extends infer Input ? (Input extends NodeInput
  * instantly wherever both directions are open, disk writes finish instantly, no other timer fires, and messages to or from nodes
  * in a later term are delivered last.
  */
-export function canCommit(simulation: Simulation, leader: NodeId): boolean {
+export function leaderCanCommitProposal(simulation: Simulation, leader: NodeId): boolean {
   const { slots, network, setup } = simulation.checkpoint();
   const rules = rulesWithBugs(setup.cluster.bugs);
   const slotOf = (id: NodeId): SimulatedNodeSlot | undefined => slots.find((slot) => slot.id === id);

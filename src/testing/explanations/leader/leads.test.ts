@@ -18,11 +18,11 @@ import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../
 import { findLeaderPeriods } from '../../../ui/features/compare/compareLayout.ts';
 import { buildClusterStatusHeadline } from '../../../i18n/en/headline.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { eventsOf, momentsOf } from '../why/moments.ts';
-import { fuzzedRun, libraryRuns, type ReplayableRun, builtInRuns } from '../why/runs.ts';
-import { sweep } from '../../sweep.ts';
-import { roleByView, leaderByView } from './whoLeads.ts';
-import { canCommit } from './canCommit.ts';
+import { replayAllEvents, replayRunMoments } from '../why/moments.ts';
+import { fuzzedRun, libraryScenarioRuns, type ReplayableRun, builtInRuns } from '../why/runs.ts';
+import { chooseByTestTier } from '../../sweep.ts';
+import { displayedRolePerView, displayedLeaderPerView } from './whoLeads.ts';
+import { leaderCanCommitProposal } from './canCommit.ts';
 
 /** Most moments of one run; where the answer changes is looked at whatever their number. */
 const MOMENTS = 60;
@@ -45,7 +45,7 @@ function untrue(run: ReplayableRun): string[] {
   const moments: Told[] = [];
   let watch: NodeRoleChangeTracker | null = null;
   let last = '';
-  for (const { frame, simulation } of momentsOf(run, () => true)) {
+  for (const { frame, simulation } of replayRunMoments(run, () => true)) {
     if (watch === null) {
       const watching = (watch = new NodeRoleChangeTracker(simulation));
       changes.push(...currentNodeRoles(simulation));
@@ -62,7 +62,7 @@ function untrue(run: ReplayableRun): string[] {
       frame,
     });
 
-    const views = leaderByView(frame, setup.cluster.options);
+    const views = displayedLeaderPerView(frame, setup.cluster.options);
     for (const [view, told] of Object.entries(views)) hold(event, view, told, views['the top bar']);
     for (const node of frame.nodes) {
       const is =
@@ -73,14 +73,15 @@ function untrue(run: ReplayableRun): string[] {
             : node.role === 'leader'
               ? /^leader$/
               : /^(other|paused)$/;
-      for (const [view, form] of Object.entries(roleByView(frame, node.id)))
+      for (const [view, form] of Object.entries(displayedRolePerView(frame, node.id)))
         if (!is.test(form)) found.push(`event ${event}: ${view} calls ${node.id} ${form}`);
     }
     if (setup.cluster.bugs.length > 0) continue;
-    if (leader !== null) hold(event, `“${leader.id} can commit”`, blockedBy === null, canCommit(simulation, leader.id));
-    for (const id of old) if (canCommit(simulation, id)) found.push(`event ${event}: ${id} is called an old leader, and can commit`);
+    if (leader !== null) hold(event, `“${leader.id} can commit”`, blockedBy === null, leaderCanCommitProposal(simulation, leader.id));
+    for (const id of old)
+      if (leaderCanCommitProposal(simulation, id)) found.push(`event ${event}: ${id} is called an old leader, and can commit`);
   }
-  return [...found, ...pastUntrue(run, eventsOf(run), changes, moments)];
+  return [...found, ...pastUntrue(run, replayAllEvents(run), changes, moments)];
 }
 
 /** Told from its end, each moment of a run is what it was when it was live. */
@@ -143,11 +144,11 @@ it('a leader with three of five leads for as long as you like while the other tw
     while (runOne(time));
     simulation.recordCommand(command);
   }
-  while (runOne(sweep(5300, 10_300)));
+  while (runOne(chooseByTestTier(5300, 10_300)));
   const said = new Set<string>();
   const terms = new Set<number>();
   let commit = 0;
-  for (const { frame } of momentsOf({ setup, commands: simulation.toRun().commands, events: simulation.eventCount }, () => true)) {
+  for (const { frame } of replayRunMoments({ setup, commands: simulation.toRun().commands, events: simulation.eventCount }, () => true)) {
     if (frame.time <= 300) continue;
     const { title } = buildClusterStatusHeadline(clusterHeadlineFacts(frame, setup.cluster.options));
     said.add(plainText(title[0]?.text ?? []));
@@ -158,8 +159,8 @@ it('a leader with three of five leads for as long as you like while the other tw
   expect([terms.size > 10, commit]).toEqual([true, 2]);
 });
 
-const offered = sweep(() => libraryRuns(['old-leader-returns', 'paused-leader', 'transfer']), builtInRuns)();
-const runs = [...offered, ...Array.from({ length: sweep(1, 12) }, (_, i) => fuzzedRun(i + 1))];
+const offered = chooseByTestTier(() => libraryScenarioRuns(['old-leader-returns', 'paused-leader', 'transfer']), builtInRuns)();
+const runs = [...offered, ...Array.from({ length: chooseByTestTier(1, 12) }, (_, i) => fuzzedRun(i + 1))];
 
 describe.each(runs)('$name', ({ make }) => {
   it('no two views disagree about who leads, and they are right', () => {

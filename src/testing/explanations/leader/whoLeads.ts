@@ -24,10 +24,10 @@ import { timelineWords } from '../../../i18n/en/timelineWords.ts';
 import { plainText } from '../../../i18n/text.ts';
 
 /** A view's statement of who leads, normalised for comparison: `S4`, `S4, can’t commit`, `S1, S3` or `none`. */
-export type LeaderText = string;
+export type DisplayedLeaderText = string;
 
 /** Returns the leader according to each view. Views that don't mention the leader at this moment are left out. */
-export function leaderByView(frame: Frame, options: RaftOptions): Readonly<Record<string, LeaderText>> {
+export function displayedLeaderPerView(frame: Frame, options: RaftOptions): Readonly<Record<string, DisplayedLeaderText>> {
   const leaders = currentLeaders(frame).map(({ id }) => id);
   const title = buildClusterStatusHeadline(clusterHeadlineFacts(frame, options))
     .title.map(({ text }) => plainText(text))
@@ -47,7 +47,7 @@ export function leaderByView(frame: Frame, options: RaftOptions): Readonly<Recor
 }
 
 /** Extracts the leader from a sentence. Returns an empty string if the sentence is about something else. */
-function leaderInSentence(text: string): LeaderText {
+function leaderInSentence(text: string): DisplayedLeaderText {
   if (/^(Nobody|No node) (leads|can lead)|^Every node is down/.test(text)) return 'none';
   const [, who, rest = ''] = /^(.+?) (?:both |all )?leads? term \d+([^.·]*)/.exec(text) ?? [];
   if (who === undefined) return '';
@@ -56,7 +56,7 @@ function leaderInSentence(text: string): LeaderText {
 }
 
 /** Returns the role that each view shows for a node, such as `leader`, `old leader` or `other`. */
-export function roleByView(frame: Frame, id: NodeId): Readonly<Record<string, string>> {
+export function displayedRolePerView(frame: Frame, id: NodeId): Readonly<Record<string, string>> {
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) throw new Error(`no node ${id}`);
   const old = isStaleLeader(node, frame);

@@ -83,7 +83,7 @@ const configAt = (log: RecordedLog, index: LogIndex): Configuration | null => {
   return command !== null && 'config' in command ? command.config : null;
 };
 
-export const violationClaims: { readonly [K in ViolationDetail['kind']]: (of: DetailOfKind<K>, run: NodeStateHistory) => boolean } = {
+export const violationTruthChecks: { readonly [K in ViolationDetail['kind']]: (of: DetailOfKind<K>, run: NodeStateHistory) => boolean } = {
   leadsWithoutOwnVote: ({ node, term, votedFor }, run) => leads(run.now(node), term) && run.now(node).node?.votedFor === votedFor,
   electedWithoutQuorum: ({ node, term, voters, config }, run) =>
     leads(run.now(node), term) &&
@@ -327,5 +327,5 @@ export const violationClaims: { readonly [K in ViolationDetail['kind']]: (of: De
 
 /** Checks whether a violation detail's claim agrees with the recorded history. */
 export function isViolationDetailTrue(of: ViolationDetail, run: NodeStateHistory): boolean {
-  return (violationClaims[of.kind] as (of: ViolationDetail, run: NodeStateHistory) => boolean)(of, run);
+  return (violationTruthChecks[of.kind] as (of: ViolationDetail, run: NodeStateHistory) => boolean)(of, run);
 }

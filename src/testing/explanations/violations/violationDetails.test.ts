@@ -12,7 +12,7 @@ import type { ViolationDetail } from '../../../trace/verdict.ts';
 import { describeViolationExactly } from '../../../i18n/en/violations.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { fuzzedRun, type ReplayableRun, runOfScenario } from '../why/runs.ts';
-import { sweep } from '../../sweep.ts';
+import { chooseByTestTier } from '../../sweep.ts';
 import { isViolationDetailTrue } from './claims.ts';
 import { NodeStateHistory } from './history.ts';
 
@@ -50,7 +50,7 @@ describe('what is said of a broken property', () => {
     (bug) => {
       // The quick tier has each seed with one bug, the full tier with every bug.
       const place = bugZoo.findIndex(({ name }) => name === bug);
-      const seeded = sweep(
+      const seeded = chooseByTestTier(
         random.filter((_, i) => 2 * i === place),
         random,
       );

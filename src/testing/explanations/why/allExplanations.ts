@@ -38,7 +38,7 @@ export function* explainEventAndWhatIfs(frame: Frame, events: Events, simulation
   }
 }
 
-export interface ExplainedMessage {
+export interface MessageWithExplanation {
   readonly envelope: Envelope;
   readonly fate: MessageDeliveryStatus;
   readonly why: Explanation | null;
@@ -48,7 +48,7 @@ export interface ExplainedMessage {
 const LOST_MESSAGE_WINDOW = 100;
 
 /** Yields the explanation for every message that is in flight, was sent or received in the last three events, or was lost recently. */
-export function* explainMessages(frame: Frame, events: Events, simulation: Simulation): Generator<ExplainedMessage> {
+export function* explainMessages(frame: Frame, events: Events, simulation: Simulation): Generator<MessageWithExplanation> {
   const recent = events
     .slice(Math.max(0, frame.eventCount - 3), frame.eventCount)
     .flatMap(({ sent, message }) => [...sent, ...(message === null ? [] : [message])]);

@@ -6,12 +6,12 @@
  * The full tier's runs cover every kind of explanation; the quick tier uses some of those runs.
  */
 import { expect, it } from 'vitest';
-import { fullOnly, sampleOf, sweep } from '../../sweep.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../../sweep.ts';
 import { explanationKinds } from './checkExplanation.ts';
-import { type CheckIntervals, ExplanationCoverage, findFalseClaimsInRun } from './checkRun.ts';
-import { fuzzedRun, libraryRuns } from './runs.ts';
+import { type EventsBetweenExplanationChecks, ExplanationCoverage, findFalseClaimsInRun } from './checkRun.ts';
+import { fuzzedRun, libraryScenarioRuns } from './runs.ts';
 
-const often: CheckIntervals = { nodesAndEntries: 17, dryRuns: 120 };
+const often: EventsBetweenExplanationChecks = { nodesAndEntries: 17, dryRuns: 120 };
 const asked = new ExplanationCoverage();
 
 /** One bug each. */
@@ -30,7 +30,7 @@ const stories = [
 ];
 
 const random = [...[2, 3, 4].map((seed) => fuzzedRun(seed)), ...infected.map((bug, i) => fuzzedRun(i + 1, [bug]))];
-const runs = [...libraryRuns(sampleOf(stories, 3)), ...sweep([], random)];
+const runs = [...libraryScenarioRuns(sampleForTestTier(stories, 3)), ...chooseByTestTier([], random)];
 
 it.each(runs.map(({ name, make }) => [name, make] as const))(
   '%s',
@@ -40,6 +40,6 @@ it.each(runs.map(({ name, make }) => [name, make] as const))(
   600_000,
 );
 
-fullOnly(it)('has asked everything that can be asked', () => {
+onlyInFullTier(it)('has asked everything that can be asked', () => {
   expect([...asked.kinds.keys()].sort()).toEqual([...explanationKinds].sort());
 });

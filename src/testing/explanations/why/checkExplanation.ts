@@ -1,21 +1,26 @@
 /** Checks one explanation against the run, using the check for its kind. */
 import type { Explanation, WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
-import type { ExplanationChecks, ExplanationClaims } from './claims.ts';
-import { entryChecks } from './entryChecks.ts';
-import { eventChecks } from './eventChecks.ts';
-import { memberChecks } from './memberChecks.ts';
-import { nodeChecks } from './nodeChecks.ts';
+import type { ExplanationTruthChecks, ExplanationClaims } from './claims.ts';
+import { entryExplanationChecks } from './entryChecks.ts';
+import { eventExplanationChecks } from './eventChecks.ts';
+import { membershipExplanationChecks } from './memberChecks.ts';
+import { nodeExplanationChecks } from './nodeChecks.ts';
 import { checkExplanationDetails } from './detailChecks.ts';
-import type { GroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './groundTruth.ts';
 
-const checks: ExplanationChecks<WhyQuestions> = { ...nodeChecks, ...memberChecks, ...entryChecks, ...eventChecks };
+const checks: ExplanationTruthChecks<WhyQuestions> = {
+  ...nodeExplanationChecks,
+  ...membershipExplanationChecks,
+  ...entryExplanationChecks,
+  ...eventExplanationChecks,
+};
 
 export const explanationKinds: readonly string[] = Object.keys(checks);
 
 /** Returns the descriptions of the explanation's claims that are false. */
-export function falseClaimsOf(why: Explanation, now: GroundTruth): string[] {
+export function falseClaimsInExplanation(why: Explanation, now: SimulationGroundTruth): string[] {
   const { about, uncertainty } = why;
-  const check = checks[about.kind] as (question: WhyQuestionOf<keyof WhyQuestions>, now: GroundTruth) => ExplanationClaims;
+  const check = checks[about.kind] as (question: WhyQuestionOf<keyof WhyQuestions>, now: SimulationGroundTruth) => ExplanationClaims;
   const { is, underPaperRules = {} } = check(about, now);
   const claims = { ...is, ...checkExplanationDetails(why, now), ...(uncertainty === null ? underPaperRules : {}) };
   return Object.entries(claims).flatMap(([claim, holds]) => (holds ? [] : [claim]));

@@ -5,17 +5,17 @@ import type { Simulation } from '../../../simulation/simulation.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { whyWords as words } from '../../../i18n/en/why/whyWords.ts';
 import { explainMessages, explainNodesAndEntries, explainEventAndWhatIfs } from './allExplanations.ts';
-import { falseClaimsOf } from './checkExplanation.ts';
-import { momentsOf } from './moments.ts';
-import { GroundTruth } from './groundTruth.ts';
-import { RunRecord } from './runRecord.ts';
+import { falseClaimsInExplanation } from './checkExplanation.ts';
+import { replayRunMoments } from './moments.ts';
+import { SimulationGroundTruth } from './groundTruth.ts';
+import { RecordedRunHistory } from './runRecord.ts';
 import type { ReplayableRun } from './runs.ts';
 
 /**
  * How many events lie between checks. Explanations that need a dry run cost ten times as much as those of nodes and entries, so
  * they have their own interval.
  */
-export interface CheckIntervals {
+export interface EventsBetweenExplanationChecks {
   readonly nodesAndEntries: number;
   readonly dryRuns: number;
 }
@@ -33,17 +33,17 @@ export class ExplanationCoverage {
 /** Returns one message per false claim, with the text of the first explanation that made it. */
 export function findFalseClaimsInRun(
   made: ReplayableRun,
-  { nodesAndEntries: every, dryRuns }: CheckIntervals,
+  { nodesAndEntries: every, dryRuns }: EventsBetweenExplanationChecks,
   coverage: ExplanationCoverage,
 ): string[] {
-  const run = new RunRecord(made);
+  const run = new RecordedRunHistory(made);
   const found = new Map<string, string>();
-  for (const { frame, simulation } of momentsOf(made, (event) => event % every === 0 || event % dryRuns === 0)) {
-    const now = new GroundTruth(run, simulation);
+  for (const { frame, simulation } of replayRunMoments(made, (event) => event % every === 0 || event % dryRuns === 0)) {
+    const now = new SimulationGroundTruth(run, simulation);
     coverage.moments += 1;
     for (const why of explanationsAt(frame, simulation, run, frame.eventCount % every === 0, frame.eventCount % dryRuns === 0)) {
       coverage.add(why);
-      for (const claim of falseClaimsOf(why, now)) {
+      for (const claim of falseClaimsInExplanation(why, now)) {
         const key = `${why.about.kind}: ${claim}`;
         if (!found.has(key)) found.set(key, `event ${frame.eventCount}, not so: ${claim}. ${asText(why)}`);
       }
@@ -55,7 +55,7 @@ export function findFalseClaimsInRun(
 function* explanationsAt(
   frame: Frame,
   simulation: Simulation,
-  { events }: RunRecord,
+  { events }: RecordedRunHistory,
   includesNodes: boolean,
   includesDryRuns: boolean,
 ): Generator<Explanation> {

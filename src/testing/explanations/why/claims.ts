@@ -1,18 +1,18 @@
 /** Types for splitting an explanation into individual claims, each of which is checked against the run. */
 import type { WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
-import type { GroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './groundTruth.ts';
 
 /** Maps the description of each claim to whether it is true. */
-export type ClaimResults = Readonly<Record<string, boolean>>;
+export type TruthByClaim = Readonly<Record<string, boolean>>;
 
 export interface ExplanationClaims {
   /** Claims that must always be true. */
-  readonly is: ClaimResults;
+  readonly is: TruthByClaim;
   /** Claims that are only guaranteed under the paper's rules. They are skipped when the explanation is marked as uncertain. */
-  readonly underPaperRules?: ClaimResults;
+  readonly underPaperRules?: TruthByClaim;
 }
 
 /** One check per kind of explanation, so that adding a kind without a check is a compile error. */
-export type ExplanationChecks<M extends Partial<WhyQuestions>> = {
-  readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>, now: GroundTruth) => ExplanationClaims;
+export type ExplanationTruthChecks<M extends Partial<WhyQuestions>> = {
+  readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>, now: SimulationGroundTruth) => ExplanationClaims;
 };

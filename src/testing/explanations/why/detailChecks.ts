@@ -11,12 +11,12 @@ import type { Configuration, NodeId } from '../../../raft/types.ts';
 import type { DryRunResult, DryRunNodeState } from '../../../session/contract/dryRun.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
-import type { ClaimResults } from './claims.ts';
+import type { TruthByClaim } from './claims.ts';
 import { happensAsPredicted, isSameJson, actualNodeState } from './whatIfChecks.ts';
 import { knownMatchIndex } from './memberChecks.ts';
-import type { GroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './groundTruth.ts';
 
-type FactVerifier = (fact: SupportingFactCheck, now: GroundTruth, about: WhyQuestion) => boolean;
+type FactVerifier = (fact: SupportingFactCheck, now: SimulationGroundTruth, about: WhyQuestion) => boolean;
 
 /** Returns the left side of a comparison, or the value itself if it isn't one. */
 function leftOperand({ value }: SupportingFactCheck): ExplanationCheckOperand {
@@ -113,7 +113,7 @@ const facts: { readonly [F in SupportingFactName]: FactVerifier } = {
 };
 
 /** Returns the pending client requests that were sent to this node. */
-function unanswered({ simulation }: GroundTruth, node: NodeId): readonly RequestRecord[] {
+function unanswered({ simulation }: SimulationGroundTruth, node: NodeId): readonly RequestRecord[] {
   return simulation.requests.filter(({ to, status }) => to === node && status === 'pending');
 }
 
@@ -147,7 +147,7 @@ function numbersOf(of: ExplanationCheckOperand): readonly [number, number?] {
   return of !== null && 'ms' in of ? [of.ms] : [NaN];
 }
 
-function checkHolds(check: ExplanationEvidenceCheck, now: GroundTruth, about: WhyQuestion): boolean {
+function checkHolds(check: ExplanationEvidenceCheck, now: SimulationGroundTruth, about: WhyQuestion): boolean {
   const { value } = check;
   if (typeof value === 'object' && value !== null && 'left' in value && !isComparisonTrue(value)) return false;
   return !('fact' in check) || facts[check.fact](check, now, about);
@@ -156,7 +156,7 @@ function checkHolds(check: ExplanationEvidenceCheck, now: GroundTruth, about: Wh
 const remarks: {
   readonly [K in ExplanationRemark['kind']]: (
     remark: Extract<ExplanationRemark, { kind: K }>,
-    now: GroundTruth,
+    now: SimulationGroundTruth,
     about: WhyQuestion,
   ) => boolean;
 } = {
@@ -201,7 +201,7 @@ const remarks: {
  * Returns how many committed entries the node would lose if it accepted the AppendEntries that it refuses. Zero if the
  * consistency check fails, because it then refuses for that reason.
  */
-function committedEntriesSaved({ before: { node }, event }: DryRunResult, now: GroundTruth): number {
+function committedEntriesSaved({ before: { node }, event }: DryRunResult, now: SimulationGroundTruth): number {
   const message = event.message?.message;
   if (message?.type !== 'AppendEntries' || !event.notes.some(({ what }) => what === 'appendRefused')) return 0;
   const { prevLogIndex, prevLogTerm, entries } = message;
@@ -223,7 +223,11 @@ function isMessageTypeClaimTrue({ event, before, after }: DryRunResult): boolean
 }
 
 const links: {
-  readonly [K in CauseChainLink['kind']]: (link: Extract<CauseChainLink, { kind: K }>, now: GroundTruth, about: WhyQuestion) => boolean;
+  readonly [K in CauseChainLink['kind']]: (
+    link: Extract<CauseChainLink, { kind: K }>,
+    now: SimulationGroundTruth,
+    about: WhyQuestion,
+  ) => boolean;
 } = {
   event: ({ event, state }, now) => now.run.events[event.id - 1]?.notes === event.notes && event.id > now.at === (state === 'expected'),
   sent: ({ envelope }, now) => envelope.sentBy <= now.at || envelope.deliverAt !== null,
@@ -235,7 +239,7 @@ const links: {
 };
 
 /** Checks all values, remarks and cause links of an explanation, and that the causes are in time order. */
-export function checkExplanationDetails({ about, checks, remarks: told, chain }: Explanation, now: GroundTruth): ClaimResults {
+export function checkExplanationDetails({ about, checks, remarks: told, chain }: Explanation, now: SimulationGroundTruth): TruthByClaim {
   const named = checks.map(
     (check) => ['fact' in check ? `value of ${check.fact}` : `numbers of ${check.rule}`, checkHolds(check, now, about)] as const,
   );
@@ -243,14 +247,18 @@ export function checkExplanationDetails({ about, checks, remarks: told, chain }:
     (remark) =>
       [
         `remark ${remark.kind}`,
-        (remarks[remark.kind] as (remark: ExplanationRemark, now: GroundTruth, about: WhyQuestion) => boolean)(remark, now, about),
+        (remarks[remark.kind] as (remark: ExplanationRemark, now: SimulationGroundTruth, about: WhyQuestion) => boolean)(
+          remark,
+          now,
+          about,
+        ),
       ] as const,
   );
   const came = chain.map(
     (link) =>
       [
         `link ${link.kind}`,
-        (links[link.kind] as (link: CauseChainLink, now: GroundTruth, about: WhyQuestion) => boolean)(link, now, about),
+        (links[link.kind] as (link: CauseChainLink, now: SimulationGroundTruth, about: WhyQuestion) => boolean)(link, now, about),
       ] as const,
   );
   const times = chain.map(({ time }) => time).filter((time) => time !== null);

@@ -2,10 +2,10 @@
 import type { Message } from '../../../raft/messages.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { EntryReplicationState, LogEntryWhyQuestions, ExplainedEntry } from '../../../session/facts/why/whyQuestions.ts';
-import type { ExplanationChecks, ClaimResults } from './claims.ts';
-import type { GroundTruth } from './groundTruth.ts';
+import type { ExplanationTruthChecks, TruthByClaim } from './claims.ts';
+import type { SimulationGroundTruth } from './groundTruth.ts';
 
-export const entryChecks: ExplanationChecks<LogEntryWhyQuestions> = {
+export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions> = {
   compacted: ({ node, index, through }, now) => ({
     is: {
       'it is compacted there': now.log(node).snapshotIndex === through && index <= through,
@@ -164,18 +164,18 @@ export const entryChecks: ExplanationChecks<LogEntryWhyQuestions> = {
   },
 };
 
-function entryExistsClaim({ node, index, command }: ExplainedEntry, now: GroundTruth): ClaimResults {
+function entryExistsClaim({ node, index, command }: ExplainedEntry, now: SimulationGroundTruth): TruthByClaim {
   const { entries, snapshotIndex } = now.log(node);
   return { 'it stands there': entries[index - snapshotIndex - 1]?.command === command };
 }
 
 /** Verifies the state that the explanation gives for each voter's copy of an entry, such as counted, in flight or being written. */
 function copyStateClaims(
-  now: GroundTruth,
+  now: SimulationGroundTruth,
   leader: NodeId,
   index: LogIndex,
   states: ReadonlyMap<NodeId, EntryReplicationState>,
-): ClaimResults {
+): TruthByClaim {
   const { config, progress = {} } = now.memory(leader);
   const term = now.termAt(leader, index);
   const acknowledged = (voter: NodeId) => (message: Message) =>

@@ -2,13 +2,13 @@
 import type { EventWhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import type { ExplanationChecks } from './claims.ts';
-import { checkWhatIf } from './whatIfChecks.ts';
+import type { ExplanationTruthChecks } from './claims.ts';
+import { checkWhatIfPrediction } from './whatIfChecks.ts';
 import { checkEventNotes } from './noteChecks.ts';
-import type { GroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './groundTruth.ts';
 
 /** Checks whether the node was down right after that event. */
-function isDown(now: GroundTruth, event: EventId, id: NodeId): boolean {
+function isDown(now: SimulationGroundTruth, event: EventId, id: NodeId): boolean {
   const state = now.run.nodeStateAt(event, id);
   return state === null ? now.simulation.setup.cluster.nodes.some((node) => node.id === id && !node.up) : state.status === 'down';
 }
@@ -24,7 +24,7 @@ const answeringNotes: { readonly [A in EventWhyQuestions['event']['asks']]: read
   vote: ['voteGranted'],
 };
 
-export const eventChecks: ExplanationChecks<EventWhyQuestions> = {
+export const eventExplanationChecks: ExplanationTruthChecks<EventWhyQuestions> = {
   event: ({ asks, event, only }, now) => {
     const { node, message } = event;
     const state = now.run.before(event.id - 1, (_, each) => each?.node === node);
@@ -64,6 +64,6 @@ export const eventChecks: ExplanationChecks<EventWhyQuestions> = {
       },
     };
   },
-  arrives: ({ dryRun }, now) => ({ is: checkWhatIf('hear', dryRun, now) }),
-  whatIf: ({ step, dryRun }, now) => ({ is: checkWhatIf(step, dryRun, now) }),
+  arrives: ({ dryRun }, now) => ({ is: checkWhatIfPrediction('hear', dryRun, now) }),
+  whatIf: ({ step, dryRun }, now) => ({ is: checkWhatIfPrediction(step, dryRun, now) }),
 };

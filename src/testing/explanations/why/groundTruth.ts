@@ -10,14 +10,14 @@ import type { Simulation } from '../../../simulation/simulation.ts';
 import type { SimulatedNodeSlot } from '../../../simulation/slots.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import type { RunRecord, RecordedCommit } from './runRecord.ts';
-import { ManualFork } from './manualFork.ts';
+import type { RecordedRunHistory, RecordedCommit } from './runRecord.ts';
+import { ManualSimulationFork } from './manualFork.ts';
 
-export class GroundTruth {
-  readonly run: RunRecord;
+export class SimulationGroundTruth {
+  readonly run: RecordedRunHistory;
   readonly simulation: Simulation;
 
-  constructor(run: RunRecord, simulation: Simulation) {
+  constructor(run: RecordedRunHistory, simulation: Simulation) {
     this.run = run;
     this.simulation = simulation;
   }
@@ -138,13 +138,13 @@ export class GroundTruth {
 
   /** Checks whether `id` would win an election started now, with the current network cuts. */
   wouldWin(id: NodeId): boolean {
-    return new ManualFork(this.simulation).runElection(id).wins;
+    return new ManualSimulationFork(this.simulation).runElection(id).wins;
   }
 
   /** Returns the state that would result from applying `command` with nothing else happening. */
-  afterCommand(command: RunCommand): GroundTruth {
-    const fork = new ManualFork(this.simulation);
+  afterCommand(command: RunCommand): SimulationGroundTruth {
+    const fork = new ManualSimulationFork(this.simulation);
     fork.apply(command);
-    return new GroundTruth(this.run, fork.simulation);
+    return new SimulationGroundTruth(this.run, fork.simulation);
   }
 }

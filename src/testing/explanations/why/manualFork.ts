@@ -28,7 +28,7 @@ export interface ForkElectionResult {
   readonly no: ReadonlySet<NodeId>;
 }
 
-export class ManualFork {
+export class ManualSimulationFork {
   readonly simulation: Simulation;
   readonly #host: InlineHost;
   readonly events: TraceEvent[] = [];
@@ -43,8 +43,8 @@ export class ManualFork {
    * A further fork, advanced by the longest election timeout, so that no node ignores a vote request because it recently heard a
    * leader (dissertation §4.2.3).
    */
-  get later(): ManualFork {
-    const fork = new ManualFork(this.simulation);
+  get later(): ManualSimulationFork {
+    const fork = new ManualSimulationFork(this.simulation);
     const [, longest] = this.simulation.setup.cluster.options.electionTimeoutMs;
     fork.apply({ type: 'advance', node: null, byMs: longest, look: false });
     return fork;

@@ -1,10 +1,10 @@
 /** Verifies explanations of membership: joint configurations, and nodes that are joining or have been removed. */
 import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { MembershipWhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
-import type { ExplanationChecks } from './claims.ts';
-import type { GroundTruth } from './groundTruth.ts';
+import type { ExplanationTruthChecks } from './claims.ts';
+import type { SimulationGroundTruth } from './groundTruth.ts';
 
-export const memberChecks: ExplanationChecks<MembershipWhyQuestions> = {
+export const membershipExplanationChecks: ExplanationTruthChecks<MembershipWhyQuestions> = {
   joint: ({ node, index, config, tally }, now) => {
     const { config: own, configIndex, commitIndex = 0 } = now.memory(node);
     return {
@@ -74,7 +74,7 @@ export const memberChecks: ExplanationChecks<MembershipWhyQuestions> = {
 };
 
 /** Returns the last index that `leader` knows to be stored on `id`: the match index, or its own durable index. */
-export function knownMatchIndex(now: GroundTruth, leader: NodeId, id: NodeId): LogIndex {
+export function knownMatchIndex(now: SimulationGroundTruth, leader: NodeId, id: NodeId): LogIndex {
   const { durableIndex = 0, progress = {} } = now.memory(leader);
   return id === leader ? durableIndex : (progress[id]?.matchIndex ?? 0);
 }
@@ -84,7 +84,7 @@ function isMember(config: Configuration | undefined, id: NodeId): boolean {
 }
 
 /** Checks whether a configuration entry at `index` (null: at any index) has removed the node from the cluster. */
-function wasRemovedAt(now: GroundTruth, node: NodeId, index: LogIndex | null): boolean {
+function wasRemovedAt(now: SimulationGroundTruth, node: NodeId, index: LogIndex | null): boolean {
   return now.run.events
     .slice(0, now.at)
     .some(({ notes }) =>

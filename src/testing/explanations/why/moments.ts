@@ -11,7 +11,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { ReplayableRun } from './runs.ts';
 
 /** Replays a run and returns all its events in order. */
-export function eventsOf({ setup, commands, events: count }: ReplayableRun): readonly TraceEvent[] {
+export function replayAllEvents({ setup, commands, events: count }: ReplayableRun): readonly TraceEvent[] {
   const events: TraceEvent[] = [];
   const { simulation, host } = startInlineRun(setup, commands);
   simulation.onEvent((event) => events.push(event));
@@ -19,7 +19,7 @@ export function eventsOf({ setup, commands, events: count }: ReplayableRun): rea
   return events;
 }
 
-export interface RunMoment {
+export interface ReplayedRunMoment {
   /** The frame that the page would receive at this moment. */
   readonly frame: Frame;
   readonly simulation: Simulation;
@@ -29,7 +29,10 @@ export interface RunMoment {
  * Yields the moment after each event whose number `wanted` accepts. The simulation is shared, so a moment is only valid until the
  * next one is requested.
  */
-export function* momentsOf({ setup, commands, events }: ReplayableRun, wanted: (event: number) => boolean): Generator<RunMoment> {
+export function* replayRunMoments(
+  { setup, commands, events }: ReplayableRun,
+  wanted: (event: number) => boolean,
+): Generator<ReplayedRunMoment> {
   const { simulation, host } = startInlineRun(setup, commands);
   const frames = new EngineUpdateBuilder();
   const history = new BranchHistory(0, 0, 0, null);

@@ -3,10 +3,10 @@ import type { Message } from '../../../raft/messages.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { MissingVotes, NodeWhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
-import type { ExplanationChecks, ClaimResults } from './claims.ts';
-import type { GroundTruth } from './groundTruth.ts';
+import type { ExplanationTruthChecks, TruthByClaim } from './claims.ts';
+import type { SimulationGroundTruth } from './groundTruth.ts';
 
-export const nodeChecks: ExplanationChecks<NodeWhyQuestions> = {
+export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
   leads: ({ node, term, votes, followers, timed, latest, enough, committed }, now) => {
     const { votes: given = {}, config } = now.memory(node);
     return {
@@ -116,7 +116,7 @@ export const nodeChecks: ExplanationChecks<NodeWhyQuestions> = {
       Array.from({ length: to }, (_, i) => i + 1).every(
         (index) => now.has(node, index, now.termAt(leader, index)) || index <= now.log(leader).snapshotIndex,
       );
-    const claims: ClaimResults =
+    const claims: TruthByClaim =
       lack.of === 'word'
         ? { 'it has all that is committed': agreesTo(committed), 'its leader knows': lack.leaderKnows === commitIndex >= committed }
         : lack.of === 'nothing'
@@ -226,7 +226,7 @@ export const nodeChecks: ExplanationChecks<NodeWhyQuestions> = {
 };
 
 /** Checks whether the node has handled a message from that leader in that term. */
-function heard(now: GroundTruth, node: NodeId, leader: NodeId, term: Term): boolean {
+function heard(now: SimulationGroundTruth, node: NodeId, leader: NodeId, term: Term): boolean {
   return (
     now.run.before(
       now.at,
@@ -237,7 +237,7 @@ function heard(now: GroundTruth, node: NodeId, leader: NodeId, term: Term): bool
 }
 
 /** Checks whether a matching message was lost or dropped by the user, or may never have been sent because `voter` crashed. */
-function wasLost(now: GroundTruth, voter: NodeId, fits: (message: Message) => boolean): boolean {
+function wasLost(now: SimulationGroundTruth, voter: NodeId, fits: (message: Message) => boolean): boolean {
   return (
     now.run.before(
       now.at,
@@ -251,13 +251,13 @@ function wasLost(now: GroundTruth, voter: NodeId, fits: (message: Message) => bo
 
 /** Verifies the tally of a candidate or pre-candidate: who has granted a vote, and the reason given for each missing vote. */
 function voteClaims(
-  now: GroundTruth,
+  now: SimulationGroundTruth,
   node: NodeId,
   term: Term,
   type: 'RequestVote' | 'PreVote',
   { halves, reached }: VoteCount,
   missing: readonly MissingVotes[],
-): ClaimResults {
+): TruthByClaim {
   const { votes: given = {}, config = { voters: [], votersOutgoing: [], learners: [] }, preVoteRound } = now.memory(node);
   const round = (message: Message) => type === 'RequestVote' || ('round' in message && message.round === preVoteRound);
   const asks = (voter: NodeId) => (message: Message) =>

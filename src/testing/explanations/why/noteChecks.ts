@@ -5,12 +5,12 @@ import type { Note, NoteKind, NoteValuesByKind } from '../../../raft/notes.ts';
 import type { RaftNode } from '../../../raft/state.ts';
 import type { LogIndex, NodeId, RequestId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { ClaimResults } from './claims.ts';
-import type { GroundTruth } from './groundTruth.ts';
+import type { TruthByClaim } from './claims.ts';
+import type { SimulationGroundTruth } from './groundTruth.ts';
 
 /** An event and the state of its node right after it. */
 interface StateAfterEvent {
-  readonly now: GroundTruth;
+  readonly now: SimulationGroundTruth;
   readonly event: TraceEvent;
   readonly id: NodeId;
   readonly node: RaftNode;
@@ -203,7 +203,7 @@ const noteChecks: NoteChecks = {
 };
 
 /** Checks every note of `event`, which must be the event that has just happened. */
-export function checkEventNotes(event: TraceEvent, now: GroundTruth): ClaimResults {
+export function checkEventNotes(event: TraceEvent, now: SimulationGroundTruth): TruthByClaim {
   const slot = now.slots.find(({ id }) => id === event.node);
   const node = slot?.node;
   if (slot === undefined || node === undefined || node === null)

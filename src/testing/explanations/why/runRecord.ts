@@ -23,7 +23,7 @@ export interface RecordedCommit {
   readonly term: Term;
 }
 
-export class RunRecord {
+export class RecordedRunHistory {
   readonly events: TraceEvent[] = [];
   /** The state of each event's node, by event id. Null for an event without a node. */
   readonly #states: (NodeAfterEvent | null)[] = [null];

@@ -48,7 +48,7 @@ function lessonRuns(): NamedRun[] {
 }
 
 /** Returns the library's stories with these ids, or all of them by default. */
-export function libraryRuns(ids: readonly string[] = libraryScenarios.map(({ id }) => id)): NamedRun[] {
+export function libraryScenarioRuns(ids: readonly string[] = libraryScenarios.map(({ id }) => id)): NamedRun[] {
   return libraryScenarios
     .filter(({ id }) => ids.includes(id))
     .map(({ id, text }) => ({ name: id, make: () => runOfScenario(decodeScenario(text)) }));

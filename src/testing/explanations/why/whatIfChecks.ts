@@ -8,21 +8,21 @@ import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { WhatIfStep } from '../../../session/facts/why/whyQuestions.ts';
 import type { DryRunResult, CrashImpact, DryRunElection, DryRunNodeState } from '../../../session/contract/dryRun.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { ClaimResults } from './claims.ts';
+import type { TruthByClaim } from './claims.ts';
 import { checkEventNotes } from './noteChecks.ts';
-import { GroundTruth } from './groundTruth.ts';
-import { type ForkElectionResult, ManualFork } from './manualFork.ts';
+import { SimulationGroundTruth } from './groundTruth.ts';
+import { type ForkElectionResult, ManualSimulationFork } from './manualFork.ts';
 
 /** Performs `step` on a copy of the run, and checks the predicted event and its consequences. */
-export function checkWhatIf(step: WhatIfStep, dryRunResult: DryRunResult, now: GroundTruth): ClaimResults {
+export function checkWhatIfPrediction(step: WhatIfStep, dryRunResult: DryRunResult, now: SimulationGroundTruth): TruthByClaim {
   const { event, before, after, paper } = dryRunResult;
-  const fork = new ManualFork(now.simulation);
+  const fork = new ManualSimulationFork(now.simulation);
   const happened = performStep(fork, step, event);
-  const then = new GroundTruth(now.run, fork.simulation);
+  const then = new SimulationGroundTruth(now.run, fork.simulation);
   const byPaper =
     rulesWithBugs(now.simulation.setup.cluster.bugs) === paperRules
       ? null
-      : performStep(new ManualFork(now.simulation, paperRules), step, event);
+      : performStep(new ManualSimulationFork(now.simulation, paperRules), step, event);
   return {
     'that node stands so': isSameJson(actualNodeState(now, before.node), before),
     'it happens like that': happened !== null && isSameJson(comparablePartsOf(happened), comparablePartsOf(event)),
@@ -39,13 +39,13 @@ export function checkWhatIf(step: WhatIfStep, dryRunResult: DryRunResult, now: G
 }
 
 /** Checks whether performing `step` on a copy of the run produces the predicted `event`. */
-export function happensAsPredicted(step: WhatIfStep, event: TraceEvent, now: GroundTruth): boolean {
-  const happened = performStep(new ManualFork(now.simulation), step, event);
+export function happensAsPredicted(step: WhatIfStep, event: TraceEvent, now: SimulationGroundTruth): boolean {
+  const happened = performStep(new ManualSimulationFork(now.simulation), step, event);
   return happened !== null && isSameJson(comparablePartsOf(happened), comparablePartsOf(event));
 }
 
 /** Performs `step` and returns its event. To deliver a message to a frozen node, the node is resumed first. */
-function performStep(fork: ManualFork, step: WhatIfStep, { node, kind, message }: TraceEvent): TraceEvent | null {
+function performStep(fork: ManualSimulationFork, step: WhatIfStep, { node, kind, message }: TraceEvent): TraceEvent | null {
   if (node === null) return null;
   if (step !== 'hear') return fork.apply({ type: step, node });
   if (kind === 'deliver') fork.resume(node);
@@ -57,7 +57,7 @@ function comparablePartsOf({ notes, error, sent, replies, persist }: TraceEvent)
   return { notes, error, replies, persist, sent: [...new Set(sent.map(({ message }) => JSON.stringify(message)))] };
 }
 
-export function actualNodeState(now: GroundTruth, id: NodeId): DryRunNodeState {
+export function actualNodeState(now: SimulationGroundTruth, id: NodeId): DryRunNodeState {
   const { status, disk, node } = now.slot(id);
   return {
     node: id,
@@ -82,15 +82,15 @@ function withSortedKeys(of: unknown): unknown {
 }
 
 /** Crashes and restarts the node on a copy of the run, and checks the predicted impact on the node and on the rest of the cluster. */
-function checkCrash(now: GroundTruth, id: NodeId, loss: CrashImpact | null, polls: readonly DryRunElection[]): ClaimResults {
+function checkCrash(now: SimulationGroundTruth, id: NodeId, loss: CrashImpact | null, polls: readonly DryRunElection[]): TruthByClaim {
   if (loss === null) return { 'a crash takes something or nothing': false };
   const { unsent, leader, goesOn } = loss;
-  const fork = new ManualFork(now.simulation);
+  const fork = new ManualSimulationFork(now.simulation);
   fork.apply({ type: 'crash', node: id });
-  const rest = new ManualFork(fork.simulation);
+  const rest = new ManualSimulationFork(fork.simulation);
   rest.deliverLaterTerms();
-  const crashed = new GroundTruth(now.run, rest.simulation);
-  const future: ClaimResults =
+  const crashed = new SimulationGroundTruth(now.run, rest.simulation);
+  const future: TruthByClaim =
     leader === null
       ? {
           'those could win then, and nobody else': polls.every(({ candidate, wins }) => wins === rest.couldWin(candidate)),
@@ -106,18 +106,18 @@ function checkCrash(now: GroundTruth, id: NodeId, loss: CrashImpact | null, poll
   fork.apply({ type: 'restart', node: id });
   return {
     ...future,
-    ...checkRecovery(now, new GroundTruth(now.run, fork.simulation), id, loss),
+    ...checkRecovery(now, new SimulationGroundTruth(now.run, fork.simulation), id, loss),
     'so many messages are never sent': unsent === now.slot(id).writes.reduce((sum, { gated }) => sum + gated.length, 0),
   };
 }
 
 /** Compares the node's state after a restart with its state before the crash, and checks the predicted loss. */
 function checkRecovery(
-  now: GroundTruth,
-  then: GroundTruth,
+  now: SimulationGroundTruth,
+  then: SimulationGroundTruth,
   id: NodeId,
   { entries, returns: again, diskTerm, diskVotedFor, diskLastIndex, recovers }: CrashImpact,
-): ClaimResults {
+): TruthByClaim {
   if (!recovers) return { 'it finds nothing on its disk': then.last(id) === 0 && then.term(id) === 0 };
   const stays = (index: LogIndex): boolean =>
     index <= then.last(id) && (index <= now.log(id).snapshotIndex || then.has(id, index, now.termAt(id, index)));
@@ -139,12 +139,12 @@ function checkRecovery(
  * Checks the prediction of whether the leader can commit another entry. A leader that is transferring leadership accepts no
  * entries, so it can't be tested. One that is no longer a voter only leads until its removal commits.
  */
-function checkCanCommit(now: GroundTruth, leader: NodeId, goesOn: boolean): ClaimResults {
+function checkCanCommit(now: SimulationGroundTruth, leader: NodeId, goesOn: boolean): TruthByClaim {
   const { transfer, commitIndex = 0, config } = now.memory(leader);
   if (transfer !== null) return {};
-  const fork = new ManualFork(now.simulation);
+  const fork = new ManualSimulationFork(now.simulation);
   const does = fork.canCommitMore(leader);
-  const more = (new GroundTruth(now.run, fork.simulation).memory(leader).commitIndex ?? 0) > commitIndex;
+  const more = (new SimulationGroundTruth(now.run, fork.simulation).memory(leader).commitIndex ?? 0) > commitIndex;
   // With a bug enabled, progress isn't guaranteed.
   if (goesOn)
     return now.simulation.setup.cluster.bugs.length > 0 ? {} : { 'it can commit': does || (more && !config?.voters.includes(leader)) };
@@ -152,7 +152,7 @@ function checkCanCommit(now: GroundTruth, leader: NodeId, goesOn: boolean): Clai
 }
 
 /** Checks that a restarted node's key-value data is that of its snapshot, or empty. */
-function checkRestartedData(then: GroundTruth, { node: id, commitIndex }: DryRunNodeState): ClaimResults {
+function checkRestartedData(then: SimulationGroundTruth, { node: id, commitIndex }: DryRunNodeState): TruthByClaim {
   const { dict, snapshot, lastApplied, log } = then.memory(id);
   return {
     'its dict is the snapshot’s, or empty':
@@ -163,8 +163,8 @@ function checkRestartedData(then: GroundTruth, { node: id, commitIndex }: DryRun
 }
 
 /** Holds each predicted election on a copy of the run, and checks the votes and the result. */
-function checkElections(now: GroundTruth, polls: readonly DryRunElection[]): ClaimResults {
-  const held = polls.map((poll) => ({ poll, election: new ManualFork(now.simulation).runElection(poll.candidate) }));
+function checkElections(now: SimulationGroundTruth, polls: readonly DryRunElection[]): TruthByClaim {
+  const held = polls.map((poll) => ({ poll, election: new ManualSimulationFork(now.simulation).runElection(poll.candidate) }));
   const every = (holds: (poll: DryRunElection, election: ForkElectionResult) => boolean): boolean =>
     held.every(({ poll, election }) => holds(poll, election));
   const rest = (said: ReadonlySet<NodeId>, { ahead }: DryRunElection): NodeId[] => [...said].filter((id) => !ahead.includes(id)).sort();

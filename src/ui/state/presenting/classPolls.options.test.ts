@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { courseLessons } from '../../../scenarios/course.ts';
 import type { PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { sampleOf } from '../../../testing/sweep.ts';
+import { sampleForTestTier } from '../../../testing/sweep.ts';
 import { pollOptionsOf, correctOptionIndex } from './classPolls.ts';
 
 const questions = courseLessons.flatMap(({ name, steps }) =>
   steps.filter((step): step is PredictionLessonStep => step.kind === 'predict').map((step) => [`${name}: ${step.question}`, step] as const),
 );
 
-it.each(sampleOf(questions, 12))('%s can be answered by hands, and by one digit', (_name, step) => {
+it.each(sampleForTestTier(questions, 12))('%s can be answered by hands, and by one digit', (_name, step) => {
   const choices = pollOptionsOf(step);
   expect(choices.length).toBeGreaterThanOrEqual(3);
   expect(choices.length).toBeLessThanOrEqual(9);
