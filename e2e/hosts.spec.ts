@@ -1,7 +1,7 @@
 import { expect, test, type Page } from './support/test.ts';
 import type { WorkerTestHarness } from '../src/testing/browser/harness.ts';
 import type { TimedCommandScript } from '../src/testing/browser/traces.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../src/trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../src/trace/run.ts';
 import { serveHarness } from '../tools/harness.mjs';
 
 let site: Awaited<ReturnType<typeof serveHarness>>;
@@ -20,7 +20,7 @@ async function harness(page: Page): Promise<void> {
 type WithHarness = { harness: WorkerTestHarness };
 
 const quiet: TimedCommandScript = {
-  setup: { seed: 11, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk },
+  setup: { seed: 11, cluster: emptyClusterSetup(5), network: defaultNetworkSettings, disk: defaultDiskSettings },
   steps: [
     { at: 600, command: 'set' },
     { at: 601, command: 'set' },
@@ -34,8 +34,8 @@ const quiet: TimedCommandScript = {
 const rough: TimedCommandScript = {
   setup: {
     seed: 5,
-    cluster: freshCluster(5, { maxEntriesPerAppend: 2, maxInflightAppends: 3 }),
-    network: { ...defaultNetwork, loss: 0.05, duplicate: 0.05 },
+    cluster: emptyClusterSetup(5, { maxEntriesPerAppend: 2, maxInflightAppends: 3 }),
+    network: { ...defaultNetworkSettings, loss: 0.05, duplicate: 0.05 },
     disk: { fsyncMs: [1, 5] },
   },
   steps: [

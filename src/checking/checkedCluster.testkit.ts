@@ -12,7 +12,7 @@ import type { Message } from '../raft/messages.ts';
 import type { FollowerProgress, RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry, Log, NodeId, RaftOptions, Snapshot, Term } from '../raft/types.ts';
 import type { Disk, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
-import { type ClusterSetup, freshCluster, type PreparedNode } from '../trace/run.ts';
+import { type ClusterSetup, emptyClusterSetup, type InitialNodeState } from '../trace/run.ts';
 import { testEnvelope, traceEvent } from '../trace/event.testkit.ts';
 import type { Violation } from '../trace/verdict.ts';
 import { type Checker, createChecker } from './checker.ts';
@@ -45,7 +45,7 @@ function startProcess(id: NodeId, cluster: ClusterSetup, disk: Disk): RaftNode {
 }
 
 /** Creates a prepared node's initial memory. Its `commitIndex` is taken as given, even if it is invalid. */
-function initialMemoryOf({ id, commitIndex }: PreparedNode, cluster: ClusterSetup, disk: Disk): RaftNode {
+function initialMemoryOf({ id, commitIndex }: InitialNodeState, cluster: ClusterSetup, disk: Disk): RaftNode {
   const node = startProcess(id, cluster, disk);
   if (commitIndex > 0) commitUpTo(node, commitIndex);
   return node;
@@ -79,8 +79,8 @@ export class CheckedCluster {
   readonly #cluster: ClusterSetup;
   #events = 0;
 
-  constructor(nodes: readonly Partial<PreparedNode>[], options: Partial<RaftOptions> = {}) {
-    const fresh = freshCluster(nodes.length, options);
+  constructor(nodes: readonly Partial<InitialNodeState>[], options: Partial<RaftOptions> = {}) {
+    const fresh = emptyClusterSetup(nodes.length, options);
     const cluster: ClusterSetup = {
       ...fresh,
       nodes: fresh.nodes.map((node, i) => ({ ...node, ...nodes[i] })),

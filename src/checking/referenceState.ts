@@ -4,7 +4,7 @@
  * §5.3, dissertation §6.3).
  */
 import type { ClientId, Configuration, DictCommand, DictValue, LogIndex } from '../raft/types.ts';
-import type { ValueSummary } from '../trace/verdict.ts';
+import type { StoredValueSummary } from '../trace/verdict.ts';
 import { CopyOnWriteMap } from './copyOnWrite.ts';
 import type { ObservedEntryCommand, ObservedConfig, ObservedEntry } from './logView.ts';
 
@@ -16,12 +16,12 @@ export interface EntryEffect {
   /** The key that the entry writes; null if it writes none. */
   readonly key: string | null;
   /** The key's value after the entry (for a list, its length and last item); null if the key is absent. */
-  readonly value: ValueSummary | null;
+  readonly value: StoredValueSummary | null;
   /**
    * Set if the entry was skipped because its session has already applied the command or has expired (dissertation §6.3). Holds
    * the value that the key would have if the entry were applied anyway. Null for all other entries.
    */
-  readonly ifReapplied: { readonly value: ValueSummary | null } | null;
+  readonly ifReapplied: { readonly value: StoredValueSummary | null } | null;
 }
 
 /** One client's session: its latest sequence number, that command's result, and the log index at which it was last used. */
@@ -138,13 +138,13 @@ export function keyWrittenBy(command: DictCommand | WriteCommand): string {
 }
 
 /** Returns a constant-size summary of a dictionary value: a string itself, a list's length and last item, or null for an absent key. */
-export function summarizeStoredValue(value: DictValue | undefined): ValueSummary | null {
+export function summarizeStoredValue(value: DictValue | undefined): StoredValueSummary | null {
   if (value === undefined) return null;
   return typeof value === 'string' ? value : { length: value.length, last: value[value.length - 1] };
 }
 
 /** Returns true if `value` matches a summary made by `summarizeValue`. O(1). */
-export function matchesValueSummary(value: DictValue | undefined, summary: ValueSummary | null): boolean {
+export function matchesValueSummary(value: DictValue | undefined, summary: StoredValueSummary | null): boolean {
   if (summary === null || typeof summary === 'string') return (value ?? null) === summary;
   if (value === undefined || typeof value === 'string') return false;
   return value.length === summary.length && value[value.length - 1] === summary.last;

@@ -5,7 +5,7 @@
 import { assertDefined } from '../base/assert.ts';
 import { nextIntBelow } from '../base/prng.ts';
 import type { NodeId } from '../raft/types.ts';
-import { type ClientSettings, defaultClient } from '../trace/client.ts';
+import { type AutoClientSettings, defaultAutoClientSettings } from '../trace/client.ts';
 import type { LinkEnd } from '../trace/command.ts';
 import type { RequestRecord } from '../trace/event.ts';
 import type { ExperimentMetricName } from './experimentDefinition.ts';
@@ -139,10 +139,10 @@ function linksTo({ ids }: TrialCluster, to: NodeId): LinkEnd[] {
 }
 
 /** Returns settings for a client with almost no latency to any node, so that only the cluster's own time is measured. */
-function clientSettingsFor({ timing }: TrialCluster, thinkMs: MillisecondRange): ClientSettings {
+function clientSettingsFor({ timing }: TrialCluster, thinkMs: MillisecondRange): AutoClientSettings {
   const { roundTrip, write, timeout } = timing;
   const timeoutMs = Math.max(timeout[0], 4 * (roundTrip[1] + write[1]));
-  return { ...defaultClient, does: 'set', key: 'x', thinkMs, latencyMs: [0.01, 0.01], timeoutMs };
+  return { ...defaultAutoClientSettings, does: 'set', key: 'x', thinkMs, latencyMs: [0.01, 0.01], timeoutMs };
 }
 
 /** The number of election timeouts for which the cluster is observed before its leader stalls. */

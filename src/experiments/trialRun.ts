@@ -7,10 +7,10 @@ import { startInlineRun, applyCommandNow, type InlineRun, runOneEvent } from '..
 import type { NodeId, Term } from '../raft/types.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { RunCommand, Slowness } from '../trace/command.ts';
+import type { RunCommand, NodeSlownessSettings } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { VirtualMs } from '../trace/ids.ts';
-import { defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
+import { defaultNetworkSettings, emptyClusterSetup, type RunSetup } from '../trace/run.ts';
 import {
   settingDefinitions,
   type ExperimentSettings,
@@ -237,7 +237,7 @@ function trialSetup(settings: ExperimentSettings, { roundTrip, write, timeout, h
     settings[name] === settingDefinitions[name][1] ? null : settings[name];
   return {
     seed,
-    cluster: freshCluster(nodes, {
+    cluster: emptyClusterSetup(nodes, {
       electionTimeoutMs: timeout,
       heartbeatMs,
       preVote,
@@ -247,12 +247,12 @@ function trialSetup(settings: ExperimentSettings, { roundTrip, write, timeout, h
       maxInflightAppends: limit('appendsInFlight'),
     }),
     // Messages arrive in order, as over TCP.
-    network: { ...defaultNetwork, latencyMs: [roundTrip[0] / 2, roundTrip[1] / 2], loss: lossPercent / 100, reorder: false },
+    network: { ...defaultNetworkSettings, latencyMs: [roundTrip[0] / 2, roundTrip[1] / 2], loss: lossPercent / 100, reorder: false },
     disk: { fsyncMs: write },
   };
 }
 
-function slownessOf({ slowBy, slowMs }: ExperimentSettings): Slowness {
+function slownessOf({ slowBy, slowMs }: ExperimentSettings): NodeSlownessSettings {
   if (slowBy === 'busy') return { busy: 0.9 };
   const long: MillisecondRange = [slowMs / 2, slowMs];
   return slowBy === 'disk' ? { fsyncMs: long } : { pauses: { everyMs: [1, slowMs], forMs: long } };

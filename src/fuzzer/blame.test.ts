@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { CodeTrace, CodeTracePoint } from '../trace/userCodeReport.ts';
+import type { CodeTrace, ExecutedLineAction } from '../trace/userCodeReport.ts';
 import { findFaultyEditLine, lineOfDivergence, lineOfKeyMoment, lineOfVolatileField } from './blame.ts';
 import type { DivergenceFromPaper, ComparedStepOutput } from './fuzzTypes.ts';
 
@@ -49,9 +49,9 @@ describe('findFaultyChange', () => {
 });
 
 const value = { text: '1' };
-const called = (line: number, name: string): CodeTracePoint => ({ line, round: 0, kind: 'called', name, values: [] });
-const tested = (line: number, text: string): CodeTracePoint => ({ line, round: 0, kind: 'tested', text, value, result: true });
-const set = (line: number, field: string, to = '2'): CodeTracePoint => ({
+const called = (line: number, name: string): ExecutedLineAction => ({ line, round: 0, kind: 'called', name, values: [] });
+const tested = (line: number, text: string): ExecutedLineAction => ({ line, round: 0, kind: 'tested', text, value, result: true });
+const set = (line: number, field: string, to = '2'): ExecutedLineAction => ({
   line,
   round: 0,
   kind: 'set',
@@ -59,10 +59,10 @@ const set = (line: number, field: string, to = '2'): CodeTracePoint => ({
   from: value,
   to: { text: to },
 });
-const returned = (line: number): CodeTracePoint => ({ line, round: 0, kind: 'returned', value });
+const returned = (line: number): ExecutedLineAction => ({ line, round: 0, kind: 'returned', value });
 const divergenceIn = (aspect: ComparedStepOutput): DivergenceFromPaper => ({ aspect, is: 1, paper: 2 });
 
-function traceOf(...marks: CodeTracePoint[]): CodeTrace {
+function traceOf(...marks: ExecutedLineAction[]): CodeTrace {
   const handlers = marks.flatMap((mark) => (mark.kind === 'called' ? [mark.name] : []));
   return { node: 'S1', text: '', handlers, lines: [], marks, decided: null, cut: false, slip: null };
 }

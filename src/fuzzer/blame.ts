@@ -8,9 +8,9 @@
  *    This is only a hint.
  */
 import { diffLines, type DiffHunk } from '../base/lineDiff.ts';
-import type { CodeTracePoint, CodeTrace } from '../trace/userCodeReport.ts';
+import type { ExecutedLineAction, CodeTrace } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
-import type { ClusterCode, Run } from '../trace/run.ts';
+import type { ClusterUserCode, Run } from '../trace/run.ts';
 import type { DivergenceFromPaper, BlamedSourceLine, SavedCounterexample, ComparedStepOutput } from './fuzzTypes.ts';
 import { replayCounterexample } from './replayCounterexample.ts';
 
@@ -36,7 +36,7 @@ const MAX_SOURCE_LINES = 1500;
  */
 export function blameLineByReverting(
   saved: SavedCounterexample,
-  code: ClusterCode,
+  code: ClusterUserCode,
   correctSources: readonly string[],
 ): Omit<BlamedSourceLine, 'effectLine'> | null {
   return findFaultyEditLine(code.text, correctSources, (source) => replayCounterexample(saved, { ...code, text: source }).harm === null);
@@ -97,7 +97,7 @@ const fieldOfAspect: Readonly<Partial<Record<ComparedStepOutput, string>>> = {
 };
 
 /** Returns the trace point at which the user code wrote the state that `aspect` describes, during one step. Undefined if it didn't. */
-function findWriter({ marks }: CodeTrace, aspect: ComparedStepOutput): CodeTracePoint | undefined {
+function findWriter({ marks }: CodeTrace, aspect: ComparedStepOutput): ExecutedLineAction | undefined {
   if (aspect === 'timer') return marks.findLast((mark) => mark.kind === 'did' && mark.what === 'resetElectionTimer');
   if (aspect === 'acknowledges' || aspect === 'claims') return marks.find(({ kind }) => kind === 'sent');
   return marks.findLast(

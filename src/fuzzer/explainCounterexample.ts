@@ -11,7 +11,7 @@ import { runToScenarioDocument } from '../scenarios/export/export.ts';
 import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { setupToScenarioFields } from '../scenarios/export/writeRun.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
-import type { ClusterCode, RunSetup } from '../trace/run.ts';
+import type { ClusterUserCode, RunSetup } from '../trace/run.ts';
 import {
   blameLineByReverting,
   type LineBlameTools,
@@ -96,7 +96,7 @@ export function* explainCounterexample(
  */
 export function* recheckCounterexample(
   { kept, origin }: Pick<FuzzCounterexample, 'kept' | 'origin'>,
-  code: ClusterCode,
+  code: ClusterUserCode,
   blameContext: LineBlameTools,
 ): Resumable<null, FuzzCounterexample | 'unknown' | null> {
   const { finding, simulation, isUndecided } = replayCounterexampleToRun(kept, code);

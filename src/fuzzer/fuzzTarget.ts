@@ -4,7 +4,7 @@
 import { rulesWithBugs } from '../bugs/registry.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
-import { type ClusterCode, freshCluster, type RunSetup } from '../trace/run.ts';
+import { type ClusterUserCode, emptyClusterSetup, type RunSetup } from '../trace/run.ts';
 import { type FailureKind, FAULT_CATEGORIES, type FaultCategory, type FuzzTargetSpec } from './fuzzTypes.ts';
 import { CheckedRun } from './checkedRun.ts';
 import { isAllowedByPaper, isHarmlessViolation } from './severity.ts';
@@ -109,7 +109,7 @@ const RARE_SIZES = [2, 6, 7];
  * Restricts a generated setup to what a Raft that implements only Figure 2 can run: at least two nodes, including those that run
  * the user's code, all of them voters, and no extensions such as PreVote.
  */
-function figure2Setup(generated: RunSetup, { nodes = [] }: ClusterCode): RunSetup {
+function figure2Setup(generated: RunSetup, { nodes = [] }: ClusterUserCode): RunSetup {
   const minSize = Math.max(2, ...nodes.map((id) => Number(id.slice(1)) || 0));
   const options = {
     ...generated.cluster.options,
@@ -122,7 +122,7 @@ function figure2Setup(generated: RunSetup, { nodes = [] }: ClusterCode): RunSetu
   };
   // User code counts its own majorities, and may get that wrong only for cluster sizes that are otherwise rarely generated.
   const size = RARE_SIZES[generated.seed % 24] ?? generated.cluster.nodes.length;
-  return { ...generated, cluster: freshCluster(Math.max(minSize, size), options) };
+  return { ...generated, cluster: emptyClusterSetup(Math.max(minSize, size), options) };
 }
 
 /** Removes from a generated setup the faults whose categories aren't in `faults`. */
@@ -137,7 +137,7 @@ function restrictToFaults(faults: readonly FaultCategory[], generated: RunSetup)
 }
 
 /** Returns whether the user's code mentions both snapshot handlers. Code that doesn't is never asked to take a snapshot, or sent one. */
-function supportsSnapshots({ text }: ClusterCode): boolean {
+function supportsSnapshots({ text }: ClusterUserCode): boolean {
   return /\bonSnapshot\b/.test(text) && /\bonInstallSnapshot\b/.test(text);
 }
 

@@ -6,14 +6,14 @@ import type { LogIndex, NodeId, RequestId } from '../raft/types.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
-import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
+import type { ClusterUserCode, Run, RunSetup } from '../trace/run.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import type { Violation } from '../trace/verdict.ts';
 
 /** Describes what the fuzzer should test. An empty object means the built-in Raft, in random clusters of every kind. */
 export interface FuzzTargetSpec {
   /** User code to test: a complete Raft or a single rule. The thread must have called `allowUserCode`. */
-  readonly code?: ClusterCode;
+  readonly code?: ClusterUserCode;
   /** The names of known bugs to switch on. */
   readonly bugs?: readonly string[];
   /**

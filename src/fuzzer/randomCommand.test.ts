@@ -1,13 +1,16 @@
 import { expect, it } from 'vitest';
 import { createPrng } from '../base/prng.ts';
 import { paperRules } from '../raft/rules.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../trace/run.ts';
 import { randomFault, randomManualTimingCommand, randomClientRequest, randomSlowNodeCommand } from './randomCommand.ts';
 import { swarmCommandPolicy } from './swarm.ts';
 import { CheckedRun } from './checkedRun.ts';
 
 it('chance draws every kind of command that it is said to', () => {
-  const run = new CheckedRun({ seed: 1, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk }, paperRules);
+  const run = new CheckedRun(
+    { seed: 1, cluster: emptyClusterSetup(3), network: defaultNetworkSettings, disk: defaultDiskSettings },
+    paperRules,
+  );
   run.injectFault({ type: 'crash', node: 'S1' });
   const prng = createPrng(1);
   const drawn = [randomFault, randomClientRequest, randomManualTimingCommand, randomSlowNodeCommand].flatMap((draw) =>

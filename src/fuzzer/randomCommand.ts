@@ -2,7 +2,7 @@
 import { nextIntBelow, type Prng } from '../base/prng.ts';
 import type { NodeId, DictCommand, ClientSessionFields } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { ClientSettings } from '../trace/client.ts';
+import type { AutoClientSettings } from '../trace/client.ts';
 import type { LinkEnd, RunCommand, RequestCommand } from '../trace/command.ts';
 import type { MessageId } from '../trace/ids.ts';
 import { usesLeaseReads } from './randomSetup.ts';
@@ -141,7 +141,7 @@ function randomClient(prng: Prng, simulation: Simulation): RunCommand {
   const client = pickRandomElement(prng, ['k1', 'k2', 'k3']);
   if (randomChance(prng, 0.3)) return { type: 'stopClient', client };
   const modes = usesLeaseReads(simulation.setup) ? (['lease', null] as const) : (['readIndex', 'log', null] as const);
-  const settings: ClientSettings = {
+  const settings: AutoClientSettings = {
     does: pickRandomElement(prng, ['append', 'set', 'mixed']),
     key: pickRandomElement(prng, ['k', 'l']),
     reads: pickRandomElement(prng, modes),

@@ -4,7 +4,7 @@
  */
 import type { Prng } from '../base/prng.ts';
 import type { NodeId } from '../raft/types.ts';
-import { freshCluster, type ClusterSetup, type RunSetup } from '../trace/run.ts';
+import { emptyClusterSetup, type ClusterSetup, type RunSetup } from '../trace/run.ts';
 import { pickRandomElement, randomChance } from '../base/random.ts';
 
 /** Cluster sizes from one to seven nodes, weighted towards three and five. */
@@ -20,7 +20,7 @@ function randomCluster(prng: Prng, sizes: readonly number[]): ClusterSetup {
     [20, 60],
     [500, 1500],
   ] as const);
-  const cluster = freshCluster(size, {
+  const cluster = emptyClusterSetup(size, {
     electionTimeoutMs,
     heartbeatMs: electionTimeoutMs[0] / pickRandomElement(prng, [2.5, 5, 10]),
     noOpOnElection: randomChance(prng, 0.6),

@@ -7,7 +7,7 @@ import { runScenarioResumable } from '../scenarios/runner.ts';
 import { reasonKindOnlyFormatter, type Scenario } from '../scenarios/decodedScenario.ts';
 import { buildExplicitEventSchedule } from '../scenarios/schedule/schedule.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
-import type { ClusterCode, Run, RunSetup } from '../trace/run.ts';
+import type { ClusterUserCode, Run, RunSetup } from '../trace/run.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import type { FailureKind, SavedCounterexample } from './fuzzTypes.ts';
 import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
@@ -31,7 +31,7 @@ export interface CounterexampleReplayResult {
 }
 
 /** Replays a saved counterexample with the user code `code`. Without `code`, uses the built-in Raft with the counterexample's own bugs. */
-export function replayCounterexample(saved: SavedCounterexample, code?: ClusterCode): CounterexampleReplayResult {
+export function replayCounterexample(saved: SavedCounterexample, code?: ClusterUserCode): CounterexampleReplayResult {
   const { finding, simulation, isUndecided } = replayCounterexampleToRun(saved, code);
   return {
     harm: finding?.harm ?? null,
@@ -46,7 +46,7 @@ export function replayCounterexample(saved: SavedCounterexample, code?: ClusterC
  * Replays a saved counterexample like `replayCounterexample`, but returns the `CheckedRun` itself. If another property fails
  * first, replays once more to see whether the original one fails later.
  */
-export function replayCounterexampleToRun(saved: SavedCounterexample, code?: ClusterCode): CheckedRun {
+export function replayCounterexampleToRun(saved: SavedCounterexample, code?: ClusterUserCode): CheckedRun {
   const { setup } = scenarioOf(saved.scenario);
   const target = createFuzzTarget({ setup, ...(code && { code }) });
   const cluster = { ...setup.cluster, ...(code && { code }) };

@@ -4,7 +4,7 @@
  */
 import type { Prng } from '../base/prng.ts';
 import type { NodeId, RaftOptions } from '../raft/types.ts';
-import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, type RunSetup } from '../trace/run.ts';
 import { requireConvergence } from './converge.ts';
 import { requireLeaderInRandomMajority, requireLeaderInMajority } from './liveness.ts';
 import { randomChance, pickRandomElement } from '../base/random.ts';
@@ -20,12 +20,12 @@ export interface RealWorldBugScript {
 }
 
 export function realWorldBugSetup(prng: Prng, seed: number, { sizes, options, hasOutsider = false }: RealWorldBugScript): RunSetup {
-  const cluster = freshCluster(pickRandomElement(prng, sizes), {
+  const cluster = emptyClusterSetup(pickRandomElement(prng, sizes), {
     membership: pickRandomElement(prng, ['joint', 'single'] as const),
     ...options,
   });
   const voters = hasOutsider ? cluster.voters.slice(0, -1) : cluster.voters;
-  return { seed, cluster: { ...cluster, voters }, network: defaultNetwork, disk: defaultDisk };
+  return { seed, cluster: { ...cluster, voters }, network: defaultNetworkSettings, disk: defaultDiskSettings };
 }
 
 function votersOf(driver: FaultScriptDriver, id: NodeId): readonly NodeId[] {

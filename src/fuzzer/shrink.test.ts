@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
 import { runToCompletion } from '../base/resumable.ts';
 import { paperRules } from '../raft/rules.ts';
-import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, type RunSetup } from '../trace/run.ts';
 import { CheckedRun } from './checkedRun.ts';
 import { requireConvergence } from './converge.ts';
 import { createFuzzTarget, createCorrectRaftRun, type FuzzTarget } from './fuzzTarget.ts';
@@ -10,7 +10,12 @@ import type { FailureKind } from './fuzzTypes.ts';
 import { createReproductionRun, isSameFailure, shrinkFailedRun } from './shrink.ts';
 import { type FailedRun, playShrinkCandidate, type ShrinkCandidate } from './shrinkCandidate.ts';
 
-const setupOf = (size: number): RunSetup => ({ seed: 1, cluster: freshCluster(size), network: defaultNetwork, disk: defaultDisk });
+const setupOf = (size: number): RunSetup => ({
+  seed: 1,
+  cluster: emptyClusterSetup(size),
+  network: defaultNetworkSettings,
+  disk: defaultDiskSettings,
+});
 
 function toFailedRun({ simulation, finding, waiting }: CheckedRun): FailedRun {
   return { run: simulation.toRun(), finding: assertDefined(finding, 'a failure'), waiting };

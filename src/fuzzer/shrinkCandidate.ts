@@ -14,7 +14,7 @@ import { eventBelongsInSchedule } from '../scenarios/schedule/write.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
-import { defaultDisk, defaultNetwork, type Run, type RunSetup } from '../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, type Run, type RunSetup } from '../trace/run.ts';
 import { requireFollowersCatchUp } from './catchUp.ts';
 import { requireConvergence } from './converge.ts';
 import { repairAllFaults } from './repair.ts';
@@ -69,8 +69,8 @@ export function toManualShrinkCandidates({ run, finding: { event, harm } }: Fail
   const origins = mapDuplicatesToOriginals(happenings);
   const manualSetup = {
     ...setup,
-    network: { ...defaultNetwork, mode: 'manual' as const },
-    disk: { ...defaultDisk, mode: 'manual' as const },
+    network: { ...defaultNetworkSettings, mode: 'manual' as const },
+    disk: { ...defaultDiskSettings, mode: 'manual' as const },
   };
   return [causalConeOf(happenings, [event, ...latest]), happenings].map((part) => {
     const lastOf = new Map<number, EventWithScheduleContext>();

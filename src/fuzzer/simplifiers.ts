@@ -6,7 +6,14 @@ import { isSameJson } from '../base/sameJson.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { Entry, NodeId, RaftOptions } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
-import { defaultDisk, defaultNetwork, defaultRaftOptions, freshNode, type PreparedNode, type RunSetup } from '../trace/run.ts';
+import {
+  defaultDiskSettings,
+  defaultNetworkSettings,
+  defaultRaftOptions,
+  emptyInitialNode,
+  type InitialNodeState,
+  type RunSetup,
+} from '../trace/run.ts';
 import { playShrinkCandidate, type ShrinkCandidate, type ShrinkCandidateMove } from './shrinkCandidate.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
@@ -59,17 +66,20 @@ export function* shrinkByDroppingRoutine(candidate: ShrinkCandidate, run: Checke
  */
 export function* shrinkToInstantDisks(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   if (!isManual(candidate) || candidate.setup.disk.mode !== 'manual') return;
-  const setup = { ...candidate.setup, disk: defaultDisk };
+  const setup = { ...candidate.setup, disk: defaultDiskSettings };
   const withoutWrites = (moves: readonly ShrinkCandidateMove[]): ShrinkCandidateMove[] => moves.filter((move) => typeOf(move) !== 'write');
   const { moves } = candidate;
   yield { ...candidate, setup, moves: withoutWrites(moves) };
   if (moves.length > 60) return;
   for (let from = moves.length - 1; from > 0; from -= 1) {
-    const slow: ShrinkCandidateMove = { at: moves[from]?.at ?? 0, command: { type: 'disk', settings: { ...defaultDisk, mode: 'manual' } } };
+    const slow: ShrinkCandidateMove = {
+      at: moves[from]?.at ?? 0,
+      command: { type: 'disk', settings: { ...defaultDiskSettings, mode: 'manual' } },
+    };
     const [before, rest] = [withoutWrites(moves.slice(0, from)), moves.slice(from)];
     if (from - before.length < 2) return;
     const crash = rest.findIndex((move) => typeOf(move) === 'crash') + 1;
-    const quick: ShrinkCandidateMove = { at: rest[crash - 1]?.at ?? 0, command: { type: 'disk', settings: defaultDisk } };
+    const quick: ShrinkCandidateMove = { at: rest[crash - 1]?.at ?? 0, command: { type: 'disk', settings: defaultDiskSettings } };
     if (crash > 0)
       yield { ...candidate, setup, moves: [...before, slow, ...rest.slice(0, crash), quick, ...withoutWrites(rest.slice(crash))] };
     yield { ...candidate, setup, moves: [...before, slow, ...rest] };
@@ -99,10 +109,10 @@ export function* shrinkToDefaultOptions(candidate: ShrinkCandidate): Iterable<Sh
   if (setup.cluster.voters.length < ids.length) yield withCluster(candidate, { voters: ids, learners: [] });
   if (isManual(candidate)) return;
   for (const key of ['loss', 'duplicate', 'reorder', 'latencyMs'] as const) {
-    const network = { ...setup.network, [key]: defaultNetwork[key] };
+    const network = { ...setup.network, [key]: defaultNetworkSettings[key] };
     if (!isSameJson(network, setup.network)) yield { ...candidate, setup: { ...setup, network } };
   }
-  if (!isSameJson(setup.disk, defaultDisk)) yield { ...candidate, setup: { ...setup, disk: defaultDisk } };
+  if (!isSameJson(setup.disk, defaultDiskSettings)) yield { ...candidate, setup: { ...setup, disk: defaultDiskSettings } };
 }
 
 function scaleTimes(candidate: ShrinkCandidate, factor: number): ShrinkCandidate {
@@ -313,8 +323,8 @@ class UncompactedLogs {
     }
   }
 
-  preparedNodes({ simulation }: CheckedRun): PreparedNode[] | null {
-    const nodes: PreparedNode[] = [];
+  preparedNodes({ simulation }: CheckedRun): InitialNodeState[] | null {
+    const nodes: InitialNodeState[] = [];
     for (const { id, node, disk } of simulation.observed) {
       const log = this.#fullLog(disk.log)?.map(({ index, term, command }) => ({ index, term, command }));
       if (log === undefined || log.length > MAX_PREPARED_LOG_LENGTH) return null;
@@ -335,7 +345,8 @@ class UncompactedLogs {
 /** Proposes simpler versions of a prepared start state: entries removed from every log, lower terms, and plain commands. */
 export function* shrinkInitialState(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const { nodes } = candidate.setup.cluster;
-  const changed = (change: (node: PreparedNode) => PreparedNode): ShrinkCandidate => withCluster(candidate, { nodes: nodes.map(change) });
+  const changed = (change: (node: InitialNodeState) => InitialNodeState): ShrinkCandidate =>
+    withCluster(candidate, { nodes: nodes.map(change) });
   const longest = Math.max(...nodes.map(({ log }) => log.length));
   const common = Math.min(...nodes.map(({ commitIndex }) => commitIndex));
   if (common > 1) yield withoutIndexes(candidate, 0, common);
@@ -350,8 +361,8 @@ export function* shrinkInitialState(candidate: ShrinkCandidate): Iterable<Shrink
     term,
     command: command === null || 'config' in command ? command : { set: ['x', String(index)] },
   });
-  const changes: ((node: PreparedNode) => PreparedNode)[] = [
-    ({ id }) => freshNode(id),
+  const changes: ((node: InitialNodeState) => InitialNodeState)[] = [
+    ({ id }) => emptyInitialNode(id),
     (node) => (longest > 0 ? node : { ...node, term: node.term - minTerm, votedFor: node.term === minTerm ? null : node.votedFor }),
     (node) => ({ ...node, term: rank(node.term), log: node.log.map((entry) => ({ ...entry, term: rank(entry.term) })) }),
     (node) => ({ ...node, log: node.log.map(plain) }),

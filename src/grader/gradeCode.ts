@@ -13,9 +13,16 @@ import { loadUserRaftCached } from '../userCode/raftModule.ts';
 import { checkUserCode } from '../userCode/userCodeProgram.ts';
 import { REFERENCE_RAFT_SOURCES } from '../userCode/sources/variants.ts';
 import { traceUserCodeAt } from '../userCode/traceCode.ts';
-import type { CodeTracePoint, CodeTrace } from '../trace/userCodeReport.ts';
+import type { ExecutedLineAction, CodeTrace } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
-import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run, RUN_VERSION } from '../trace/run.ts';
+import {
+  type ClusterUserCode,
+  defaultDiskSettings,
+  defaultNetworkSettings,
+  emptyClusterSetup,
+  type Run,
+  RUN_VERSION,
+} from '../trace/run.ts';
 import { stripCommentsAndSpace } from './course/declarations.ts';
 import { findFaultyFunctionLine } from './faultyFunction.ts';
 import { severityOfViolation, isMoreSevere, type ProgramUnderTest } from './testRun.ts';
@@ -101,7 +108,7 @@ const fieldByMismatch: Partial<Record<TestExpectationMismatch['kind'], string>> 
  */
 function blameLineInTrace(mismatch: TestExpectationMismatch, trace: CodeTrace | null, source: string): number | null {
   const marks = trace?.marks ?? [];
-  const madeTheChange = (mark: CodeTracePoint): boolean =>
+  const madeTheChange = (mark: ExecutedLineAction): boolean =>
     mark.kind === 'did'
       ? (mismatch.kind === 'timer' && mark.what === 'resetElectionTimer') || (mismatch.kind === 'applied' && mark.what === 'apply')
       : mark.kind === 'set' && mark.field.split(/[.[]/)[0] === fieldByMismatch[mismatch.kind] && mark.from.text !== mark.to.text;
@@ -130,9 +137,9 @@ function fuzzFinding(found: FailureKind, run: Run, event: EventId): TestFailureD
  * Builds a skipped verdict for runs that show neither a pass nor a failure. There is no run to display, so the finding has an
  * empty one.
  */
-function inconclusiveVerdict(test: GraderTestId, evidence: FuzzRunCounts, code: ClusterCode): TestVerdict {
-  const cluster = { ...freshCluster(3), code };
-  const run: Run = { version: RUN_VERSION, seed: 1, cluster, network: defaultNetwork, disk: defaultDisk, commands: [] };
+function inconclusiveVerdict(test: GraderTestId, evidence: FuzzRunCounts, code: ClusterUserCode): TestVerdict {
+  const cluster = { ...emptyClusterSetup(3), code };
+  const run: Run = { version: RUN_VERSION, seed: 1, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings, commands: [] };
   const finding = {
     mismatch: { kind: 'inconclusive', evidence },
     scene: 0,
@@ -174,7 +181,7 @@ class CodeGrader {
   cleanRuns = 0;
   #checkedRuns = 0;
   readonly #subject: ProgramUnderTest;
-  readonly #code: ClusterCode;
+  readonly #code: ClusterUserCode;
   readonly #inspector: UserCodeInspector;
   readonly #takesSnapshots: boolean;
   readonly #seed: number | undefined;
@@ -225,7 +232,7 @@ class CodeGrader {
     return changed?.line ?? (node === null || event > MAX_TRACED_EVENT ? null : blameLineInTrace(mismatch, lens.trace(run, event), text));
   }
 
-  #compile(code: ClusterCode): ProgramUnderTest {
+  #compile(code: ClusterUserCode): ProgramUnderTest {
     const key = `${code.nodes === undefined}${code.text}`;
     const subject = this.#programs.get(key) ?? { code, program: createNodeProgram({ bugs: [], code }), seed: this.#seed };
     this.#programs.set(key, subject);

@@ -13,7 +13,7 @@ import { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
-import type { ClusterCode, RunSetup } from '../trace/run.ts';
+import type { ClusterUserCode, RunSetup } from '../trace/run.ts';
 import type { ViolationDetail, Violation } from '../trace/verdict.ts';
 import { type FindingSeverity, findingSeverities, type TestFailureDetail, type TestExpectationMismatch } from './testVerdict.ts';
 
@@ -22,7 +22,7 @@ import { type FindingSeverity, findingSeverities, type TestFailureDetail, type T
  * by all runs.
  */
 export interface ProgramUnderTest {
-  readonly code?: ClusterCode;
+  readonly code?: ClusterUserCode;
   readonly program: NodeProgram;
   /** If set, overrides the seed of every run. */
   readonly seed?: number | undefined;

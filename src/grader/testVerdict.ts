@@ -3,7 +3,7 @@ import type { FailureKind, FuzzRunCounts, SavedCounterexample } from '../fuzzer/
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
-import type { ClusterCode, Run } from '../trace/run.ts';
+import type { ClusterUserCode, Run } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
 import type { CoursePart, GraderTestId } from './testList.ts';
 
@@ -13,7 +13,7 @@ export interface GradeRequest {
    * The code to grade. If `nodes` is set, to any value, S2 runs the code and the other nodes run the built-in core. Otherwise all
    * nodes run it.
    */
-  readonly code: ClusterCode;
+  readonly code: ClusterUserCode;
   /** The parts of the course to test. Defaults to all of them. */
   readonly stages?: readonly CoursePart[];
   /** Runs only the spec tests and regression tests, which is fast enough for every keystroke. */

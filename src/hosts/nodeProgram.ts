@@ -7,7 +7,7 @@ import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
 import { createNode, stepRaftNode, type NodeStartParams } from '../raft/node.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
-import type { ClusterCode, ClusterSetup } from '../trace/run.ts';
+import type { ClusterUserCode, ClusterSetup } from '../trace/run.ts';
 
 /** The Raft implementation that a node runs. It must be deterministic and keep all its state in the node's memory. */
 export interface NodeProgram {
@@ -37,7 +37,7 @@ export class BuiltInRaftProgram implements NodeProgram {
 /** The fields of a cluster's setup that determine which program its nodes run: known bugs and user code. */
 export type NodeBugsAndCode = Pick<ClusterSetup, 'bugs' | 'code'>;
 
-type CodeRunner = (code: ClusterCode, rules: Rules) => NodeProgram;
+type CodeRunner = (code: ClusterUserCode, rules: Rules) => NodeProgram;
 let codeRunner: CodeRunner | null = null;
 
 /**

@@ -3,7 +3,7 @@
 
 import type { RequestFailureReason } from '../raft/failureReasons.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
-import type { CommandRefusal, RunCommand, RunLimit } from '../trace/command.ts';
+import type { CommandRefusal, RunCommand, ReachedRunLimit } from '../trace/command.ts';
 import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import type { RunSetup } from '../trace/run.ts';
 import type { Json, ParsedStory } from '../trace/scenario.ts';
@@ -84,7 +84,7 @@ export type StepFailureReason =
       readonly next: VirtualMs | null;
     }
   | { readonly kind: 'tooManyEvents'; readonly most: number }
-  | { readonly kind: 'limit'; readonly limit: RunLimit };
+  | { readonly kind: 'limit'; readonly limit: ReachedRunLimit };
 
 /**
  * Turns reasons into the English text that appears in a scenario's state, where `expect` steps compare it. This folder may not

@@ -7,7 +7,7 @@
  */
 
 import type { RaftOptions } from '../raft/types.ts';
-import type { ClientSettings } from '../trace/client.ts';
+import type { AutoClientSettings } from '../trace/client.ts';
 import type { DiskSettings, NetworkSettings } from '../trace/command.ts';
 
 export const defaultSeedV1 = 1;
@@ -34,7 +34,7 @@ export const defaultNetworkV1: NetworkSettings = { mode: 'timed', latencyMs: [10
 
 export const defaultDiskV1: DiskSettings = { fsyncMs: [0, 0] };
 
-export const defaultClientV1: ClientSettings = {
+export const defaultClientV1: AutoClientSettings = {
   does: 'append',
   key: 'list',
   reads: null,

@@ -2,12 +2,12 @@
 import type { Prng } from '../base/prng.ts';
 import type { ClientReply } from '../raft/contract.ts';
 import type { NodeId, RequestId } from '../raft/types.ts';
-import type { ClientActor } from '../trace/client.ts';
+import type { AutoClientState } from '../trace/client.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 
 /** The mutable state of an automatic client: the public `ClientActor` fields, plus those that only the simulation needs. */
-export interface SimulatedClient extends ClientActor {
-  phase: ClientActor['phase'];
+export interface SimulatedClient extends AutoClientState {
+  phase: AutoClientState['phase'];
   target: NodeId;
   wakeAt: VirtualMs | null;
   operation: number | null;

@@ -11,7 +11,7 @@ import { throwMissingValue, assertDefined } from '../base/assert.ts';
 import { nextIntBelow, nextDurationMs, nextFloat, type Prng } from '../base/prng.ts';
 import type { ClientReply } from '../raft/contract.ts';
 import type { ClientId, ClientRequest, DictCommand, RequestId } from '../raft/types.ts';
-import type { ClientOperation, ClientSettings, ClientStep } from '../trace/client.ts';
+import type { ClientOperation, AutoClientSettings, AutoClientStep } from '../trace/client.ts';
 import type { RequestCommand } from '../trace/command.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { roundToMicros } from './clock.ts';
@@ -23,19 +23,19 @@ const MICROSECOND = 0.001;
 
 /** The result of an automatic client's turn: either a step of its own, or its request arriving at a node. */
 export type AutoClientStepResult =
-  | { readonly kind: 'step'; readonly step: ClientStep }
+  | { readonly kind: 'step'; readonly step: AutoClientStep }
   | { readonly kind: 'request'; readonly command: RequestCommand; readonly cause: EventId | null };
 
 /**
  * Returns true if a client with these settings can spend at least a microsecond, the resolution of virtual time, thinking or on
  * the network. Otherwise it could loop for ever within one instant.
  */
-export function clientAdvancesVirtualTime({ thinkMs, latencyMs }: Pick<ClientSettings, 'thinkMs' | 'latencyMs'>): boolean {
+export function clientAdvancesVirtualTime({ thinkMs, latencyMs }: Pick<AutoClientSettings, 'thinkMs' | 'latencyMs'>): boolean {
   return thinkMs[1] >= MICROSECOND || latencyMs[1] >= MICROSECOND;
 }
 
 /** Starts an automatic client, or restarts an existing one with new settings. Its first request follows after its think time. */
-export function startClient(state: SimulationState, id: ClientId, settings: ClientSettings): void {
+export function startClient(state: SimulationState, id: ClientId, settings: AutoClientSettings): void {
   const known = state.clients.findIndex((client) => client.id === id);
   const prng = known >= 0 ? assertDefined(state.clients[known], id).prng : clientPrng(state.setup.seed, state.clients.length);
   const first = assertDefined(state.slots[nextIntBelow(prng, state.slots.length)], 'a node');
@@ -117,7 +117,7 @@ export function sendRepliesToClients(state: SimulationState, replies: readonly C
 }
 
 /** Sends the open operation again, or starts a new one. */
-function send(state: SimulationState, client: SimulatedClient): ClientStep {
+function send(state: SimulationState, client: SimulatedClient): AutoClientStep {
   if (!hasOpenOperation(state, client)) beginOperation(state, client);
   changeOperation(state, client, ({ attempts }) => ({ attempts: attempts + 1 }));
   const { settings, prng } = client;
@@ -140,13 +140,13 @@ function arrive(state: SimulationState, client: SimulatedClient): AutoClientStep
   return { kind: 'request', command: toRequestCommand(asks, client.target), cause: client.cause };
 }
 
-function timeOut(state: SimulationState, client: SimulatedClient): ClientStep {
+function timeOut(state: SimulationState, client: SimulatedClient): AutoClientStep {
   const step = createClientStep(state, client, 'timesOut', null, null);
   retryAtNextNode(state, client);
   return step;
 }
 
-function receiveReply(state: SimulationState, client: SimulatedClient): ClientStep {
+function receiveReply(state: SimulationState, client: SimulatedClient): AutoClientStep {
   const reply = assertDefined(client.reply, `an answer for ${client.id}`);
   const redirect = reply.status === 'refused' && reply.leader !== client.target ? reply.leader : null;
   const known = redirect !== null && client.redirectedTo.includes(redirect);
@@ -257,10 +257,10 @@ function endOperation(state: SimulationState, client: SimulatedClient, outcome: 
 function createClientStep(
   state: SimulationState,
   client: SimulatedClient,
-  did: ClientStep['did'],
+  did: AutoClientStep['did'],
   arrivesAt: VirtualMs | null,
   reply: ClientReply | null,
-): ClientStep {
+): AutoClientStep {
   const { number, attempts, asks } = operationOf(state, client);
   const { id, target: node, cause } = client;
   return { client: id, did, node, number, attempt: attempts, asks, reply, arrivesAt, after: cause };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow, nextDurationMs } from '../base/prng.ts';
 import { chooseByTestTier } from '../testing/sweep.ts';
 import type { DiskSettings, RunCommand } from '../trace/command.ts';
-import { freshCluster } from '../trace/run.ts';
+import { emptyClusterSetup } from '../trace/run.ts';
 import { jumpClockForward, floorToMicros, toLocalTime, setClockRate, createDriftFreeClock, toVirtualTime } from './clock.ts';
 import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
@@ -75,7 +75,7 @@ it('virtual time stays on whole microseconds, whatever it is told to run to', ()
 describe('a node’s clock rate', () => {
   it('makes its timers run that much faster or slower in virtual time', () => {
     for (const rate of [0.5, 1, 2, 3]) {
-      const driver = new SimulationDriver(testRunSetup({ cluster: freshCluster(1) }));
+      const driver = new SimulationDriver(testRunSetup({ cluster: emptyClusterSetup(1) }));
       const timeout = driver.node('S1').electionTimeoutMs;
       driver.apply({ type: 'clockRate', node: 'S1', rate });
       expect(driver.simulation.timersOf('S1').electionAt).toBeCloseTo(timeout / rate, 2);
@@ -87,7 +87,7 @@ describe('a node’s clock rate', () => {
   });
 
   it('counts from the moment it is changed', () => {
-    const driver = new SimulationDriver(testRunSetup({ cluster: freshCluster(1) }));
+    const driver = new SimulationDriver(testRunSetup({ cluster: emptyClusterSetup(1) }));
     const timeout = driver.node('S1').electionTimeoutMs;
     driver.runFor(100);
     driver.apply({ type: 'clockRate', node: 'S1', rate: 2 });

@@ -4,8 +4,8 @@
  */
 import { unreachable } from '../base/assert.ts';
 import type { ClientId, LogIndex, NodeId } from '../raft/types.ts';
-import type { ClientSettings } from '../trace/client.ts';
-import type { CommandRefusal, LinkEnd, LinkSettings, RunCommand, SettingName, Slowness } from '../trace/command.ts';
+import type { AutoClientSettings } from '../trace/client.ts';
+import type { CommandRefusal, LinkEnd, LinkSettings, RunCommand, RefusedSettingName, NodeSlownessSettings } from '../trace/command.ts';
 import type { MessageId } from '../trace/ids.ts';
 import { CLIENTS_MAX, NODE_ID_MAX, NODES_MAX } from '../trace/inputLimits.ts';
 import { validateDictCommand } from '../trace/request.ts';
@@ -184,7 +184,7 @@ function checkClientRunning(state: SimulationState, id: ClientId): CommandRefusa
   return client.phase === 'stopped' ? { kind: 'clientStopped', client: id } : null;
 }
 
-function checkClientSettings({ thinkMs, latencyMs, loss, timeoutMs, key }: ClientSettings): CommandRefusal | null {
+function checkClientSettings({ thinkMs, latencyMs, loss, timeoutMs, key }: AutoClientSettings): CommandRefusal | null {
   return (
     checkRange('clientRest', thinkMs) ??
     checkRange('clientLatency', latencyMs) ??
@@ -208,15 +208,15 @@ function checkIsInFlight(state: SimulationState, id: MessageId): CommandRefusal 
   return findMessageInFlight(state, id) === null ? { kind: 'notInFlight', message: id } : null;
 }
 
-function checkAtLeast(setting: SettingName, value: number, least: number): CommandRefusal | null {
+function checkAtLeast(setting: RefusedSettingName, value: number, least: number): CommandRefusal | null {
   return Number.isFinite(value) && value >= least ? null : { kind: 'belowLeast', setting, value, least };
 }
 
-function checkRange(setting: SettingName, [low, high]: readonly [number, number]): CommandRefusal | null {
+function checkRange(setting: RefusedSettingName, [low, high]: readonly [number, number]): CommandRefusal | null {
   return Number.isFinite(high) && low >= 0 && low <= high ? null : { kind: 'noRange', setting, low, high };
 }
 
-function checkProbability(setting: SettingName, value: number): CommandRefusal | null {
+function checkProbability(setting: RefusedSettingName, value: number): CommandRefusal | null {
   return value >= 0 && value <= 1 ? null : { kind: 'noProbability', setting, value };
 }
 
@@ -229,7 +229,7 @@ function checkLinkSettings(settings: LinkSettings): CommandRefusal | null {
   );
 }
 
-function checkSlowness({ fsyncMs = [0, 0], pauses, busy = 0 }: Slowness): CommandRefusal | null {
+function checkSlowness({ fsyncMs = [0, 0], pauses, busy = 0 }: NodeSlownessSettings): CommandRefusal | null {
   const { everyMs, forMs } = pauses ?? { everyMs: [1, 1], forMs: [0, 0] };
   return (
     checkRange('fsync', fsyncMs) ??

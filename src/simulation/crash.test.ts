@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultRaftOptions, freshCluster } from '../trace/run.ts';
+import { defaultRaftOptions, emptyClusterSetup } from '../trace/run.ts';
 import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
 /** Three nodes with a leader, and a disk that from then on takes 20 ms. */
@@ -115,7 +115,7 @@ describe('a crash', () => {
 
   it('draws other timeouts in the next life', () => {
     const driver = new SimulationDriver(
-      testRunSetup({ cluster: freshCluster(3, { ...defaultRaftOptions, electionTimeoutMs: [1000, 90_000] }) }),
+      testRunSetup({ cluster: emptyClusterSetup(3, { ...defaultRaftOptions, electionTimeoutMs: [1000, 90_000] }) }),
     );
     const first = driver.node('S1').electionTimeoutMs;
     driver.apply({ type: 'crash', node: 'S1' });

@@ -7,7 +7,7 @@ import { cloneLog, compactLog, emptyLog, appendOrOverwriteEntry, truncateFrom } 
 import type { Message } from '../raft/messages.ts';
 import type { Disk } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
-import type { PreparedNode } from '../trace/run.ts';
+import type { InitialNodeState } from '../trace/run.ts';
 
 /** A disk write whose fsync hasn't completed, with the messages (`gated`) that may be sent only once it has. */
 export interface InFlightWrite {
@@ -20,7 +20,7 @@ export interface InFlightWrite {
 }
 
 /** Creates a node's disk from its initial state in the run's setup. All of that state counts as durable. */
-export function createInitialDisk(node: PreparedNode): Disk {
+export function createInitialDisk(node: InitialNodeState): Disk {
   return {
     currentTerm: node.term,
     votedFor: node.votedFor,

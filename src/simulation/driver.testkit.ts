@@ -7,7 +7,7 @@ import type { DictCommand, NodeId, RequestId } from '../raft/types.ts';
 import type { RecordedCommand, RunCommand } from '../trace/command.ts';
 import type { Envelope, TraceEvent } from '../trace/event.ts';
 import type { VirtualMs } from '../trace/ids.ts';
-import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, type RunSetup } from '../trace/run.ts';
 import { Simulation } from './simulation.ts';
 
 /** Builds a run setup for tests. By default it has three fresh nodes, the default network and disk, and seed 1. */
@@ -22,9 +22,9 @@ export function testRunSetup(
 ): RunSetup {
   return {
     seed: options.seed ?? 1,
-    cluster: options.cluster ?? freshCluster(options.size ?? 3),
-    network: { ...defaultNetwork, ...options.network },
-    disk: options.disk ?? defaultDisk,
+    cluster: options.cluster ?? emptyClusterSetup(options.size ?? 3),
+    network: { ...defaultNetworkSettings, ...options.network },
+    disk: options.disk ?? defaultDiskSettings,
   };
 }
 

@@ -1,7 +1,7 @@
 // Enforces the limits on the size of a run: events per instant, client requests, and messages in flight. At a limit, the run
 // stops before its next event and reports which limit it reached.
 
-import type { InFlightLimit, RunLimit } from '../trace/command.ts';
+import type { InFlightMessageLimit, ReachedRunLimit } from '../trace/command.ts';
 import { EVENTS_OF_INSTANT_MAX, IN_FLIGHT_MAX, REQUESTS_MAX } from '../trace/inputLimits.ts';
 import { countMessagesInFlight } from './queue.ts';
 import type { SimulationState } from './simulationState.ts';
@@ -12,16 +12,16 @@ import type { SimulationState } from './simulationState.ts';
  */
 export class LimitReached extends Error {
   override readonly name = 'LimitReached';
-  readonly limit: RunLimit;
+  readonly limit: ReachedRunLimit;
 
-  constructor(limit: RunLimit) {
+  constructor(limit: ReachedRunLimit) {
     super(limit.kind);
     this.limit = limit;
   }
 }
 
 /** Returns the result of `work`, or the limit that stopped it if it throws `LimitReached`. */
-export async function catchRunLimit<T>(work: () => Promise<T>): Promise<T | RunLimit> {
+export async function catchRunLimit<T>(work: () => Promise<T>): Promise<T | ReachedRunLimit> {
   try {
     return await work();
   } catch (error) {
@@ -31,7 +31,7 @@ export async function catchRunLimit<T>(work: () => Promise<T>): Promise<T | RunL
 }
 
 /** Returns the limit that prevents the next event, which is due at `time`, or null if the run may continue. */
-export function checkRunLimits(state: SimulationState, time: number): RunLimit | null {
+export function checkRunLimits(state: SimulationState, time: number): ReachedRunLimit | null {
   const { now, instantEvents, requests } = state;
   if (time === now && instantEvents >= EVENTS_OF_INSTANT_MAX) {
     return { kind: 'timeStandsStill', now, events: EVENTS_OF_INSTANT_MAX };
@@ -43,7 +43,7 @@ export function checkRunLimits(state: SimulationState, time: number): RunLimit |
 }
 
 /** Returns the limit if there are too many messages in flight to add another, and null otherwise. */
-export function checkInFlightLimit(state: SimulationState): InFlightLimit | null {
+export function checkInFlightLimit(state: SimulationState): InFlightMessageLimit | null {
   const inFlight = countMessagesInFlight(state, IN_FLIGHT_MAX);
   return inFlight <= IN_FLIGHT_MAX ? null : { kind: 'tooManyInFlight', now: state.now, inFlight, most: IN_FLIGHT_MAX };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Envelope } from '../trace/event.ts';
 import type { NetworkSettings } from '../trace/command.ts';
-import { defaultNetwork } from '../trace/run.ts';
+import { defaultNetworkSettings } from '../trace/run.ts';
 import {
   createNetwork,
   partitionNetwork,
@@ -26,7 +26,7 @@ function send(network: Network, content: Message, now: number, out: Envelope[]):
 
 /** What becomes of `count` messages of one link, one sent each ms. */
 function sendMany(count: number, settings: Partial<NetworkSettings>, link: Partial<NetworkSettings> | null = null): Envelope[] {
-  const network = createNetwork(ids, { ...defaultNetwork, ...settings }, 5);
+  const network = createNetwork(ids, { ...defaultNetworkSettings, ...settings }, 5);
   if (link !== null) setLinkSettings(network, { from: 'S1', to: 'S2' }, link);
   const out: Envelope[] = [];
   for (let i = 0; i < count; i += 1) send(network, message, i, out);
@@ -72,7 +72,7 @@ describe('a link', () => {
   });
 
   it('keeps the order also when it gets faster', () => {
-    const network = createNetwork(ids, { ...defaultNetwork, latencyMs: [100, 100], reorder: false }, 5);
+    const network = createNetwork(ids, { ...defaultNetworkSettings, latencyMs: [100, 100], reorder: false }, 5);
     const out: Envelope[] = [];
     send(network, message, 0, out);
     setLinkSettings(network, null, { latencyMs: [1, 1] });
@@ -82,7 +82,7 @@ describe('a link', () => {
 
   it('has settings of its own, until the network’s are set for all', () => {
     expect(sendMany(50, { loss: 0 }, { loss: 1 }).every(({ lost }) => lost === 'loss')).toBe(true);
-    const network = createNetwork(ids, defaultNetwork, 5);
+    const network = createNetwork(ids, defaultNetworkSettings, 5);
     setLinkSettings(network, { from: 'S1', to: 'S2' }, { loss: 1 });
     const out: Envelope[] = [];
     send(network, { ...message, from: 'S2', to: 'S1' }, 0, out);
@@ -154,7 +154,7 @@ describe('a cut', () => {
   });
 
   it('between groups leaves a node in no group alone, and replaces every cut before', () => {
-    const network = createNetwork(['A', 'B', 'C', 'D'], defaultNetwork, 1);
+    const network = createNetwork(['A', 'B', 'C', 'D'], defaultNetworkSettings, 1);
     partitionNetwork(network, [['A', 'B']]);
     const keys = (): string[] => listCutLinks(network).map(({ from, to }) => from + to);
     expect(keys()).toEqual(['AC', 'AD', 'BC', 'BD', 'CA', 'CB', 'CD', 'DA', 'DB', 'DC']);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseByTestTier } from '../testing/sweep.ts';
-import { defaultClient } from '../trace/client.ts';
+import { defaultAutoClientSettings } from '../trace/client.ts';
 import { IN_FLIGHT_MAX } from '../trace/inputLimits.ts';
 import { LimitReached } from './limits.ts';
 import { Simulation } from './simulation.ts';
@@ -104,7 +104,7 @@ describe('limits', () => {
 
   it('clients', () => {
     const driver = new SimulationDriver(testRunSetup());
-    const start = (client: string) => ({ type: 'startClient', client, settings: defaultClient }) as const;
+    const start = (client: string) => ({ type: 'startClient', client, settings: defaultAutoClientSettings }) as const;
     for (let i = 0; i < 1000; i += 1) driver.apply(start(`c${i}`));
     expect(driver.simulation.checkCommand(start('c1000'))).toEqual({ kind: 'clientsFull', most: 1000 });
     expect(driver.simulation.checkCommand(start('c7'))).toBe(null);

@@ -17,8 +17,8 @@ import { nextDeadline } from '../raft/step.ts';
 import type { NodeStepEffects } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LocalMs, NodeId } from '../raft/types.ts';
-import type { ClientActor, ClientOperation } from '../trace/client.ts';
-import type { CommandRefusal, InFlightLimit, LinkEnd, RecordedCommand, RunCommand } from '../trace/command.ts';
+import type { AutoClientState, ClientOperation } from '../trace/client.ts';
+import type { CommandRefusal, InFlightMessageLimit, LinkEnd, RecordedCommand, RunCommand } from '../trace/command.ts';
 import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import { RUN_VERSION, type Run, type RunSetup } from '../trace/run.ts';
@@ -134,7 +134,7 @@ export class Simulation {
   }
 
   /** The automatic clients, in the order in which they started. The array is live. */
-  get clients(): readonly ClientActor[] {
+  get clients(): readonly AutoClientState[] {
     return this.#state.clients;
   }
 
@@ -214,7 +214,7 @@ export class Simulation {
   }
 
   /** Returns the limit if there are too many messages in flight to duplicate one, and null otherwise. */
-  checkInFlightLimit(): InFlightLimit | null {
+  checkInFlightLimit(): InFlightMessageLimit | null {
     return checkInFlightLimit(this.#state);
   }
 

@@ -7,10 +7,10 @@ import { cloneNode } from '../raft/clone.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import type { NodeUserCode, RaftNode } from '../raft/state.ts';
 import type { LocalMs, LogIndex, NodeId, RequestId } from '../raft/types.ts';
-import type { RequestCommand, Slowness, Stall } from '../trace/command.ts';
+import type { RequestCommand, NodeSlownessSettings, NodeStallPeriod } from '../trace/command.ts';
 import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
-import { freshNode, type ClusterSetup, type PreparedNode, type RunSetup } from '../trace/run.ts';
+import { emptyInitialNode, type ClusterSetup, type InitialNodeState, type RunSetup } from '../trace/run.ts';
 import { toLocalTime, type NodeClock, createDriftFreeClock } from './clock.ts';
 import { cloneDisk, createInitialDisk, type InFlightWrite } from './disk.ts';
 import { nodeProcessPrng } from './prngStreams.ts';
@@ -25,9 +25,9 @@ export type PausedNodeInboxItem =
 
 /** The state of a node that has been made slow: its settings, its current stall, and when the next stalls begin. */
 export interface SlowNodeState {
-  readonly settings: Slowness;
+  readonly settings: NodeSlownessSettings;
   /** The current stall. Null if the process is running, down, or paused by a command. */
-  stall: Stall | null;
+  stall: NodeStallPeriod | null;
   /** The start of the next periodic pause. `busyAt` is the next time that other programs take the processor. */
   pauseAt: VirtualMs;
   busyAt: VirtualMs;
@@ -73,10 +73,10 @@ export function createNodeSlots(setup: RunSetup): SimulatedNodeSlot[] {
 
 /** Creates the slot of a node that joins a running cluster: up, with an empty disk. */
 export function createJoiningNodeSlot(id: NodeId, position: number): SimulatedNodeSlot {
-  return createSlot(freshNode(id), position);
+  return createSlot(emptyInitialNode(id), position);
 }
 
-function createSlot(prepared: PreparedNode, position: number): SimulatedNodeSlot {
+function createSlot(prepared: InitialNodeState, position: number): SimulatedNodeSlot {
   return {
     id: prepared.id,
     position,

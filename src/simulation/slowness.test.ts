@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Slowness } from '../trace/command.ts';
+import type { NodeSlownessSettings } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { Simulation } from './simulation.ts';
 import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
 /** A cluster at rest whose leader has just become slow. */
-function slowLeader(settings: Slowness): { readonly driver: SimulationDriver; readonly leader: string } {
+function slowLeader(settings: NodeSlownessSettings): { readonly driver: SimulationDriver; readonly leader: string } {
   const driver = new SimulationDriver(testRunSetup());
   const leader = driver.runUntilLeader();
   driver.runFor(200);
@@ -50,7 +50,7 @@ describe('a slow disk', () => {
 });
 
 describe('a process that pauses', () => {
-  const PAUSES: Slowness = { pauses: { everyMs: [200, 400], forMs: [20, 60] } };
+  const PAUSES: NodeSlownessSettings = { pauses: { everyMs: [200, 400], forMs: [20, 60] } };
 
   it('stands still for as long and as often as it says', () => {
     const found = stalls(slowLeader(PAUSES).driver.runFor(5000));
@@ -106,6 +106,6 @@ describe('a busy machine', () => {
 
 it('refuses pauses that would let no time pass', () => {
   const { driver, leader } = slowLeader({});
-  const settings: Slowness = { pauses: { everyMs: [0, 0], forMs: [0, 0] } };
+  const settings: NodeSlownessSettings = { pauses: { everyMs: [0, 0], forMs: [0, 0] } };
   expect(driver.simulation.checkCommand({ type: 'slow', node: leader, settings })).toMatchObject({ kind: 'belowLeast', setting: 'pauses' });
 });

@@ -7,7 +7,7 @@
  */
 import { assertDefined } from '../base/assert.ts';
 import { nextDurationMs, type Prng } from '../base/prng.ts';
-import type { RunCommand, Slowness } from '../trace/command.ts';
+import type { RunCommand, NodeSlownessSettings } from '../trace/command.ts';
 import type { VirtualMs } from '../trace/ids.ts';
 import { roundToMicros } from './clock.ts';
 import type { TraceEventDraft } from './eventDraft.ts';
@@ -19,7 +19,7 @@ import { nodeStallPrng } from './prngStreams.ts';
 const BUSY_ROUND_MS = 100;
 
 /** Applies new slowness settings to a node, and ends any stall in progress. */
-export function setNodeSlowness(state: SimulationState, slot: SimulatedNodeSlot, settings: Slowness): void {
+export function setNodeSlowness(state: SimulationState, slot: SimulatedNodeSlot, settings: NodeSlownessSettings): void {
   const { now } = state;
   const prng = slot.slow?.prng ?? nodeStallPrng(state.setup.seed, slot.position);
   const stall = slot.slow?.stall ?? null;
@@ -68,10 +68,10 @@ export function beginOrEndStall({ now }: SimulationState, { event }: TraceEventD
   return { type: 'pause', node: slot.id };
 }
 
-function nextPause({ pauses }: Slowness, prng: Prng, from: VirtualMs): VirtualMs {
+function nextPause({ pauses }: NodeSlownessSettings, prng: Prng, from: VirtualMs): VirtualMs {
   return pauses === undefined ? Infinity : roundToMicros(from + nextDurationMs(prng, ...pauses.everyMs));
 }
 
-function nextBusy({ busy = 0 }: Slowness, prng: Prng, from: VirtualMs): VirtualMs {
+function nextBusy({ busy = 0 }: NodeSlownessSettings, prng: Prng, from: VirtualMs): VirtualMs {
   return busy === 0 ? Infinity : roundToMicros(from + nextDurationMs(prng, 0, BUSY_ROUND_MS * (1 - busy)));
 }

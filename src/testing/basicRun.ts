@@ -9,7 +9,7 @@ import { randomRunSetup } from '../fuzzer/randomSetup.ts';
 import { type SwarmCommandMix, runSwarmFuzzing } from '../fuzzer/swarm.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { CommandType } from '../trace/command.ts';
-import { freshCluster, type PreparedNode } from '../trace/run.ts';
+import { emptyClusterSetup, type InitialNodeState } from '../trace/run.ts';
 
 export interface BasicRunOptions extends Pick<CheckedRunOptions, 'isFailure'> {
   /** The rules that differ from the paper's. */
@@ -17,7 +17,7 @@ export interface BasicRunOptions extends Pick<CheckedRunOptions, 'isFailure'> {
   /** The number of nodes. By default, a random number from two to five. */
   readonly size?: number | undefined;
   /** The nodes' initial state. Fresh nodes by default. */
-  readonly nodes?: readonly PreparedNode[];
+  readonly nodes?: readonly InitialNodeState[];
 }
 
 export interface BasicRun {
@@ -35,7 +35,7 @@ export function startBasicRun(seed: number, { rules, nodes, size = nodes?.length
   const { electionTimeoutMs, heartbeatMs, noOpOnElection, fastBacktracking, maxEntriesPerAppend, maxInflightAppends } =
     generated.cluster.options;
   const basicOptions = { electionTimeoutMs, heartbeatMs, noOpOnElection, fastBacktracking, maxEntriesPerAppend, maxInflightAppends };
-  const cluster = freshCluster(generated.cluster.nodes.length, basicOptions);
+  const cluster = emptyClusterSetup(generated.cluster.nodes.length, basicOptions);
   const setup = { ...generated, cluster: { ...cluster, nodes: nodes ?? cluster.nodes } };
   const run = new CheckedRun(setup, { ...paperRules, ...rules }, [], { ...options, compareSteps: null });
   const mix: SwarmCommandMix = {

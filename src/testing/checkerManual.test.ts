@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Rules } from '../raft/rules.ts';
-import { freshCluster } from '../trace/run.ts';
+import { emptyClusterSetup } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
 import { ManualDeliveryCluster } from './manualCluster.ts';
 import { nodesWithLogs, entriesWithTerms } from './preparedLogs.ts';
@@ -18,7 +18,7 @@ const countsStaleVotes: Partial<Rules> = { countsVote: ({ isCandidate }) => isCa
 
 /** Figure 8 from (c) to (d): S1 brings entry 2 of term 2 to a majority, then S5 overwrites it. */
 function figure8(rules: Partial<Rules>): string[] {
-  const fresh = freshCluster(5, { noOpOnElection: false });
+  const fresh = emptyClusterSetup(5, { noOpOnElection: false });
   const nodes = nodesWithLogs(3, [
     entriesWithTerms(1, 2),
     entriesWithTerms(1, 2),
@@ -38,14 +38,14 @@ function figure8(rules: Partial<Rules>): string[] {
 
 /** S2 votes for S1, crashes, and is asked by S3 in the same term. */
 function votesAfterCrash(rules: Partial<Rules>): string[] {
-  const world = new ManualDeliveryCluster(freshCluster(3, { noOpOnElection: false }), rules);
+  const world = new ManualDeliveryCluster(emptyClusterSetup(3, { noOpOnElection: false }), rules);
   world.do('campaign', 'S1', 'S3').deliverAmong('S1', 'S2').do('crash', 'S2').do('restart', 'S2');
   return namesOf(world.deliverAmong('S2', 'S3').checker.violations);
 }
 
 /** S1, S2 and S4 campaign in term 1; S1 wins and S2 steps down within the term. What that one event breaks. */
 function stepsDownWithinTerm(rules: Partial<Rules>): string[] {
-  const world = new ManualDeliveryCluster(freshCluster(5, { noOpOnElection: false }), rules);
+  const world = new ManualDeliveryCluster(emptyClusterSetup(5, { noOpOnElection: false }), rules);
   world.do('campaign', 'S1', 'S2', 'S4').deliver('RequestVote', 'S1', 'S3').deliver('RequestVote', 'S1', 'S5');
   world.deliver('RequestVoteReply', 'S3', 'S1').deliver('RequestVoteReply', 'S5', 'S1');
   expect(world.checker.violations).toEqual([]);
@@ -56,7 +56,7 @@ function stepsDownWithinTerm(rules: Partial<Rules>): string[] {
 
 /** S2's vote for S1 in term 1 is under way while S3 is elected in term 2, for which S1 campaigns too. */
 function staleVote(rules: Partial<Rules>): string[] {
-  const world = new ManualDeliveryCluster(freshCluster(3), rules);
+  const world = new ManualDeliveryCluster(emptyClusterSetup(3), rules);
   world.do('campaign', 'S1').deliver('RequestVote', 'S1', 'S2').do('campaign', 'S1', 'S3', 'S3');
   world.deliverAmong('S2', 'S3').deliver('RequestVoteReply', 'S2', 'S1');
   return namesOf(world.checker.violations);

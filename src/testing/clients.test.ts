@@ -6,17 +6,17 @@ import { startInlineRun, InlineHost, restoreInlineRun, runOneEvent } from '../ho
 import type { NodeId } from '../raft/types.ts';
 import { leaderDetectionInputOf } from '../session/engine/leadershipInput.ts';
 import { computeLeadership } from '../session/facts/whoLeads.ts';
-import { defaultClient, type ClientSettings, type ClientStep } from '../trace/client.ts';
+import { defaultAutoClientSettings, type AutoClientSettings, type AutoClientStep } from '../trace/client.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { type ClusterSetup, defaultDisk, defaultNetwork, freshCluster, freshNode } from '../trace/run.ts';
+import { type ClusterSetup, defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, emptyInitialNode } from '../trace/run.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import { chooseByTestTier } from './sweep.ts';
 
 class Bench extends SimulationHarness {
   readonly events: TraceEvent[] = [];
 
-  constructor(bugs: readonly string[] = [], seed = 3, cluster: ClusterSetup = { ...freshCluster(3), bugs }) {
-    super(Simulation.create({ seed, cluster, network: defaultNetwork, disk: defaultDisk }));
+  constructor(bugs: readonly string[] = [], seed = 3, cluster: ClusterSetup = { ...emptyClusterSetup(3), bugs }) {
+    super(Simulation.create({ seed, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings }));
     this.simulation.onEvent((event) => this.events.push(event));
   }
 
@@ -24,8 +24,8 @@ class Bench extends SimulationHarness {
     return this.checker.violations.map(({ property }) => property);
   }
 
-  start(client: string, settings: Partial<ClientSettings> = {}): void {
-    this.apply({ type: 'startClient', client, settings: { ...defaultClient, ...settings } });
+  start(client: string, settings: Partial<AutoClientSettings> = {}): void {
+    this.apply({ type: 'startClient', client, settings: { ...defaultAutoClientSettings, ...settings } });
   }
 
   run(ms: number): void {
@@ -139,7 +139,7 @@ describe('a client', () => {
   });
 
   it('T6.3: stops for good when its session has expired', () => {
-    const bench = new Bench([], 3, freshCluster(3, { maxSessions: 1 }));
+    const bench = new Bench([], 3, emptyClusterSetup(3, { maxSessions: 1 }));
     bench.run(1000);
     bench.start('c1');
     bench.run(1000);
@@ -154,7 +154,7 @@ describe('a client', () => {
 
   it('goes on after any other refusal, whatever the names in it are', () => {
     const voters = ['session-1', 'session-2', 'session-3'];
-    const bench = new Bench([], 3, { ...freshCluster(3), voters, nodes: voters.map(freshNode) });
+    const bench = new Bench([], 3, { ...emptyClusterSetup(3), voters, nodes: voters.map(emptyInitialNode) });
     // Nobody leads yet: it is refused by nodes that name nobody.
     bench.start('c1', { thinkMs: [0, 5] });
     bench.run(3000);
@@ -169,7 +169,9 @@ describe('a client', () => {
     ['no key', { key: '' }, 'emptyKey'],
   ] as const)('is refused: %s', (_what, settings, kind) => {
     const { simulation } = new Bench();
-    expect(simulation.checkCommand({ type: 'startClient', client: 'c1', settings: { ...defaultClient, ...settings } })).toMatchObject({
+    expect(
+      simulation.checkCommand({ type: 'startClient', client: 'c1', settings: { ...defaultAutoClientSettings, ...settings } }),
+    ).toMatchObject({
       kind,
     });
     expect(simulation.checkCommand({ type: 'stopClient', client: 'c1' })).toEqual({ kind: 'unknownClient', client: 'c1' });
@@ -180,7 +182,7 @@ describe('a client', () => {
 function withLosses(seed: number): { readonly bench: Bench; readonly lost: readonly NodeId[] } {
   const prng = createPrng(seed);
   const size = 3 + nextIntBelow(prng, 4);
-  const fresh = freshCluster(size + nextIntBelow(prng, 3));
+  const fresh = emptyClusterSetup(size + nextIntBelow(prng, 3));
   const all = fresh.nodes.map(({ id }) => id);
   const voters = shuffledCopy(prng, all).slice(0, size).sort();
   const learners = all.filter((id) => !voters.includes(id));
@@ -210,7 +212,7 @@ function withLosses(seed: number): { readonly bench: Bench; readonly lost: reado
 }
 
 /** What a client says of whom it asks next is what it does. */
-function expectTruth(steps: readonly ClientStep[]): void {
+function expectTruth(steps: readonly AutoClientStep[]): void {
   for (const [i, { did, node, reply, known, number }] of steps.entries()) {
     const next = steps[i + 1];
     if (did !== 'hears' || reply?.status !== 'refused' || reply.leader === null || reply.leader === node || next?.number !== number)
@@ -221,7 +223,7 @@ function expectTruth(steps: readonly ClientStep[]): void {
 
 describe('a leader that can commit', () => {
   /** Time in which a client asks every node twice and waits in vain for each. */
-  const boundMs = (nodes: number) => 2 * nodes * (defaultClient.timeoutMs + defaultClient.thinkMs[1]);
+  const boundMs = (nodes: number) => 2 * nodes * (defaultAutoClientSettings.timeoutMs + defaultAutoClientSettings.thinkMs[1]);
 
   it.each(Array.from({ length: chooseByTestTier(10, 200) }, (_, seed) => seed))(
     'serves every client within a bounded time, whoever names whom (seed %i)',

@@ -16,7 +16,7 @@ import {
 } from '../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { freshCluster, defaultNetwork, type Run, type RunSetup } from '../trace/run.ts';
+import { emptyClusterSetup, defaultNetworkSettings, type Run, type RunSetup } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { findFirstDeepDifference } from './dataDifference.ts';
 import { replayRun, traceHashOfRun } from './replayRun.ts';
@@ -78,8 +78,8 @@ describe('a run', () => {
     // Without latency everything that follows from a timer happens at its moment.
     const setup: RunSetup = {
       seed: 3,
-      cluster: freshCluster(3),
-      network: { ...defaultNetwork, latencyMs: [0, 0] },
+      cluster: emptyClusterSetup(3),
+      network: { ...defaultNetworkSettings, latencyMs: [0, 0] },
       disk: { fsyncMs: [0, 0] },
     };
     for (let place = 1; place <= 25; place += 1) {
@@ -160,9 +160,9 @@ describe('a run', () => {
   });
 
   it('does not depend on the slices of time in which it is run', () => {
-    const network = { ...defaultNetwork, loss: 0.05, duplicate: 0.05 };
+    const network = { ...defaultNetworkSettings, loss: 0.05, duplicate: 0.05 };
     for (const seed of SEEDS.slice(0, 8)) {
-      const setup: RunSetup = { seed, cluster: freshCluster(5), network, disk: { fsyncMs: [0, 10] } };
+      const setup: RunSetup = { seed, cluster: emptyClusterSetup(5), network, disk: { fsyncMs: [0, 10] } };
       const whole = started(setup);
       runUntilTime(whole.simulation, whole.host, 3000);
       const sliced = started(setup);

@@ -2,7 +2,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
-import type { StepActionName, ScenarioDocument, StepDocument } from '../trace/scenario.ts';
+import type { ScenarioStepActionName, ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import { createPageWithDriver, ELECT_S1_SCENARIO_STEPS, manualNetworkScenario, runScenarioCliCommand } from './driverFixtures.ts';
 import { chooseByTestTier } from './sweep.ts';
 
@@ -21,7 +21,7 @@ const timed = (...steps: StepDocument[]): ScenarioDocument => ({
 });
 
 /** The compiler asks for an example of each new kind of step. */
-const examples: Readonly<Record<StepActionName, ScenarioDocument>> = {
+const examples: Readonly<Record<ScenarioStepActionName, ScenarioDocument>> = {
   campaign: manual({ campaign: 'S2', at: 812.5 }, { settle: true, at: 900 }, { expect: { time: 1000 }, at: 1000 }),
   heartbeat: manual({ heartbeat: 'S1' }),
   crash: manual({ crash: { node: 'S1', reason: 'no power' } }),

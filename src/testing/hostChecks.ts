@@ -17,7 +17,7 @@ import { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { VirtualMs } from '../trace/ids.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
-import { defaultNetwork, defaultRaftOptions, freshCluster, type Run } from '../trace/run.ts';
+import { defaultNetworkSettings, defaultRaftOptions, emptyClusterSetup, type Run } from '../trace/run.ts';
 import { findFirstDeepDifference } from './dataDifference.ts';
 
 /** Creates a fresh host. The check that calls it disposes of the host. */
@@ -259,8 +259,8 @@ const checks: Record<string, (host: NodeHost, makeHost: HostFactory) => Promise<
       [0, 0],
       [0, 8],
     ] as const) {
-      const network = { ...defaultNetwork, loss: 0.03, duplicate: 0.03 };
-      const setup = { seed: 4, cluster: freshCluster(5), network, disk: { fsyncMs } };
+      const network = { ...defaultNetworkSettings, loss: 0.03, duplicate: 0.03 };
+      const setup = { seed: 4, cluster: emptyClusterSetup(5), network, disk: { fsyncMs } };
       const { simulation: here, host: inline } = startInlineRun(setup);
       const expected = await busyTrace(here, (until) => {
         while (runOneEvent(here, inline, until));

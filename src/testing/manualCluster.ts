@@ -5,13 +5,13 @@ import { BuiltInRaftProgram } from '../hosts/nodeProgram.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { MessageType } from '../raft/messages.ts';
 import { Simulation } from '../simulation/simulation.ts';
-import { type ClusterSetup, defaultDisk, defaultNetwork } from '../trace/run.ts';
+import { type ClusterSetup, defaultDiskSettings, defaultNetworkSettings } from '../trace/run.ts';
 
 /** A cluster on a manual network: a message arrives only when the test delivers it. */
 export class ManualDeliveryCluster extends SimulationHarness {
   constructor(cluster: ClusterSetup, rules: Partial<Rules>) {
-    const network = { ...defaultNetwork, mode: 'manual' } as const;
-    super(Simulation.create({ seed: 1, cluster, network, disk: defaultDisk }), {
+    const network = { ...defaultNetworkSettings, mode: 'manual' } as const;
+    super(Simulation.create({ seed: 1, cluster, network, disk: defaultDiskSettings }), {
       program: new BuiltInRaftProgram({ ...paperRules, ...rules }),
     });
   }

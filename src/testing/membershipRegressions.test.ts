@@ -17,7 +17,7 @@ import {
 import type { RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry } from '../raft/types.ts';
 import { SimulationDriver, testRunSetup } from '../simulation/driver.testkit.ts';
-import { freshCluster } from '../trace/run.ts';
+import { emptyClusterSetup } from '../trace/run.ts';
 import { rulesWithBrokenVariant } from './brokenVariants.ts';
 
 const three = ['S1', 'S2', 'S3'];
@@ -58,7 +58,7 @@ describe.each([
 ] as const)('a transfer is asked for while %s', (_what, membership, voters, after, delay) => {
   /** Leadership goes to S2 within 20 ms (or when the voter has nearly caught up), all up and nothing lost; how the transfer ended. */
   function handedOver(seed: number, rules: Rules): string {
-    const cluster = { ...freshCluster(4, { membership }), voters };
+    const cluster = { ...emptyClusterSetup(4, { membership }), voters };
     const driver = new SimulationDriver(testRunSetup({ seed, cluster }), [], rules);
     driver.apply({ type: 'campaign', node: 'S1' });
     driver.runFor(500);

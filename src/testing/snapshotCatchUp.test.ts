@@ -9,10 +9,10 @@ import type { NoteKind, NoteValuesByKind } from '../raft/notes.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeId, RaftOptions } from '../raft/types.ts';
 import { testRunSetup } from '../simulation/driver.testkit.ts';
-import { defaultClient } from '../trace/client.ts';
+import { defaultAutoClientSettings } from '../trace/client.ts';
 import type { LinkSettings, RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { freshCluster } from '../trace/run.ts';
+import { emptyClusterSetup } from '../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { rulesWithBrokenVariant } from './brokenVariants.ts';
 import { sampleForTestTier, chooseByTestTier } from './sweep.ts';
@@ -44,7 +44,7 @@ class BusyCluster {
   readonly #run: CheckedRun;
 
   constructor({ options, role = 'voter', clients = 1, seed = 1, rules = paperRules }: Start = {}) {
-    const fresh = freshCluster(4, { ...NARROW, ...options });
+    const fresh = emptyClusterSetup(4, { ...NARROW, ...options });
     const voters = role === 'voter' ? fresh.voters : ['S1', 'S2', 'S3'];
     this.#run = new CheckedRun(testRunSetup({ seed, cluster: { ...fresh, voters, learners: role === 'learner' ? ['S4'] : [] } }), rules);
     this.#run.simulation.onEvent((event) => {
@@ -53,7 +53,11 @@ class BusyCluster {
     });
     this.do({ type: 'crash', node: 'S4' }).do({ type: 'campaign', node: 'S1' });
     for (let i = 0; i < clients; i += 1) {
-      this.do({ type: 'startClient', client: `c${i}`, settings: { ...defaultClient, does: 'set', key: 'x', thinkMs: [5, 10] } });
+      this.do({
+        type: 'startClient',
+        client: `c${i}`,
+        settings: { ...defaultAutoClientSettings, does: 'set', key: 'x', thinkMs: [5, 10] },
+      });
     }
     this.pass(1000).do({ type: 'restart', node: 'S4' });
   }

@@ -1,11 +1,16 @@
 import { expect, it } from 'vitest';
 import { startInlineRun, applyCommandNow, runOneEvent } from '../hosts/inline/inlineHost.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../trace/run.ts';
 import { findTraceDivergence, TraceChecksummer, type TraceChecksums } from '../trace/traceChecksums.ts';
 
 /** Of a run of so many events, in which a node crashes after event `crash`. */
 function marksOf(events: number, crash = Infinity): TraceChecksums {
-  const { simulation, host } = startInlineRun({ seed: 1, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk });
+  const { simulation, host } = startInlineRun({
+    seed: 1,
+    cluster: emptyClusterSetup(3),
+    network: defaultNetworkSettings,
+    disk: defaultDiskSettings,
+  });
   const marker = new TraceChecksummer();
   simulation.onEvent((event) => marker.add(event));
   while (simulation.eventCount < events) {

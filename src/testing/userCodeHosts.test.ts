@@ -14,7 +14,14 @@ import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
 import { traceNextEvent } from '../userCode/traceCode.ts';
 import { readRunLink, writeRunLink } from '../session/links/link.ts';
 import { Simulation } from '../simulation/simulation.ts';
-import { defaultDisk, defaultNetwork, freshCluster, RUN_VERSION, type ClusterCode, type Run } from '../trace/run.ts';
+import {
+  defaultDiskSettings,
+  defaultNetworkSettings,
+  emptyClusterSetup,
+  RUN_VERSION,
+  type ClusterUserCode,
+  type Run,
+} from '../trace/run.ts';
 import { raftsByCodingStyle } from './userRafts/correctRafts.ts';
 import { sampleForTestTier, chooseByTestTier } from './sweep.ts';
 
@@ -35,7 +42,7 @@ const EVENTS = chooseByTestTier(150, 300);
 const SEEDS = chooseByTestTier([1], [1, 2]);
 
 /** Random trouble, which goes on past whatever breaks. In its middle the code is changed. */
-function troubled(code: ClusterCode, seed: number): { run: Run; events: number } {
+function troubled(code: ClusterUserCode, seed: number): { run: Run; events: number } {
   const { run, events } = fuzzOneSeed(seed, {
     arm: 'broad',
     events: EVENTS,
@@ -64,7 +71,7 @@ function listen(simulation: Simulation, told: string[] = []): string[] {
 }
 
 describe.each(
-  sampleForTestTier<[string, ClusterCode]>(
+  sampleForTestTier<[string, ClusterUserCode]>(
     [
       ['the whole Raft among ours', { text: WHOLE_RAFT, nodes: ['S2'] }],
       ['snapshots', { text: SNAPSHOT_RAFT_SOURCE }],
@@ -125,8 +132,8 @@ describe.each(
 });
 
 it('keeps new code from now on in a link, for little more than what has changed', () => {
-  const cluster = { ...freshCluster(3), code: { text: WHOLE_RAFT } };
-  const setup = { seed: 1, cluster, network: defaultNetwork, disk: defaultDisk };
+  const cluster = { ...emptyClusterSetup(3), code: { text: WHOLE_RAFT } };
+  const setup = { seed: 1, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings };
   const command = { type: 'code', text: editReferenceRaft('term <= node', 'term < node'), nodes: ['S2'], lines: [36, 36] } as const;
   const branch = {
     id: 0,

@@ -7,7 +7,7 @@ import type { ClientId, ClientRequest, NodeId, ReadMode, RequestId } from '../ra
 import type { EventId, VirtualMs } from './ids.ts';
 
 /** The behaviour of an automatic client. Times are in virtual milliseconds. */
-export interface ClientSettings {
+export interface AutoClientSettings {
   /** The kind of write that the client repeats, one at a time. `mixed` chooses randomly among append, set and delete. */
   readonly does: 'append' | 'set' | 'mixed';
   /** The key that the client uses. Several clients may share one. */
@@ -34,7 +34,7 @@ export interface ClientSettings {
   readonly remembers?: boolean;
 }
 
-export const defaultClient: ClientSettings = {
+export const defaultAutoClientSettings: AutoClientSettings = {
   does: 'append',
   key: 'list',
   reads: null,
@@ -55,7 +55,7 @@ export const defaultClient: ClientSettings = {
  * - `hears`: the reply is on the way back.
  * - `stopped`: it sends no more requests.
  */
-export type ClientPhase = 'thinks' | 'sends' | 'waits' | 'hears' | 'stopped';
+export type AutoClientPhase = 'thinks' | 'sends' | 'waits' | 'hears' | 'stopped';
 
 /** One operation in an automatic client's history, from its first attempt to the reply that ended it. */
 export interface ClientOperation {
@@ -77,10 +77,10 @@ export interface ClientOperation {
 }
 
 /** The observable state of an automatic client, as plain data. */
-export interface ClientActor {
+export interface AutoClientState {
   readonly id: ClientId;
-  readonly settings: ClientSettings;
-  readonly phase: ClientPhase;
+  readonly settings: AutoClientSettings;
+  readonly phase: AutoClientPhase;
   /** The node that the client believes to be the leader. */
   readonly target: NodeId;
   /** The time of the client's next step. Null once it has stopped. */
@@ -94,7 +94,7 @@ export interface ClientActor {
 }
 
 /** One step of an automatic client, as recorded in a trace event of kind `client`. */
-export interface ClientStep {
+export interface AutoClientStep {
   readonly client: ClientId;
   /**
    * `sends`: sent a request to `node`. `loses`: sent one, which the network lost. `hears`: received the reply from `node`.

@@ -2,7 +2,7 @@
 // run is replayed from them.
 
 import type { ClientId, DictCommand, LogIndex, NodeId, ReadMode } from '../raft/types.ts';
-import type { ClientSettings } from './client.ts';
+import type { AutoClientSettings } from './client.ts';
 import type { EventId, MessageId, VirtualMs } from './ids.ts';
 
 /** One direction of the network link between two nodes. */
@@ -38,7 +38,7 @@ export interface DiskSettings {
 }
 
 /** The ways in which one node is slower than the others. Omitted fields mean normal speed, so `{}` ends all slowness. */
-export interface Slowness {
+export interface NodeSlownessSettings {
   /** The range of this node's fsync time in ms, which replaces the cluster's. */
   readonly fsyncMs?: readonly [low: number, high: number];
   /** Whether the process blocks while it writes, so that a slow write also delays heartbeats. */
@@ -53,7 +53,7 @@ export interface Slowness {
  * A period in which a slow node's process is frozen: the cause, and when it ends. `until` is null if it ends when the disk has
  * finished.
  */
-export interface Stall {
+export interface NodeStallPeriod {
   readonly by: 'disk' | 'pause' | 'busy';
   readonly until: VirtualMs | null;
 }
@@ -100,7 +100,7 @@ export type RunCommand =
   /** Starts a new node with an empty disk. It isn't in any configuration yet. */
   | { readonly type: 'addNode'; readonly node: NodeId }
   /** Starts an automatic client, or changes the settings of an existing one. */
-  | { readonly type: 'startClient'; readonly client: ClientId; readonly settings: ClientSettings }
+  | { readonly type: 'startClient'; readonly client: ClientId; readonly settings: AutoClientSettings }
   | { readonly type: 'stopClient'; readonly client: ClientId }
   | { readonly type: 'deliver'; readonly message: MessageId }
   | { readonly type: 'drop'; readonly message: MessageId }
@@ -111,7 +111,7 @@ export type RunCommand =
   /** Changes the settings of one link, or of all links if `link` is null. */
   | { readonly type: 'network'; readonly link: LinkEnd | null; readonly settings: LinkSettings }
   | { readonly type: 'disk'; readonly settings: DiskSettings }
-  | { readonly type: 'slow'; readonly node: NodeId; readonly settings: Slowness }
+  | { readonly type: 'slow'; readonly node: NodeId; readonly settings: NodeSlownessSettings }
   /**
    * Switches `nodes` to the source `text` from their next step or start, keeping their memory and disks. Without `nodes`, applies
    * to all that run user code. `lines` are the first and last changed line, shown on the timeline's flag.
@@ -141,10 +141,16 @@ export interface RecordedCommand {
 // `i18n/en/refusals.ts`.
 
 /** The reason why a command can't be executed in the current state of the run. */
-export type CommandRefusal = NodeRefusal | ClientRefusal | NetworkRefusal | SettingRefusal | DictRefusal | InFlightLimit;
+export type CommandRefusal =
+  | NodeCommandRefusal
+  | AutoClientCommandRefusal
+  | NetworkCommandRefusal
+  | InvalidSettingRefusal
+  | InvalidDictWriteRefusal
+  | InFlightMessageLimit;
 
 /** A reason for refusing a command that concerns a node, its process or its disk. */
-export type NodeRefusal =
+export type NodeCommandRefusal =
   | { readonly kind: 'unknownNode'; readonly node: NodeId; readonly known: readonly NodeId[] }
   | { readonly kind: 'isAlready'; readonly node: NodeId; readonly status: 'paused' | 'down' }
   | { readonly kind: 'isNot'; readonly node: NodeId; readonly status: 'paused' | 'down' }
@@ -165,7 +171,7 @@ export type NodeRefusal =
   | { readonly kind: 'nameLength'; readonly of: 'node' | 'client'; readonly most: number; readonly length: number };
 
 /** A reason for refusing a command that concerns an automatic client. */
-export type ClientRefusal =
+export type AutoClientCommandRefusal =
   | { readonly kind: 'manualMode' }
   | { readonly kind: 'clientsFull'; readonly most: number }
   | { readonly kind: 'unknownClient'; readonly client: ClientId }
@@ -173,19 +179,19 @@ export type ClientRefusal =
   /** The client has neither think time nor latency, so virtual time would never advance. */
   | { readonly kind: 'clientWithoutTime' };
 
-export type NetworkRefusal =
+export type NetworkCommandRefusal =
   | { readonly kind: 'inTwoGroups'; readonly node: NodeId }
   | { readonly kind: 'linkToItself'; readonly node: NodeId }
   | { readonly kind: 'notInFlight'; readonly message: MessageId };
 
 /** A refusal because a numeric setting is below its minimum, or isn't a valid range or probability. */
-export type SettingRefusal =
-  | { readonly kind: 'belowLeast'; readonly setting: SettingName; readonly value: number; readonly least: number }
-  | { readonly kind: 'noRange'; readonly setting: SettingName; readonly low: number; readonly high: number }
-  | { readonly kind: 'noProbability'; readonly setting: SettingName; readonly value: number };
+export type InvalidSettingRefusal =
+  | { readonly kind: 'belowLeast'; readonly setting: RefusedSettingName; readonly value: number; readonly least: number }
+  | { readonly kind: 'noRange'; readonly setting: RefusedSettingName; readonly low: number; readonly high: number }
+  | { readonly kind: 'noProbability'; readonly setting: RefusedSettingName; readonly value: number };
 
 /** The name of the numeric setting that a `SettingRefusal` is about. */
-export type SettingName =
+export type RefusedSettingName =
   | 'delay'
   | 'pauses'
   | 'busy'
@@ -201,7 +207,7 @@ export type SettingName =
   | 'clientLoss';
 
 /** A reason for refusing a write to the key-value store: an empty key, or a key or value that is too long. Lengths are in characters. */
-export type DictRefusal =
+export type InvalidDictWriteRefusal =
   | { readonly kind: 'emptyKey' }
   | {
       readonly kind: 'tooLong';
@@ -211,13 +217,13 @@ export type DictRefusal =
     };
 
 /** The size limit at which a run has stopped. `now` is the virtual time at which it did. */
-export type RunLimit =
+export type ReachedRunLimit =
   /** Too many events occurred without virtual time advancing. */
   | { readonly kind: 'timeStandsStill'; readonly now: VirtualMs; readonly events: number }
   | { readonly kind: 'tooManyRequests'; readonly now: VirtualMs; readonly most: number }
-  | InFlightLimit;
+  | InFlightMessageLimit;
 
-export interface InFlightLimit {
+export interface InFlightMessageLimit {
   readonly kind: 'tooManyInFlight';
   readonly now: VirtualMs;
   readonly inFlight: number;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import type { Entry } from '../raft/types.ts';
 import { chooseByTestTier } from '../testing/sweep.ts';
-import { EntryCodec, type EncodedEntries } from './entryCodec.ts';
+import { DeduplicatingEntryCodec, type EncodedEntries } from './entryCodec.ts';
 
 const entry = (index: number, term = 1): Entry => ({ index, term, command: { set: ['x', `${index} of ${term}`] } });
 const log = (length: number): Entry[] => Array.from({ length }, (_, i) => entry(i + 1));
@@ -11,7 +11,7 @@ const log = (length: number): Entry[] => Array.from({ length }, (_, i) => entry(
 const sent = (told: EncodedEntries): EncodedEntries => JSON.parse(JSON.stringify(told)) as EncodedEntries;
 
 it('an entry travels once, and is the same object ever after', () => {
-  const [here, there] = [new EntryCodec(), new EntryCodec()];
+  const [here, there] = [new DeduplicatingEntryCodec(), new DeduplicatingEntryCodec()];
   const entries = log(1000);
   const first = there.decode(sent(here.encode(entries)));
   expect(first).toEqual(entries);
@@ -23,7 +23,7 @@ it('an entry travels once, and is the same object ever after', () => {
 
 it('whatever is told is heard: logs that part, gaps, entries that were forgotten, in both directions (5,000 lists)', () => {
   const prng = createPrng(9);
-  const ends = [new EntryCodec(), new EntryCodec()] as const;
+  const ends = [new DeduplicatingEntryCodec(), new DeduplicatingEntryCodec()] as const;
   const logs = [log(40), log(3), [entry(900), entry(901)]];
   ends.forEach((end) => end.reset(log(2)));
   for (let i = 0; i < chooseByTestTier(1000, 5000); i += 1) {

@@ -20,7 +20,7 @@ export type EncodedMessage = Exclude<Message, AppendEntries> | (Omit<AppendEntri
 export type EncodedWrite = Omit<DiskWrite, 'append'> & { readonly append: EncodedEntries };
 
 /** One end of a channel that encodes log entries by index once both ends have seen them. */
-export class EntryCodec {
+export class DeduplicatingEntryCodec {
   /** The entry most recently sent at each index, contiguous from index `#first`. */
   #entries: Entry[] = [];
   #first: LogIndex = 1;

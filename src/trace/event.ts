@@ -6,9 +6,9 @@ import type { Message } from '../raft/messages.ts';
 import type { Note } from '../raft/notes.ts';
 import type { PackedValue, RaftNode } from '../raft/state.ts';
 import type { ClientRequest, Log, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
-import type { ClientStep } from './client.ts';
+import type { AutoClientStep } from './client.ts';
 import type { Diagnostic } from './userCodeReport.ts';
-import type { CommandRefusal, RunCommand, Slowness, Stall } from './command.ts';
+import type { CommandRefusal, RunCommand, NodeSlownessSettings, NodeStallPeriod } from './command.ts';
 import type { EventId, MessageId, VirtualMs } from './ids.ts';
 
 /** A message in flight, with its id, timing and fate. Immutable: delaying or duplicating a message creates a new envelope. */
@@ -65,9 +65,9 @@ export interface TraceEvent {
   readonly replies: readonly ClientReply[];
   readonly notes: readonly Note[];
   /** The client's step, in an event of kind `client`. */
-  readonly client?: ClientStep;
+  readonly client?: AutoClientStep;
   /** Set on a `pause` or `resume` that the simulation generated because the node is slow. */
-  readonly stall?: Stall;
+  readonly stall?: NodeStallPeriod;
   /** The error message if the node threw, which crashes it. Otherwise null. */
   readonly error: string | null;
   /** The diagnostic for `error`, if user code caused it. */
@@ -77,10 +77,10 @@ export interface TraceEvent {
 }
 
 /** A client request together with its status and result. */
-export type RequestRecord = RequestState & ClientRequest;
+export type RequestRecord = ClientRequestStatusFields & ClientRequest;
 
 /** The fields common to all client requests: id, receiver, timing, status and result. */
-export interface RequestState {
+export interface ClientRequestStatusFields {
   readonly id: RequestId;
   readonly to: NodeId;
   readonly submittedAt: VirtualMs;
@@ -126,5 +126,5 @@ export interface ObservedNode {
   /** The speed of the node's clock relative to virtual time. */
   readonly clockRate: number;
   /** The node's slowness settings and its current stall. Null or absent if it was never made slow. */
-  readonly slow?: { readonly settings: Slowness; readonly stall: Stall | null } | null;
+  readonly slow?: { readonly settings: NodeSlownessSettings; readonly stall: NodeStallPeriod | null } | null;
 }

@@ -133,7 +133,7 @@ const weights: Record<Exclude<NoteKind, 'steppedDown' | 'commitAdvanced' | 'appe
 // A rule has *fired* in an event if it decided the result. Merely being called doesn't count.
 
 /** How often a rule has decided something up to a given moment, with the event and time at which it last did. */
-export interface RuleFiring {
+export interface RuleFiringStats {
   /** The number of events in which the rule fired. */
   readonly times: number;
   readonly event: EventId;
@@ -141,15 +141,15 @@ export interface RuleFiring {
 }
 
 /** The firing statistics of each rule that has decided something at least once. */
-export type RuleFirings = Readonly<Partial<Record<RuleId, RuleFiring>>>;
+export type FiringStatsByRule = Readonly<Partial<Record<RuleId, RuleFiringStats>>>;
 
 /** Returns the rule that decided what `note` reports. Null if the note cites a rule that had no effect. */
-export function firedRuleOf({ what, rule }: Note): RuleId | null {
+export function ruleFiredByNote({ what, rule }: Note): RuleId | null {
   // A new session repeats nothing, user code didn't follow the cited rule, and a stale refusal causes no backtracking.
   return what === 'sessionOpened' || what === 'unlikePaper' || (what === 'ackStale' && rule === 'backtrack') ? null : rule;
 }
 
 /** Returns true if `rule` decided something in `event`. */
 export function ruleFiredIn(event: TraceEvent, rule: RuleId): boolean {
-  return event.notes.some((note) => firedRuleOf(note) === rule);
+  return event.notes.some((note) => ruleFiredByNote(note) === rule);
 }

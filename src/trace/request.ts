@@ -2,7 +2,7 @@
 
 import { unreachable } from '../base/assert.ts';
 import type { ClientRequest, DictCommand, NodeId } from '../raft/types.ts';
-import type { DictRefusal, RequestCommand, RunCommand } from './command.ts';
+import type { InvalidDictWriteRefusal, RequestCommand, RunCommand } from './command.ts';
 import type { RequestRecord } from './event.ts';
 import { KEY_MAX, VALUE_MAX } from './inputLimits.ts';
 
@@ -75,7 +75,7 @@ export function requestFromRecord(request: RequestRecord): ClientRequest {
 }
 
 /** Checks that a write has a non-empty key, and that its key and values are within the length limits. Returns the problem, or null. */
-export function validateDictCommand(command: DictCommand | null): DictRefusal | null {
+export function validateDictCommand(command: DictCommand | null): InvalidDictWriteRefusal | null {
   if (command === null) return null;
   if ('set' in command) return keyProblem(command.set[0]) ?? valueProblem('value', command.set[1]);
   if ('delete' in command) return keyProblem(command.delete);
@@ -88,17 +88,17 @@ export function validateDictCommand(command: DictCommand | null): DictRefusal | 
   return unreachable(command);
 }
 
-type DictTextPart = Extract<DictRefusal, { kind: 'tooLong' }>['part'];
+type DictTextPart = Extract<InvalidDictWriteRefusal, { kind: 'tooLong' }>['part'];
 
-function keyProblem(key: string): DictRefusal | null {
+function keyProblem(key: string): InvalidDictWriteRefusal | null {
   if (key === '') return { kind: 'emptyKey' };
   return tooLong('key', key, KEY_MAX);
 }
 
-function valueProblem(part: DictTextPart, value: string): DictRefusal | null {
+function valueProblem(part: DictTextPart, value: string): InvalidDictWriteRefusal | null {
   return tooLong(part, value, VALUE_MAX);
 }
 
-function tooLong(part: DictTextPart, { length }: string, most: number): DictRefusal | null {
+function tooLong(part: DictTextPart, { length }: string, most: number): InvalidDictWriteRefusal | null {
   return length <= most ? null : { kind: 'tooLong', part, length, most };
 }

@@ -10,7 +10,7 @@ import type { DiskSettings, NetworkSettings, RecordedCommand } from './command.t
 export const RUN_VERSION = 6;
 
 /** The initial state of one node in a run. Its term, vote and log count as durable. */
-export interface PreparedNode {
+export interface InitialNodeState {
   readonly id: NodeId;
   readonly term: Term;
   readonly votedFor: NodeId | null;
@@ -20,20 +20,20 @@ export interface PreparedNode {
 }
 
 /** The user code of a cluster, and the nodes that run it. */
-export interface ClusterCode extends NodeUserCode {
+export interface ClusterUserCode extends NodeUserCode {
   /** The nodes that run the code, while the others run the built-in implementation. Defaults to all nodes. */
   readonly nodes?: readonly NodeId[];
 }
 
 /** The initial state of a cluster: its nodes, configuration, options, enabled bugs and user code. */
 export interface ClusterSetup {
-  readonly nodes: readonly PreparedNode[];
+  readonly nodes: readonly InitialNodeState[];
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
   readonly options: RaftOptions;
   /** The names of the known bugs that are enabled (see src/bugs). */
   readonly bugs: readonly string[];
-  readonly code?: ClusterCode;
+  readonly code?: ClusterUserCode;
 }
 
 /** The starting conditions of a run, before any command. */
@@ -68,7 +68,7 @@ export const defaultRaftOptions: RaftOptions = {
   hashicorpTimers: false,
 };
 
-export const defaultNetwork: NetworkSettings = {
+export const defaultNetworkSettings: NetworkSettings = {
   mode: 'timed',
   latencyMs: [10, 15],
   loss: 0,
@@ -76,18 +76,18 @@ export const defaultNetwork: NetworkSettings = {
   reorder: true,
 };
 
-export const defaultDisk: DiskSettings = { fsyncMs: [0, 0] };
+export const defaultDiskSettings: DiskSettings = { fsyncMs: [0, 0] };
 
 /** Returns a node that is up, in term 0, with an empty log. */
-export function freshNode(id: NodeId): PreparedNode {
+export function emptyInitialNode(id: NodeId): InitialNodeState {
   return { id, term: 0, votedFor: null, log: [], commitIndex: 0, up: true };
 }
 
 /** Returns a cluster of `size` voters named S1, S2, …, all with empty logs. */
-export function freshCluster(size: number, options: Partial<RaftOptions> = {}): ClusterSetup {
+export function emptyClusterSetup(size: number, options: Partial<RaftOptions> = {}): ClusterSetup {
   const ids = Array.from({ length: size }, (_, i) => `S${i + 1}`);
   return {
-    nodes: ids.map(freshNode),
+    nodes: ids.map(emptyInitialNode),
     voters: ids,
     learners: [],
     options: { ...defaultRaftOptions, ...options },

@@ -18,8 +18,8 @@ import type {
   ClientSessionFields,
   Term,
 } from '../raft/types.ts';
-import type { ClientSettings } from './client.ts';
-import type { LinkEnd, LinkSettings, Slowness, TimerKind } from './command.ts';
+import type { AutoClientSettings } from './client.ts';
+import type { LinkEnd, LinkSettings, NodeSlownessSettings, TimerKind } from './command.ts';
 import type { EventId, MessageId, VirtualMs } from './ids.ts';
 
 export const SCENARIO_VERSION = 1;
@@ -236,7 +236,7 @@ export type StepDocument = { readonly note?: string; readonly at?: VirtualMs } &
   | { readonly transfer: { readonly from: NodeId; readonly to: NodeId } }
   | { readonly compact: { readonly node: NodeId; readonly upTo?: LogIndex } }
   | { readonly addNode: NodeId }
-  | { readonly startClient: { readonly client: ClientId } & Partial<ClientSettings> }
+  | { readonly startClient: { readonly client: ClientId } & Partial<AutoClientSettings> }
   | { readonly stopClient: ClientId }
   | { readonly deliver: FilterDocument }
   | { readonly drop: FilterDocument }
@@ -253,7 +253,7 @@ export type StepDocument = { readonly note?: string; readonly at?: VirtualMs } &
   | { readonly network: LinkSettings }
   | { readonly link: LinkEnd & LinkSettings }
   | { readonly disk: DiskDocument }
-  | { readonly slow: { readonly node: NodeId } & Slowness }
+  | { readonly slow: { readonly node: NodeId } & NodeSlownessSettings }
   | {
       readonly code: {
         readonly text: string | readonly string[];
@@ -268,10 +268,10 @@ export type StepDocument = { readonly note?: string; readonly at?: VirtualMs } &
 /** The one required key of a step type, which names its action. */
 type RequiredKey<Step> = { [K in keyof Step]-?: object extends Pick<Step, K> ? never : K }[keyof Step];
 /** The name of a step's action, such as `crash` or `deliver`. */
-export type StepActionName = StepDocument extends infer Step ? (Step extends unknown ? RequiredKey<Step> : never) : never;
+export type ScenarioStepActionName = StepDocument extends infer Step ? (Step extends unknown ? RequiredKey<Step> : never) : never;
 
 /** The optional keys that a step with this action may have, other than the `note` and `at` that any step may have. */
-export type StepOptionKey<Action extends StepActionName> = Exclude<
+export type ScenarioStepOptionalKey<Action extends ScenarioStepActionName> = Exclude<
   keyof Extract<StepDocument, Readonly<Record<Action, unknown>>>,
   Action | 'note' | 'at'
 >;

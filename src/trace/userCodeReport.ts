@@ -11,7 +11,7 @@ export type Diagnostic = { readonly line: number | null } & (LoadDiagnostic | Ru
 /** An error that prevents the source from loading. */
 type LoadDiagnostic =
   /** `column` starts at 1. Depending on `problem`, `token` is the token that was found, is missing, or is referred to. */
-  | { readonly kind: 'syntax'; readonly problem: SyntaxProblem; readonly column: number; readonly token: string }
+  | { readonly kind: 'syntax'; readonly problem: SyntaxErrorKind; readonly column: number; readonly token: string }
   | { readonly kind: 'tooLarge'; readonly length: number; readonly most: number }
   | { readonly kind: 'imports' }
   | { readonly kind: 'unsupported'; readonly what: 'privateField' | 'namespace' | 'parameterProperty' }
@@ -26,7 +26,7 @@ type LoadDiagnostic =
   | { readonly kind: 'fieldTaken'; readonly field: string; readonly by: 'both' | 'node' };
 
 /** The kinds of syntax error that are reported for user code. */
-export type SyntaxProblem =
+export type SyntaxErrorKind =
   | 'unclosed'
   | 'closesNothing'
   | 'closesOther'
@@ -101,7 +101,7 @@ type ProcessDiagnostic =
   | { readonly kind: 'differs'; readonly input: string };
 
 /** The result of checking user source code, before any node runs it. */
-export interface SourceCheckResult {
+export interface UserSourceCheckResult {
   /** If false, the source can't be loaded and `slips` holds the one error. If true, `slips` holds warnings, ordered by line. */
   readonly runs: boolean;
   readonly slips: readonly Diagnostic[];
@@ -112,7 +112,7 @@ export interface SourceCheckResult {
 }
 
 /** A value from user code, formatted for display: short, and with node names unquoted. */
-export interface TracedValue {
+export interface DisplayedUserCodeValue {
   readonly text: string;
   /** Set if the value is a term number. */
   readonly term?: Term;
@@ -122,34 +122,34 @@ export interface TracedValue {
  * One recorded action of a line of user code, such as a call, a comparison or an assignment. `round` says which execution of the
  * line it was, starting at 1.
  */
-export type CodeTracePoint = { readonly line: number; readonly round: number } & (
+export type ExecutedLineAction = { readonly line: number; readonly round: number } & (
   | /** A handler was entered. `values` are the values that it takes from its arguments, except `node`. */
-    { readonly kind: 'called'; readonly name: string; readonly values: readonly (TracedValue & { readonly name: string })[] }
+    { readonly kind: 'called'; readonly name: string; readonly values: readonly (DisplayedUserCodeValue & { readonly name: string })[] }
   /** A comparison within a condition. `text` is its source. */
   | {
       readonly kind: 'compared';
       readonly text: string;
-      readonly left: TracedValue;
+      readonly left: DisplayedUserCodeValue;
       readonly operator: string;
-      readonly right: TracedValue;
+      readonly right: DisplayedUserCodeValue;
       readonly result: boolean;
     }
   /** A part of a condition that isn't a comparison, such as `isFree`. `result` is its truth value. */
-  | { readonly kind: 'tested'; readonly text: string; readonly value: TracedValue; readonly result: boolean }
+  | { readonly kind: 'tested'; readonly text: string; readonly value: DisplayedUserCodeValue; readonly result: boolean }
   /** The result of the whole condition of an `if`, a loop or `? :`, recorded on the line of the part that decided it. */
   | { readonly kind: 'branched'; readonly result: boolean }
   /** An assignment to a field of the node, such as `votedFor`, `nextIndex.S2` or `log`. */
-  | { readonly kind: 'set'; readonly field: string; readonly from: TracedValue; readonly to: TracedValue }
+  | { readonly kind: 'set'; readonly field: string; readonly from: DisplayedUserCodeValue; readonly to: DisplayedUserCodeValue }
   | { readonly kind: 'sent'; readonly message: Message }
   | {
       readonly kind: 'did';
       readonly what: 'resetElectionTimer' | 'apply' | 'save' | 'restore' | 'random';
-      readonly value: TracedValue | null;
+      readonly value: DisplayedUserCodeValue | null;
     }
   /** Output from console.log. */
   | { readonly kind: 'printed'; readonly text: string }
   /** The return value of a rule. */
-  | { readonly kind: 'returned'; readonly value: TracedValue }
+  | { readonly kind: 'returned'; readonly value: DisplayedUserCodeValue }
 );
 
 /** The line-by-line trace of one step of user code, obtained by running the step again with instrumentation. */
@@ -162,7 +162,7 @@ export interface CodeTrace {
   /** The lines that ran, in the order of their first execution, each with its number of executions. */
   readonly lines: readonly { readonly line: number; readonly rounds: number }[];
   /** The trace points, in execution order. */
-  readonly marks: readonly CodeTracePoint[];
+  readonly marks: readonly ExecutedLineAction[];
   /** The index in `marks` of the part of a condition that decided the step. Null if there was no decision. */
   readonly decided: number | null;
   /** True if there were too many trace points and the later ones were dropped. */

@@ -48,7 +48,7 @@ interface ElectionViolations {
     readonly term: Term;
     readonly first: NodeId;
     readonly second: NodeId;
-    readonly shown: VoteEvidenceSource;
+    readonly shown: WhereVoteWasSeen;
   };
   campaignsUnasked: { readonly node: NodeId; readonly term: Term; readonly voters: readonly NodeId[] };
   /** Handling a pre-vote message changed the node's term or vote. */
@@ -56,7 +56,7 @@ interface ElectionViolations {
 }
 
 /** The place where a node's vote was observed: in its memory, on its disk, or in a reply or request that it sent. */
-export type VoteEvidenceSource = 'memory' | 'disk' | 'reply' | 'request';
+export type WhereVoteWasSeen = 'memory' | 'disk' | 'reply' | 'request';
 
 export interface TermAndVote {
   readonly term: Term;
@@ -163,13 +163,13 @@ interface CommitViolations {
     readonly index: LogIndex;
     readonly key: string;
     readonly has: DictValue | null;
-    readonly wanted: ValueSummary | null;
+    readonly wanted: StoredValueSummary | null;
   };
   effectTwice: { readonly node: NodeId; readonly index: LogIndex; readonly key: string; readonly has: DictValue | null };
 }
 
 /** A summary of a stored value that suffices to show a duplicated or missing write: the string itself, or a list's length and last item. */
-export type ValueSummary = string | { readonly length: number; readonly last: string | undefined };
+export type StoredValueSummary = string | { readonly length: number; readonly last: string | undefined };
 
 /** Violations that concern a node's memory, its disk, and what it has promised in messages (Figure 2). */
 interface DiskViolations {
@@ -196,12 +196,12 @@ interface DiskViolations {
      */
     readonly isSaving?: true;
   };
-  installedNotDurable: { readonly node: NodeId; readonly term: Term; readonly index: LogIndex; readonly disk: DiskShortfall };
+  installedNotDurable: { readonly node: NodeId; readonly term: Term; readonly index: LogIndex; readonly disk: UnpersistedAckDetail };
   acknowledgedNotDurable: {
     readonly node: NodeId;
     readonly term: Term;
     readonly index: LogIndex;
-    readonly disk: Exclude<DiskShortfall, { is: 'other' }>;
+    readonly disk: Exclude<UnpersistedAckDetail, { is: 'other' }>;
   };
   /** `term` is that of the acknowledged entry, and `diskTerm` that of the entry on the node's disk. */
   acknowledgedOther: { readonly node: NodeId; readonly index: LogIndex; readonly term: Term | null; readonly diskTerm: Term | null };
@@ -225,7 +225,7 @@ export type MonotonicField =
   | 'durable snapshotIndex';
 
 /** The way in which a node's disk falls short of what the node has acknowledged: an earlier term, a shorter log, or a different entry. */
-export type DiskShortfall =
+export type UnpersistedAckDetail =
   | { readonly is: 'earlier'; readonly term: Term }
   | { readonly is: 'shorter'; readonly lastIndex: LogIndex }
   | { readonly is: 'other'; readonly term: Term; readonly committedTerm: Term };
@@ -308,27 +308,27 @@ export type WriteReturnValue = string | number | boolean | null;
 /** The evidence for a linearizability violation: no order of the operations on `key` explains all the replies that clients received. */
 export interface LinearizabilityEvidence {
   readonly key: string;
-  readonly operation: OperationWithOrigin;
+  readonly operation: KeyOperationWithOrigin;
   /**
    * The reply that can't be explained: the value that a read found, or that a write returned. Null if the operation was refused,
    * but must have taken effect.
    */
-  readonly answer: { readonly found: KeyState } | { readonly returned: WriteReturnValue } | null;
+  readonly answer: { readonly found: KeyContentSummary } | { readonly returned: WriteReturnValue } | null;
   /** The number of operations on the key that had started by then. */
   readonly operations: number;
   /** The values that the key could have held before the reply. */
-  readonly states: readonly KeyState[];
+  readonly states: readonly KeyContentSummary[];
   /** The other open operations, which may have taken effect in between. */
-  readonly open: readonly OperationWithOrigin[];
+  readonly open: readonly KeyOperationWithOrigin[];
 }
 
 /** One operation on a key, with its origin: a client request in the run, or an entry of the initial log. */
-export interface OperationWithOrigin {
+export interface KeyOperationWithOrigin {
   readonly call: DictCommand | { readonly read: string };
   readonly by: { readonly request: RequestId; readonly to: NodeId } | { readonly entry: LogIndex; readonly term: Term };
 }
 
 /** A summary of a key's value: absent, a string, or a list with this many items. */
-export type KeyState = { readonly absent: true } | { readonly text: string } | { readonly items: number };
+export type KeyContentSummary = { readonly absent: true } | { readonly text: string } | { readonly items: number };
 
 type ViolationEntry = Pick<Entry, 'index' | 'term' | 'command'>;

@@ -8,7 +8,7 @@ import type { RaftOptions } from '../raft/types.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../trace/event.ts';
-import { defaultNetwork, freshCluster, type ClusterCode } from '../trace/run.ts';
+import { defaultNetworkSettings, emptyClusterSetup, type ClusterUserCode } from '../trace/run.ts';
 import { createUserCodeProgram } from './userCodeProgram.ts';
 import { WHOLE_RAFT } from './sources/wholeRaft.ts';
 
@@ -46,10 +46,10 @@ export class UserCodeRun {
   readonly events: TraceEvent[] = [];
   readonly #harness: SimulationHarness;
 
-  constructor(code: ClusterCode | string, size = 3, options: Partial<RaftOptions> = {}) {
+  constructor(code: ClusterUserCode | string, size = 3, options: Partial<RaftOptions> = {}) {
     allowUserCode(createUserCodeProgram);
-    const cluster = { ...freshCluster(size, options), code: typeof code === 'string' ? { text: code } : code };
-    this.simulation = Simulation.create({ seed: 1, cluster, network: defaultNetwork, disk: { fsyncMs: [1, 3] } });
+    const cluster = { ...emptyClusterSetup(size, options), code: typeof code === 'string' ? { text: code } : code };
+    this.simulation = Simulation.create({ seed: 1, cluster, network: defaultNetworkSettings, disk: { fsyncMs: [1, 3] } });
     this.#harness = new SimulationHarness(this.simulation, { thorough: true, onEvent: (event) => this.events.push(event) });
   }
 

@@ -15,7 +15,7 @@ import type { UserCodeState, RaftNode } from '../raft/state.ts';
 import type { Command, LocalMs, NodeId, Snapshot } from '../raft/types.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
-import type { ClusterCode, Run } from '../trace/run.ts';
+import type { ClusterUserCode, Run } from '../trace/run.ts';
 import { UserCodeError, type DiagnosticWithoutLine } from './runtimeChecks.ts';
 import { truncateText, formatAsJsLiteral } from './describeValue.ts';
 import type { UnvalidatedUserObject } from './loadCode.ts';
@@ -193,7 +193,7 @@ export class ExternalProgramAdapter {
   }
 
   /** Creates the node program; pass this function to `allowUserCode`. The source in `code` is ignored. */
-  readonly createProgram = (code: ClusterCode, rules: Rules): NodeProgram => {
+  readonly createProgram = (code: ClusterUserCode, rules: Rules): NodeProgram => {
     const program = new UserCodeProgram(code, rules, { raft: () => this.#module, rule: (_, rule) => fail({ kind: 'noRule', rule }) });
     return {
       create: (start) => program.create(start),

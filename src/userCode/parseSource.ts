@@ -4,7 +4,7 @@
  */
 import { parse, type ParseError } from '@babel/parser';
 import type { Program } from '@babel/types';
-import type { Diagnostic, SyntaxProblem } from '../trace/userCodeReport.ts';
+import type { Diagnostic, SyntaxErrorKind } from '../trace/userCodeReport.ts';
 import { CODE_MAX } from '../trace/inputLimits.ts';
 import { UserCodeError } from './runtimeChecks.ts';
 
@@ -41,7 +41,7 @@ function stripCodeFence(text: string): string {
   return open === undefined ? text : lines.map((line, at) => (at > open && at < close ? line : '')).join('\n');
 }
 
-const PROBLEM_BY_REASON_CODE: Readonly<Record<string, SyntaxProblem>> = {
+const PROBLEM_BY_REASON_CODE: Readonly<Record<string, SyntaxErrorKind>> = {
   UnterminatedString: 'openText',
   UnterminatedTemplate: 'openText',
   UnterminatedComment: 'openComment',
@@ -60,7 +60,7 @@ const PROBLEM_BY_REASON_CODE: Readonly<Record<string, SyntaxProblem>> = {
 function syntaxDiagnostic(source: string, error: ParseError): Diagnostic {
   const { pos } = error;
   const reason: string = error.reasonCode;
-  const at = (place: number, problem: SyntaxProblem, token: string): Diagnostic => {
+  const at = (place: number, problem: SyntaxErrorKind, token: string): Diagnostic => {
     const lines = source.slice(0, place).split('\n');
     return { kind: 'syntax', problem, token, line: lines.length, column: (lines.at(-1) ?? '').length + 1 };
   };

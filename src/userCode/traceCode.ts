@@ -10,7 +10,7 @@ import { paperRules, type Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import { rulesWithBugs } from '../bugs/registry.ts';
 import { Simulation } from '../simulation/simulation.ts';
-import type { CodeTracePoint, Diagnostic, CodeTrace, TracedValue } from '../trace/userCodeReport.ts';
+import type { ExecutedLineAction, Diagnostic, CodeTrace, DisplayedUserCodeValue } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
 import type { Run } from '../trace/run.ts';
 import { runtimeCheckState, runtimeChecks, UserCodeError } from './runtimeChecks.ts';
@@ -31,7 +31,7 @@ const MAX_MARKS = 2000;
 const MAX_STATEMENTS = 5000;
 
 /** Formats a value for display beside the code. */
-function toCodeValue(value: unknown, isTerm = false): TracedValue {
+function toCodeValue(value: unknown, isTerm = false): DisplayedUserCodeValue {
   if (isTerm && isWholeNumber(value)) return { text: String(value), term: value };
   return { text: truncateText(formatBriefly(value), 60) };
 }
@@ -47,8 +47,8 @@ function formatBriefly(value: unknown): string {
 }
 
 /** Formats the node's fields, flattened by one level, as in `nextIndex.S2`. The log is compared separately. */
-function formatFields(node: UnvalidatedUserObject): Map<string, TracedValue> {
-  const fields = new Map<string, TracedValue>();
+function formatFields(node: UnvalidatedUserObject): Map<string, DisplayedUserCodeValue> {
+  const fields = new Map<string, DisplayedUserCodeValue>();
   for (const [name, value] of Object.entries(node)) {
     const isTable = value instanceof Map || (isRecord(value) && Object.getPrototypeOf(value) === Object.prototype);
     if (name === 'log' && Array.isArray(value)) continue;
@@ -72,7 +72,7 @@ interface Branch {
 /** Collects the marks of one traced step, and works out which condition decided its result. */
 class TraceRecorder implements UserStepObserver {
   readonly handlers: string[] = [];
-  readonly marks: CodeTracePoint[] = [];
+  readonly marks: ExecutedLineAction[] = [];
   readonly rounds = new Map<number, number>();
   isTruncated = false;
   #statements = 0;
@@ -80,7 +80,7 @@ class TraceRecorder implements UserStepObserver {
   #line = 0;
   readonly #runs = new Map<InstrumentedTracePoint, number>();
   #node: UnvalidatedUserObject = {};
-  #fields = new Map<string, TracedValue>();
+  #fields = new Map<string, DisplayedUserCodeValue>();
   #log: unknown[] = [];
   /** The name of the handler that is about to be entered. */
   #calling: string | null = null;
@@ -111,11 +111,11 @@ class TraceRecorder implements UserStepObserver {
     this.add({ kind: 'sent', message });
   }
 
-  onAction(what: Extract<CodeTracePoint, { kind: 'did' }>['what'], value?: unknown): void {
+  onAction(what: Extract<ExecutedLineAction, { kind: 'did' }>['what'], value?: unknown): void {
     this.add({ kind: 'did', what, value: value === undefined ? null : toCodeValue(value) });
   }
 
-  add(mark: WithoutPosition<CodeTracePoint>, line = runtimeCheckState.line): number | null {
+  add(mark: WithoutPosition<ExecutedLineAction>, line = runtimeCheckState.line): number | null {
     this.isTruncated ||= this.marks.length >= MAX_MARKS;
     return this.isTruncated ? null : this.marks.push({ line, round: this.rounds.get(line) ?? 1, ...mark }) - 1;
   }
@@ -192,7 +192,7 @@ class TraceRecorder implements UserStepObserver {
     this.#line = from;
   }
 
-  addOperand(mark: WithoutPosition<CodeTracePoint>, line: number, origin: number | undefined): void {
+  addOperand(mark: WithoutPosition<ExecutedLineAction>, line: number, origin: number | undefined): void {
     const at = this.add(mark, line);
     if (at === null) return;
     if (origin !== undefined) this.#originOfOperand.set(at, origin);
@@ -238,7 +238,7 @@ class TraceRecorder implements UserStepObserver {
   }
 }
 
-function formatLogEnd(log: readonly unknown[], byTerm: boolean): TracedValue {
+function formatLogEnd(log: readonly unknown[], byTerm: boolean): DisplayedUserCodeValue {
   const last = log.at(-1);
   return byTerm && isRecord(last) ? toCodeValue(last['term'], true) : toCodeValue(log.length);
 }

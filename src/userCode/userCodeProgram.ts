@@ -7,8 +7,8 @@ import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
 import { createNode, stepRaftNode, type NodeStartParams } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { NodeUserCode, RaftNode } from '../raft/state.ts';
-import type { SourceCheckResult, Diagnostic } from '../trace/userCodeReport.ts';
-import type { ClusterCode } from '../trace/run.ts';
+import type { UserSourceCheckResult, Diagnostic } from '../trace/userCodeReport.ts';
+import type { ClusterUserCode } from '../trace/run.ts';
 import { findLintWarnings } from './lintWarnings.ts';
 import { UserCodeError } from './runtimeChecks.ts';
 import { loadUserSourceCached } from './loadCode.ts';
@@ -28,12 +28,12 @@ export interface UserCodeLoader {
  */
 export class UserCodeProgram implements NodeProgram {
   readonly #code: NodeUserCode;
-  readonly #nodes: ClusterCode['nodes'];
+  readonly #nodes: ClusterUserCode['nodes'];
   readonly #rules: Rules;
   readonly #loader: UserCodeLoader;
   #lastLoaded: { readonly code: NodeUserCode; readonly module: UserRaftModule | null; readonly rules: Rules } | null = null;
 
-  constructor({ nodes, ...code }: ClusterCode, rules: Rules, loader: UserCodeLoader) {
+  constructor({ nodes, ...code }: ClusterUserCode, rules: Rules, loader: UserCodeLoader) {
     this.#code = code;
     this.#nodes = nodes;
     this.#rules = rules;
@@ -85,7 +85,7 @@ export function loadUserRule(source: string, rule: string): UserRuleFunction {
 }
 
 /** Creates the program that runs user code on a cluster's nodes. Pass this function to `allowUserCode`. */
-export function createUserCodeProgram(code: ClusterCode, rules: Rules): NodeProgram {
+export function createUserCodeProgram(code: ClusterUserCode, rules: Rules): NodeProgram {
   return new UserCodeProgram(code, rules, { raft: loadUserRaftCached, rule: loadUserRule });
 }
 
@@ -93,7 +93,7 @@ export function createUserCodeProgram(code: ClusterCode, rules: Rules): NodeProg
  * Checks user source without running any node, and returns its load error or its warnings. The source is a complete Raft unless
  * `rule` is given. This executes the top level of the source.
  */
-export function checkUserCode(source: string, rule?: string): SourceCheckResult {
+export function checkUserCode(source: string, rule?: string): UserSourceCheckResult {
   try {
     const loaded = loadUserSourceCached(source);
     if (rule !== undefined) extractUserRule(loaded, rule);

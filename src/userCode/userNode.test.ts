@@ -4,11 +4,11 @@ import { cloneNode } from '../raft/clone.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
 import { Simulation } from '../simulation/simulation.ts';
-import type { CodeTracePoint } from '../trace/userCodeReport.ts';
+import type { ExecutedLineAction } from '../trace/userCodeReport.ts';
 import { changedLineRange } from '../base/lineDiff.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../trace/run.ts';
 import { ExternalProgramAdapter } from './execNode.ts';
 import { NO_TOP_LEVEL_CONSTANTS, packUserValue, unpackUserValue } from './packedValue.ts';
 import { UserCodeRun, findLineContaining, editReferenceRaft, applyEdits } from './code.testkit.ts';
@@ -251,7 +251,7 @@ describe('what is said of a step', () => {
   it('has the lines that ran, what they compared, set and sent, and the part that decided', () => {
     const { run, asked } = behind(WHOLE_RAFT);
     const trace = traceUserCodeAt(run.simulation.toRun(), asked.id);
-    const at = (words: string): CodeTracePoint[] | undefined =>
+    const at = (words: string): ExecutedLineAction[] | undefined =>
       trace?.marks.filter(({ line }) => line === findLineContaining(WHOLE_RAFT, words));
     expect(trace?.handlers).toEqual(['onMessage', 'onRequestVote']);
     expect(trace?.lines.map(({ line }) => line)).not.toContain(findLineContaining(WHOLE_RAFT, 'node.votedFor = from'));
@@ -290,9 +290,9 @@ describe('a program that keeps its state to itself', () => {
     const program = runner.createProgram({ text: '' }, paperRules);
     const start = Simulation.create({
       seed: 1,
-      cluster: freshCluster(3),
-      network: defaultNetwork,
-      disk: defaultDisk,
+      cluster: emptyClusterSetup(3),
+      network: defaultNetworkSettings,
+      disk: defaultDiskSettings,
     }).initialStarts()[0] as NodeStartParams;
     return (terms) => {
       const node = program.create(start);

@@ -3,7 +3,7 @@
 import type { PreVoteReply, RequestVoteReply } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
-import type { VoteEvidenceSource } from '../../trace/verdict.ts';
+import type { WhereVoteWasSeen } from '../../trace/verdict.ts';
 import { lastEntryOf, lastIndexOf, type ObservedNodeMemory } from '../logView.ts';
 import { hasQuorum } from '../quorums.ts';
 import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
@@ -145,7 +145,7 @@ export function recordDurableVote(
   at: number,
   term: Term,
   candidate: NodeId,
-  shown: Exclude<VoteEvidenceSource, 'memory'>,
+  shown: Exclude<WhereVoteWasSeen, 'memory'>,
 ): void {
   const votes = context.ghost.votes[at];
   if (votes === undefined) return;
@@ -164,7 +164,7 @@ function reportSecondVote(
   term: Term,
   first: NodeId,
   second: NodeId,
-  shown: VoteEvidenceSource,
+  shown: WhereVoteWasSeen,
 ): void {
   const nodes = [...new Set([voter, first, second])];
   context.report('One Vote', { kind: 'secondVote', node: voter, term, first, second, shown }, nodes, null);

@@ -4,7 +4,7 @@
  */
 import type { AppendEntriesReply, InstallSnapshotReply, RequestVote } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { DiskShortfall } from '../../trace/verdict.ts';
+import type { UnpersistedAckDetail } from '../../trace/verdict.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
 import { entryAt, lastIndexOf, termAt } from '../logView.ts';
 import { recordDurableVote, isSelfVoteWithdrawn, recordPreVoteRound } from './electionSafety.ts';
@@ -88,7 +88,7 @@ function checkInstalled(context: InvariantCheckContext, sender: ObservedNode, me
   const last = lastIndexOf(disk.log);
   const durable = termAt(disk.log, index);
   const committed = context.ghost.committed.get(index)?.entry.term;
-  let lack: DiskShortfall | null = null;
+  let lack: UnpersistedAckDetail | null = null;
   if (disk.currentTerm < term) lack = { is: 'earlier', term: disk.currentTerm };
   else if (index > last) lack = { is: 'shorter', lastIndex: last };
   else if (durable !== null && committed !== undefined && durable !== committed) {

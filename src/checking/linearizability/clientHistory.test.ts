@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClientReply } from '../../raft/contract.ts';
 import type { ClientRequest, Command, DictCommand, ReadMode } from '../../raft/types.ts';
 import type { RequestRecord } from '../../trace/event.ts';
-import { freshCluster, type PreparedNode } from '../../trace/run.ts';
+import { emptyClusterSetup, type InitialNodeState } from '../../trace/run.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
 import { ClientHistoryChecker } from './clientHistory.ts';
 
@@ -11,8 +11,8 @@ class Told {
   history: ClientHistoryChecker;
   readonly requests: RequestRecord[] = [];
 
-  constructor(...nodes: Partial<PreparedNode>[]) {
-    const fresh = freshCluster(Math.max(1, nodes.length));
+  constructor(...nodes: Partial<InitialNodeState>[]) {
+    const fresh = emptyClusterSetup(Math.max(1, nodes.length));
     this.history = ClientHistoryChecker.of({ ...fresh, nodes: fresh.nodes.map((node, i) => ({ ...node, ...nodes[i] })) });
   }
 

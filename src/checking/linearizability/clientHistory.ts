@@ -7,7 +7,7 @@ import type { ClientReply } from '../../raft/contract.ts';
 import type { ClientId, Command, DictCommand, Entry, LogIndex, NodeId, RequestId } from '../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { ClusterSetup } from '../../trace/run.ts';
-import type { OperationWithOrigin, ViolationDetail } from '../../trace/verdict.ts';
+import type { KeyOperationWithOrigin, ViolationDetail } from '../../trace/verdict.ts';
 import { CopyOnWriteMap, CopyOnWriteIntMap } from '../copyOnWrite.ts';
 import { ReferenceStateMachine } from '../referenceState.ts';
 import {
@@ -124,7 +124,7 @@ export class ClientHistoryChecker {
     { key, operation, answer, prefix, states, open }: NonLinearizableAnswer<DictCall>,
     requests: readonly RequestRecord[],
   ): ViolationDetail {
-    const describeOperation = ({ id, call }: InvokedOperation<DictCall>): OperationWithOrigin => ({
+    const describeOperation = ({ id, call }: InvokedOperation<DictCall>): KeyOperationWithOrigin => ({
       call,
       by: this.#originOf(id, requests),
     });
@@ -140,7 +140,7 @@ export class ClientHistoryChecker {
     };
   }
 
-  #originOf(id: number, requests: readonly RequestRecord[]): OperationWithOrigin['by'] {
+  #originOf(id: number, requests: readonly RequestRecord[]): KeyOperationWithOrigin['by'] {
     if (id > 0) return { request: id, to: assertDefined(requests[id - 1], 'a request').to };
     const { index, term } = assertDefined(this.#entries[-1 - id], 'an entry');
     return { entry: index, term };

@@ -4,7 +4,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { createHash, hashDigest, addTextToHash } from '../../base/hash.ts';
 import type { DictCommand, DictValue } from '../../raft/types.ts';
-import type { KeyState } from '../../trace/verdict.ts';
+import type { KeyContentSummary } from '../../trace/verdict.ts';
 
 /**
  * Limits on the cost of checking one key for linearizability. Exceeding a limit can make the verdict "unknown", but never causes
@@ -147,7 +147,7 @@ function appendToList(list: string, item: string): string {
 }
 
 /** Decodes a state of `dictModel` for a violation report: absent, a string, or the length of a list. */
-export function decodeKeyState(state: string | null): KeyState {
+export function decodeKeyState(state: string | null): KeyContentSummary {
   if (state === null) return { absent: true };
   return state.startsWith('s') ? { text: state.slice(1) } : { items: lengthOf(state) };
 }

@@ -8,7 +8,7 @@ import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { writeRunLink } from '../../session/links/link.ts';
 import { LinkTestPage } from '../../session/links/runs.testkit.ts';
 import { animationFramePhases } from '../../session/page/frameLoop.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { RaftCluster } from '../playwright/raftCluster.ts';
 import { showEverything } from '../playwright/showEverything.ts';
 import { type BenchRow, median } from './benchTable.ts';
@@ -224,9 +224,9 @@ async function busyClusterLink(): Promise<string> {
   const page = new LinkTestPage();
   await page.open({
     seed: 1,
-    cluster: freshCluster(9, { electionTimeoutMs: [2000, 4000], heartbeatMs: 40 }),
-    network: { ...defaultNetwork, latencyMs: [400, 600] },
-    disk: defaultDisk,
+    cluster: emptyClusterSetup(9, { electionTimeoutMs: [2000, 4000], heartbeatMs: 40 }),
+    network: { ...defaultNetworkSettings, latencyMs: [400, 600] },
+    disk: defaultDiskSettings,
   });
   await page.play(8000);
   return writeRunLink(page.link);

@@ -8,7 +8,7 @@ import { BranchHistory } from '../../session/engine/history.ts';
 import { takeCheckpoint, monitorSimulation } from '../../session/engine/replay.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { median } from './benchTable.ts';
 
 // The result of simulating one long run with every invariant checked.
@@ -32,8 +32,8 @@ const PROPOSALS = 5000;
  * @param recorded `run` records commands and checkpoints, as the page does. `trace` also keeps every event in memory.
  */
 export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'trace' = 'run'): SimulationBenchResult {
-  const cluster = freshCluster(5, { electionTimeoutMs: [100, 200], heartbeatMs: 50 });
-  const { simulation, host } = startInlineRun({ seed, cluster, network: defaultNetwork, disk: defaultDisk });
+  const cluster = emptyClusterSetup(5, { electionTimeoutMs: [100, 200], heartbeatMs: 50 });
+  const { simulation, host } = startInlineRun({ seed, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings });
   const history = new BranchHistory(0, 0, 0, null);
   const world =
     recorded === 'nothing'
@@ -103,7 +103,7 @@ const SEEKS = 400;
 /** Plays five nodes with one write per virtual second up to a million events, then times random seeks in the page's engine. */
 export async function benchTimelineSeek(): Promise<TimelineSeekBenchResult> {
   const page = new TestPage();
-  await page.open({ seed: 1, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk });
+  await page.open({ seed: 1, cluster: emptyClusterSetup(5), network: defaultNetworkSettings, disk: defaultDiskSettings });
   while (page.state.frame.endEvents < EVENTS) {
     const time = page.state.frame.time + 1000;
     await page.play(time);

@@ -2,7 +2,7 @@
 import { bootNodes, runUntilTimeAsync } from '../../hosts/drive.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 
 export interface WorkerBenchResult {
   /** Round trips to a single worker. */
@@ -68,8 +68,8 @@ async function roundTrips(workers: number): Promise<number> {
 
 async function runEvents(virtualMs: number): Promise<{ perSecond: number; events: number }> {
   const host = new WorkerHost();
-  const cluster = freshCluster(5);
-  const simulation = Simulation.create({ seed: 1, cluster, network: defaultNetwork, disk: defaultDisk });
+  const cluster = emptyClusterSetup(5);
+  const simulation = Simulation.create({ seed: 1, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings });
   await bootNodes(simulation, host);
   await runUntilTimeAsync(simulation, host, WARM_UP_MS, () => false);
   const before = simulation.eventCount;

@@ -21,7 +21,7 @@ import { formatScenarioJson } from '../../scenarios/export/export.ts';
 import { counterexampleToPlaywrightTest } from '../../session/driving/playwrightExport.ts';
 import { counterexampleToLink } from '../../session/links/counterexampleLink.ts';
 import { createLineBlameContext } from '../../session/sandbox/fuzzJob.ts';
-import type { ClusterCode } from '../../trace/run.ts';
+import type { ClusterUserCode } from '../../trace/run.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { formatBugTimingHeader, formatBugTimingRow, timeBugDetection } from '../bench/huntBench.ts';
 import { parseBugName } from '../fuzz/bugName.ts';
@@ -205,7 +205,7 @@ function targetOf({ options, operands: [named], given }: HuntArguments): FuzzTar
 }
 
 /** Lets this process run user code. @throws UsageError if `code` has an error that keeps it from running */
-function loadCode(file: string, code: ClusterCode): ClusterCode {
+function loadCode(file: string, code: ClusterUserCode): ClusterUserCode {
   allowUserCode(createUserCodeProgram);
   const { runs, slips } = checkUserCode(code.text, code.rule);
   const [error] = slips;

@@ -5,9 +5,9 @@ import { nextIntBelow, type Prng } from '../../base/prng.ts';
 import { pickRandomElement } from '../../base/random.ts';
 import type { DictCommand, NodeId } from '../../raft/types.ts';
 import type { Frame } from '../../session/contract/frame.ts';
-import { defaultClient } from '../../trace/client.ts';
+import { defaultAutoClientSettings } from '../../trace/client.ts';
 import type { LinkEnd, RunCommand } from '../../trace/command.ts';
-import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, type RunSetup } from '../../trace/run.ts';
 
 /** Sets of node ids. Some include numeric ids, which JavaScript objects list in a different order than the cluster. */
 const NODE_ID_SETS: readonly (readonly NodeId[])[] = [
@@ -20,7 +20,7 @@ const NODE_ID_SETS: readonly (readonly NodeId[])[] = [
 /** Returns a random cluster, network and disk for the run with this seed. */
 export function randomSessionRunSetup(prng: Prng, seed: number): RunSetup {
   const names = pickRandomElement(prng, NODE_ID_SETS).slice(0, pickRandomElement(prng, [1, 2, 3, 3, 3, 4, 5]));
-  const fresh = freshCluster(names.length, {
+  const fresh = emptyClusterSetup(names.length, {
     electionTimeoutMs: pickRandomElement(prng, [
       [150, 300],
       [20, 60],
@@ -42,7 +42,7 @@ export function randomSessionRunSetup(prng: Prng, seed: number): RunSetup {
     seed,
     cluster: { ...fresh, nodes: fresh.nodes.map((node, i) => ({ ...node, id: names[i] ?? node.id })), voters: known },
     network: {
-      ...defaultNetwork,
+      ...defaultNetworkSettings,
       mode: pickRandomElement(prng, ['timed', 'timed', 'timed', 'timed', 'manual'] as const),
       latencyMs: pickRandomElement(prng, [
         [10, 10],
@@ -56,7 +56,12 @@ export function randomSessionRunSetup(prng: Prng, seed: number): RunSetup {
       duplicate: pickRandomElement(prng, [0, 0, 0.2]),
       reorder: pickRandomElement(prng, [true, true, false]),
     },
-    disk: pickRandomElement(prng, [defaultDisk, defaultDisk, { fsyncMs: [10, 10] as const }, { fsyncMs: [0, 20] as const }]),
+    disk: pickRandomElement(prng, [
+      defaultDiskSettings,
+      defaultDiskSettings,
+      { fsyncMs: [10, 10] as const },
+      { fsyncMs: [0, 20] as const },
+    ]),
   };
 }
 
@@ -94,7 +99,7 @@ function request(prng: Prng, frame: Frame): RunCommand {
       type: 'startClient',
       client: pickRandomElement(prng, ['c1', '7']),
       settings: {
-        ...defaultClient,
+        ...defaultAutoClientSettings,
         thinkMs: pickRandomElement(prng, [
           [0, 5],
           [20, 20],
@@ -226,7 +231,7 @@ function extremeCommand(prng: Prng, frame: Frame): RunCommand {
     { type: 'partition', groups: [[]] },
     { type: 'network', link: null, settings: pickRandomElement(prng, [{}, { loss: number }, { latencyMs: [0, number] as const }]) },
     { type: 'disk', settings: { fsyncMs: [0, number] } },
-    { type: 'startClient', client: text, settings: { ...defaultClient, timeoutMs: number, latencyMs: [0, number] } },
+    { type: 'startClient', client: text, settings: { ...defaultAutoClientSettings, timeoutMs: number, latencyMs: [0, number] } },
     { type: 'stopClient', client: text },
   ]);
 }

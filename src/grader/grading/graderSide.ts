@@ -9,7 +9,7 @@ import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import { createNode, type NodeStartParams } from '../../raft/node.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import type { ClusterCode } from '../../trace/run.ts';
+import type { ClusterUserCode } from '../../trace/run.ts';
 import { gradeUserCode } from '../gradeCode.ts';
 import type { CodeGradeResult, GradeRequest } from '../testVerdict.ts';
 import {
@@ -60,7 +60,7 @@ class GradingPass {
    * Creates the grader's node program. Built-in nodes run here. User nodes start from their disk, and then change as their
    * recorded replies say.
    */
-  #createProgram({ nodes, ...code }: ClusterCode, rules: Rules): NodeProgram {
+  #createProgram({ nodes, ...code }: ClusterUserCode, rules: Rules): NodeProgram {
     const core = new BuiltInRaftProgram(rules);
     return {
       create: (start) => {

@@ -16,7 +16,7 @@ import { checkUserCode, UserCodeProgram, loadUserRule } from '../../userCode/use
 import { createNode } from '../../raft/node.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import type { ClusterCode } from '../../trace/run.ts';
+import type { ClusterUserCode } from '../../trace/run.ts';
 import { javaScriptInspector, gradeUserCode } from '../gradeCode.ts';
 import {
   type SubmissionThreadMessage,
@@ -50,7 +50,7 @@ interface NodeInstance {
   readonly shadow: PatchBaseline;
 }
 
-function createRecordingProgram(code: ClusterCode, rules: Rules, writer: ReplyWriter): NodeProgram {
+function createRecordingProgram(code: ClusterUserCode, rules: Rules, writer: ReplyWriter): NodeProgram {
   const instances = new WeakMap<RaftNode, NodeInstance>();
   const freshProgram = (): NodeProgram =>
     new UserCodeProgram(code, rules, { raft: (text) => createRaftModule(compileCached(text)()), rule: loadUserRule });

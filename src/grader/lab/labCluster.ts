@@ -11,7 +11,7 @@ import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Entry, NodeId } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { freshCluster, type RunSetup } from '../../trace/run.ts';
+import { emptyClusterSetup, type RunSetup } from '../../trace/run.ts';
 import { valueAppendedByEntry, type ProgramUnderTest, GraderTestRun, TEST_APPEND_KEY } from '../testRun.ts';
 import type { TestExpectationMismatch } from '../testVerdict.ts';
 
@@ -49,7 +49,7 @@ function toRunSetup({ size, inOrder = false }: LabSetup, seed: number): RunSetup
   return {
     seed,
     // The lab allows at most ten heartbeats a second.
-    cluster: freshCluster(size, { electionTimeoutMs: [300, 600], heartbeatMs: 100, noOpOnElection: false }),
+    cluster: emptyClusterSetup(size, { electionTimeoutMs: [300, 600], heartbeatMs: 100, noOpOnElection: false }),
     network: { mode: 'timed', latencyMs: [0, 1], loss: 0, duplicate: 0, reorder: !inOrder },
     disk: { fsyncMs: [0, 0] },
   };

@@ -11,7 +11,7 @@ import { checkUserCode, loadUserRule } from '../../userCode/userCodeProgram.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
 import type { EventId } from '../../trace/ids.ts';
-import { type ClusterCode, defaultDisk, defaultNetwork, freshCluster, type Run } from '../../trace/run.ts';
+import { type ClusterUserCode, defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, type Run } from '../../trace/run.ts';
 import { stripCommentsAndSpace } from '../course/declarations.ts';
 import { type RuleTestScore, runRuleTestCases, type RuleImplementation } from './ruleCases.ts';
 import { findRuleExercise, type RuleExercise } from './ruleExercises.ts';
@@ -73,7 +73,7 @@ const FUZZ_BUDGET = { events: 200_000, polish: 20_000 };
  * The setup for fuzzing `countsVote`. The learner's version isn't given the argument that it would need for pre-votes, so they
  * are switched off.
  */
-const WITHOUT_PRE_VOTE = { cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk };
+const WITHOUT_PRE_VOTE = { cluster: emptyClusterSetup(5), network: defaultNetworkSettings, disk: defaultDiskSettings };
 const RUNS_PER_UPDATE = 50;
 
 /**
@@ -82,7 +82,7 @@ const RUNS_PER_UPDATE = 50;
  */
 export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Resumable<RuleVerdict | null, RuleVerdict> {
   const exercise = assertDefined(findRuleExercise(request.rule), `the rule ${request.rule}`);
-  const code: ClusterCode = { text: request.text, rule: exercise.rule };
+  const code: ClusterUserCode = { text: request.text, rule: exercise.rule };
   if (!checkUserCode(code.text, code.rule).runs) return { is: 'broken' };
   try {
     const userRule = loadUserRule(code.text, exercise.rule);
@@ -127,12 +127,12 @@ export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Res
  * Returns the exercise's first run with the reference rule, stopped just before the rule is needed. The run carries the learner's
  * source, but no node executes it.
  */
-function exampleBeforeRuleCall(exercise: RuleExercise, code: ClusterCode): RuleExampleRun {
+function exampleBeforeRuleCall(exercise: RuleExercise, code: ClusterUserCode): RuleExampleRun {
   const { name, run, events, call } = findScenarioFailingRule(exercise, paperRules[exercise.rule] as RuleImplementation);
   const event = (call?.event ?? events) - 1;
   return { name, run: withCode(run, { ...code, nodes: [] }), event, events: event, call, failure: null };
 }
 
-function withCode(run: Run, code: ClusterCode): Run {
+function withCode(run: Run, code: ClusterUserCode): Run {
   return { ...run, cluster: { ...run.cluster, code } };
 }

@@ -1,6 +1,6 @@
 /** Builds the cluster that a spec test starts with, from a short description of each node's log, term and vote. */
 import type { Entry, NodeId, RaftOptions, Term } from '../../raft/types.ts';
-import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, type RunSetup } from '../../trace/run.ts';
 import { TEST_APPEND_KEY } from '../testRun.ts';
 
 /** The initial state of the nodes in a spec test. */
@@ -39,7 +39,7 @@ export function buildSpecRunSetup({
   options,
 }: SpecTestSetup): RunSetup {
   // The timeouts are so long that timers fire only when the test triggers them.
-  const cluster = freshCluster(size, { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 10_000, noOpOnElection: false, ...options });
+  const cluster = emptyClusterSetup(size, { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 10_000, noOpOnElection: false, ...options });
   const entry = (entryTerm: Term, i: number): Entry => ({
     index: i + 1,
     term: entryTerm,
@@ -55,7 +55,7 @@ export function buildSpecRunSetup({
   return {
     seed: 1,
     cluster: { ...cluster, nodes },
-    network: { ...defaultNetwork, latencyMs: [SPEC_TEST_LATENCY_MS, SPEC_TEST_LATENCY_MS] },
-    disk: defaultDisk,
+    network: { ...defaultNetworkSettings, latencyMs: [SPEC_TEST_LATENCY_MS, SPEC_TEST_LATENCY_MS] },
+    disk: defaultDiskSettings,
   };
 }

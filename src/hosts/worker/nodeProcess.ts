@@ -4,7 +4,7 @@
  */
 import type { NodeInput } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import { EntryCodec } from '../../trace/entryCodec.ts';
+import { DeduplicatingEntryCodec } from '../../trace/entryCodec.ts';
 import { toNodeFailure, canBatchNextStep } from '../host.ts';
 import { type NodeProgram, createNodeProgram } from '../nodeProgram.ts';
 import { createPatchBaseline, computeNodeMemoryPatch, type PatchBaseline } from './memoryPatch.ts';
@@ -23,7 +23,7 @@ interface RunningNode {
  */
 export function createNodeWorkerHandler(): (request: NodeWorkerRequest) => NodeWorkerResponse {
   let running: RunningNode | null = null;
-  const known = new EntryCodec();
+  const known = new DeduplicatingEntryCodec();
   let failure = toNodeFailure('', 'this process has not started');
   const fail = (thrown: unknown): void => {
     running = null;

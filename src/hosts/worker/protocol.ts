@@ -2,7 +2,7 @@
 import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import type { EntryCodec, EncodedMessage, EncodedWrite } from '../../trace/entryCodec.ts';
+import type { DeduplicatingEntryCodec, EncodedMessage, EncodedWrite } from '../../trace/entryCodec.ts';
 import type { MemoryPatch } from './memoryPatch.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
 
@@ -51,7 +51,7 @@ interface EncodedStepResult {
  * Encodes a batch of inputs as JSON for a node's worker. Log entries that have crossed this port before, as tracked by `known`,
  * are sent as index ranges.
  */
-export function encodeInputs(inputs: readonly NodeInput[], known: EntryCodec): string {
+export function encodeInputs(inputs: readonly NodeInput[], known: DeduplicatingEntryCodec): string {
   const encoded = inputs.map((input): EncodedInput =>
     input.kind === 'message' ? { ...input, message: known.encodeMessage(input.message) } : input,
   );
@@ -59,13 +59,13 @@ export function encodeInputs(inputs: readonly NodeInput[], known: EntryCodec): s
 }
 
 /** Reverses `encodeInputs`. Every batch must be decoded, in order, so that `known` stays the same at both ends of the port. */
-export function decodeInputs(text: string, known: EntryCodec): readonly NodeInput[] {
+export function decodeInputs(text: string, known: DeduplicatingEntryCodec): readonly NodeInput[] {
   const encoded = JSON.parse(text) as EncodedInput[];
   return encoded.map((input) => (input.kind === 'message' ? { ...input, message: known.decodeMessage(input.message) } : input));
 }
 
 /** Encodes the results of a batch of steps as JSON, abbreviating log entries as `encodeInputs` does. */
-export function encodeStepResults(results: readonly NodeStepResult[], known: EntryCodec): string {
+export function encodeStepResults(results: readonly NodeStepResult[], known: DeduplicatingEntryCodec): string {
   const encoded = results.map(({ outcome, patch }): EncodedStepResult => {
     const persist = outcome.persist.map((write) => known.encodeWrite(write));
     const sendNow = outcome.sendNow.map((message) => known.encodeMessage(message));
@@ -77,7 +77,7 @@ export function encodeStepResults(results: readonly NodeStepResult[], known: Ent
 }
 
 /** Reverses `encodeStepResults`. Every batch must be decoded, in order, so that `known` stays the same at both ends of the port. */
-export function decodeStepResults(text: string, known: EntryCodec): readonly NodeStepResult[] {
+export function decodeStepResults(text: string, known: DeduplicatingEntryCodec): readonly NodeStepResult[] {
   const encoded = JSON.parse(text) as EncodedStepResult[];
   return encoded.map(({ outcome, patch }): NodeStepResult => {
     const persist = outcome.persist.map((write) => known.decodeWrite(write));
@@ -89,6 +89,6 @@ export function decodeStepResults(text: string, known: EntryCodec): readonly Nod
 }
 
 /** Drops the entries covered by a new snapshot from `known`, since messages will soon stop carrying them. */
-function forgetCompacted(writes: readonly Pick<EncodedWrite, 'snapshot'>[], known: EntryCodec): void {
+function forgetCompacted(writes: readonly Pick<EncodedWrite, 'snapshot'>[], known: DeduplicatingEntryCodec): void {
   for (const { snapshot } of writes) if (snapshot !== null) known.dropThrough(snapshot.lastIncludedIndex);
 }

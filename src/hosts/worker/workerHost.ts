@@ -9,7 +9,7 @@ import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { EntryCodec } from '../../trace/entryCodec.ts';
+import { DeduplicatingEntryCodec } from '../../trace/entryCodec.ts';
 import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { NodeFailure, ProcessLost, type NodeHost } from '../host.ts';
 import { applyNodeMemoryPatch } from './memoryPatch.ts';
@@ -32,7 +32,7 @@ interface WorkerProcess {
   readonly worker: Worker;
   readonly port: MessagePort;
   /** The log entries that have already crossed the port. */
-  readonly known: EntryCodec;
+  readonly known: DeduplicatingEntryCodec;
   /** The call that is waiting for a response, or null. */
   waiting: { resolve: (response: NodeWorkerResponse) => void; reject: (failure: NodeFailure) => void } | null;
   mirror: RaftNode | null;
@@ -154,7 +154,7 @@ export class WorkerHost implements NodeHost {
     const process: WorkerProcess = {
       worker,
       port,
-      known: new EntryCodec(),
+      known: new DeduplicatingEntryCodec(),
       waiting: null,
       mirror: null,
       pending: [],

@@ -4,7 +4,7 @@
  */
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { RequestAttempt } from '../../session/facts/requestAttempts.ts';
-import type { ClientOperation, ClientSettings } from '../../trace/client.ts';
+import type { ClientOperation, AutoClientSettings } from '../../trace/client.ts';
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import { clientOperationLabels, formatClientOperation } from './operationWords.ts';
 import { countWithNoun, formatMs } from './nouns.ts';
@@ -21,7 +21,7 @@ export const autoClientWords = {
     'There are no automatic clients yet. An automatic client sends one request after another, follows redirects, and tries another node when ' +
     'no answer comes. Each request is a bar here, from when it was first sent to its answer.',
   lanes: 'Operations as intervals',
-  laneTitle: (id: ClientId, { does, key }: Pick<ClientSettings, 'does' | 'key'>) => `${id}: ${does} on ${key}`,
+  laneTitle: (id: ClientId, { does, key }: Pick<AutoClientSettings, 'does' | 'key'>) => `${id}: ${does} on ${key}`,
   stopped: 'stopped',
   session: (on: boolean) => (on ? 'session' : 'no session'),
   stop: (id: ClientId) => `Stop ${id}`,

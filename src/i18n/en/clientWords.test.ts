@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientRequest } from '../../raft/types.ts';
-import type { RequestState, RequestRecord } from '../../trace/event.ts';
+import type { ClientRequestStatusFields, RequestRecord } from '../../trace/event.ts';
 import { clientRequestFormWords } from './clientWords.ts';
 
-function request(is: Partial<RequestState> = {}, asks: ClientRequest = { op: 'propose', command: { set: ['x', '7'] } }): RequestRecord {
+function request(
+  is: Partial<ClientRequestStatusFields> = {},
+  asks: ClientRequest = { op: 'propose', command: { set: ['x', '7'] } },
+): RequestRecord {
   return {
     ...asks,
     id: 7,

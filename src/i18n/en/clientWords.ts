@@ -5,7 +5,7 @@ import type { ClientReply } from '../../raft/contract.ts';
 import type { ClientId, ClientRequest, DictCommand, LogIndex, NodeId } from '../../raft/types.ts';
 import type { PredictedClientReply } from '../../session/facts/requestAttempts.ts';
 import type { ClientOperation } from '../../trace/client.ts';
-import type { DictRefusal } from '../../trace/command.ts';
+import type { InvalidDictWriteRefusal } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import { plainText } from '../text.ts';
@@ -118,7 +118,7 @@ export const clientRequestFormWords = {
   noLeader: 'There’s no leader right now. Wait for an election, or choose a node to send to.',
   noNode: (node: NodeId) => `There’s no node ${node} in this cluster. Choose another one.`,
   /** Explains why a command can't be sent. */
-  problem: (of: DictRefusal) => plainText(describeCommandRefusal(of)),
+  problem: (of: InvalidDictWriteRefusal) => plainText(describeCommandRefusal(of)),
   addActing: 'Add an automatic client',
   session: {
     label: 'Client session',

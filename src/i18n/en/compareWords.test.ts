@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { compareMetrics, diffSetups } from '../../session/facts/comparedMetrics.ts';
 import { emptyRunMetrics } from '../../session/contract/comparison.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
-import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, type RunSetup } from '../../trace/run.ts';
 import { clusterComparisonWords } from './compareWords.ts';
 
 const { figures } = clusterComparisonWords;
@@ -22,8 +22,8 @@ it('names the leader, and nobody where nobody leads', () => {
 });
 
 it('calls the sides by what they differ in', () => {
-  const cluster = freshCluster(3);
-  const a: RunSetup = { seed: 1, cluster, network: defaultNetwork, disk: defaultDisk };
+  const cluster = emptyClusterSetup(3);
+  const a: RunSetup = { seed: 1, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings };
   const named = (b: RunSetup) => {
     const all = diffSetups(a, b);
     return [clusterComparisonWords.subject(all), clusterComparisonWords.side(all, a, 0), clusterComparisonWords.side(all, b, 1)];

@@ -1,12 +1,12 @@
 /** Defines the error and warning messages for user code. Each message says what happened, and then how to fix it. */
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import type { Diagnostic, SyntaxProblem, ExpectedValueKind } from '../../trace/userCodeReport.ts';
+import type { Diagnostic, SyntaxErrorKind, ExpectedValueKind } from '../../trace/userCodeReport.ts';
 
 const didYouMean = (near: string | null): string => (near === null ? '' : ` Did you mean ${near}?`);
 const stderrSuffix = (says: string): string => (says === '' ? '' : ` On standard error it said:\n${says}`);
 const CLOSERS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 
-const syntax: Readonly<Record<SyntaxProblem, (token: string) => string>> = {
+const syntax: Readonly<Record<SyntaxErrorKind, (token: string) => string>> = {
   unclosed: (token) => `The ${token} in this line is never closed. Add its ${CLOSERS[token] ?? ''}.`,
   closesNothing: (token) => `This ${token} has nothing to close. Remove it, or add the bracket that it belongs to.`,
   closesOther: (token) => `This ${token} doesn’t match the bracket that is open here.`,

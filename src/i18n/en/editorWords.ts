@@ -6,7 +6,7 @@ import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts'
 import type { Message } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { type MessageKind, messageKind } from '../../session/facts/messageKind.ts';
-import type { CodeTracePoint, Diagnostic, CodeTrace } from '../../trace/userCodeReport.ts';
+import type { ExecutedLineAction, Diagnostic, CodeTrace } from '../../trace/userCodeReport.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import { plainText } from '../text.ts';
 import { pluralize, capitalize, spellNumber, joinWithAnd, nodes } from './nouns.ts';
@@ -27,7 +27,7 @@ const versionLabels = {
 
 const yesOrNo = (holds: boolean): string => (holds ? 'yes' : 'no');
 
-function describeNodeCall(what: Extract<CodeTracePoint, { kind: 'did' }>['what'], value: string | null): string {
+function describeNodeCall(what: Extract<ExecutedLineAction, { kind: 'did' }>['what'], value: string | null): string {
   const verb = { resetElectionTimer: 'new timeout', apply: 'applies', save: 'saves', restore: 'restores', random: 'draws' }[what];
   return value === null ? verb : `${verb} ${value}`;
 }
@@ -59,7 +59,7 @@ function stepTitle({ node, handlers }: CodeTrace, message: Message | null, short
   return `${node} ${heard[messageKind(message)] ?? `gets ${from}’s ${message.type}`}`;
 }
 
-function describeTracePoint(mark: CodeTracePoint): string {
+function describeTracePoint(mark: ExecutedLineAction): string {
   switch (mark.kind) {
     case 'called':
       return [mark.name, ...mark.values.map(({ name, text }) => `${name} ${text}`)].join(', ');
@@ -150,7 +150,7 @@ export const editorWords = {
     round: (round: number, rounds: number) =>
       round === rounds ? `× ${formatWithCommas(rounds)}` : `${formatWithCommas(round)} of ${formatWithCommas(rounds)}`,
     turn: (by: -1 | 1) => (by < 0 ? 'The round before (Alt+,)' : 'The next round (Alt+.)'),
-    all: (marks: readonly CodeTracePoint[]) =>
+    all: (marks: readonly ExecutedLineAction[]) =>
       marks.map((mark) => ('result' in mark && 'text' in mark ? `${mark.text}: ` : '') + describeTracePoint(mark)).join('\n'),
   },
   /** Hints at the editor's top and bottom edges, which count the executed lines that are scrolled out of view. */

@@ -6,7 +6,7 @@ import type { ClientId, LogIndex, NodeId, RequestId, Term } from '../../raft/typ
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { isStaleLeader, lastLogIndex } from '../../session/facts/clusterFacts.ts';
 import { voterSetsOf } from '../../session/facts/members/memberFacts.ts';
-import type { Slowness } from '../../trace/command.ts';
+import type { NodeSlownessSettings } from '../../trace/command.ts';
 import type { MessageId } from '../../trace/ids.ts';
 import { formatMsAsSeconds, formatWithCommas } from '../../base/numberFormat.ts';
 import { formatLogEntryCommand, formatMsRange } from './commandWords.ts';
@@ -183,7 +183,7 @@ export const inspectorWords = {
       pause: 'paused: it will resume on its own',
       busy: 'paused: it waits for the processor',
     },
-    slowAs: (settings: Slowness) => (describeNodeSlowness(settings) === '' ? '' : ` · slow: ${describeNodeSlowness(settings)}`),
+    slowAs: (settings: NodeSlownessSettings) => (describeNodeSlowness(settings) === '' ? '' : ` · slow: ${describeNodeSlowness(settings)}`),
     clockAt: (rate: number) => ` · clock at ${rate}×`,
     restart: 'Restart',
     crash: 'Crash',

@@ -6,7 +6,7 @@ import { explainEntry } from '../../session/facts/why/whyEntry.ts';
 import { whyQuestionKeyOf, explainNode } from '../../session/facts/why/whyNode.ts';
 import { suggestWhyQuestion, suggestActions } from '../../session/facts/suggestions.ts';
 import { chooseByTestTier } from '../../testing/sweep.ts';
-import { defaultDisk, defaultNetwork, defaultRaftOptions, freshCluster } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, defaultRaftOptions, emptyClusterSetup } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
 import { buildClusterStatusHeadline } from './headline.ts';
 import { keyValuePanelWords, suggestedActionWords } from './sidePanelWords.ts';
@@ -41,7 +41,7 @@ class Reader {
 
   static async afterElection(size = 5, seed = 1): Promise<Reader> {
     const reader = new Reader();
-    await reader.page.open({ seed, cluster: freshCluster(size), network: defaultNetwork, disk: defaultDisk });
+    await reader.page.open({ seed, cluster: emptyClusterSetup(size), network: defaultNetworkSettings, disk: defaultDiskSettings });
     await reader.waits(2000);
     return reader;
   }

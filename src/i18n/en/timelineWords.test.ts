@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../raft/notes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { testEnvelope, requestVote, traceEvent } from '../../trace/event.testkit.ts';
 import type { NodeRoleChange } from '../../session/contract/dryRun.ts';
 import { emptyFrame } from '../../session/contract/pageState.ts';
@@ -68,7 +68,7 @@ const timeline: Timeline = new TimelineBuilder().update({
     change(5, 'S1', 'follower', 1, 'down'),
   ],
   frame: emptyFrame,
-  setup: { seed: 1, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk },
+  setup: { seed: 1, cluster: emptyClusterSetup(5), network: defaultNetworkSettings, disk: defaultDiskSettings },
 });
 
 describe('the tooltip', () => {
@@ -142,7 +142,7 @@ describe('a node that is added', () => {
       change(4, 'S6', 'follower', 0, 'paused'),
     ],
     frame: emptyFrame,
-    setup: { seed: 1, cluster: freshCluster(2), network: defaultNetwork, disk: defaultDisk },
+    setup: { seed: 1, cluster: emptyClusterSetup(2), network: defaultNetworkSettings, disk: defaultDiskSettings },
   });
   const lane = grown.lanes.indexOf('S6');
   const told = (at: number) => {

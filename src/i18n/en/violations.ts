@@ -7,14 +7,14 @@
 import { unreachable } from '../../base/assert.ts';
 import type { Command, Configuration, DictCommand, DictValue, Entry, NodeId } from '../../raft/types.ts';
 import type {
-  OperationWithOrigin,
+  KeyOperationWithOrigin,
   TermAndVote,
   ViolationDetail,
-  DiskShortfall,
-  KeyState,
+  UnpersistedAckDetail,
+  KeyContentSummary,
   LinearizabilityEvidence,
-  ValueSummary,
-  VoteEvidenceSource,
+  StoredValueSummary,
+  WhereVoteWasSeen,
 } from '../../trace/verdict.ts';
 import { joinTexts, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
 import { formatLogEntryCommand } from './commandWords.ts';
@@ -132,7 +132,7 @@ export function describeViolationExactly(of: ViolationDetail): RichText {
   return buildSentenceForKind(sentences, of);
 }
 
-const shown: Record<VoteEvidenceSource, string> = {
+const shown: Record<WhereVoteWasSeen, string> = {
   memory: 'in memory',
   disk: 'on its disk',
   reply: 'in its reply',
@@ -186,7 +186,7 @@ function shortfall(voters: readonly NodeId[], called: string, holders: readonly 
   return say`of ${voters.length} ${called} ${only}${held.length} (${held.length === 0 ? 'none' : nodeCommaList(held)}) hold it on disk and ${needed} are needed`;
 }
 
-function describeDiskLack(disk: DiskShortfall, entries: 'entries' | 'them'): RichText {
+function describeDiskLack(disk: UnpersistedAckDetail, entries: 'entries' | 'them'): RichText {
   switch (disk.is) {
     case 'earlier':
       return say`its disk is still in ${term(disk.term)}`;
@@ -203,7 +203,7 @@ function json(value: DictValue | null): string {
   return JSON.stringify(value);
 }
 
-function formatValueMark(value: ValueSummary | null): string {
+function formatValueMark(value: StoredValueSummary | null): string {
   if (value === null || typeof value === 'string') return json(value);
   return `a list of ${value.length} that ends with ${JSON.stringify(value.last)}`;
 }
@@ -224,12 +224,12 @@ function describeNonLinearizable({ key, operation, answer, operations, states, o
 }
 
 /** Formats an operation and its origin: `set “7” (request 3 to S1)`. */
-function describeOperation({ call, by }: OperationWithOrigin): RichText {
+function describeOperation({ call, by }: KeyOperationWithOrigin): RichText {
   const who = 'request' in by ? say`request ${by.request} to ${node(by.to)}` : say`${entry(by.entry)} of ${term(by.term)}`;
   return say`${formatCall(call)} (${who})`;
 }
 
-function formatCall(call: OperationWithOrigin['call']): string {
+function formatCall(call: KeyOperationWithOrigin['call']): string {
   if ('read' in call) return 'read';
   if ('set' in call) return `set ${quoted(call.set[1])}`;
   if ('delete' in call) return 'delete';
@@ -242,7 +242,7 @@ function returned(call: DictCommand | { readonly read: string }, answer: string 
   return answer === null && 'set' in call ? 'done' : String(answer);
 }
 
-function formatKeyState(state: KeyState): string {
+function formatKeyState(state: KeyContentSummary): string {
   if ('absent' in state) return 'absent';
   if ('text' in state) return quoted(state.text);
   return state.items === 1 ? 'a list of 1 item' : `a list of ${state.items} items`;

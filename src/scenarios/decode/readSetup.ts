@@ -18,7 +18,7 @@ import type {
 } from '../../raft/types.ts';
 import type { DiskSettings, LinkSettings, NetworkSettings } from '../../trace/command.ts';
 import { CLIENT_ID_MAX, CODE_MAX, KEY_MAX, NODES_MAX, VALUE_MAX } from '../../trace/inputLimits.ts';
-import type { ClusterCode, ClusterSetup, PreparedNode, RunSetup } from '../../trace/run.ts';
+import type { ClusterUserCode, ClusterSetup, InitialNodeState, RunSetup } from '../../trace/run.ts';
 import { defaultDiskV1, defaultNetworkV1, defaultOptionsV1, defaultSeedV1 } from '../defaultsV1.ts';
 import {
   MAX_DOCUMENT_NUMBER,
@@ -166,7 +166,7 @@ function readCluster(input: JsonValueWithPath): ClusterSetup {
   };
 }
 
-function readCode(input: JsonValueWithPath, ids: readonly NodeId[]): ClusterCode {
+function readCode(input: JsonValueWithPath, ids: readonly NodeId[]): ClusterUserCode {
   const { at, has } = readObjectFields(input, ['text', 'nodes', 'rule']);
   return {
     text: readSourceCode(at('text')),
@@ -193,7 +193,7 @@ function readIds(inputs: readonly JsonValueWithPath[]): NodeId[] {
   return ids;
 }
 
-function readNode(input: JsonValueWithPath, ids: readonly NodeId[]): PreparedNode {
+function readNode(input: JsonValueWithPath, ids: readonly NodeId[]): InitialNodeState {
   const { path, value } = input;
   const fields = readObjectFields({ path, value: typeof value === 'string' ? { id: value } : value }, [
     'id',

@@ -6,11 +6,11 @@ import { formatQuotedList } from '../../base/quote.ts';
 import { listUnionMembers } from '../../base/typeLevel.ts';
 import type { Configuration, NodeId, ReadMode } from '../../raft/types.ts';
 import { clientAdvancesVirtualTime } from '../../simulation/clients.ts';
-import type { ClientSettings } from '../../trace/client.ts';
-import type { LinkEnd, NetworkSettings, RunCommand, Slowness, TimerKind } from '../../trace/command.ts';
+import type { AutoClientSettings } from '../../trace/client.ts';
+import type { LinkEnd, NetworkSettings, RunCommand, NodeSlownessSettings, TimerKind } from '../../trace/command.ts';
 import { CRASH_REASON_MAX, NODE_ID_MAX, NODES_MAX } from '../../trace/inputLimits.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
-import type { StepActionName, StepOptionKey, Json, ScenarioNodeState, ScenarioState } from '../../trace/scenario.ts';
+import type { ScenarioStepActionName, ScenarioStepOptionalKey, Json, ScenarioNodeState, ScenarioState } from '../../trace/scenario.ts';
 import type { InFlightMessageAction, ScenarioAction, ScenarioStep } from '../decodedScenario.ts';
 import { defaultClientV1 } from '../defaultsV1.ts';
 import { readSourceCode } from './readSetup.ts';
@@ -53,14 +53,14 @@ import {
 
 // The `startClient` step, which starts a client that sends requests automatically. Omitted settings come from `defaultClientV1`.
 
-const CLIENT_WORKLOADS = listUnionMembers<ClientSettings['does']>({ append: true, set: true, mixed: true });
+const CLIENT_WORKLOADS = listUnionMembers<AutoClientSettings['does']>({ append: true, set: true, mixed: true });
 
 function readStartClient(input: JsonValueWithPath): RunCommand {
   const fields = readObjectFields(input, ['client', ...Object.keys(defaultClientV1), 'remembers'], 'a client (an object)');
   const client = readClientName(fields.at('client'));
-  const read = <K extends keyof ClientSettings>(key: K, by: (at: JsonValueWithPath) => ClientSettings[K]): ClientSettings[K] =>
+  const read = <K extends keyof AutoClientSettings>(key: K, by: (at: JsonValueWithPath) => AutoClientSettings[K]): AutoClientSettings[K] =>
     readOptional(fields.at(key), defaultClientV1[key], by);
-  const settings = withDocumentKeyOrder<ClientSettings>(fields, {
+  const settings = withDocumentKeyOrder<AutoClientSettings>(fields, {
     does: read('does', (at) => readEnum(at, CLIENT_WORKLOADS)),
     key: read('key', readDictKey),
     reads: read('reads', (at) => readNullable(at, (mode) => readEnum(mode, READ_MODES))),
@@ -213,23 +213,24 @@ function readClockRate(input: JsonValueWithPath, ids: readonly NodeId[]): RunCom
   return { type: 'clockRate', node, rate: readNumber(fields.at('rate'), 'a rate', RATE) };
 }
 
-const SLOWNESS: { readonly [K in keyof Required<Slowness>]: (input: JsonValueWithPath) => Required<Slowness>[K] } = {
-  fsyncMs: (input) => readMsRange(input, ALLOWED_MS_RANGE),
-  waitsForDisk: readBoolean,
-  pauses: (input) => {
-    const fields = readObjectFields(input, ['everyMs', 'forMs'], 'pauses as {everyMs, forMs}');
-    return {
-      everyMs: readMsRange(fields.at('everyMs'), { ...ALLOWED_MS_RANGE, low: 1 }),
-      forMs: readMsRange(fields.at('forMs'), ALLOWED_MS_RANGE),
-    };
-  },
-  busy: (input) => readNumber(input, 'a share of the time', PROBABILITY_RANGE),
-};
+const SLOWNESS: { readonly [K in keyof Required<NodeSlownessSettings>]: (input: JsonValueWithPath) => Required<NodeSlownessSettings>[K] } =
+  {
+    fsyncMs: (input) => readMsRange(input, ALLOWED_MS_RANGE),
+    waitsForDisk: readBoolean,
+    pauses: (input) => {
+      const fields = readObjectFields(input, ['everyMs', 'forMs'], 'pauses as {everyMs, forMs}');
+      return {
+        everyMs: readMsRange(fields.at('everyMs'), { ...ALLOWED_MS_RANGE, low: 1 }),
+        forMs: readMsRange(fields.at('forMs'), ALLOWED_MS_RANGE),
+      };
+    },
+    busy: (input) => readNumber(input, 'a share of the time', PROBABILITY_RANGE),
+  };
 
 function readSlow(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
   const fields = readObjectFields(input, ['node', ...Object.keys(SLOWNESS)]);
-  const given = fields.keys.filter((key): key is keyof Slowness => key !== 'node');
-  const settings: Slowness = Object.fromEntries(given.map((key) => [key, SLOWNESS[key](fields.at(key))]));
+  const given = fields.keys.filter((key): key is keyof NodeSlownessSettings => key !== 'node');
+  const settings: NodeSlownessSettings = Object.fromEntries(given.map((key) => [key, SLOWNESS[key](fields.at(key))]));
   return { type: 'slow', node: readKnownNodeId(fields.at('node'), ids), settings };
 }
 
@@ -323,7 +324,7 @@ const onMessages =
   };
 
 /** The decoder for each action in the scenario format. */
-const ACTIONS: Readonly<Record<StepActionName, Decoder>> = {
+const ACTIONS: Readonly<Record<ScenarioStepActionName, Decoder>> = {
   campaign: onNode('campaign'),
   heartbeat: onNode('heartbeat'),
   crash: (input, { ids }) => command(readCrash(input, ids)),
@@ -368,17 +369,19 @@ const ACTIONS: Readonly<Record<StepActionName, Decoder>> = {
 };
 
 const ACTION_NAMES = Object.keys(ACTIONS);
-const isAction = (key: string): key is StepActionName => ACTION_NAMES.includes(key);
+const isAction = (key: string): key is ScenarioStepActionName => ACTION_NAMES.includes(key);
 
 /** The extra keys that a step may have next to its action, such as `until` next to `runEvents`. */
 const COMPANION_KEYS: {
-  readonly [Action in StepActionName as [StepOptionKey<Action>] extends [never] ? never : Action]: readonly StepOptionKey<Action>[];
+  readonly [
+    Action in ScenarioStepActionName as [ScenarioStepOptionalKey<Action>] extends [never] ? never : Action
+  ]: readonly ScenarioStepOptionalKey<Action>[];
 } = {
-  advance: listUnionMembers<StepOptionKey<'advance'>>({ node: true, look: true }),
-  resume: listUnionMembers<StepOptionKey<'resume'>>({ inbox: true }),
-  runEvents: listUnionMembers<StepOptionKey<'runEvents'>>({ until: true }),
-  take: listUnionMembers<StepOptionKey<'take'>>({ nth: true }),
-  timer: listUnionMembers<StepOptionKey<'timer'>>({ which: true }),
+  advance: listUnionMembers<ScenarioStepOptionalKey<'advance'>>({ node: true, look: true }),
+  resume: listUnionMembers<ScenarioStepOptionalKey<'resume'>>({ inbox: true }),
+  runEvents: listUnionMembers<ScenarioStepOptionalKey<'runEvents'>>({ until: true }),
+  take: listUnionMembers<ScenarioStepOptionalKey<'take'>>({ nth: true }),
+  timer: listUnionMembers<ScenarioStepOptionalKey<'timer'>>({ which: true }),
 };
 
 /** Reads and validates one step of a scenario, and updates `context` for the next one. */

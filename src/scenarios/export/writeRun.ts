@@ -3,7 +3,7 @@
 import { unreachable } from '../../base/assert.ts';
 import type { Entry } from '../../raft/types.ts';
 import type { LinkEnd, RunCommand } from '../../trace/command.ts';
-import type { ClusterCode, ClusterSetup, PreparedNode, RunSetup } from '../../trace/run.ts';
+import type { ClusterUserCode, ClusterSetup, InitialNodeState, RunSetup } from '../../trace/run.ts';
 import type { CodeDocument, LogDocument, NodeDocument, ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
 import { defaultDiskV1, defaultNetworkV1, defaultOptionsV1 } from '../defaultsV1.ts';
 
@@ -31,11 +31,11 @@ function clusterDocument({ nodes, code, ...rest }: ClusterSetup): ScenarioDocume
   return { nodes: nodes.map(nodeDocument), ...omitDefaults({ ...rest, options }, defaults), ...(code && { code: codeDocument(code) }) };
 }
 
-function codeDocument({ text, ...rest }: ClusterCode): CodeDocument {
+function codeDocument({ text, ...rest }: ClusterUserCode): CodeDocument {
   return { ...omitDefaults(rest, { nodes: undefined, rule: undefined }), text: text.split('\n') };
 }
 
-function nodeDocument({ id, ...initialState }: PreparedNode): string | NodeDocument {
+function nodeDocument({ id, ...initialState }: InitialNodeState): string | NodeDocument {
   const defaults = { term: initialState.log.at(-1)?.term ?? 0, votedFor: null, log: [], commitIndex: 0, up: true };
   const prepared = omitDefaults({ ...initialState, log: initialState.log.map(entryDocument) }, defaults);
   return isEmpty(prepared) ? id : { id, ...prepared };

@@ -3,7 +3,7 @@
  * engine sends only those that changed.
  */
 import type { RequestId } from '../../raft/types.ts';
-import type { ClientActor, ClientOperation } from '../../trace/client.ts';
+import type { AutoClientState, ClientOperation } from '../../trace/client.ts';
 
 /** The number of client operations that a frame holds: about a minute's worth with a few busy clients. */
 export const MAX_RECENT_CLIENT_OPERATIONS = 400;
@@ -26,7 +26,7 @@ export interface ClientOperationsDelta {
 }
 
 /** Copies the fields of a client that the UI needs, leaving out the simulation's internal state. */
-export function toClientFrame(client: ClientActor): ClientActor {
+export function toClientFrame(client: AutoClientState): AutoClientState {
   const { id, settings, phase, target, wakeAt, timeoutAt, operation, request } = client;
   return { id, settings, phase, target, wakeAt, timeoutAt, operation, request };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { chooseByTestTier } from '../../testing/sweep.ts';
-import { freshCluster } from '../../trace/run.ts';
+import { emptyClusterSetup } from '../../trace/run.ts';
 import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
 import { RandomFaultAutopilot } from '../page/autopilot.ts';
 import type { EngineUpdate, EncodedUpdate } from './engineProtocol.ts';
@@ -10,7 +10,7 @@ const LENGTH_MS = chooseByTestTier(8000, 20_000);
 
 /** Updates of a run with trouble in it, and of going back and on. */
 async function updates(snapshotThreshold: number | null): Promise<EngineUpdate[]> {
-  const setup = { ...threeNodeSetup, cluster: freshCluster(5, { snapshotThreshold }) };
+  const setup = { ...threeNodeSetup, cluster: emptyClusterSetup(5, { snapshotThreshold }) };
   const page = new TestPage();
   const all = [page.applyUpdate(await page.engine.open({ setup }))];
   const pilot = new RandomFaultAutopilot(4, 'wild', 300);

@@ -3,11 +3,11 @@
 
 import type { PendingMembershipChange, PendingRead, PendingLeadershipTransfer, FollowerProgress, ClientSession } from '../../raft/state.ts';
 import type { ClientId, Configuration, DictValue, Entry, LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
-import type { ClientActor } from '../../trace/client.ts';
+import type { AutoClientState } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand } from '../../trace/command.ts';
 import type { Envelope, ObservedNode, RequestRecord } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import type { RuleFirings } from '../../trace/noteRanking.ts';
+import type { FiringStatsByRule } from '../../trace/noteRanking.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import type { RunMetrics, PortableRunMoment } from './comparison.ts';
 import type { RecentClientOperations } from './clientOperations.ts';
@@ -148,7 +148,7 @@ export interface Frame {
   /** The newest 200 client requests, oldest first. */
   readonly requests: readonly RequestRecord[];
   /** The automatic clients in the order in which they started, including those that have stopped. */
-  readonly clients: readonly ClientActor[];
+  readonly clients: readonly AutoClientState[];
   /** The newest operations of the automatic clients. */
   readonly operations: RecentClientOperations;
   readonly invariants: readonly InvariantStatus[];
@@ -168,7 +168,7 @@ export interface Frame {
   /** Counters from the start of the run up to the cursor. */
   readonly metrics: RunMetrics;
   /** The rules that have decided something, counted from the start of the run up to the cursor. */
-  readonly firings: RuleFirings;
+  readonly firings: FiringStatsByRule;
   /**
    * The highest term in which a leader has been elected up to the cursor; a leader of an earlier term has been replaced. If
    * absent, the current leaders' terms are used.

@@ -3,14 +3,14 @@ import type { CodeTrace } from '../../trace/userCodeReport.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import type { ClusterCode } from '../../trace/run.ts';
+import type { ClusterUserCode } from '../../trace/run.ts';
 import type { PortableRunMoment } from './comparison.ts';
 import type { EngineRefusalReason } from './refusalReason.ts';
 
 /** A run or a command that is on hold until the user allows the code in it to be executed. */
 export interface CodeAwaitingConsent {
   /** The code that needs consent, to be shown to the user. Never empty. */
-  readonly codes: readonly ClusterCode[];
+  readonly codes: readonly ClusterUserCode[];
   /** `foreign`: the code came from outside, such as a link. `stopped`: it ran before and had to be terminated, or crashed the page. */
   readonly why: 'foreign' | 'stopped';
   /** Grants consent. This code is trusted from then on. */
@@ -46,7 +46,7 @@ export interface UserCodeControls {
    * Rebuilds the displayed run with `code`, or with the built-in Raft if it is null. The seed, commands, cursor position,
    * selection and playback state are preserved. Undo, browser history and storage treat the result as the same run.
    */
-  remake(code: ClusterCode | null): Promise<RemakeWithCodeOutcome>;
+  remake(code: ClusterUserCode | null): Promise<RemakeWithCodeOutcome>;
 }
 
 /** A recorded command with enough context to issue its equivalent when the run is rebuilt with different code. */

@@ -1,6 +1,6 @@
 // Defines the state of the page that does not belong to a cluster (playback, tools, notices and engine health), and its initial values.
 
-import { defaultNetwork } from '../../trace/run.ts';
+import { defaultNetworkSettings } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { ClusterHandle } from './cluster.ts';
 import { emptyRunMetrics, runStartMoment } from './comparison.ts';
@@ -108,7 +108,7 @@ export const emptyFrame: Frame = {
   inFlight: [],
   inFlightCount: 0,
   cuts: [],
-  network: defaultNetwork,
+  network: defaultNetworkSettings,
   fsyncMs: [0, 0],
   requests: [],
   clients: [],

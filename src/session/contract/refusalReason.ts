@@ -4,12 +4,12 @@ import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { EventId, MessageId, VirtualMs } from '../../trace/ids.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
-import type { CommandRefusal, RunLimit } from '../../trace/command.ts';
+import type { CommandRefusal, ReachedRunLimit } from '../../trace/command.ts';
 
 /** Why the engine or the page refused a request. A refused request changes nothing. */
 export type EngineRefusalReason =
   | CommandRefusal
-  | RunLimit
+  | ReachedRunLimit
   /** A scenario document is invalid, or an exported one would be. `defect` is the parser's error message. */
   | { readonly kind: 'document'; readonly defect: string }
   /** A saved or shared run could not be replayed. `error` says where the replay failed. */

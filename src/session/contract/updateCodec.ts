@@ -1,7 +1,7 @@
 /** Encodes the engine's updates for the transfer to the page, and decodes them there. */
 import type { LogIndex } from '../../raft/types.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
-import { EntryCodec } from '../../trace/entryCodec.ts';
+import { DeduplicatingEntryCodec } from '../../trace/entryCodec.ts';
 import type { NodeDelta } from './runUpdates.ts';
 import type { EngineUpdate, EncodedEnvelope, EncodedEvent, EncodedNodeDelta, EncodedUpdate } from './engineProtocol.ts';
 
@@ -14,7 +14,7 @@ import type { EngineUpdate, EncodedEnvelope, EncodedEvent, EncodedNodeDelta, Enc
  * effect, the page holds one object per entry, shared by all logs and messages.
  */
 export class EngineUpdateCodec {
-  readonly #known = new EntryCodec();
+  readonly #known = new DeduplicatingEntryCodec();
   /** Each node's last known snapshot index, in cluster order. */
   #snapshotIndexes: LogIndex[] = [];
 

@@ -1,7 +1,7 @@
 /** Tests that the engine's dry runs predict what happens at the cursor, and that they leave the run unchanged. */
 import { beforeEach, expect, it } from 'vitest';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { TestPage } from './page.testkit.ts';
 
 let page: TestPage;
@@ -72,12 +72,12 @@ it('in the past tells of the past', async () => {
 
 it('sends nothing of a long log', async () => {
   const log = Array.from({ length: 10_000 }, (_, i) => ({ index: i + 1, term: 1, command: null }));
-  const cluster = freshCluster(5);
+  const cluster = emptyClusterSetup(5);
   await page.open({
     seed: 1,
     cluster: { ...cluster, nodes: cluster.nodes.map((node) => ({ ...node, log, term: 1 })) },
-    network: defaultNetwork,
-    disk: defaultDisk,
+    network: defaultNetworkSettings,
+    disk: defaultDiskSettings,
   });
   const [told] = page.dryRun([{ kind: 'command', command: { type: 'campaign', node: 'S1' } }], 0);
   expect(JSON.stringify(told).length).toBeLessThan(4000);

@@ -2,7 +2,7 @@ import { expect, it, test } from 'vitest';
 import { createChecker } from '../../checking/checker.ts';
 import { startInlineRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
-import { defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { RunMetricsCounter } from './metricsCounter.ts';
 import { BranchHistory } from './history.ts';
 import { compactCheckpointState, ListChunkDeduplicator } from './compactState.ts';
@@ -32,7 +32,12 @@ it('however long a run is, from no moment is it far back to a checkpoint', () =>
 
 /** A cluster of three with 300 entries in every log, and writes and messages under way. */
 function busy(): Simulation {
-  const { simulation, host } = startInlineRun({ seed: 7, cluster: freshCluster(3), network: defaultNetwork, disk: { fsyncMs: [5, 20] } });
+  const { simulation, host } = startInlineRun({
+    seed: 7,
+    cluster: emptyClusterSetup(3),
+    network: defaultNetworkSettings,
+    disk: { fsyncMs: [5, 20] },
+  });
   runUntilTime(simulation, host, 2000);
   const leader = simulation.observed.find(({ node }) => node?.role === 'leader')?.id ?? '';
   for (let i = 0; i < 300; i += 1) {

@@ -7,7 +7,7 @@ import type { Term } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
-import { firedRuleOf, type RuleFiring, type RuleFirings } from '../../trace/noteRanking.ts';
+import { ruleFiredByNote, type RuleFiringStats, type FiringStatsByRule } from '../../trace/noteRanking.ts';
 import type { RunMetrics } from '../contract/comparison.ts';
 import { initialTermColorSlots, type TermColorSlots, assignTermColor } from '../facts/termColorSlots.ts';
 import { isMajority, computeLeadership } from '../facts/whoLeads.ts';
@@ -15,7 +15,7 @@ import { leaderDetectionInputOf } from './leadershipInput.ts';
 
 /** Accumulates metrics, rule firings and term colours from the events of one run. Each checkpoint stores a clone. */
 export class RunMetricsCounter {
-  readonly #firings = new Map<RuleId, Mutable<RuleFiring>>();
+  readonly #firings = new Map<RuleId, Mutable<RuleFiringStats>>();
   #elections = 0;
   #leaders = 0;
   #messages = 0;
@@ -47,7 +47,7 @@ export class RunMetricsCounter {
     if (disturbed) this.#disturbedAt = time;
     let mayChangeLeader = disturbed;
     for (const note of notes) {
-      this.#countFiring(firedRuleOf(note), event);
+      this.#countFiring(ruleFiredByNote(note), event);
       switch (note.what) {
         case 'electionStarted':
           this.#elections += 1;
@@ -117,7 +117,7 @@ export class RunMetricsCounter {
   }
 
   /** For each rule that has decided something, how often it did and when it last did. */
-  get firings(): RuleFirings {
+  get firings(): FiringStatsByRule {
     return Object.fromEntries([...this.#firings].map(([rule, firing]) => [rule, { ...firing }]));
   }
 

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import type { RunCommand } from '../../trace/command.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { createSameThreadSimulation } from './inlineWorld.ts';
 import { NodeRoleChangeTracker } from './nodeChanges.ts';
 
 it('a cut alone makes a leader an old one, and healing it makes it none again', () => {
   const { simulation, runOne } = createSameThreadSimulation({
     seed: 7,
-    cluster: freshCluster(5),
-    network: defaultNetwork,
-    disk: defaultDisk,
+    cluster: emptyClusterSetup(5),
+    network: defaultNetworkSettings,
+    disk: defaultDiskSettings,
   });
   const watch = new NodeRoleChangeTracker(simulation);
   const told: string[] = [];

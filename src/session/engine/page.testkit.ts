@@ -13,7 +13,7 @@ import type { NodeId } from '../../raft/types.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import { type ClusterSetup, defaultDisk, freshCluster, type RunSetup } from '../../trace/run.ts';
+import { type ClusterSetup, defaultDiskSettings, emptyClusterSetup, type RunSetup } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import { TraceChecksummer } from '../../trace/traceChecksums.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
@@ -118,9 +118,9 @@ export class MirrorHost implements NodeHost {
 /** A test setup with three nodes and a latency of 10–15 ms. */
 export const threeNodeSetup: RunSetup = {
   seed: 3,
-  cluster: freshCluster(3),
+  cluster: emptyClusterSetup(3),
   network: { mode: 'timed', latencyMs: [10, 15], loss: 0, duplicate: 0, reorder: true },
-  disk: defaultDisk,
+  disk: defaultDiskSettings,
 };
 
 /** An engine together with the cluster state that a page would build from its updates, for tests. */

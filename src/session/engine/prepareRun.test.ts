@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { startInlineRun, applyCommandNow, type InlineHost, runOneEvent } from '../../hosts/inline/inlineHost.ts';
-import { defaultClient } from '../../trace/client.ts';
+import { defaultAutoClientSettings } from '../../trace/client.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { currentMoment, advanceToMoment, type SteppableRun } from './moments.ts';
 import { RunMetricsCounter } from './metricsCounter.ts';
 
-const cluster = freshCluster(3);
-const setup = { seed: 5, cluster, network: defaultNetwork, disk: defaultDisk };
+const cluster = emptyClusterSetup(3);
+const setup = { seed: 5, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings };
 
 function walker(commands: readonly RecordedCommand[] = []): SteppableRun & { readonly host: InlineHost } {
   const { simulation, host } = startInlineRun(setup, commands);
@@ -19,7 +19,7 @@ function walker(commands: readonly RecordedCommand[] = []): SteppableRun & { rea
 it('each event of a run is a moment of its own, also where a client asks, is answered and asks again in one instant', async () => {
   const a = walker();
   // Its requests arrive, and their answers, at the moment they are sent.
-  const settings = { ...defaultClient, latencyMs: [0, 0] as const };
+  const settings = { ...defaultAutoClientSettings, latencyMs: [0, 0] as const };
   applyCommandNow(a.simulation, a.host, { type: 'startClient', client: 'c1', settings });
   for (let i = 0; i < 400; i += 1) {
     await a.runOne(Infinity);

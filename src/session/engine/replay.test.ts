@@ -5,7 +5,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Simulation } from '../../simulation/simulation.ts';
 import { onlyInFullTier } from '../../testing/sweep.ts';
-import { freshCluster } from '../../trace/run.ts';
+import { emptyClusterSetup } from '../../trace/run.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
 import { type NodeRoleChange, summarizeNodeRole } from '../contract/dryRun.ts';
 import {
@@ -151,7 +151,7 @@ onlyInFullTier(it)(
   async () => {
     const page = new TestPage();
     const log = Array.from({ length: 6000 }, (_, i) => ({ index: i + 1, term: 1, command: null }));
-    const cluster = freshCluster(3);
+    const cluster = emptyClusterSetup(3);
     await page.open({
       ...threeNodeSetup,
       cluster: { ...cluster, nodes: cluster.nodes.map((node, i) => (i === 2 ? node : { ...node, term: 1, log })) },

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestFailureReason } from '../../raft/failureReasons.ts';
-import { type ClientActor, type ClientOperation, type ClientStep, defaultClient } from '../../trace/client.ts';
-import type { RequestState, RequestRecord, TraceEvent } from '../../trace/event.ts';
+import { type AutoClientState, type ClientOperation, type AutoClientStep, defaultAutoClientSettings } from '../../trace/client.ts';
+import type { ClientRequestStatusFields, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { autoClientRequestIds } from '../contract/clientOperations.ts';
 import { buildAutoClientDisplays } from './clientFacts.ts';
 import { makeFrame } from './frame.testkit.ts';
@@ -19,9 +19,9 @@ const operation = (is: Partial<ClientOperation> = {}): ClientOperation => ({
   attempts: 1,
   ...is,
 });
-const actor = (is: Partial<ClientActor>): ClientActor => ({
+const actor = (is: Partial<AutoClientState>): AutoClientState => ({
   id: 'c1',
-  settings: { ...defaultClient, latencyMs: [10, 20], timeoutMs: 500 },
+  settings: { ...defaultAutoClientSettings, latencyMs: [10, 20], timeoutMs: 500 },
   phase: 'sends',
   target: 'S2',
   wakeAt: 912,
@@ -30,7 +30,7 @@ const actor = (is: Partial<ClientActor>): ClientActor => ({
   request: null,
   ...is,
 });
-const request = (is: Partial<RequestState> = {}): RequestRecord => ({
+const request = (is: Partial<ClientRequestStatusFields> = {}): RequestRecord => ({
   ...asks,
   id: 4,
   to: 'S2',
@@ -42,7 +42,7 @@ const request = (is: Partial<RequestState> = {}): RequestRecord => ({
   resolvedAt: null,
   ...is,
 });
-const step = (id: number, is: Partial<ClientStep>): TraceEvent => ({
+const step = (id: number, is: Partial<AutoClientStep>): TraceEvent => ({
   id,
   time: 900,
   kind: 'client',
@@ -59,7 +59,12 @@ const step = (id: number, is: Partial<ClientStep>): TraceEvent => ({
   client: { client: 'c1', did: 'sends', node: 'S2', number: 3, attempt: 1, asks, reply: null, arrivesAt: null, after: null, ...is },
 });
 
-function view(client: Partial<ClientActor>, at: Partial<ClientOperation> = {}, requests: RequestRecord[] = [], events: TraceEvent[] = []) {
+function view(
+  client: Partial<AutoClientState>,
+  at: Partial<ClientOperation> = {},
+  requests: RequestRecord[] = [],
+  events: TraceEvent[] = [],
+) {
   const frame = makeFrame([], {
     time: 905,
     eventCount: events.length,

@@ -4,7 +4,7 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import type { ClientId, NodeId } from '../../raft/types.ts';
-import type { ClientActor, ClientOperation, ClientStep } from '../../trace/client.ts';
+import type { AutoClientState, ClientOperation, AutoClientStep } from '../../trace/client.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { Frame } from '../contract/frame.ts';
@@ -53,7 +53,7 @@ export function buildAutoClientDisplays(frame: Frame, events: readonly TraceEven
   return frame.clients.map((client) => buildClientView(client, frame, lastTwoSteps(client.id, frame, events)));
 }
 
-function buildClientView(client: ClientActor, frame: Frame, [last, before]: readonly ClientStep[]): AutoClientDisplayData {
+function buildClientView(client: AutoClientState, frame: Frame, [last, before]: readonly AutoClientStep[]): AutoClientDisplayData {
   const { id, phase, target } = client;
   const { first, list } = frame.operations;
   const operation = client.operation === null ? null : (list[client.operation - first] ?? null);
@@ -89,7 +89,7 @@ function buildClientView(client: ClientActor, frame: Frame, [last, before]: read
 
 function restingState(
   operation: ClientOperation | null,
-  last: ClientStep | undefined,
+  last: AutoClientStep | undefined,
   next: NodeId,
 ): Pick<AutoClientDisplayData, 'doing' | 'tone'> {
   if (operation === null) return { doing: { kind: 'begins' }, tone: 'plain' };
@@ -98,14 +98,18 @@ function restingState(
   return { doing: { kind: 'next', node: next, late }, tone: late ? 'late' : 'plain' };
 }
 
-function sendingActivity({ target }: ClientActor, operation: ClientOperation | null, before: ClientStep | undefined): AutoClientActivity {
+function sendingActivity(
+  { target }: AutoClientState,
+  operation: ClientOperation | null,
+  before: AutoClientStep | undefined,
+): AutoClientActivity {
   const attempt = operation?.attempts ?? 1;
   const redirected = before?.did === 'hears' && before.reply?.status === 'refused' && before.reply.leader === target;
   return { kind: 'asks', node: target, attempt, redirected: redirected && attempt > 1 };
 }
 
 function waitingState(
-  client: ClientActor,
+  client: AutoClientState,
   operation: ClientOperation | null,
   request: RequestRecord | null,
 ): Pick<AutoClientDisplayData, 'doing' | 'tone' | 'journey'> {
@@ -119,23 +123,23 @@ function waitingState(
   return { doing: { kind: 'answerLost', attempt }, tone: 'lost', journey };
 }
 
-function requestTrip(client: ClientActor, lost: boolean): ClientMessageTrip {
+function requestTrip(client: AutoClientState, lost: boolean): ClientMessageTrip {
   const from = client.timeoutAt - client.settings.timeoutMs;
   return { what: 'request', from, to: lost || client.wakeAt === null ? from + meanLatency(client) : client.wakeAt, lost, good: false };
 }
 
-function meanLatency({ settings: { latencyMs } }: ClientActor): number {
+function meanLatency({ settings: { latencyMs } }: AutoClientState): number {
   return (latencyMs[0] + latencyMs[1]) / 2;
 }
 
-function requestOf({ request }: ClientActor, { requests }: Frame): RequestRecord | null {
+function requestOf({ request }: AutoClientState, { requests }: Frame): RequestRecord | null {
   if (request === null) return null;
   return requests[request - (requests[0]?.id ?? 0)] ?? null;
 }
 
 /** Returns the client's last two steps up to the cursor, newest first. */
-function lastTwoSteps(id: ClientId, { eventCount }: Frame, events: readonly TraceEvent[]): ClientStep[] {
-  const found: ClientStep[] = [];
+function lastTwoSteps(id: ClientId, { eventCount }: Frame, events: readonly TraceEvent[]): AutoClientStep[] {
+  const found: AutoClientStep[] = [];
   const last = Math.min(events.length - 1, eventCount - (events[0]?.id ?? 1));
   for (let i = last; i >= Math.max(0, last - MAX_LOOK_BACK_EVENTS) && found.length < 2; i -= 1) {
     const step = events[i]?.client;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../raft/notes.ts';
 import type { ClientRequest } from '../../raft/types.ts';
-import type { RequestState, RequestRecord, TraceEvent } from '../../trace/event.ts';
+import type { ClientRequestStatusFields, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
 import { eventAt, findEventForward, findEventBackward, logIndexOfRequest, summarizeClientRequest } from './eventWindow.ts';
 
@@ -24,7 +24,10 @@ describe('finding an event', () => {
   });
 });
 
-function request(is: Partial<RequestState> = {}, asks: ClientRequest = { op: 'propose', command: { set: ['x', '7'] } }): RequestRecord {
+function request(
+  is: Partial<ClientRequestStatusFields> = {},
+  asks: ClientRequest = { op: 'propose', command: { set: ['x', '7'] } },
+): RequestRecord {
   return {
     ...asks,
     id: 7,

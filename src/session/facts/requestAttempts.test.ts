@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientReply } from '../../raft/contract.ts';
 import { note } from '../../raft/notes.ts';
-import type { ClientOperation, ClientStep } from '../../trace/client.ts';
+import type { ClientOperation, AutoClientStep } from '../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import { appendEntries, testEnvelope, noOpEntries, traceEvent } from '../../trace/event.testkit.ts';
 import type { Frame } from '../contract/frame.ts';
@@ -22,7 +22,7 @@ const operation: ClientOperation = {
   requests: [],
   attempts: 1,
 };
-const step = (id: number, is: Partial<ClientStep>): TraceEvent =>
+const step = (id: number, is: Partial<AutoClientStep>): TraceEvent =>
   traceEvent({
     id,
     time: id * 10,

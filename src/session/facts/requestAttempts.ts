@@ -4,7 +4,7 @@
 import type { ClientReply } from '../../raft/contract.ts';
 import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
-import type { ClientOperation, ClientStep } from '../../trace/client.ts';
+import type { ClientOperation, AutoClientStep } from '../../trace/client.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ClusterState } from '../contract/cluster.ts';
@@ -49,7 +49,7 @@ function operationKey({ client, number }: Pick<ClientOperation, 'client' | 'numb
   return `${number} ${client}`;
 }
 
-function recordStep(attempts: RequestAttempt[], step: ClientStep, { id, time }: TraceEvent): void {
+function recordStep(attempts: RequestAttempt[], step: AutoClientStep, { id, time }: TraceEvent): void {
   if (step.did === 'sends' || step.did === 'loses') {
     const { attempt, node } = step;
     const lost = step.did === 'loses';
@@ -60,7 +60,7 @@ function recordStep(attempts: RequestAttempt[], step: ClientStep, { id, time }: 
   if (last !== undefined) attempts[attempts.length - 1] = { ...last, endedAt: time, ...attemptOutcome(last, step) };
 }
 
-function attemptOutcome(last: RequestAttempt, { did, reply, node }: ClientStep): Pick<RequestAttempt, 'outcome' | 'reason'> {
+function attemptOutcome(last: RequestAttempt, { did, reply, node }: AutoClientStep): Pick<RequestAttempt, 'outcome' | 'reason'> {
   if (did === 'timesOut') return { outcome: last.outcome === 'lost' ? 'lost' : 'timesOut', reason: null };
   if (reply === null || reply.status === 'ok') return { outcome: 'ok', reason: null };
   const { reason, leader } = reply;

@@ -2,7 +2,7 @@
 
 import type { InstallSnapshot, Message } from '../../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { Stall } from '../../trace/command.ts';
+import type { NodeStallPeriod } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
@@ -40,7 +40,7 @@ export interface VoteIndicator {
 export type NodeStatusLabelActivity =
   | { readonly kind: 'crashed' | 'stopped' | 'paused' }
   /** The node is paused by a stall, because it was made slow. */
-  | ({ readonly kind: 'stalled' } & Stall)
+  | ({ readonly kind: 'stalled' } & NodeStallPeriod)
   /** The node is receiving a snapshot up to index `through`. `share` is the fraction received, or null if the total size is unknown. */
   | { readonly kind: 'snapshot'; readonly through: LogIndex; readonly share: number | null }
   | { readonly kind: 'transfer'; readonly target: NodeId }

@@ -5,7 +5,7 @@ import { formatScenarioJson } from '../../scenarios/export/export.ts';
 import { setupToScenarioFields } from '../../scenarios/export/writeRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { onlyInFullTier, chooseByTestTier } from '../../testing/sweep.ts';
-import type { ClusterCode } from '../../trace/run.ts';
+import type { ClusterUserCode } from '../../trace/run.ts';
 import type { RunLinkContents } from './linkContents.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
@@ -209,12 +209,12 @@ describe('whatever stands in an address', () => {
 });
 
 describe('a run with code', () => {
-  const withCode = (code: ClusterCode): RunLinkContents => {
+  const withCode = (code: ClusterUserCode): RunLinkContents => {
     const link = readRunLink(golden);
     const { setup } = link.run;
     return { ...link, run: { ...link.run, setup: { ...setup, cluster: { ...setup.cluster, code } } } };
   };
-  const odd: ClusterCode = { text: '// "text":["é", $& \\ \r\n\n\t😀\n', nodes: ['S2'], rule: 'mayCommit' };
+  const odd: ClusterUserCode = { text: '// "text":["é", $& \\ \r\n\n\t😀\n', nodes: ['S2'], rule: 'mayCommit' };
 
   it('costs a link only what differs from the Raft that the editor begins with', () => {
     const link = withCode({ text: WHOLE_RAFT.replace('term <= node', 'term < node') });

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { defaultClient } from '../../trace/client.ts';
-import { freshCluster, defaultDisk, defaultNetwork } from '../../trace/run.ts';
+import { defaultAutoClientSettings } from '../../trace/client.ts';
+import { emptyClusterSetup, defaultDiskSettings, defaultNetworkSettings } from '../../trace/run.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from './fakeBrowser.testkit.ts';
 
 async function opened() {
   const bench = new FakeBrowser();
   const page = createPlaygroundPage(bench);
-  await page.newRun({ seed: 3, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk });
-  void page.first.command({ type: 'startClient', client: 'c1', settings: defaultClient });
+  await page.newRun({ seed: 3, cluster: emptyClusterSetup(3), network: defaultNetworkSettings, disk: defaultDiskSettings });
+  void page.first.command({ type: 'startClient', client: 'c1', settings: defaultAutoClientSettings });
   await waitForEngines();
   page.setSpeed(100);
   page.play();
@@ -44,7 +44,7 @@ it('the frame has the clients and what they asked for, and goes back with the cu
 
 it('another run has no clients until it starts some', async () => {
   const page = await opened();
-  await page.newRun({ seed: 4, cluster: freshCluster(3), network: defaultNetwork, disk: defaultDisk });
+  await page.newRun({ seed: 4, cluster: emptyClusterSetup(3), network: defaultNetworkSettings, disk: defaultDiskSettings });
   const { clients, operations } = page.first.store.getState().frame;
   expect([clients, operations.list]).toEqual([[], []]);
 });

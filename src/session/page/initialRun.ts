@@ -1,6 +1,6 @@
 // Chooses the run that a page opens with: the one from the URL or the previous visit if there is one, otherwise a default.
 
-import { freshCluster, type RunSetup } from '../../trace/run.ts';
+import { emptyClusterSetup, type RunSetup } from '../../trace/run.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import type { PageController } from '../contract/page.ts';
 import { emptyFrame } from '../contract/pageState.ts';
@@ -29,7 +29,7 @@ export async function openInitialRun(page: PageController, sources: readonly Ini
 export const firstVisitSetup: RunSetup = {
   // This seed gives a single candidate, which wins 55 virtual ms after the first timeout. That is about a second on screen.
   seed: 103,
-  cluster: freshCluster(5),
+  cluster: emptyClusterSetup(5),
   network: { mode: 'timed', latencyMs: [20, 40], loss: 0, duplicate: 0, reorder: true },
   // Slow enough that an entry is visibly in memory before it is on disk.
   disk: { fsyncMs: [2, 6] },

@@ -6,7 +6,7 @@ import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import type { FuzzBudget, FuzzCounterexample, FuzzProgress, FuzzTargetSpec } from '../../fuzzer/fuzzTypes.ts';
 import { REFERENCE_RAFT_SOURCES } from '../../userCode/sources/variants.ts';
 import { traceUserCodeAt } from '../../userCode/traceCode.ts';
-import type { ClusterCode } from '../../trace/run.ts';
+import type { ClusterUserCode } from '../../trace/run.ts';
 
 /**
  * Returns what the fuzzer needs to blame a line of user code: a tracer, and correct sources to compare with. `clean` is an
@@ -52,7 +52,7 @@ export function* runFuzzJob(
 
 /** The input of the job that rechecks a counterexample: the saved counterexample, and the code to try it on. */
 export interface CounterexampleRecheckInput extends Pick<FuzzCounterexample, 'kept' | 'origin'> {
-  readonly code: ClusterCode;
+  readonly code: ClusterUserCode;
   readonly clean: string | null;
 }
 

@@ -17,9 +17,9 @@ import { readAnswerLink, readTaskLink, writeAnswerLink, writeTaskLink } from '..
 import { readRunLink, decompressPayload, writeRunLink } from '../../session/links/link.ts';
 import { fingerprintRun } from '../../session/links/linkContents.ts';
 import { extractRunFromImage } from '../../session/links/runInImage.ts';
-import { type ClientSettings, defaultClient } from '../../trace/client.ts';
+import { type AutoClientSettings, defaultAutoClientSettings } from '../../trace/client.ts';
 import type { DiskSettings, NetworkSettings } from '../../trace/command.ts';
-import { defaultDisk, defaultNetwork, defaultRaftOptions } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, defaultRaftOptions } from '../../trace/run.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { replayRun } from '../replayRun.ts';
@@ -50,7 +50,7 @@ const otherOptions: RaftOptions = {
 };
 const otherNetwork: NetworkSettings = { mode: 'manual', latencyMs: [70, 90], loss: 0.5, duplicate: 0.5, reorder: false };
 const otherDisk: DiskSettings = { fsyncMs: [20, 30], mode: 'manual' };
-const otherClient: ClientSettings = {
+const otherClient: AutoClientSettings = {
   does: 'set',
   key: 'k',
   reads: 'log',
@@ -61,11 +61,11 @@ const otherClient: ClientSettings = {
   timeoutMs: 50,
 };
 
-const todays = [defaultRaftOptions, defaultNetwork, defaultDisk, defaultClient];
+const todays = [defaultRaftOptions, defaultNetworkSettings, defaultDiskSettings, defaultAutoClientSettings];
 const before = todays.map((each) => ({ ...each }));
 beforeAll(() => [otherOptions, otherNetwork, otherDisk, otherClient].forEach((other, i) => Object.assign(todays[i] ?? {}, other)));
 afterAll(() => {
-  delete (defaultDisk as { mode?: 'manual' }).mode;
+  delete (defaultDiskSettings as { mode?: 'manual' }).mode;
   before.forEach((was, i) => Object.assign(todays[i] ?? {}, was));
 });
 

@@ -22,7 +22,7 @@ import { runScenario } from '../../scenarios/runner.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import { readRunLink } from '../../session/links/link.ts';
 import { createLineBlameContext } from '../../session/sandbox/fuzzJob.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { correctRafts } from '../userRafts/correctRafts.ts';
 import { applySourceReplacements } from '../userRafts/sourceEdits.ts';
@@ -89,7 +89,7 @@ describe('a bug of the zoo', () => {
     const bugs = ['returns-with-empty-disk'];
     const runs = chooseByTestTier(8, 40);
     expect(runToCompletion(hunt({ bugs, faults: ['partitions', 'messages'] }, 1, { runs }))).toMatchObject({ runs, counterexample: null });
-    const setup = { cluster: freshCluster(4, { preVote: true }), network: defaultNetwork, disk: defaultDisk };
+    const setup = { cluster: emptyClusterSetup(4, { preVote: true }), network: defaultNetworkSettings, disk: defaultDiskSettings };
     const { nodes, options } = found({ bugs, setup }).run.cluster;
     expect([nodes.length, options]).toEqual([4, setup.cluster.options]);
   });

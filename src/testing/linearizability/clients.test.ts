@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { paperRules } from '../../raft/rules.ts';
-import { freshCluster } from '../../trace/run.ts';
+import { emptyClusterSetup } from '../../trace/run.ts';
 import { ManualDeliveryCluster } from '../manualCluster.ts';
 
 /** S1 and S2 each believe themselves to lead, and each is asked to make x from nothing. */
 function twoLeaders(quorumSize: (voters: number) => number): ManualDeliveryCluster {
-  const world = new ManualDeliveryCluster(freshCluster(2, { noOpOnElection: false }), { quorumSize });
+  const world = new ManualDeliveryCluster(emptyClusterSetup(2, { noOpOnElection: false }), { quorumSize });
   const ask = (to: string): void => {
     world.apply({ type: 'propose', to, command: { cas: ['x', null, to] } });
   };

@@ -13,7 +13,7 @@ import {
 } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { defaultDisk, defaultNetwork, freshCluster } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 
 const servers = (size: number): NodeId[] => Array.from({ length: size }, (_, i) => `S${i + 1}`);
 
@@ -117,7 +117,12 @@ test('§5.2 a candidate starts each election with a timeout of its own, from the
 
 /** The timeouts that five servers have drawn, the least first. */
 function timeouts(seed: number, asCandidates: boolean): number[] {
-  const { simulation, host } = startInlineRun({ seed, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk });
+  const { simulation, host } = startInlineRun({
+    seed,
+    cluster: emptyClusterSetup(5),
+    network: defaultNetworkSettings,
+    disk: defaultDiskSettings,
+  });
   if (asCandidates) for (const node of servers(5)) applyCommandNow(simulation, host, { type: 'campaign', node });
   return simulation.observed.map(({ node }) => node?.electionTimeoutMs ?? 0).sort((a, b) => a - b);
 }

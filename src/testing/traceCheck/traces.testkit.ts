@@ -14,7 +14,7 @@ import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { PreparedNode } from '../../trace/run.ts';
+import type { InitialNodeState } from '../../trace/run.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 
 /** Runs a scenario document and returns its trace, written through a temporary file. */
@@ -39,7 +39,7 @@ export interface RandomTraceOptions {
   readonly events: number;
   readonly rules?: Partial<Rules>;
   /** The nodes' initial state. Fresh nodes by default. */
-  readonly nodes?: readonly PreparedNode[];
+  readonly nodes?: readonly InitialNodeState[];
 }
 
 /** Returns the full trace of a run with the fuzzer's random faults and requests. No invariant checker is attached. */

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import { localStorageSlot } from '../../session/page/storage/deviceStorage.ts';
 import type { PageController } from '../../session/contract/page.ts';
-import type { RuleFirings } from '../../trace/noteRanking.ts';
+import type { FiringStatsByRule } from '../../trace/noteRanking.ts';
 import { PersistentStore } from './persistentStore.ts';
 
 type RulesSeen = ReadonlySet<RuleId>;
@@ -32,7 +32,7 @@ export function useRulesSeen(): RulesSeen {
 
 /** Starts recording the rules that have fired in the displayed run. */
 export function recordRulesSeen({ first }: PageController): void {
-  const take = (firings: RuleFirings): void => {
+  const take = (firings: FiringStatsByRule): void => {
     const known = seen.store.getState();
     const fresh = Object.keys(firings).filter((rule) => isRule(rule) && !known.has(rule));
     if (fresh.length > 0) seen.change((saved) => [...new Set([...listIn(saved), ...fresh])]);

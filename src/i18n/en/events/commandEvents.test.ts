@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defaultClient } from '../../../trace/client.ts';
+import { defaultAutoClientSettings } from '../../../trace/client.ts';
 import type { CommandType, RunCommand } from '../../../trace/command.ts';
 import { describeRunCommand, formatLogEntryCommand, formatLinks } from '../commandWords.ts';
 import { plainText } from '../../text.ts';
@@ -107,7 +107,7 @@ const commands: Record<CommandType, readonly (readonly [RunCommand, flag: string
   addNode: [[{ type: 'addNode', node: 'S6' }, 'add S6', 'S6 starts with an empty disk: it isn’t a member yet.']],
   startClient: [
     [
-      { type: 'startClient', client: 'c1', settings: defaultClient },
+      { type: 'startClient', client: 'c1', settings: defaultAutoClientSettings },
       'client c1 begins',
       'c1 starts sending requests: append on list, in a session.',
     ],

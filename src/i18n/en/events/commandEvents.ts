@@ -1,7 +1,7 @@
 /** Describes the events that run commands cause, such as a crash, a partition or a client's request. */
 import { unreachable } from '../../../base/assert.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import type { RunCommand, Slowness, Stall } from '../../../trace/command.ts';
+import type { RunCommand, NodeSlownessSettings, NodeStallPeriod } from '../../../trace/command.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type RichText, plainText, say } from '../../text.ts';
@@ -112,7 +112,7 @@ function describeCommand(event: TraceEvent, command: RunCommand): EventSentence 
 }
 
 /** Describes how a node is slowed down, as a clause. Empty if the node runs at normal speed. */
-export function describeNodeSlowness({ fsyncMs, waitsForDisk, pauses, busy = 0 }: Slowness): string {
+export function describeNodeSlowness({ fsyncMs, waitsForDisk, pauses, busy = 0 }: NodeSlownessSettings): string {
   return [
     fsyncMs && `a write takes ${formatMsRange(fsyncMs)}`,
     waitsForDisk && 'it does nothing else while it writes',
@@ -123,7 +123,7 @@ export function describeNodeSlowness({ fsyncMs, waitsForDisk, pauses, busy = 0 }
     .join(', ');
 }
 
-function describeStall(id: NodeId, { by, until }: Stall, now: VirtualMs): EventSentence {
+function describeStall(id: NodeId, { by, until }: NodeStallPeriod, now: VirtualMs): EventSentence {
   const waits = 'its timers and messages wait';
   if (until === null) return sentenceWithReason(say`${node(id)} waits for its disk`, `${waits} until the write is done`);
   const length = formatMs(until - now);
@@ -132,7 +132,7 @@ function describeStall(id: NodeId, { by, until }: Stall, now: VirtualMs): EventS
     : sentenceWithReason(say`${node(id)}’s process pauses for ${length}`, waits);
 }
 
-const STALL_ENDS: Record<Stall['by'], string> = {
+const STALL_ENDS: Record<NodeStallPeriod['by'], string> = {
   disk: 'it no longer waits for its disk',
   pause: 'its pause is over',
   busy: 'it has the processor back',

@@ -13,9 +13,9 @@ import { unreachable } from '../../../base/assert.ts';
 import type { Note, NoteValuesByKind } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { LogIndex } from '../../../raft/types.ts';
-import type { ClientStep } from '../../../trace/client.ts';
+import type { AutoClientStep } from '../../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { firedRuleOf, mainNoteOf, decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { ruleFiredByNote, mainNoteOf, decidingRuleOf } from '../../../trace/noteRanking.ts';
 import { isRequestCommand } from '../../../trace/request.ts';
 import { type RichTextTemplateArgument, say, type RichText } from '../../text.ts';
 import { formatClientRequestShort } from '../clientWords.ts';
@@ -165,7 +165,7 @@ export function mainRuleDecisionOf(event: TraceEvent): Pick<EventSideEffect, 'ru
 
 /** Describes what `rule` decided in `event`, with the numbers that it compared. Null if the rule didn't fire in this event. */
 export function describeRuleDecision(event: TraceEvent, rule: RuleId): EventSideEffect | null {
-  const note = event.notes.find((each) => firedRuleOf(each) === rule);
+  const note = event.notes.find((each) => ruleFiredByNote(each) === rule);
   if (note === undefined) return null;
   // A completed write matters because of what was waiting for it, and only the event's sentence says that.
   const { full, numbers } = note.what === 'durable' ? buildEventSentence(event) : describeNote(event, note);
@@ -290,7 +290,7 @@ function outgoing(sent: readonly Envelope[]): RichText {
 
 // Describes a step of an automatic client (paper §8, dissertation §6.3).
 
-function describeClientStep({ client, did, node: id, attempt, reply, asks: asked, known }: ClientStep): EventSentence {
+function describeClientStep({ client, did, node: id, attempt, reply, asks: asked, known }: AutoClientStep): EventSentence {
   const what = truncateText(formatClientRequestShort(asked));
   switch (did) {
     case 'sends':

@@ -3,7 +3,7 @@ import { note } from '../../../raft/notes.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { type ClusterSetup, defaultDisk, defaultNetwork, freshCluster } from '../../../trace/run.ts';
+import { type ClusterSetup, defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../../trace/run.ts';
 import { traceEvent } from '../../../trace/event.testkit.ts';
 import type { NodeRoleChange, NodeRoleSummary } from '../../contract/dryRun.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
@@ -56,7 +56,7 @@ function changesOf(events: readonly TraceEvent[], cluster: ClusterSetup, before:
 export function makeTimelineSource(
   events: readonly TraceEvent[],
   overrides: Partial<TimelineClusterState> = {},
-  cluster: ClusterSetup = freshCluster(5),
+  cluster: ClusterSetup = emptyClusterSetup(5),
   before: Record<NodeId, NodeStateOverride> = {},
 ): TimelineClusterState {
   const nodes = cluster.nodes.map(({ id, up, term }) =>
@@ -67,7 +67,7 @@ export function makeTimelineSource(
     events,
     changes: changesOf(events, cluster, before),
     frame: makeFrame(nodes, { eventCount: last?.id ?? 0, time: last?.time ?? 0, endEvents: last?.id ?? 0 }),
-    setup: { seed: 1, cluster, network: defaultNetwork, disk: defaultDisk },
+    setup: { seed: 1, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings },
     ...overrides,
   };
 }

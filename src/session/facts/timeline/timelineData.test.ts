@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { defaultDisk, defaultNetwork, freshCluster, freshNode } from '../../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, emptyInitialNode } from '../../../trace/run.ts';
 import { appendEntries, appendEntriesReply, testEnvelope, noOpEntries, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
 import type { NodeRoleChange } from '../../contract/dryRun.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
@@ -160,8 +160,8 @@ describe('lanes', () => {
 
   it('begin as the setup prepares the nodes', () => {
     const cluster = {
-      ...freshCluster(3),
-      nodes: [freshNode('S1'), { ...freshNode('S2'), up: false }, { ...freshNode('S3'), term: 4 }],
+      ...emptyClusterSetup(3),
+      nodes: [emptyInitialNode('S1'), { ...emptyInitialNode('S2'), up: false }, { ...emptyInitialNode('S3'), term: 4 }],
       learners: ['S3'],
     };
     const timeline = new TimelineBuilder().update(makeTimelineSource([], {}, cluster));
@@ -185,7 +185,7 @@ describe('a window that begins in mid-run', () => {
       ],
       901,
     );
-    const timeline = new TimelineBuilder().update(makeTimelineSource(events, {}, freshCluster(4), before));
+    const timeline = new TimelineBuilder().update(makeTimelineSource(events, {}, emptyClusterSetup(4), before));
     expect([0, 1, 2, 3].map((at) => formatLane(timeline, at))).toEqual([
       ['leader 5 5000–5010', 'follower 6 5010–'],
       ['follower 3 5020–'],
@@ -310,7 +310,12 @@ describe('marks', () => {
     const dropped = makeEvents([commandEvent({ type: 'drop', message: 3 }, 5), commandEvent({ type: 'crash', node: 'S1' }, 6)]);
     const manual = new TimelineBuilder().update(
       makeTimelineSource(dropped, {
-        setup: { seed: 1, cluster: freshCluster(5), network: { ...defaultNetwork, mode: 'manual' }, disk: defaultDisk },
+        setup: {
+          seed: 1,
+          cluster: emptyClusterSetup(5),
+          network: { ...defaultNetworkSettings, mode: 'manual' },
+          disk: defaultDiskSettings,
+        },
       }),
     );
     expect(manual.manualSteps.map(({ command }) => command.type)).toEqual(['drop']);
@@ -405,7 +410,10 @@ it('a manual run is laid out by events, as its time stands still', () => {
     { time: 0, message: sent },
   ]);
   const manual = makeTimelineSource(events);
-  const timeline = new TimelineBuilder().update({ ...manual, setup: { ...manual.setup, network: { ...defaultNetwork, mode: 'manual' } } });
+  const timeline = new TimelineBuilder().update({
+    ...manual,
+    setup: { ...manual.setup, network: { ...defaultNetworkSettings, mode: 'manual' } },
+  });
   expect(timeline.axis).toBe('events');
   expect(timeline.messages).toMatchObject([{ from: 1, to: 3, end: 'delivered' }]);
 });

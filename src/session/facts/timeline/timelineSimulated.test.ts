@@ -7,7 +7,7 @@ import { startInlineRun, runOneEvent } from '../../../hosts/inline/inlineHost.ts
 import type { Role, Term } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.ts';
+import { defaultNetworkSettings, emptyClusterSetup, type RunSetup } from '../../../trace/run.ts';
 import type { NodeFrame } from '../../contract/frame.ts';
 import { leaderDetectionInputOf } from '../../engine/leadershipInput.ts';
 import { NodeRoleChangeTracker, currentNodeRoles } from '../../engine/nodeChanges.ts';
@@ -23,8 +23,8 @@ type Seen = readonly { readonly status: string; readonly role: Role; readonly te
 const SIZE = 5;
 const setup = (seed: number): RunSetup => ({
   seed,
-  cluster: freshCluster(SIZE),
-  network: { ...defaultNetwork, loss: 0.05, duplicate: 0.02 },
+  cluster: emptyClusterSetup(SIZE),
+  network: { ...defaultNetworkSettings, loss: 0.05, duplicate: 0.02 },
   disk: { fsyncMs: [0, 12] },
 });
 

@@ -7,7 +7,13 @@ import type { Command, NodeId, RaftOptions, Term } from '../../../raft/types.ts'
 import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
-import { defaultDisk, defaultNetwork, freshCluster, freshNode, type PreparedNode } from '../../../trace/run.ts';
+import {
+  defaultDiskSettings,
+  defaultNetworkSettings,
+  emptyClusterSetup,
+  emptyInitialNode,
+  type InitialNodeState,
+} from '../../../trace/run.ts';
 import { testEnvelope } from '../../../trace/event.testkit.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { TestPage } from '../../engine/page.testkit.ts';
@@ -21,15 +27,15 @@ export class ManualTestCluster {
 
   /** Creates the cluster. `nodes` has the initial state of S1, S2, …, with each `log` given as a list of terms. */
   static async of(
-    nodes: readonly (Partial<Omit<PreparedNode, 'log'>> & { readonly log?: readonly Term[] })[],
+    nodes: readonly (Partial<Omit<InitialNodeState, 'log'>> & { readonly log?: readonly Term[] })[],
     options: Partial<RaftOptions> = {},
     bugs: readonly string[] = [],
     learners: readonly NodeId[] = [],
   ): Promise<ManualTestCluster> {
     const manual = new ManualTestCluster();
-    const cluster = freshCluster(nodes.length, options);
+    const cluster = emptyClusterSetup(nodes.length, options);
     const prepared = nodes.map(({ log = [], ...is }, i) => ({
-      ...freshNode(`S${i + 1}`),
+      ...emptyInitialNode(`S${i + 1}`),
       log: makeEntries(log),
       term: log.at(-1) ?? 0,
       ...is,
@@ -38,8 +44,8 @@ export class ManualTestCluster {
     await manual.page.open({
       seed: 1,
       cluster: { ...cluster, nodes: prepared, voters, learners, bugs },
-      network: { ...defaultNetwork, mode: 'manual' },
-      disk: defaultDisk,
+      network: { ...defaultNetworkSettings, mode: 'manual' },
+      disk: defaultDiskSettings,
     });
     return manual;
   }

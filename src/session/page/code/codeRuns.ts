@@ -12,7 +12,7 @@
  */
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import type { RunCommand } from '../../../trace/command.ts';
-import type { ClusterCode, RunSetup } from '../../../trace/run.ts';
+import type { ClusterUserCode, RunSetup } from '../../../trace/run.ts';
 import type {
   EngineChannel,
   EngineRequest,
@@ -116,7 +116,7 @@ export class UserCodeEngineRouter implements UserCodeControls {
     return done;
   }
 
-  remake(code: ClusterCode | null): Promise<RemakeWithCodeOutcome> {
+  remake(code: ClusterUserCode | null): Promise<RemakeWithCodeOutcome> {
     const { page } = this.#delegate;
     const generation = (this.#generation += 1);
     this.#newest?.cancel('remake');
@@ -143,7 +143,7 @@ export class UserCodeEngineRouter implements UserCodeControls {
     return runMarkingPageBusy(page.store, () => this.#exclusively(work));
   }
 
-  async #remake(code: ClusterCode | null, isWanted: () => boolean): Promise<RemakeWithCodeOutcome> {
+  async #remake(code: ClusterUserCode | null, isWanted: () => boolean): Promise<RemakeWithCodeOutcome> {
     const { page, supervisor } = this.#delegate;
     if (!isWanted()) return 'overtaken';
     if (page.toSavedRun() === null) return 'failed';
@@ -240,7 +240,7 @@ export class UserCodeEngineRouter implements UserCodeControls {
    * Asks the user for consent to run `codes`, and resolves when it is given.
    * @throws RefusedError if the user declines, or another request supersedes this one
    */
-  #awaitConsent(codes: readonly ClusterCode[]): Promise<void> {
+  #awaitConsent(codes: readonly ClusterUserCode[]): Promise<void> {
     const { page } = this.#delegate;
     return new Promise((resolve, reject) => {
       const end = (how: 'run' | 'drop', after: Promise<unknown> = Promise.resolve()): void => {
@@ -280,12 +280,12 @@ export class UserCodeEngineRouter implements UserCodeControls {
 }
 
 /** Returns all user code that `request` would run, without duplicates. */
-function distinctCodeIn(request: EngineUpdateRequest): ClusterCode[] {
+function distinctCodeIn(request: EngineUpdateRequest): ClusterUserCode[] {
   const all = codeInRequest(request);
   return all.filter(({ text }, at) => all.findIndex((other) => other.text === text) === at);
 }
 
-function codeInRequest(request: EngineUpdateRequest): ClusterCode[] {
+function codeInRequest(request: EngineUpdateRequest): ClusterUserCode[] {
   if (request.op === 'open') return codeInRun(request.setup, []);
   if (request.op === 'commands') return codeInRun(null, request.given);
   if (request.op === 'twin') return [...codeInRun(request.setup, []), ...codeInRun(request.run.setup, request.run.commands)];
@@ -293,11 +293,11 @@ function codeInRequest(request: EngineUpdateRequest): ClusterCode[] {
   return request.op === 'scenario' ? codeInDocument(request.text) : [];
 }
 
-function codeInSavedRun({ setup, branches }: SavedRun): ClusterCode[] {
+function codeInSavedRun({ setup, branches }: SavedRun): ClusterUserCode[] {
   return branches.flatMap(({ commands }) => codeInRun(setup, commands));
 }
 
-function codeInRun(setup: RunSetup | null, commands: readonly { readonly command: RunCommand }[]): ClusterCode[] {
+function codeInRun(setup: RunSetup | null, commands: readonly { readonly command: RunCommand }[]): ClusterUserCode[] {
   const later = commands.flatMap(({ command }) => (command.type === 'code' ? [command] : []));
   return setup?.cluster.code === undefined ? later : [setup.cluster.code, ...later];
 }
@@ -306,7 +306,7 @@ function codeInRun(setup: RunSetup | null, commands: readonly { readonly command
  * Returns the user code in a scenario document. An unreadable document counts as having none, so it goes to the regular engine,
  * which runs no code and reports the error.
  */
-function codeInDocument(text: string): ClusterCode[] {
+function codeInDocument(text: string): ClusterUserCode[] {
   try {
     const { setup, steps } = decodeScenario(text);
     return codeInRun(

@@ -6,7 +6,7 @@
  * did and selected.
  */
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import type { ClusterCode } from '../../../trace/run.ts';
+import type { ClusterUserCode } from '../../../trace/run.ts';
 import type { ClusterState, ClusterSelection } from '../../contract/cluster.ts';
 import type { EngineUpdate, SavedRun, EngineUpdateRequest } from '../../contract/engineProtocol.ts';
 import type { UserNoticeFact } from '../../contract/notice.ts';
@@ -34,7 +34,7 @@ export class RemakeWithCodeState {
   }
 
   /** Builds the engine request that remakes `run` with `code`, or with the built-in Raft if `code` is null. */
-  buildRequest(run: SavedRun, code: ClusterCode | null, endInInstant: number | null): EngineUpdateRequest {
+  buildRequest(run: SavedRun, code: ClusterUserCode | null, endInInstant: number | null): EngineUpdateRequest {
     const { code: _old, ...cluster } = run.setup.cluster;
     const { moment } = this.#page.first.store.getState().frame;
     return {

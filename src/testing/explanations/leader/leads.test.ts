@@ -14,7 +14,7 @@ import { eventAxisPosition } from '../../../session/facts/timeline/timelineData.
 import { TimelineBuilder } from '../../../session/facts/timeline/timelineBuilder.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { defaultDisk, defaultNetwork, freshCluster, type RunSetup } from '../../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, type RunSetup } from '../../../trace/run.ts';
 import { findLeaderPeriods } from '../../../ui/features/compare/compareLayout.ts';
 import { buildClusterStatusHeadline } from '../../../i18n/en/headline.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -124,7 +124,7 @@ function pastUntrue(
 }
 
 it('a leader with three of five leads for as long as you like while the other two ask for votes', () => {
-  const setup: RunSetup = { seed: 7, cluster: freshCluster(5), network: defaultNetwork, disk: defaultDisk };
+  const setup: RunSetup = { seed: 7, cluster: emptyClusterSetup(5), network: defaultNetworkSettings, disk: defaultDiskSettings };
   const { simulation, runOne } = createSameThreadSimulation(setup);
   const steps: readonly (readonly [number, RunCommand])[] = [
     [0, { type: 'campaign', node: 'S4' }],

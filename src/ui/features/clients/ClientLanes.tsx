@@ -3,7 +3,7 @@
 import { Square } from 'lucide-react';
 import { type KeyboardEvent, useId, useMemo, useRef } from 'react';
 import { requestAttemptsByOperation, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
-import type { ClientActor, ClientOperation } from '../../../trace/client.ts';
+import type { AutoClientState, ClientOperation } from '../../../trace/client.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { reachedByKeyboard } from '../../state/focus.ts';
 import { useOnDemandWords } from '../../state/language.tsx';
@@ -235,7 +235,7 @@ function neighbour(interval: SVGGElement, step: number): SVGGElement | null {
 }
 
 /** Renders a lane's header: the client's name, whether it uses a session, and a button that stops it. */
-function LaneHead({ client, top, height, width }: { client: ClientActor; top: number; height: number; width: number }) {
+function LaneHead({ client, top, height, width }: { client: AutoClientState; top: number; height: number; width: number }) {
   const words = useOnDemandWords().clients;
   const cluster = useCluster();
   const forbiddenReason = useForbiddenReason('stopClient');

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { type ClientActor, defaultClient } from '../../../trace/client.ts';
+import { type AutoClientState, defaultAutoClientSettings } from '../../../trace/client.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import { validateClientForm, defaultClientForm, nextClientName } from './clientForm.ts';
 
-const client = (id: string, phase: ClientActor['phase'] = 'thinks'): ClientActor => ({
+const client = (id: string, phase: AutoClientState['phase'] = 'thinks'): AutoClientState => ({
   id,
-  settings: defaultClient,
+  settings: defaultAutoClientSettings,
   phase,
   target: 'S1',
   wakeAt: 1,
@@ -20,7 +20,7 @@ const form = defaultClientForm(none);
 
 describe('the form of a client', () => {
   it('starts with the defaults, and a name that nobody has', () => {
-    expect(validateClientForm(form, none, englishWords)).toEqual({ settings: defaultClient, errors: [], warnings: [] });
+    expect(validateClientForm(form, none, englishWords)).toEqual({ settings: defaultAutoClientSettings, errors: [], warnings: [] });
     expect(nextClientName({ clients: [client('c1'), client('c3')] })).toBe('c2');
   });
 

@@ -2,7 +2,7 @@
 import type { ReadMode } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { clientAdvancesVirtualTime } from '../../../simulation/clients.ts';
-import { type ClientSettings, defaultClient } from '../../../trace/client.ts';
+import { type AutoClientSettings, defaultAutoClientSettings } from '../../../trace/client.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { OnDemandWords, CoreUiWords } from '../../../i18n/catalogue.ts';
 import { type FormFieldError, FormValidator, type NumberBounds, type RangeInput, toRangeInput } from '../../state/formDrafts.ts';
@@ -10,7 +10,7 @@ import { type FormFieldError, FormValidator, type NumberBounds, type RangeInput,
 /** The fields of the Add client form as typed, before validation. Numbers are kept as strings. */
 export interface ClientFormValues {
   readonly name: string;
-  readonly does: ClientSettings['does'];
+  readonly does: AutoClientSettings['does'];
   readonly key: string;
   /** The read mode, or `'never'` for a client that only writes. */
   readonly reads: ReadMode | 'never';
@@ -27,7 +27,7 @@ export type ClientField = keyof ClientFormValues;
 /** The result of validating the Add client form. */
 export interface ClientFormValidation {
   /** The parsed settings, or null if there are errors. */
-  readonly settings: ClientSettings | null;
+  readonly settings: AutoClientSettings | null;
   readonly errors: readonly FormFieldError<ClientField>[];
   /** Remarks on values that are allowed but probably unintended. */
   readonly warnings: readonly FormFieldError<ClientField>[];
@@ -38,7 +38,7 @@ const MAX_KEY_LENGTH = 256;
 
 /** Returns the form with default values and an unused client name. */
 export function defaultClientForm(frame: Pick<Frame, 'clients'>): ClientFormValues {
-  const { does, key, reads, session, thinkMs, latencyMs, timeoutMs, loss } = defaultClient;
+  const { does, key, reads, session, thinkMs, latencyMs, timeoutMs, loss } = defaultAutoClientSettings;
   return {
     name: nextClientName(frame),
     does,

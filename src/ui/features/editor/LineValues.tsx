@@ -4,7 +4,7 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Message } from '../../../raft/messages.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
-import type { CodeTracePoint, TracedValue } from '../../../trace/userCodeReport.ts';
+import type { ExecutedLineAction, DisplayedUserCodeValue } from '../../../trace/userCodeReport.ts';
 import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColors, termColorVars } from '../../components/termColors.ts';
 import { useEditorWords } from '../../state/language.tsx';
@@ -20,16 +20,16 @@ export function MessageIcon({ message }: { message: Message }) {
   );
 }
 
-function Value({ value: { text, term } }: { value: TracedValue }) {
+function Value({ value: { text, term } }: { value: DisplayedUserCodeValue }) {
   return term === undefined ? text : <b style={{ color: termColors(term).ink }}>{text}</b>;
 }
 
 /** Returns whether a value is a boolean, for which showing "yes" or "no" is enough. */
-const isBoolean = ({ text }: TracedValue): boolean => text === 'true' || text === 'false';
+const isBoolean = ({ text }: DisplayedUserCodeValue): boolean => text === 'true' || text === 'false';
 
 const operatorSymbols: Readonly<Record<string, string>> = { '===': '=', '==': '=', '!==': '≠', '!=': '≠', '<=': '≤', '>=': '≥' };
 
-function Mark({ mark, alone, outcome }: { mark: CodeTracePoint; alone: boolean; outcome: string | null }): ReactNode {
+function Mark({ mark, alone, outcome }: { mark: ExecutedLineAction; alone: boolean; outcome: string | null }): ReactNode {
   const { lane: words } = useEditorWords();
   const word = (text: string) => <span className={styles.word}>{text}</span>;
   switch (mark.kind) {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Message } from '../../../raft/messages.ts';
-import type { CodeTracePoint, CodeTrace } from '../../../trace/userCodeReport.ts';
+import type { ExecutedLineAction, CodeTrace } from '../../../trace/userCodeReport.ts';
 import { mainLineOf, stepOutcomeOf, executedRangeAround, buildTracedLines, blameEditedLine } from './tracedLines.ts';
 
-const tested = (line: number, round = 1): CodeTracePoint => ({
+const tested = (line: number, round = 1): ExecutedLineAction => ({
   kind: 'tested',
   line,
   round,
@@ -11,7 +11,7 @@ const tested = (line: number, round = 1): CodeTracePoint => ({
   value: { text: `${round}` },
   result: false,
 });
-const set = (line: number, round = 1): CodeTracePoint => ({
+const set = (line: number, round = 1): ExecutedLineAction => ({
   kind: 'set',
   line,
   round,
@@ -21,7 +21,7 @@ const set = (line: number, round = 1): CodeTracePoint => ({
 });
 const refusal = { type: 'RequestVoteReply', from: 'S2', to: 'S1', term: 1, voteGranted: false } as Message;
 
-function traceOf(marks: readonly CodeTracePoint[], decided: number | null): CodeTrace {
+function traceOf(marks: readonly ExecutedLineAction[], decided: number | null): CodeTrace {
   const rounds = new Map(marks.map(({ line, round }) => [line, round]));
   const lines = [...rounds].map(([line, count]) => ({ line, rounds: count }));
   return { node: 'S2', text: '', handlers: [], lines, marks, decided, cut: false, slip: null };

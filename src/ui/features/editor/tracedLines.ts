@@ -12,7 +12,7 @@ import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { HandlerTraceQuery } from '../../../session/contract/pageCode.ts';
 import { eventAt, findEventBackward } from '../../../session/facts/eventWindow.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
-import type { CodeTracePoint, CodeTrace } from '../../../trace/userCodeReport.ts';
+import type { ExecutedLineAction, CodeTrace } from '../../../trace/userCodeReport.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import type { Violation } from '../../../trace/verdict.ts';
@@ -76,7 +76,7 @@ export interface TracedLine {
   readonly round: number;
   /** True if the user chose this iteration, or if it is the deciding one. */
   readonly isChosen: boolean;
-  readonly marks: readonly CodeTracePoint[];
+  readonly marks: readonly ExecutedLineAction[];
   readonly decided: boolean;
 }
 
@@ -120,7 +120,7 @@ export function blameEditedLine(lines: readonly TracedLine[], changed: readonly 
 /** A one-word description of what a node did as the result of a step's deciding line. */
 export type StepOutcome = 'votes' | 'refuses' | 'accepts' | 'ignores' | 'leads';
 
-const isSideEffect = ({ kind }: CodeTracePoint): boolean => kind === 'sent' || kind === 'set' || kind === 'did';
+const isSideEffect = ({ kind }: ExecutedLineAction): boolean => kind === 'sent' || kind === 'set' || kind === 'did';
 
 /** Classifies the result of a step's deciding line. Returns null if no single word describes it. */
 export function stepOutcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): StepOutcome | null {

@@ -19,7 +19,7 @@ import { timelineAxisOf } from '../../../session/facts/timeline/timelineData.ts'
 import { LatestOnlyQueue } from '../../../session/page/channel/latestOnlyQueue.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { ruleFiredIn, type RuleFiring, decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { ruleFiredIn, type RuleFiringStats, decidingRuleOf } from '../../../trace/noteRanking.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
@@ -64,7 +64,7 @@ function NeverFired({ rule }: { rule: RuleId }) {
 }
 
 /** Shows the rule's latest decision, with buttons to go to the previous and next one. */
-function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firing: RuleFiring }) {
+function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firing: RuleFiringStats }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useOnDemandWords().figure2;
@@ -109,7 +109,7 @@ function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firin
  * Lists the known bugs that get this rule wrong. For each, shows how the same event would have gone, and links to a run that the
  * bug breaks.
  */
-function RuleBugs({ rule, firing }: { rule: RuleId; firing: RuleFiring | null }) {
+function RuleBugs({ rule, firing }: { rule: RuleId; firing: RuleFiringStats | null }) {
   const words = useOnDemandWords().figure2;
   const bugs = bugsOverridingRule(rule);
   if (bugs.length === 0) return null;

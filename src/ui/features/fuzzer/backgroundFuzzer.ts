@@ -14,7 +14,7 @@ import {
 } from '../../../fuzzer/fuzzTypes.ts';
 import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
-import type { ClusterCode } from '../../../trace/run.ts';
+import type { ClusterUserCode } from '../../../trace/run.ts';
 import { type ResultForSource, useIsResultStale } from '../../state/editor/staleness.ts';
 import { updateStagedCounterexample, reuseIfSameCounterexample } from './fuzzStore.ts';
 
@@ -59,7 +59,7 @@ export function useBackgroundFuzz(): BackgroundFuzzState & { readonly isStale: b
 
 class BackgroundFuzzer {
   #name: string | null = null;
-  #code: ClusterCode | null = null;
+  #code: ClusterUserCode | null = null;
   /** The last source for which a whole round found no failure. Lines that differ from it are the first suspects for blame. */
   #lastPassingSource: string | null = null;
   #round = 0;
@@ -79,7 +79,7 @@ class BackgroundFuzzer {
    * Sets the code to fuzz and restarts the fuzzer, or stops it if `code` is null. `name` identifies the saved source; a new name
    * clears the results. If `isUnchanged` is true, the code is still as the page provided it, so one round is enough.
    */
-  setCode(name: string | null, code: ClusterCode | null, isUnchanged: boolean): void {
+  setCode(name: string | null, code: ClusterUserCode | null, isUnchanged: boolean): void {
     if (name === this.#name && JSON.stringify(code) === JSON.stringify(this.#code)) return;
     if (name !== null && name !== this.#name) {
       this.#name = name;
@@ -109,7 +109,7 @@ class BackgroundFuzzer {
     if (code !== null && !document.hidden && isCodeTrusted(code.text)) void this.#fuzz(code, afterMs, this.#controller.signal);
   }
 
-  async #fuzz(code: ClusterCode, afterMs: number, signal: AbortSignal): Promise<void> {
+  async #fuzz(code: ClusterUserCode, afterMs: number, signal: AbortSignal): Promise<void> {
     if (backgroundFuzzStore.getState().phase === 'checking') await this.#recheck(code, signal);
     await new Promise((resolve) => setTimeout(resolve, afterMs));
     let stuck = 0;
@@ -145,7 +145,7 @@ class BackgroundFuzzer {
     }));
   }
 
-  async #recheck(code: ClusterCode, signal: AbortSignal): Promise<void> {
+  async #recheck(code: ClusterUserCode, signal: AbortSignal): Promise<void> {
     const known = backgroundFuzzStore.getState();
     // Also replay a fixed counterexample, because a later change can break it again.
     const counterexample = known.counterexample ?? known.fixed;

@@ -2,7 +2,7 @@
 // half-typed numbers can be represented.
 
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
-import { freshCluster, type RunSetup } from '../../../trace/run.ts';
+import { emptyClusterSetup, type RunSetup } from '../../../trace/run.ts';
 import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
 import {
   optionsToDraft,
@@ -152,7 +152,7 @@ export function validateRunForm(form: RunForm, words: FirstWords & OnDemandWords
   if (errors.length > 0) return { setup: null, errors, warnings };
   const setup: RunSetup = {
     seed,
-    cluster: { ...freshCluster(size, { electionTimeoutMs: election, heartbeatMs: heartbeat, ...options }), bugs: form.bugs },
+    cluster: { ...emptyClusterSetup(size, { electionTimeoutMs: election, heartbeatMs: heartbeat, ...options }), bugs: form.bugs },
     network: { mode: 'timed', latencyMs: latency, loss: loss / 100, duplicate: duplicate / 100, reorder: form.reorder },
     disk: { fsyncMs: fsync },
   };

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { makeFrame } from '../../../session/facts/frame.testkit.ts';
-import { defaultNetwork } from '../../../trace/run.ts';
+import { defaultNetworkSettings } from '../../../trace/run.ts';
 import { appendEntries, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
 import { lossCrossOpacity, lossDisplayMs, findRecentLosses } from './LostMessageMark.tsx';
 
-const network = { ...defaultNetwork, latencyMs: [20, 20] as const };
+const network = { ...defaultNetworkSettings, latencyMs: [20, 20] as const };
 const at = (time: number, eventCount: number) => makeFrame([], { time, eventCount, network });
 const lost = (id: number, sentAt: number) => testEnvelope(appendEntries(), { id, sentAt, deliverAt: sentAt + 20, lost: 'loss' });
 

@@ -3,7 +3,7 @@ import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RunCommand } from '../../../trace/command.ts';
-import { freshCluster } from '../../../trace/run.ts';
+import { emptyClusterSetup } from '../../../trace/run.ts';
 import { appendEntries, testEnvelope } from '../../../trace/event.testkit.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
@@ -40,7 +40,7 @@ describe('the menus of the stage', () => {
   it.each(Object.entries(menus))('%s gives every kind of command that is said to stand in it', (name, menu) => {
     const given: string[] = [];
     const cluster = {
-      store: { getState: () => ({ frame: makeFrame(nodes), setup: { cluster: freshCluster(nodes.length) } }) },
+      store: { getState: () => ({ frame: makeFrame(nodes), setup: { cluster: emptyClusterSetup(nodes.length) } }) },
       command: ({ type }: RunCommand) => {
         given.push(type);
         return Promise.resolve(null);

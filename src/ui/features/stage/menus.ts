@@ -5,7 +5,7 @@ import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
-import type { CommandType, LinkEnd, RunCommand, Slowness } from '../../../trace/command.ts';
+import type { CommandType, LinkEnd, RunCommand, NodeSlownessSettings } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
 import { sendCommandAndNotify } from '../../state/clusterActions.ts';
@@ -126,7 +126,7 @@ export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node
  */
 function slownessEntries(cluster: ClusterHandle, { id, slow }: NodeFrame, labels: CoreUiWords['stage']['menu']['slowKinds']): MenuEntry[] {
   const [low, high] = cluster.store.getState().setup.cluster.options.electionTimeoutMs;
-  const kinds: [string, Slowness][] = [
+  const kinds: [string, NodeSlownessSettings][] = [
     [labels.none, {}],
     [labels.disk, { fsyncMs: [low / 2, high], waitsForDisk: true }],
     [labels.pauses, { pauses: { everyMs: [2 * high, 6 * high], forMs: [low / 2, high] } }],

@@ -6,10 +6,10 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { emptyStory } from '../../../session/facts/story/emptyStory.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
-import { defaultClient } from '../../../trace/client.ts';
+import { defaultAutoClientSettings } from '../../../trace/client.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { type ClusterCode, type Run, RUN_VERSION } from '../../../trace/run.ts';
+import { type ClusterUserCode, type Run, RUN_VERSION } from '../../../trace/run.ts';
 import { singleBranch } from '../../../session/contract/singleBranch.ts';
 import { loadWords } from '../language.tsx';
 
@@ -100,9 +100,9 @@ export async function playPreviewRun(page: PageController, run: PreviewRun): Pro
 }
 
 /** Builds a run of five nodes with a client that keeps writing. The node `first` starts an election before the others. */
-export function createDemoCluster(title: string, code: ClusterCode, first: string, takesSnapshots: boolean): PreviewRun {
+export function createDemoCluster(title: string, code: ClusterUserCode, first: string, takesSnapshots: boolean): PreviewRun {
   const given: RunCommand[] = [
-    { type: 'startClient', client: 'C1', settings: defaultClient },
+    { type: 'startClient', client: 'C1', settings: defaultAutoClientSettings },
     { type: 'campaign', node: first },
   ];
   const options = { ...firstVisitSetup.cluster.options, snapshotThreshold: takesSnapshots ? 4 : null };
