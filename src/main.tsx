@@ -32,7 +32,9 @@ void start(rootElement);
  */
 function exposeDriver(page: PageController): void {
   let driver: Promise<PlaygroundDriver> | null = null;
-  const playground = { get: () => (driver ??= import('./ui/app/driving/driver.ts').then(({ createDriver: driverOf }) => driverOf(page))) };
+  const playground = {
+    get: () => (driver ??= import('./ui/app/driving/driver.ts').then(({ createAutomationDriver: driverOf }) => driverOf(page))),
+  };
   Object.defineProperties(window, { playground });
 }
 

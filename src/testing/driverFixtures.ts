@@ -14,7 +14,7 @@ import { createPlaygroundPage } from '../session/page/playgroundPage.ts';
 import { FakeBrowser, FakeEngineWorker } from '../session/page/fakeBrowser.testkit.ts';
 import type { SandboxThreadFactory } from '../session/sandbox/sandboxThread.ts';
 import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
-import { createDriver } from '../ui/app/driving/driver.ts';
+import { createAutomationDriver } from '../ui/app/driving/driver.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
 const englishLine = (): FakeEngineWorker => Object.assign(new FakeEngineWorker(), { wording: englishScenarioReasonFormatter });
@@ -33,7 +33,7 @@ export async function createPageWithDriver(): Promise<{ readonly page: PageContr
   allowUserCode(createUserCodeProgram);
   const page = createPlaygroundPage(Object.assign(new FakeBrowser(), { engine: englishLine, thread: sandboxThread }));
   await page.openScenario('{"version":1,"cluster":{"nodes":["S1"]}}', 'the first run');
-  return { page, driver: createDriver(page) };
+  return { page, driver: createAutomationDriver(page) };
 }
 
 /** Runs the `scenario` command on a document, with user code allowed, and returns its exit status and output. */

@@ -40,7 +40,7 @@ function BootSkeleton() {
 }
 
 /** Returns true if the page isn't starting, playing or waiting for work. Browser tests wait for this instead of sleeping. */
-export function isIdle(state: Pick<PageState, 'phase' | 'playing' | 'pending'> & Partial<PageState>): boolean {
+export function isPageIdle(state: Pick<PageState, 'phase' | 'playing' | 'pending'> & Partial<PageState>): boolean {
   if (state.codeAwaitingConsent) return !state.playing;
   return state.phase !== 'boot' && !state.playing && (state.pending ?? 0) === 0;
 }
@@ -84,7 +84,7 @@ function TermColors(): null {
 }
 
 function IdleAttribute(): null {
-  const idle = usePageState(isIdle);
+  const idle = usePageState(isPageIdle);
   useEffect(() => {
     const mark = () => {
       document.documentElement.dataset['idle'] = String(idle);

@@ -16,8 +16,8 @@ import {
   defaultPaletteItems,
   type PaletteItem,
   type PaletteItemGroup,
-  toSearchable,
-  typedCommandItem,
+  toSearchablePaletteItem,
+  typedCommandPaletteItem,
   searchOnlyPaletteItems,
 } from './paletteItems.ts';
 import { useActionContext } from './useActionContext.ts';
@@ -40,11 +40,11 @@ function usePaletteItems(query: string, explain: (word: GlossaryTermId) => void)
   }, [tools]);
   const search = useMemo(() => {
     const all = [...listed.flatMap(({ offers }) => offers), ...searchOnlyPaletteItems(tools, frame, explain), ...(library ?? [])];
-    return createSearch(all.map(toSearchable), tools.asked.find.vocabulary);
+    return createSearch(all.map(toSearchablePaletteItem), tools.asked.find.vocabulary);
   }, [tools, frame, listed, library, explain]);
   const { items, guessed } = useMemo(() => search(query), [search, query]);
   if (query.trim() === '') return listed;
-  const typed = typedCommandItem(tools, frame, query);
+  const typed = typedCommandPaletteItem(tools, frame, query);
   if (typed !== null) return [{ title: null, offers: [typed, ...(guessed ? [] : items.filter(({ label }) => label !== typed.label))] }];
   if (!guessed) return [{ title: null, offers: items }];
   // While the library is loading, list no approximate matches: Enter would run one, although an exact match may still arrive.

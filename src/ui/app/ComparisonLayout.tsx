@@ -20,7 +20,7 @@ import type { LayoutName } from '../state/layoutStore.ts';
 import { openDialog, showCompareSide, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { OverlayPanel } from './OverlayPanel.tsx';
-import { panelsInDock, isPanelAvailable, type Panel, phoneTabPanels, phonePanelLabels } from './panel.ts';
+import { panelsInDock, isPanelAvailable, type PanelDefinition, phoneTabPanels, phonePanelLabels } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import styles from './ComparisonLayout.module.css';
 
@@ -42,7 +42,7 @@ function CompareTransport() {
 interface CompareProps {
   readonly second: ClusterHandle;
   readonly layout: Exclude<LayoutName, 'mobile'>;
-  readonly panels: readonly Panel[];
+  readonly panels: readonly PanelDefinition[];
 }
 
 /** Renders everything below the top bar during a comparison: both clusters, their metrics and a shared timeline. */
@@ -94,7 +94,7 @@ export function ComparisonLayout({ second, layout, panels }: CompareProps) {
 }
 
 /** Renders one of the two clusters, with its heading and status line. */
-function ClusterSide({ side, title, panels }: { side: 'A' | 'B'; title: string; panels: readonly Panel[] }) {
+function ClusterSide({ side, title, panels }: { side: 'A' | 'B'; title: string; panels: readonly PanelDefinition[] }) {
   const { regions } = useWords().app;
   return (
     <section className={styles.side} aria-label={regions.cluster(side, title)}>
@@ -112,7 +112,7 @@ function ClusterSide({ side, title, panels }: { side: 'A' | 'B'; title: string; 
 }
 
 /** Lets a phone user switch between the two clusters and the panels that compare them. */
-export function ComparisonSideSwitch({ second, panels }: { second: ClusterHandle; panels: readonly Panel[] }) {
+export function ComparisonSideSwitch({ second, panels }: { second: ClusterHandle; panels: readonly PanelDefinition[] }) {
   const words = useWords();
   const side = useUiState((state) => state.compareSide);
   const { a, b } = useComparisonLabels(second);

@@ -11,7 +11,7 @@ import styles from './EmptyLogsPlaceholder.module.css';
 const MAX_RECENT_RUNS = 4;
 
 /** Shows the current run's settings and the most recent saved runs. */
-export function EmptyLogsPlaceholder() {
+export function EmptyRaftLogsPlaceholder() {
   const { emptyLogs: words, fields } = useOnDemandWords().run;
   const { logs } = useAllWords();
   const { seed, cluster } = useClusterState((state) => state.setup);

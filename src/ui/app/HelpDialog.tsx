@@ -7,10 +7,10 @@ import { useOnDemandWords, useNoticeWords, useWords } from '../state/language.ts
 import { switchToNewerVersion } from '../state/siteUpdates.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { showInvitation } from '../state/statusLineStore.ts';
-import { type ActionGroup, actions, shortcutLabel } from './actions.ts';
+import { type PageActionGroup, allPageActions, shortcutLabel } from './actions.ts';
 import styles from './HelpDialog.module.css';
 
-const groups: readonly ActionGroup[] = ['time', 'nodes', 'network', 'page'];
+const groups: readonly PageActionGroup[] = ['time', 'nodes', 'network', 'page'];
 
 /** Explains the keyboard shortcuts, the pointer gestures and how to read the stage. */
 export function HelpDialog({ onClose }: { onClose: () => void }) {
@@ -39,7 +39,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
           <section key={group} className={styles.group}>
             <h3>{words.groups[group]}</h3>
             <dl className={styles.keys}>
-              {actions
+              {allPageActions
                 .filter((action) => action.group === group && action.keys.length > 0)
                 .map((action) => (
                   <div key={action.id}>

@@ -12,20 +12,20 @@ import { useClusterState } from '../state/PageProvider.tsx';
 import { uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { OverlayPanel } from './OverlayPanel.tsx';
-import { panelsInDock, type Panel } from './panel.ts';
+import { panelsInDock, type PanelDefinition } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import styles from './ImportedLogsPage.module.css';
 
 /** The components that an overlay page needs in order to show the current run beside its own content. */
-export interface RunPreviewProps {
-  readonly panels: readonly Panel[];
+export interface AdjacentRunViewProps {
+  readonly panels: readonly PanelDefinition[];
   /** The badge that says whether all properties hold in the run. */
   readonly pill: ReactNode;
   readonly transport: ReactNode;
 }
 
 /** Renders the playground's run, with its stage and playback controls, beside the imported logs. */
-function RunBesideLogs({ panels, pill, transport }: RunPreviewProps) {
+function RunBesideLogs({ panels, pill, transport }: AdjacentRunViewProps) {
   const { parts } = useWords().app;
   const words = useImportedLogWords().played;
   useEffect(() => {
@@ -54,7 +54,7 @@ function RunBesideLogs({ panels, pill, transport }: RunPreviewProps) {
 export { ImportedLogsBar } from '../features/importedLogs/ImportedLogsView.tsx';
 
 /** Renders the imported logs and, on request, the playground's run beside them. */
-export function ImportedLogsPage(run: RunPreviewProps) {
+export function ImportedLogsPage(run: AdjacentRunViewProps) {
   return (
     <>
       <ImportedTermColors />

@@ -9,8 +9,8 @@ import { ClusterProvider, useClusterState, usePage, usePageState } from '../stat
 import { showTab, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { ComparisonSideSwitch, GuidedLayout } from './lazyParts.ts';
-import { findPanelOrFirst, type Panel, type PhonePanel, phoneTabPanels, phonePanelLabels } from './panel.ts';
-import { panels as all } from './panels.ts';
+import { findPanelOrFirst, type PanelDefinition, type PhonePanel, phoneTabPanels, phonePanelLabels } from './panel.ts';
+import { panelDefinitions as all } from './panels.ts';
 import { PanelView } from './PanelView.tsx';
 import { MobileHeader } from './TopBar.tsx';
 import styles from './MobileLayout.module.css';
@@ -39,7 +39,7 @@ function MobileTabs({ tabs, current }: { tabs: readonly PhonePanel[]; current: P
 }
 
 /** Renders the current tab's panel and the components below it. */
-function TabContent({ panel, panels }: { panel: PhonePanel; panels: readonly Panel[] }) {
+function TabContent({ panel, panels }: { panel: PhonePanel; panels: readonly PanelDefinition[] }) {
   const { Below } = panel.phone;
   const { name } = phonePanelLabels(panel, useWords());
   // Actions such as *Why?* move the focus to this region, as in the wide layouts.
@@ -56,7 +56,7 @@ function TabContent({ panel, panels }: { panel: PhonePanel; panels: readonly Pan
 }
 
 /** Renders the panels that belong below this tab's panel, once they have content. */
-function PanelsBelow({ tab, panels }: { tab: string; panels: readonly Panel[] }) {
+function PanelsBelow({ tab, panels }: { tab: string; panels: readonly PanelDefinition[] }) {
   const under = useClusterState(
     (state) => panels.filter(({ phone }) => phone !== null && 'under' in phone && phone.under === tab && phone.when(state)),
     'shallow',
@@ -70,7 +70,7 @@ function PanelsBelow({ tab, panels }: { tab: string; panels: readonly Panel[] })
 }
 
 /** Renders the layout for widths below 768 px: one panel at a time, with the playback controls always visible. */
-export function MobileLayout({ panels = all, chip, foot }: { panels?: readonly Panel[]; chip?: ReactNode; foot?: ReactNode }) {
+export function MobileLayout({ panels = all, chip, foot }: { panels?: readonly PanelDefinition[]; chip?: ReactNode; foot?: ReactNode }) {
   const { app: words } = useWords();
   const { first } = usePage();
   const second = usePageState((state) => state.second);

@@ -14,8 +14,8 @@ import { usePage } from '../state/PageProvider.tsx';
 import { useLayoutName } from '../state/layoutStore.ts';
 import { showOverlayPage, uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import type { RunPreviewProps } from './ImportedLogsPage.tsx';
-import type { Panel } from './panel.ts';
+import type { AdjacentRunViewProps } from './ImportedLogsPage.tsx';
+import type { PanelDefinition } from './panel.ts';
 import { TopBar } from './TopBar.tsx';
 import styles from './OverlayPage.module.css';
 
@@ -23,7 +23,7 @@ import styles from './OverlayPage.module.css';
  * Renders one of `overlayPages` and pauses the run behind it. Opening another run or starting a comparison closes the overlay
  * page, unless it shows the run beside its own content.
  */
-export function OverlayPage({ shows, panels }: { shows: OverlayPageName; panels: readonly Panel[] }) {
+export function OverlayPage({ shows, panels }: { shows: OverlayPageName; panels: readonly PanelDefinition[] }) {
   const page = usePage();
   const layout = useLayoutName();
   const words = useWords();
@@ -85,7 +85,7 @@ export function OverlayPage({ shows, panels }: { shows: OverlayPageName; panels:
 // asks for its texts.
 
 /** Props of every overlay page: the components for showing the run, and a callback that opens the file picker. */
-interface OverlayPageProps extends RunPreviewProps {
+interface OverlayPageProps extends AdjacentRunViewProps {
   readonly onFile: () => void;
 }
 
@@ -101,7 +101,7 @@ const loadImportedLogsPage = () => import('./ImportedLogsPage.tsx');
 const overlayPages: Readonly<Record<OverlayPageName, OverlayPageEntry>> = {
   library: { View: lazyComponent(async () => (await import('../features/library/LibraryPage.tsx')).LibraryPage) },
   course: { View: lazyComponent(async () => (await import('../features/course/CoursePage.tsx')).CoursePage) },
-  homework: { View: lazyComponent(async () => (await import('./homeworkLoaders.ts')).homeworkLoaders.page()) },
+  homework: { View: lazyComponent(async () => (await import('./homeworkLoaders.ts')).lazyHomeworkLoaders.page()) },
   numbers: { View: lazyComponent(async () => (await import('./ExperimentsPage.tsx')).ExperimentsPage) },
   foreign: {
     View: lazyComponent(async () => (await loadImportedLogsPage()).ImportedLogsPage),

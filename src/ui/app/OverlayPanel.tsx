@@ -4,7 +4,7 @@ import type { HTMLAttributes, ReactNode } from 'react';
 import { type StyleAnimation, useEnterExitAnimation } from '../components/Animated.tsx';
 import { useWords } from '../state/language.tsx';
 import styles from './OverlayPanel.module.css';
-import { panelsInDock, DEFAULT_INSPECTOR_WIDTH, type Panel, useAvailablePanels } from './panel.ts';
+import { panelsInDock, DEFAULT_INSPECTOR_WIDTH, type PanelDefinition, useAvailablePanels } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import { SplitHandle } from './SplitHandle.tsx';
 
@@ -17,7 +17,7 @@ const slides = {
 interface OverlayPanelProps {
   /** Where the panel appears: `beside` the other panels of a column, `over` the main area, or as a bottom `sheet`. */
   readonly place: 'beside' | 'over' | 'sheet';
-  readonly panels: readonly Panel[];
+  readonly panels: readonly PanelDefinition[];
   /** A heading that says which cluster the panel belongs to, during a comparison. */
   readonly head?: ReactNode;
 }

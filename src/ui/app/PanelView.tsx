@@ -4,12 +4,12 @@ import { LoadingFallback, lazyComponent } from '../components/lazyComponent.tsx'
 import { useWords } from '../state/language.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { PanelProps } from './panelParts.tsx';
-import type { Panel } from './panel.ts';
+import type { PanelDefinition } from './panel.ts';
 
-const views = new WeakMap<Panel, ComponentType<PanelProps>>();
+const views = new WeakMap<PanelDefinition, ComponentType<PanelProps>>();
 
 /** Returns the panel's component. A lazily loaded one is fetched when it is first rendered. */
-function viewOf(panel: Panel): ComponentType<PanelProps> {
+function viewOf(panel: PanelDefinition): ComponentType<PanelProps> {
   const known = views.get(panel);
   if (known !== undefined) return known;
   const { content } = panel;
@@ -19,7 +19,7 @@ function viewOf(panel: Panel): ComponentType<PanelProps> {
 }
 
 /** Renders a panel inside its own error and Suspense boundaries, so that a panel that fails or is still loading affects nothing else. */
-export function PanelView({ panel, half = false }: { panel: Panel; half?: boolean }) {
+export function PanelView({ panel, half = false }: { panel: PanelDefinition; half?: boolean }) {
   const words = useWords();
   const View = viewOf(panel);
   return (

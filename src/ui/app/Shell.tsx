@@ -18,17 +18,17 @@ import { CalmLayout } from './calm/CalmLayout.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { MobileLayout, WideLayout } from './lazyLayouts.ts';
 import {
-  startRunTracking,
+  startOpenRunWatchers,
   startUpdateChecks,
   Handout,
   Notices,
   OverlayPage,
-  preloadParts,
+  preloadLazyComponents,
   Presenter,
   WorkProgressBar,
   EditorLayout,
 } from './lazyParts.ts';
-import { panels } from './panels.ts';
+import { panelDefinitions } from './panels.ts';
 import { useKeyboardShortcuts } from './useKeyboardShortcuts.ts';
 import styles from './Shell.module.css';
 
@@ -184,9 +184,9 @@ function DropZone({ children }: { children: ReactNode }) {
 function DeferredParts() {
   const page = usePage();
   const words = useWords();
-  useEffect(() => preloadParts(words), [words]);
+  useEffect(() => preloadLazyComponents(words), [words]);
   useEffect(() => {
-    startRunTracking(page);
+    startOpenRunWatchers(page);
     startUpdateChecks(page);
   }, [page]);
   return (
@@ -218,11 +218,11 @@ export function Shell() {
   useEffect(() => trackBookmarks(page), [page]);
   return (
     <DropZone>
-      <Suspense fallback={<LoadingFallback />}>{over !== null && <OverlayPage shows={over} panels={panels} />}</Suspense>
+      <Suspense fallback={<LoadingFallback />}>{over !== null && <OverlayPage shows={over} panels={panelDefinitions} />}</Suspense>
       {presenting && (
         <ErrorBoundary part={words.app.parts.presentation}>
           <LazyBoundary>
-            <Presenter panels={panels} />
+            <Presenter panels={panelDefinitions} />
           </LazyBoundary>
         </ErrorBoundary>
       )}
@@ -234,7 +234,7 @@ export function Shell() {
           ) : layout === 'mobile' ? (
             <MobileLayout />
           ) : calm ? (
-            <CalmLayout layout={layout} panels={panels} />
+            <CalmLayout layout={layout} panels={panelDefinitions} />
           ) : (
             <WideLayout layout={layout} />
           )}

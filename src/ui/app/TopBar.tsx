@@ -23,7 +23,7 @@ import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { setLayoutPreferences, textSizes, useLayoutState } from '../state/layoutStore.ts';
 import { openDialog, showOverlayPage, showTab } from '../state/uiStore.ts';
-import { BugChip, FullLayoutSwitch, Logo } from './TopBarParts.tsx';
+import { LazyEnabledBugsChip, FullLayoutSwitch, Logo } from './TopBarParts.tsx';
 import { type PhonePanel, phonePanelLabels } from './panel.ts';
 import { useActionMenu } from './useActionMenu.ts';
 import styles from './TopBar.module.css';
@@ -170,7 +170,7 @@ export function TopBar({
             {title}
           </p>
         ))}
-      {over === null && <BugChip />}
+      {over === null && <LazyEnabledBugsChip />}
       {chip}
       <div className={styles.space} />
       {alone && <ClusterStatusSummary />}
@@ -269,7 +269,7 @@ export function MobileHeader({ tabs, chip }: { tabs: readonly PhonePanel[]; chip
       </div>
       <div className={styles.headerFacts}>
         <ClusterStatusSummary short />
-        <BugChip />
+        <LazyEnabledBugsChip />
         {chip}
         {title !== null && !buggy && chip === undefined && (
           <p className={`${styles.headerTitle} clip`} title={title}>

@@ -30,7 +30,7 @@ export function MinimalTopBar({ title, phone, children }: { title?: ReactNode; p
       {!phone && <Logo />}
       <h1 className={styles.product}>{name}</h1>
       {title}
-      {!phone && <BugChip />}
+      {!phone && <LazyEnabledBugsChip />}
       <span className={styles.space} />
       {children}
     </header>
@@ -40,7 +40,7 @@ export function MinimalTopBar({ title, phone, children }: { title?: ReactNode; p
 const Chip = lazyComponent(async () => (await import('../features/zoo/EnabledBugsChip.tsx')).EnabledBugsChip);
 
 /** Lists the bugs that are enabled in this run. The list's code is loaded only if there are any. */
-export function BugChip() {
+export function LazyEnabledBugsChip() {
   // Hide the chip in lessons, which may ask the user to find the bug.
   const any = useClusterState((state) => state.setup.cluster.bugs.length > 0 && !isLessonRun(state));
   if (!any) return null;

@@ -19,8 +19,8 @@ import type { StatusLineKind } from '../state/statusLineStore.ts';
 import { usePublishTimelineHeight } from './calm/CalmFrame.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { ComparisonLayout, OverlayPanel } from './lazyParts.ts';
-import { findPanelOrFirst, panelsInDock, DEFAULT_INSPECTOR_WIDTH, type Panel, useAvailablePanels } from './panel.ts';
-import { panels as all } from './panels.ts';
+import { findPanelOrFirst, panelsInDock, DEFAULT_INSPECTOR_WIDTH, type PanelDefinition, useAvailablePanels } from './panel.ts';
+import { panelDefinitions as all } from './panels.ts';
 import { PanelView } from './PanelView.tsx';
 import { SplitHandle } from './SplitHandle.tsx';
 import { TopBar } from './TopBar.tsx';
@@ -28,7 +28,7 @@ import styles from './WideLayout.module.css';
 
 interface ColumnProps {
   readonly side: 'left' | 'right';
-  readonly panels: readonly Panel[];
+  readonly panels: readonly PanelDefinition[];
   /** Rendered beside the panels, sharing their width. */
   readonly beside?: ReactNode;
   /** Rendered to the right of the tabs. */
@@ -41,7 +41,7 @@ interface ColumnProps {
  * Renders the panels docked on one side as tabs. Renders nothing if there are none, and a narrow strip if the right column is
  * collapsed.
  */
-export function PanelColumn({ side, panels, beside, status, children }: ColumnProps) {
+export function DockedPanelColumn({ side, panels, beside, status, children }: ColumnProps) {
   const words = useWords();
   const present = useAvailablePanels(panelsInDock(panels, side));
   const shown = findPanelOrFirst(
@@ -100,7 +100,7 @@ export function PanelColumn({ side, panels, beside, status, children }: ColumnPr
 }
 
 /** Renders a collapsed column as a strip of panel names, each of which expands it again. */
-function CollapsedColumn({ panels }: { panels: readonly Panel[] }) {
+function CollapsedColumn({ panels }: { panels: readonly PanelDefinition[] }) {
   const words = useWords();
   return (
     <section className={styles.rail} data-region="right" data-folded aria-label={words.app.regions.right}>
@@ -126,7 +126,7 @@ const STATUS_LINE_HEIGHTS: Record<StatusLineKind, number> = { invitation: 80, vi
  * Renders the status line, the playback controls and the timeline. The timeline shrinks to a strip in a short window, or when the
  * user collapses it.
  */
-export function TimelineRegion({ panels, tight = false }: { panels: readonly Panel[]; tight?: boolean }) {
+export function TimelineRegion({ panels, tight = false }: { panels: readonly PanelDefinition[]; tight?: boolean }) {
   const { app: words } = useWords();
   const usual = useLayoutState((state) => (tight || state.layout === 'tablet' ? HEIGHTS.tablet : HEIGHTS.wide));
   const folded = useLayoutState((state) => state.timelineFolded ?? state.short);
@@ -166,17 +166,17 @@ const DEFAULT_STAGE_SHARE = 0.55;
 
 interface WideProps {
   readonly layout: Exclude<LayoutName, 'mobile'>;
-  readonly panels: readonly Panel[];
+  readonly panels: readonly PanelDefinition[];
 }
 
 /** Renders the top bar, and below it one cluster or a comparison of two. */
-export function WideLayout({ layout, panels = all }: { layout: WideProps['layout']; panels?: readonly Panel[] }) {
+export function WideLayout({ layout, panels = all }: { layout: WideProps['layout']; panels?: readonly PanelDefinition[] }) {
   const { parts } = useWords().app;
   const second = usePageState((state) => state.second);
   return (
     <div className={styles.page} data-layout={layout}>
       <TopBar compact={layout !== 'desktop'} />
-      <PanelColumn side="left" panels={panels} />
+      <DockedPanelColumn side="left" panels={panels} />
       {second === null ? (
         <OneCluster layout={layout} panels={panels} />
       ) : (
@@ -216,7 +216,7 @@ function OneCluster({ layout, panels }: WideProps) {
           </section>
         ))}
         {!stacked && !folded && <SplitHandle of="stageShare" usual={DEFAULT_STAGE_SHARE} />}
-        <PanelColumn
+        <DockedPanelColumn
           side="right"
           panels={panels}
           beside={
@@ -230,7 +230,7 @@ function OneCluster({ layout, panels }: WideProps) {
           <div className={styles.client} data-region="client">
             <ClientBar />
           </div>
-        </PanelColumn>
+        </DockedPanelColumn>
         <LazyBoundary>{(stacked || folded) && <OverlayPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}</LazyBoundary>
       </main>
       <TimelineRegion panels={panels} />

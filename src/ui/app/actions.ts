@@ -34,7 +34,7 @@ function selectedNode({ selection, events }: Pick<ClusterState, 'selection' | 'e
 }
 
 /** The objects and callbacks that an action can use. */
-export interface ActionContext {
+export interface PageActionContext {
   readonly page: PageController;
   /** The cluster that actions apply to. */
   readonly cluster: ClusterHandle;
@@ -52,15 +52,15 @@ export interface ActionContext {
 }
 
 /** An action's id. It is derived from the message catalogue, so an action without a label doesn't compile. */
-export type ActionId = keyof FirstWords['actions']['names'];
-export type ActionGroup = keyof FirstWords['actions']['groups'];
+export type PageActionId = keyof FirstWords['actions']['names'];
+export type PageActionGroup = keyof FirstWords['actions']['groups'];
 
 /** The sections of the menus: opening runs and lessons, exporting the current run, changing its cluster, and the page itself. */
-export type MenuSection = 'runs' | 'export' | 'cluster' | 'page';
+export type ActionMenuSection = 'runs' | 'export' | 'cluster' | 'page';
 
 interface ActionEntry {
-  readonly id: ActionId;
-  readonly group: ActionGroup;
+  readonly id: PageActionId;
+  readonly group: PageActionGroup;
   /**
    * Shortcuts in the form that `matchAction` compares: a key's name, optionally prefixed with `Shift+` or `Mod+`. Empty if the
    * action has none.
@@ -71,10 +71,10 @@ interface ActionEntry {
   /** Whether the action is available; always, if omitted. While it isn't, its keys are left to the browser. */
   readonly when?: (state: ClusterState) => boolean;
   /** The menu section that lists the action. If omitted, no menu does. */
-  readonly menu?: MenuSection;
+  readonly menu?: ActionMenuSection;
   /** Limits the menu entry to one layout, because the other offers the action elsewhere or has no use for it. */
   readonly only?: 'wide' | 'phone';
-  readonly run: (tools: ActionContext, key: string) => void;
+  readonly run: (tools: PageActionContext, key: string) => void;
 }
 
 /** An action that gets its own button when the top bar is wide enough. */
@@ -88,7 +88,7 @@ export type PageAction = TopBarAction | (ActionEntry & { readonly icon?: undefin
 
 /** Calls `then` with the selected node, or asks the user to select one first. */
 function withNode(
-  { page, cluster, words: { actions: words } }: ActionContext,
+  { page, cluster, words: { actions: words } }: PageActionContext,
   purpose: keyof FirstWords['actions']['purposes'],
   then: (node: NodeId) => void,
 ): void {
@@ -101,13 +101,13 @@ function statusOf(cluster: ClusterHandle, node: NodeId): 'up' | 'paused' | 'down
   return cluster.store.getState().frame.nodes.find((each) => each.id === node)?.status ?? 'down';
 }
 
-function crashOrRestart({ page, cluster }: ActionContext): void {
+function crashOrRestart({ page, cluster }: PageActionContext): void {
   const node = selectedNode(cluster.store.getState());
   if (node === null) crashLeader(page, cluster);
   else void cluster.command({ type: statusOf(cluster, node) === 'down' ? 'restart' : 'crash', node });
 }
 
-function selectByNumber({ page, cluster, words }: ActionContext, key: string): void {
+function selectByNumber({ page, cluster, words }: PageActionContext, key: string): void {
   const node = cluster.store.getState().frame.nodes[Number(key) - 1];
   if (node === undefined) page.notify('info', words.actions.noSuchNode(key));
   else cluster.select({ kind: 'node', node: node.id });
@@ -179,7 +179,7 @@ const membershipActions: readonly PageAction[] = [
 ];
 
 function membershipAction(id: MemberAction['id'], keys: readonly string[]): PageAction {
-  const run = (tools: ActionContext): void =>
+  const run = (tools: PageActionContext): void =>
     withNode(tools, 'member', (node) => {
       const made = commandFor(tools, node, id);
       if (typeof made === 'string') tools.page.notify('info', { kind: 'notNow', node, reason: made });
@@ -192,7 +192,7 @@ function membershipAction(id: MemberAction['id'], keys: readonly string[]): Page
  * Returns the command for a membership action, or the reason why it isn't possible. A leader transfers leadership to the node
  * with the most of its log.
  */
-function commandFor({ cluster }: ActionContext, id: NodeId, what: MemberAction['id']): RunCommand | MemberActionBlocker {
+function commandFor({ cluster }: PageActionContext, id: NodeId, what: MemberAction['id']): RunCommand | MemberActionBlocker {
   const { frame } = cluster.store.getState();
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) return 'notThere';
@@ -337,7 +337,7 @@ const pageActions: readonly PageAction[] = [
   { id: 'themeDark', group: 'page', keys: [], run: ({ page }) => page.setTheme('dark') },
 ];
 
-export const actions: readonly PageAction[] = [...timeActions, ...nodeActions, ...networkActions, ...pageActions];
+export const allPageActions: readonly PageAction[] = [...timeActions, ...nodeActions, ...networkActions, ...pageActions];
 
 /** Returns the action's shortcut as it is displayed, or an empty string if it has none. */
 export function shortcutLabel(action: PageAction): string {

@@ -8,7 +8,7 @@ import type { PageController } from '../../session/contract/page.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
 import { preloadWords } from '../state/language.tsx';
 import { preloadLayouts } from './lazyLayouts.ts';
-import { panels } from './panels.ts';
+import { panelDefinitions } from './panels.ts';
 
 export const ComparisonLayout = lazyComponent(async () => (await import('./ComparisonLayout.tsx')).ComparisonLayout);
 export const OverlayPanel = lazyComponent(async () => (await import('./OverlayPanel.tsx')).OverlayPanel);
@@ -25,11 +25,11 @@ export const Presenter = lazyComponent(async () => (await import('./presenter/Pr
  * Prefetches the common single-cluster panels, the layouts and the remaining messages. Failures are ignored here; the part is
  * requested again when it is opened.
  */
-export function preloadParts(words: FirstWords): void {
+export function preloadLazyComponents(words: FirstWords): void {
   preloadWords(words);
   void loadOverlays();
   void Promise.allSettled([preloadLayouts(), OverlayPage.preload()]);
-  for (const { of, content } of panels)
+  for (const { of, content } of panelDefinitions)
     if (of === 'cluster' && 'load' in content && content.rare !== true) content.load().catch(() => undefined);
 }
 
@@ -42,7 +42,7 @@ export function startUpdateChecks(page: PageController): void {
  * Starts the services that follow the open run: syncing the URL and browser history, warning if it can't be saved, and recording
  * which rules the user has seen.
  */
-export function startRunTracking(page: PageController): void {
+export function startOpenRunWatchers(page: PageController): void {
   import('../state/address/runHistory.ts').then(({ RunHistory }) => new RunHistory(page)).catch(() => undefined);
   import('../state/unsavedWarning.ts').then(({ warnIfUnsaved: warnUnkept }) => warnUnkept(page)).catch(() => undefined);
   // No rule can have fired before the first event, so delay the download until then.

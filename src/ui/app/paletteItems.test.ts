@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseTypedCommand } from './paletteItems.ts';
+import { parseTypedPaletteCommand } from './paletteItems.ts';
 
 test.each([
   ['12.4 s', { is: 'time', time: 12_400 }],
@@ -12,9 +12,9 @@ test.each([
   ['delete x', { is: 'propose', command: { delete: 'x' } }],
   ['get x', { is: 'read', key: 'x' }],
 ])('%s is meant as it is written', (typed, wish) => {
-  expect(parseTypedCommand(typed)).toEqual(wish);
+  expect(parseTypedPaletteCommand(typed)).toEqual(wish);
 });
 
 test.each(['', '8', 's2', 'figure 8', '1/0', '0x', 'set x', 'crash s2'])('“%s” is only searched for', (typed) => {
-  expect(parseTypedCommand(typed)).toBeNull();
+  expect(parseTypedPaletteCommand(typed)).toBeNull();
 });

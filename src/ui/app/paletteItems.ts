@@ -15,12 +15,12 @@ import { sendCommandAndNotify } from '../state/clusterActions.ts';
 import { layoutStore, setLayoutPreferences, textSizes } from '../state/layoutStore.ts';
 import { playbackSpeeds } from '../state/stepping.ts';
 import { showOverlayPage, showTab } from '../state/uiStore.ts';
-import { type PageAction, type ActionId, actions, type ActionContext, shortcutLabel } from './actions.ts';
-import type { Panel } from './panel.ts';
-import { panels } from './panels.ts';
+import { type PageAction, type PageActionId, allPageActions, type PageActionContext, shortcutLabel } from './actions.ts';
+import type { PanelDefinition } from './panel.ts';
+import { panelDefinitions } from './panels.ts';
 
 /** A command that the user typed in full into the palette: a time or event to jump to, a playback speed, or a client request. */
-export type TypedCommand =
+export type TypedPaletteCommand =
   | { readonly is: 'time'; readonly time: VirtualMs }
   | { readonly is: 'event'; readonly event: EventId }
   /** Virtual seconds per real second. */
@@ -32,7 +32,7 @@ export type TypedCommand =
  * Parses input such as `12.4 s`, `350 ms`, `event 154`, `1/100`, `2x`, `set x=1`, `append x=1`, `delete x` or `get x`. Returns
  * null for anything else.
  */
-export function parseTypedCommand(typed: string): TypedCommand | null {
+export function parseTypedPaletteCommand(typed: string): TypedPaletteCommand | null {
   const text = typed.trim();
   const [, amount, unit] = /^(\d+(?:\.\d+)?) ?(s|ms)$/i.exec(text) ?? [];
   if (amount !== undefined) return { is: 'time', time: Number(amount) * (unit?.toLowerCase() === 's' ? 1000 : 1) };
@@ -65,7 +65,7 @@ export interface PaletteItem {
   readonly run: () => void;
 }
 
-export interface PaletteContext extends ActionContext {
+export interface PaletteContext extends PageActionContext {
   readonly asked: OnDemandWords;
 }
 
@@ -80,7 +80,7 @@ export type GlossaryTermId = keyof OnDemandWords['glossary']['terms'];
  * Actions that the palette omits: selecting a node needs a digit key, the palette is already open, and panels have items that
  * only show them and never hide them.
  */
-const omittedActions: readonly ActionId[] = ['selectNode', 'palette', 'logs', 'timeline', 'hunt'];
+const omittedActions: readonly PageActionId[] = ['selectNode', 'palette', 'logs', 'timeline', 'hunt'];
 
 /**
  * Returns the items listed before the user types: the most common ones, grouped under Show, Do, Open and Page, and then all other
@@ -89,10 +89,10 @@ const omittedActions: readonly ActionId[] = ['selectNode', 'palette', 'logs', 't
 export function defaultPaletteItems(tools: PaletteContext): PaletteItemGroup[] {
   const { groups, network, ownLogs, file } = tools.asked.find;
   const state = tools.cluster.store.getState();
-  const all = actions
+  const all = allPageActions
     .filter(({ id, when }) => !omittedActions.includes(id) && when?.(state) !== false)
     .map((action) => actionItem(tools, action));
-  const named = (...ids: ActionId[]): PaletteItem[] => ids.flatMap((id) => all.filter((item) => item.id === id));
+  const named = (...ids: PageActionId[]): PaletteItem[] => ids.flatMap((id) => all.filter((item) => item.id === id));
   const first = [
     { title: groups.show, offers: [...panelItems(tools), ...(state.frame.hidesConclusions === true ? [] : spoilerItems(tools))] },
     {
@@ -136,7 +136,7 @@ export function searchOnlyPaletteItems(tools: PaletteContext, frame: Frame, expl
 }
 
 /** Adds the texts that the search indexes to an item. */
-export function toSearchable(item: PaletteItem): PaletteItem & SearchableItem {
+export function toSearchablePaletteItem(item: PaletteItem): PaletteItem & SearchableItem {
   const [keywords = '', ...rest] = item.also ?? [];
   return { ...item, texts: [item.label, `${item.detail ?? ''} ${keywords} ${item.printedKeys ?? ''}`, ...rest] };
 }
@@ -154,9 +154,9 @@ function actionItem(tools: PaletteContext, action: PageAction): PaletteItem {
 
 function panelItems({ cluster, asked: { find } }: PaletteContext): PaletteItem[] {
   return Object.entries(find.parts).flatMap(([id, said]) => {
-    const panel = panels.find((each) => each.id === id);
+    const panel = panelDefinitions.find((each) => each.id === id);
     if (panel === undefined || panel.when?.(cluster.store.getState()) === false) return [];
-    const action = actions.find((each) => each.id === id);
+    const action = allPageActions.find((each) => each.id === id);
     return [
       {
         id: `show ${id}`,
@@ -174,7 +174,7 @@ function spoilerItems(tools: PaletteContext): PaletteItem[] {
   const { knows, properties } = tools.asked.find;
   const showKnows = (): void => {
     setCalmPartPreference('knows', true);
-    panels.filter(({ id }) => id === 'logs').forEach(reveal);
+    panelDefinitions.filter(({ id }) => id === 'logs').forEach(reveal);
   };
   return [
     { id: 'knows', ...knows, run: showKnows },
@@ -183,7 +183,7 @@ function spoilerItems(tools: PaletteContext): PaletteItem[] {
 }
 
 /** Opens a panel in whichever layout is active. A panel that is already open stays open. */
-function reveal({ id, dock, phone }: Panel): void {
+function reveal({ id, dock, phone }: PanelDefinition): void {
   const { layout, everything } = layoutStore.getState();
   showOverlayPage(null);
   if (layout === 'mobile') return showTab('phone', phone !== null && 'under' in phone ? phone.under : id);
@@ -196,9 +196,9 @@ function reveal({ id, dock, phone }: Panel): void {
  * Returns the item for a command typed in full, which is listed before the search results. Null if `typed` is no such command, or
  * no node is up to take the request.
  */
-export function typedCommandItem(tools: PaletteContext, frame: Frame, typed: string): PaletteItem | null {
+export function typedCommandPaletteItem(tools: PaletteContext, frame: Frame, typed: string): PaletteItem | null {
   const { find } = tools.asked;
-  const parsed = parseTypedCommand(typed);
+  const parsed = parseTypedPaletteCommand(typed);
   const to = (currentLeader(frame) ?? frame.nodes.find(({ status }) => status === 'up'))?.id;
   switch (parsed?.is) {
     case undefined:

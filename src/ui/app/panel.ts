@@ -12,7 +12,7 @@ import type { PanelProps } from './panelParts.tsx';
  * A panel's position in layouts from 768 px: the `stage` in the middle, a tab in the `left` or `right` column, an overlay
  * (`over`), or below the playback controls (`time`).
  */
-export type PanelDock = 'stage' | 'left' | 'right' | 'over' | 'time';
+export type PanelDockPosition = 'stage' | 'left' | 'right' | 'over' | 'time';
 
 /** Describes a panel's tab in the phone layout, which shows one panel at a time. */
 export interface PhoneTab {
@@ -33,12 +33,12 @@ export interface PanelWords {
   readonly phone?: { readonly label: string; readonly name: string };
 }
 
-export interface Panel {
+export interface PanelDefinition {
   readonly id: string;
   readonly words: (words: FirstWords) => PanelWords;
   /** Whether the panel shows one cluster, or compares two. A comparison has no space for all the panels of each cluster. */
   readonly of: 'cluster' | 'comparison';
-  readonly dock: PanelDock;
+  readonly dock: PanelDockPosition;
   /** The panel's place on a phone: its own tab, or below another tab's panel while `when` is true. Null if phones don't show it. */
   readonly phone: PhoneTab | { readonly under: string; readonly when: (state: ClusterState) => boolean } | null;
   /** Whether the panel is currently available; always, if omitted. */
@@ -53,35 +53,39 @@ export interface Panel {
 export const DEFAULT_INSPECTOR_WIDTH = 368;
 
 /** Returns the panels with the given dock, in list order. */
-export function panelsInDock(all: readonly Panel[], dock: PanelDock, of: Panel['of'] = 'cluster'): readonly Panel[] {
+export function panelsInDock(
+  all: readonly PanelDefinition[],
+  dock: PanelDockPosition,
+  of: PanelDefinition['of'] = 'cluster',
+): readonly PanelDefinition[] {
   return all.filter((panel) => panel.dock === dock && panel.of === of);
 }
 
-export interface PhonePanel extends Panel {
+export interface PhonePanel extends PanelDefinition {
   readonly phone: PhoneTab;
 }
 
 /** Returns the panels that have their own tab on a phone, in list order. */
-export function phoneTabPanels(all: readonly Panel[], of: Panel['of'] = 'cluster'): readonly PhonePanel[] {
+export function phoneTabPanels(all: readonly PanelDefinition[], of: PanelDefinition['of'] = 'cluster'): readonly PhonePanel[] {
   return all.filter((panel): panel is PhonePanel => panel.of === of && panel.phone !== null && !('under' in panel.phone));
 }
 
 /** Returns the panel's tab text and accessible name on a phone. */
-export function phonePanelLabels(panel: Panel, words: FirstWords): { readonly label: string; readonly name: string } {
+export function phonePanelLabels(panel: PanelDefinition, words: FirstWords): { readonly label: string; readonly name: string } {
   const { label, phone = { label, name: label } } = panel.words(words);
   return phone;
 }
 
 /** Returns the panel with the given id, or else the first one. Null if the list is empty. */
-export function findPanelOrFirst<T extends Panel>(among: readonly T[], id: string | null): T | null {
+export function findPanelOrFirst<T extends PanelDefinition>(among: readonly T[], id: string | null): T | null {
   return among.find((panel) => panel.id === id) ?? among[0] ?? null;
 }
 
-export function isPanelAvailable(panel: Panel, state: ClusterState): boolean {
+export function isPanelAvailable(panel: PanelDefinition, state: ClusterState): boolean {
   return panel.when === undefined || panel.when(state);
 }
 
 /** Returns those of `panels` that are available in the cluster's current state. */
-export function useAvailablePanels(panels: readonly Panel[]): readonly Panel[] {
+export function useAvailablePanels(panels: readonly PanelDefinition[]): readonly PanelDefinition[] {
   return useClusterState((state) => panels.filter((panel) => isPanelAvailable(panel, state)), 'shallow');
 }

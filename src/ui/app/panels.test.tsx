@@ -10,8 +10,8 @@ import { WordsProvider } from '../state/language.tsx';
 import { showTab } from '../state/uiStore.ts';
 import { MobileLayout } from './MobileLayout.tsx';
 import { WideLayout } from './WideLayout.tsx';
-import { type Panel, phoneTabPanels } from './panel.ts';
-import { panels } from './panels.ts';
+import { type PanelDefinition, phoneTabPanels } from './panel.ts';
+import { panelDefinitions } from './panels.ts';
 
 // Test files share loaded modules, and one that an earlier file has loaded would not get the mock below.
 vi.hoisted(() => vi.resetModules());
@@ -43,12 +43,12 @@ it('links and the browser know panels by their ids, which stay', () => {
     'figures',
     'bothTimes',
   ];
-  expect(panels.map(({ id }) => id)).toEqual(expect.arrayContaining(first));
+  expect(panelDefinitions.map(({ id }) => id)).toEqual(expect.arrayContaining(first));
 });
 
 // What is drawn asks for them, and nobody waits for the answer.
 beforeAll(async () => {
-  await Promise.all(panels.flatMap(({ content }) => ('load' in content ? [content.load()] : [])));
+  await Promise.all(panelDefinitions.flatMap(({ content }) => ('load' in content ? [content.load()] : [])));
 });
 
 beforeEach(async () => {
@@ -62,7 +62,7 @@ afterEach(() => {
   for (const place of ['left', 'right', 'phone'] as const) showTab(place, '');
 });
 
-const planted = (dock: Panel['dock'], more: Partial<Panel> = {}): Panel => ({
+const planted = (dock: PanelDefinition['dock'], more: Partial<PanelDefinition> = {}): PanelDefinition => ({
   id: `planted-${dock}`,
   words: () => ({ label: `Planted ${dock}`, part: 'The planted one' }),
   of: 'cluster',
@@ -76,7 +76,7 @@ const planted = (dock: Panel['dock'], more: Partial<Panel> = {}): Panel => ({
 const called = (label: string) => () => ({ label, part: 'The planted one' });
 
 /** What stands in the page, region by region: their names, and `=` before the words of a planted panel. */
-function drawn(layout: 'wide' | 'phone', all: readonly Panel[]): string {
+function drawn(layout: 'wide' | 'phone', all: readonly PanelDefinition[]): string {
   const drawing = layout === 'wide' ? <WideLayout layout="desktop" panels={all} /> : <MobileLayout panels={all} />;
   const markup = renderToStaticMarkup(
     <WordsProvider words={englishWords}>
@@ -134,11 +134,11 @@ describe('a panel is one entry', () => {
 
 describe('the page’s panels', () => {
   it('have ids of their own, and stand under tabs that are there', () => {
-    expect(new Set(panels.map(({ id }) => id)).size).toBe(panels.length);
-    const tabs = phoneTabPanels(panels)
+    expect(new Set(panelDefinitions.map(({ id }) => id)).size).toBe(panelDefinitions.length);
+    const tabs = phoneTabPanels(panelDefinitions)
       .filter(({ phone }) => phone.inMenu !== true)
       .map(({ id }) => id);
     expect(tabs).toEqual(['stage', 'logs', 'timeline', 'inspector']);
-    for (const { phone } of panels) if (phone !== null && 'under' in phone) expect(tabs).toContain(phone.under);
+    for (const { phone } of panelDefinitions) if (phone !== null && 'under' in phone) expect(tabs).toContain(phone.under);
   });
 });

@@ -4,10 +4,10 @@
  */
 import { CircleDot, CircleHelp, Columns3, Grid2x2 } from 'lucide-react';
 import { isLessonRun, isHomeworkRun, hasStoryToShow } from '../../session/facts/story/storyMoments.ts';
-import type { Panel } from './panel.ts';
+import type { PanelDefinition } from './panel.ts';
 import { MobileClientBar, MobileStageFooter, StageView } from './lazyLayouts.ts';
 
-export const panels: readonly Panel[] = [
+export const panelDefinitions: readonly PanelDefinition[] = [
   {
     id: 'stage',
     words: ({ app }) => app.panels.stage,
@@ -45,7 +45,7 @@ export const panels: readonly Panel[] = [
     phone: null,
     scrolls: false,
     when: isHomeworkRun,
-    content: { load: async () => (await import('./homeworkLoaders.ts')).homeworkLoaders.panel(), rare: true },
+    content: { load: async () => (await import('./homeworkLoaders.ts')).lazyHomeworkLoaders.panel(), rare: true },
   },
   {
     id: 'logs',

@@ -11,7 +11,7 @@ import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 import { layoutStore, setLayoutPreferences } from '../state/layoutStore.ts';
 import { openDialog, showTab } from '../state/uiStore.ts';
-import type { ActionContext } from './actions.ts';
+import type { PageActionContext } from './actions.ts';
 
 function focusIn(region: string, selector: string): void {
   runAfterNextPaint(() => document.querySelector<HTMLElement>(`[data-region=${region}] ${selector}`)?.focus());
@@ -24,7 +24,7 @@ function selectedCluster({ first, store }: PageController): ClusterHandle {
 }
 
 /** Returns the context for actions: the page, the selected cluster, and callbacks for dialogs, files and focus. */
-export function useActionContext(): ActionContext {
+export function useActionContext(): PageActionContext {
   const page = usePage();
   const words = useWords();
   const files = useRunFiles();

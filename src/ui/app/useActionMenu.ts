@@ -1,22 +1,24 @@
 /** Builds menu entries from the list in actions.ts. */
 import type { MenuAction } from '../components/menuEntry.ts';
 import { useCluster } from '../state/PageProvider.tsx';
-import { type PageAction, type ActionId, actions, type MenuSection, shortcutLabel } from './actions.ts';
+import { type PageAction, type PageActionId, allPageActions, type ActionMenuSection, shortcutLabel } from './actions.ts';
 import { useActionContext } from './useActionContext.ts';
 
 /**
  * Returns a function that lists the entries of one menu section, bound to the enclosing cluster. On a phone the entries have no
  * shortcut labels.
  */
-export function useActionMenu(on: 'wide' | 'phone'): (part: MenuSection) => readonly (MenuAction & { readonly action: PageAction })[] {
+export function useActionMenu(
+  on: 'wide' | 'phone',
+): (part: ActionMenuSection) => readonly (MenuAction & { readonly action: PageAction })[] {
   const tools = { ...useActionContext(), cluster: useCluster() };
   const {
     app,
     actions: { names },
   } = tools.words;
-  const short: Partial<Record<ActionId, string>> = app.menu;
+  const short: Partial<Record<PageActionId, string>> = app.menu;
   return (part) =>
-    actions
+    allPageActions
       .filter(({ menu, only = on }) => menu === part && only === on)
       .map((action) => ({
         action,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { englishWords } from '../../i18n/en/en.ts';
-import { actions, shortcutLabel, type PageAction } from './actions.ts';
-import { matchAction, isShortcutAllowed, type KeyPress } from './useKeyboardShortcuts.ts';
+import { allPageActions, shortcutLabel, type PageAction } from './actions.ts';
+import { matchShortcutAction, isShortcutAllowed, type KeyPress } from './useKeyboardShortcuts.ts';
 
 const press = (key: string, held: Partial<KeyPress> = {}) => ({
   key,
@@ -11,8 +11,8 @@ const press = (key: string, held: Partial<KeyPress> = {}) => ({
   altKey: false,
   ...held,
 });
-const toggle = actions[0] as PageAction;
-const id = (...args: Parameters<typeof press>) => matchAction(press(...args))?.id ?? null;
+const toggle = allPageActions[0] as PageAction;
+const id = (...args: Parameters<typeof press>) => matchShortcutAction(press(...args))?.id ?? null;
 
 test('keys find their actions', () => {
   expect(id(' ')).toBe('toggle');
@@ -34,14 +34,14 @@ test('caps lock changes nothing; the browser’s own keys are left alone', () =>
 });
 
 test('no key has two meanings, and no name is left without its action', () => {
-  const keys = actions.flatMap((action) => action.keys);
+  const keys = allPageActions.flatMap((action) => action.keys);
   expect(new Set(keys).size).toBe(keys.length);
-  expect(new Set(actions.map((action) => action.id)).size).toBe(actions.length);
-  expect(actions.map((action) => action.id).sort()).toEqual(Object.keys(englishWords.actions.names).sort());
+  expect(new Set(allPageActions.map((action) => action.id)).size).toBe(allPageActions.length);
+  expect(allPageActions.map((action) => action.id).sort()).toEqual(Object.keys(englishWords.actions.names).sort());
 });
 
 test('keys are printed as a reader knows them', () => {
-  const printed = (name: string) => shortcutLabel(actions.find((action) => action.id === name) ?? toggle);
+  const printed = (name: string) => shortcutLabel(allPageActions.find((action) => action.id === name) ?? toggle);
   expect(printed('crash')).toBe('C');
   expect(printed('selectNode')).toBe('1–9');
   expect(printed('export')).toBe('');

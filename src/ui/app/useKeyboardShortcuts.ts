@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { reachedByKeyboard, watchFocus } from '../state/focus.ts';
 import { handleTypeAhead, uiStore } from '../state/uiStore.ts';
-import { type PageAction, actions } from './actions.ts';
+import { type PageAction, allPageActions } from './actions.ts';
 import { useActionContext } from './useActionContext.ts';
 
 const KEY_CONSUMER_SELECTOR = [
@@ -17,7 +17,7 @@ const KEY_CONSUMER_SELECTOR = [
 
 const POPUP_SELECTOR = '[role=dialog],[role=menu],[role=listbox]';
 
-function describeFocus(target: EventTarget | null): KeyboardFocus {
+function describeFocus(target: EventTarget | null): FocusedElementKeyHandling {
   if (!(target instanceof Element)) return { inWindow: false, takesKeys: false, pressable: false };
   return {
     inWindow: target.closest(POPUP_SELECTOR) !== null,
@@ -40,7 +40,7 @@ export function useKeyboardShortcuts(): void {
         handleTypeAhead(event);
         return;
       }
-      const action = matchAction(event);
+      const action = matchShortcutAction(event);
       if (action?.when?.(tools.page.first.store.getState()) === false) return;
       if (action === null || !isShortcutAllowed(keyName(event), focus)) return;
       // An overlay page hides the run, so ignore actions on the run.
@@ -90,14 +90,14 @@ function keyName(press: KeyPress): string {
  * Returns the action for a key press, or null if there is none. Combinations with Alt are left to pointer gestures and the
  * operating system.
  */
-export function matchAction(press: KeyPress): PageAction | null {
+export function matchShortcutAction(press: KeyPress): PageAction | null {
   if (press.altKey) return null;
   const name = keyName(press);
-  return actions.find((action) => action.keys.includes(name)) ?? null;
+  return allPageActions.find((action) => action.keys.includes(name)) ?? null;
 }
 
 /** Describes which keys the focused element handles itself. */
-export interface KeyboardFocus {
+export interface FocusedElementKeyHandling {
   /** The focus is in a dialog, menu or list box, which handles all keys itself. */
   readonly inWindow: boolean;
   /** The focus is in a text field, slider or separator. */
@@ -110,7 +110,7 @@ export interface KeyboardFocus {
  * Returns true if the shortcut `name` may run, given the focus. In a text field only Ctrl or ⌘ shortcuts run, except for undo and
  * redo, which the field handles.
  */
-export function isShortcutAllowed(name: string, focus: KeyboardFocus): boolean {
+export function isShortcutAllowed(name: string, focus: FocusedElementKeyHandling): boolean {
   if (focus.inWindow) return false;
   if (focus.takesKeys) return name.startsWith('Mod+') && !/[zy]$/.test(name);
   return !(focus.pressable && name === 'Space');

@@ -21,7 +21,7 @@ export function usePublishTimelineHeight(px: number): void {
 /** Height of the region below the stage in px, with the one-line strip and with the full timeline. */
 const HEIGHTS = { strip: 80, lanes: 196 } as const;
 
-export interface CalmFrameProps {
+export interface CalmLayoutGridProps {
   readonly layout: Exclude<LayoutName, 'mobile'>;
   readonly bar: ReactNode;
   /** The text column. It must be a landmark with its own accessible name. */
@@ -45,7 +45,18 @@ export interface CalmFrameProps {
  * Arranges text and buttons on the left, the stage and logs on the right, and the timeline below. Free play, lessons and stories
  * all use this grid.
  */
-export function CalmFrame({ layout, bar, column, foot, stage, logs, time, lanes = false, wide = false, bare = false }: CalmFrameProps) {
+export function CalmLayoutGrid({
+  layout,
+  bar,
+  column,
+  foot,
+  stage,
+  logs,
+  time,
+  lanes = false,
+  wide = false,
+  bare = false,
+}: CalmLayoutGridProps) {
   const { panels, regions } = useWords().app;
   usePublishTimelineHeight(lanes ? HEIGHTS.lanes : HEIGHTS.strip);
   return (

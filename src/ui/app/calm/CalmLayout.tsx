@@ -22,9 +22,9 @@ import { openDialog } from '../../state/uiStore.ts';
 import type { TopBarAction } from '../actions.ts';
 import { FullLayoutSwitch, MinimalTopBar } from '../TopBarParts.tsx';
 import { GuidedLayout } from '../lazyParts.ts';
-import { panelsInDock, type Panel, useAvailablePanels } from '../panel.ts';
+import { panelsInDock, type PanelDefinition, useAvailablePanels } from '../panel.ts';
 import { useActionMenu } from '../useActionMenu.ts';
-import { CalmFrame } from './CalmFrame.tsx';
+import { CalmLayoutGrid } from './CalmFrame.tsx';
 import styles from './CalmLayout.module.css';
 import nowColumnStyles from './NowColumn.module.css';
 
@@ -78,7 +78,7 @@ const SuggestedQuestions = lazyComponent(async () => (await import('./Questions.
 const SelectionExplanation = lazyComponent(async () => (await import('./Questions.tsx')).SelectionExplanation);
 const SuggestedActions = lazyComponent(async () => (await import('./Questions.tsx')).SuggestedActions);
 const CalmSidePanel = lazyComponent(async () => (await import('./CalmSides.tsx')).CalmSidePanel);
-const CalmTimeStrip = lazyComponent(async () => (await import('./CalmSides.tsx')).CalmTimeStrip);
+const CalmTimeStrip = lazyComponent(async () => (await import('./CalmSides.tsx')).CollapsedTimelineStrip);
 const CalmTimeline = lazyComponent(async () => (await import('./CalmSides.tsx')).CalmTimeline);
 const StepAndSpeedControls = lazyComponent(async () => (await import('./CalmSides.tsx')).StepAndSpeedControls);
 
@@ -145,7 +145,7 @@ const QUIET_MS = 1000;
  * Renders the text column, which describes the cluster's current state, or introduces Raft before the run has started (`first`).
  * The panel `answer`, which explains the selection, replaces that text.
  */
-function NarrationColumn({ first, answer }: { first: boolean; answer: Panel | null }) {
+function NarrationColumn({ first, answer }: { first: boolean; answer: PanelDefinition | null }) {
   const { title, detail } = useHeadline();
   const { now, first: words } = useWords().calm;
   const computers = useClusterState((state) => state.frame.nodes.length);
@@ -189,7 +189,7 @@ function NarrationColumn({ first, answer }: { first: boolean; answer: Panel | nu
 
 interface CalmProps {
   readonly layout: Exclude<LayoutName, 'mobile'>;
-  readonly panels: readonly Panel[];
+  readonly panels: readonly PanelDefinition[];
 }
 
 /** Renders the calm page: the guided layout for a lesson, story or task, and free play otherwise. */
@@ -218,7 +218,7 @@ function FreePlay({ layout, panels }: CalmProps) {
   const logs = useIsCalmPartShown('logs');
   const lanes = useIsCalmPartShown('timeline');
   return (
-    <CalmFrame
+    <CalmLayoutGrid
       layout={layout}
       bare={first && !logs && !lanes && answer === null}
       lanes={lanes}

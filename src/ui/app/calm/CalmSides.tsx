@@ -17,12 +17,12 @@ import { setStepUnit, useStepUnit } from '../../state/stepping.ts';
 import { messageFilters, setMessageFilter, useTimelineState } from '../../state/timelineStore.ts';
 import { showTab, useUiState } from '../../state/uiStore.ts';
 import type { Point } from '../../viz/geometry.ts';
-import { findPanelOrFirst, panelsInDock, type Panel, useAvailablePanels } from '../panel.ts';
+import { findPanelOrFirst, panelsInDock, type PanelDefinition, useAvailablePanels } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './CalmSides.module.css';
 
 /** Renders one of the right-hand panels under its name, with a menu for switching to the others. */
-export function CalmSidePanel({ panels }: { panels: readonly Panel[] }) {
+export function CalmSidePanel({ panels }: { panels: readonly PanelDefinition[] }) {
   const all = useWords();
   const { calm: words } = all;
   const present = useAvailablePanels(panelsInDock(panels, 'right'));
@@ -79,7 +79,7 @@ export function CalmSidePanel({ panels }: { panels: readonly Panel[] }) {
 }
 
 /** Renders the run as a one-line strip, with a button that expands it to the full timeline. */
-export function CalmTimeStrip() {
+export function CollapsedTimelineStrip() {
   const { timeline: words } = useWords().calm;
   return (
     <div className={styles.strip}>
@@ -97,7 +97,7 @@ export function CalmTimeStrip() {
 }
 
 /** Renders the full timeline, with a lane for each node and the messages between them. */
-export function CalmTimeline({ panels }: { panels: readonly Panel[] }) {
+export function CalmTimeline({ panels }: { panels: readonly PanelDefinition[] }) {
   const { timeline: words } = useWords().calm;
   const [menuAt, setMenuAt] = useState<Point | null>(null);
   const kinds = useTimelineMenu();

@@ -22,7 +22,7 @@ import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { selectAndAskWhy } from '../../state/uiStore.ts';
 import { useStatusLine, violationAtPlayhead } from '../../state/statusLineStore.ts';
-import type { Panel } from '../panel.ts';
+import type { PanelDefinition } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import styles from './Questions.module.css';
 
@@ -102,7 +102,7 @@ function LastEventSummary() {
 }
 
 /** Shows the inspector `panel` for the selection in place of the column's text. `back` labels the button that returns to that text. */
-export function SelectionExplanation({ panel, back }: { panel: Panel; back: string }) {
+export function SelectionExplanation({ panel, back }: { panel: PanelDefinition; back: string }) {
   const cluster = useCluster();
   const words = useAllWords();
   const ofLink = useClusterState(({ selection }) => selection?.kind === 'link');

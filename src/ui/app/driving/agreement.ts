@@ -5,7 +5,7 @@
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { logEntryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
-import { workingLeader } from './driverState.ts';
+import { leaderAbleToCommit } from './driverState.ts';
 import { explainNoLeader } from './obstacles.ts';
 
 /**
@@ -23,7 +23,7 @@ export function nodesAgree(frame: Frame, named: readonly NodeId[]): boolean {
 /** Returns one line for each node that differs from the leader or, without one, from the node that has applied the most. */
 export function describeDisagreement(frame: Frame, named: readonly NodeId[]): string[] {
   const nodes = nodesToCompare(frame, named);
-  const leader = workingLeader(frame);
+  const leader = leaderAbleToCommit(frame);
   const noLeader = leader === null ? [explainNoLeader(frame)] : [];
   if (nodes.length === 0) return noLeader;
   const reference =
@@ -44,7 +44,7 @@ function describeDifference(node: NodeFrame, reference: NodeFrame): string | nul
 
 function nodesToCompare(frame: Frame, named: readonly NodeId[]): NodeFrame[] {
   if (named.length > 0) return frame.nodes.filter(({ id }) => named.includes(id));
-  const config = workingLeader(frame)?.config;
+  const config = leaderAbleToCommit(frame)?.config;
   const members = config === undefined ? [] : [...config.voters, ...config.votersOutgoing, ...config.learners];
   return frame.nodes.filter(({ id, status }) => members.includes(id) && status === 'up');
 }

@@ -3,7 +3,7 @@ import type { PlaygroundDriver } from '../../../session/driving/drivingContract.
 import type { PageController } from '../../../session/contract/page.ts';
 import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
 import { FakeBrowser } from '../../../session/page/fakeBrowser.testkit.ts';
-import { createDriver } from './driver.ts';
+import { createAutomationDriver } from './driver.ts';
 
 let page: PageController;
 let driver: PlaygroundDriver;
@@ -11,7 +11,7 @@ let driver: PlaygroundDriver;
 beforeEach(async () => {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   page = createPlaygroundPage(new FakeBrowser());
-  driver = createDriver(page);
+  driver = createAutomationDriver(page);
   const opened = driver.open({ nodes: 3, seed: 4 });
   await page.openScenario('{"version":1,"cluster":{"nodes":["S1"]}}', 'the first run');
   await opened;

@@ -10,14 +10,14 @@ import { describeCommandRefusal } from '../../../i18n/en/refusals.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { openUrlHash } from '../../state/address/openAddress.ts';
 import { shareHashOf } from '../../state/address/shareLinks.ts';
-import { currentFrame, toClusterNow } from './driverState.ts';
+import { currentFrame, toDriverClusterState } from './driverState.ts';
 import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
-import { StepPlayer } from './stepPlayer.ts';
+import { ScenarioStepPlayer } from './stepPlayer.ts';
 import { checkProperties, playToEnd } from './verdicts.ts';
-import { sendRequestAndWait, waitForAgreement, waitForAnswers, waitForCondition, waitForLeader } from './waits.ts';
+import { sendRequestAndWait, waitForAgreement, waitForClientReplies, waitForCondition, waitForLeader } from './waits.ts';
 
-export function createDriver(page: PageController): PlaygroundDriver {
-  let steps = new StepPlayer(page);
+export function createAutomationDriver(page: PageController): PlaygroundDriver {
+  let steps = new ScenarioStepPlayer(page);
   /** Runs `work` once the page is idle, and turns a refusal by the engine into an Error with a readable message. */
   const call = async <T>(work: () => T | Promise<T>): Promise<T> => {
     await waitUntilIdle(page);
@@ -30,7 +30,7 @@ export function createDriver(page: PageController): PlaygroundDriver {
   const act = (work: () => unknown): Promise<ClusterNow> =>
     call(async () => {
       await work();
-      return toClusterNow(currentFrame(page));
+      return toDriverClusterState(currentFrame(page));
     });
   return {
     version: 1,
@@ -39,7 +39,7 @@ export function createDriver(page: PageController): PlaygroundDriver {
         const runsCode = !('link' in source) || source.runCode === true;
         const otherwise = 'link' in source ? `${quoteForMessage(source.link)} is no link to a run.` : undefined;
         await runOrThrowNotice(page, () => withCodeConsent(page, runsCode, () => openSource(page, source)), otherwise);
-        steps = new StepPlayer(page);
+        steps = new ScenarioStepPlayer(page);
       }),
     now: () => act(() => undefined),
     step: (step) => act(() => steps.play(step)),
@@ -48,7 +48,7 @@ export function createDriver(page: PageController): PlaygroundDriver {
     checkProperties: () => call(() => checkProperties(page)),
     leader: ({ within } = {}) => call(() => waitForLeader(page, within)),
     agreement: (nodes = [], { within } = {}) => act(() => waitForAgreement(page, nodes, within)),
-    answer: ({ within } = {}) => call(() => waitForAnswers(page, within)),
+    answer: ({ within } = {}) => call(() => waitForClientReplies(page, within)),
     write: (key, value, { to, within } = {}) =>
       call(() => sendRequestAndWait(page, to, within, (node) => steps.play({ propose: { to: node, set: [key, value] } }))),
     read: (key, { from, mode, within } = {}) =>

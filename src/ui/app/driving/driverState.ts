@@ -11,25 +11,25 @@ export function currentFrame(page: PageController): Frame {
 }
 
 /** Returns the leader if it is able to commit, or else null. */
-export function workingLeader(frame: Frame): NodeFrame | null {
+export function leaderAbleToCommit(frame: Frame): NodeFrame | null {
   const { leader, blockedBy } = leadershipInFrame(frame);
   return blockedBy === null ? leader : null;
 }
 
-export function toDriverAnswer({ op, to, status, result, reason }: RequestRecord): Answer {
+export function toDriverRequestOutcome({ op, to, status, result, reason }: RequestRecord): Answer {
   return { op, to, status, result, reason: reason === null ? null : englishScenarioReasonFormatter.reply(reason) };
 }
 
-export function toClusterNow(frame: Frame): ClusterNow {
+export function toDriverClusterState(frame: Frame): ClusterNow {
   return {
     time: frame.time,
     event: frame.eventCount,
     nodes: Object.fromEntries(frame.nodes.map((node) => [node.id, toDriverNode(node)])),
-    leader: workingLeader(frame)?.id ?? null,
+    leader: leaderAbleToCommit(frame)?.id ?? null,
     leaders: frame.nodes.filter(({ role, status }) => role === 'leader' && status !== 'down').map(({ id }) => id),
     term: displayedClusterTerm(frame),
     inFlight: frame.inFlight.map(({ id, message: { type, from, to, term } }) => ({ id, type, from, to, term })),
-    requests: frame.requests.map(toDriverAnswer),
+    requests: frame.requests.map(toDriverRequestOutcome),
     // While a lesson asks a question, `invariants` is empty, so prefer `judged`.
     violations: (frame.unmaskedInvariants ?? frame.invariants).flatMap(({ violation }) =>
       violation === null

@@ -7,12 +7,12 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { runMarkingPageBusy } from '../../../session/page/busy.ts';
 import { animationFrameLoop } from '../../../session/page/frameLoop.ts';
 import { loadWords } from '../../state/language.tsx';
-import { isIdle } from '../App.tsx';
+import { isPageIdle } from '../App.tsx';
 import { noticeText } from '../noticeText.ts';
 
 /** Resolves when the page has finished starting and has no pending work. It doesn't wait for playback to stop. */
 export function waitUntilIdle({ store }: PageController): Promise<void> {
-  const hasNoPendingWork = (): boolean => isIdle({ ...store.getState(), playing: false });
+  const hasNoPendingWork = (): boolean => isPageIdle({ ...store.getState(), playing: false });
   return new Promise((resolve) => {
     if (hasNoPendingWork()) return resolve();
     const stop = store.subscribe(() => {

@@ -22,13 +22,13 @@ import { currentFrame } from './driverState.ts';
 import { withCodeConsent, runOrThrowNotice, withoutRendering } from './pageCalls.ts';
 
 /** The number of steps played so far and those that were refused, which an `expect` step on `refusals` needs. */
-export interface PlayedSteps extends Pick<ScenarioState, 'refusals'> {
+export interface PlayedScenarioSteps extends Pick<ScenarioState, 'refusals'> {
   readonly count: number;
 }
 
-export class StepPlayer {
+export class ScenarioStepPlayer {
   readonly #page: PageController;
-  #played: PlayedSteps = { count: 0, refusals: [] };
+  #played: PlayedScenarioSteps = { count: 0, refusals: [] };
   /** The event of the latest step, if that step was a single command. Null otherwise. */
   #commandEvent: EventId | null = null;
 
@@ -37,7 +37,7 @@ export class StepPlayer {
   }
 
   /** Continues the step numbering and refusals of a scenario that was played to its end, unless this player has already played steps. */
-  continueAfter(scenario: PlayedSteps | null): void {
+  continueAfter(scenario: PlayedScenarioSteps | null): void {
     if (scenario !== null && this.#played.count === 0) this.#played = scenario;
   }
 

@@ -20,13 +20,13 @@ import {
 import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 import { currentFrame } from './driverState.ts';
 import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
-import type { PlayedSteps } from './stepPlayer.ts';
+import type { PlayedScenarioSteps } from './stepPlayer.ts';
 
 /**
  * Plays the run to its end, and throws if a scenario step fails. Returns the scenario's played steps, or null if the run didn't
  * come from a scenario.
  */
-export async function playToEnd(page: PageController): Promise<PlayedSteps | null> {
+export async function playToEnd(page: PageController): Promise<PlayedScenarioSteps | null> {
   const { story, setup, frame } = page.first.store.getState();
   const document = currentScenarioSource(page);
   let { scenario } = await queryEngine(page, 'audit', document);

@@ -14,7 +14,7 @@ import { queryEngine } from '../../../session/driving/engineAccess.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { nodesAgree, describeDisagreement } from './agreement.ts';
-import { toDriverAnswer, currentFrame, toClusterNow, workingLeader } from './driverState.ts';
+import { toDriverRequestOutcome, currentFrame, toDriverClusterState, leaderAbleToCommit } from './driverState.ts';
 import { describeFaults, explainNoLeader, describePendingRequests, describeRequest, summarizeCluster } from './obstacles.ts';
 import { runOrThrowNotice, waitUntilIdle, withoutRendering } from './pageCalls.ts';
 
@@ -40,15 +40,15 @@ export function waitForCondition(
   const source = escapeAndTruncate(name.replace(/\s+/g, ' '), MAX_CONDITION_LENGTH);
   return waitFor(
     page,
-    { name: `the condition ${source}`, isReached: (frame) => condition(toClusterNow(frame)), missing: () => [] },
+    { name: `the condition ${source}`, isReached: (frame) => condition(toDriverClusterState(frame)), missing: () => [] },
     within,
   );
 }
 
 export async function waitForLeader(page: PageController, within?: VirtualMs): Promise<NodeId> {
-  const isReached = (frame: Frame): boolean => workingLeader(frame) !== null;
+  const isReached = (frame: Frame): boolean => leaderAbleToCommit(frame) !== null;
   await waitFor(page, { name: 'a leader that can commit', isReached, missing: (frame) => [explainNoLeader(frame)] }, within);
-  return assertDefined(workingLeader(currentFrame(page)), 'a leader').id;
+  return assertDefined(leaderAbleToCommit(currentFrame(page)), 'a leader').id;
 }
 
 export function waitForAgreement(page: PageController, nodes: readonly NodeId[], within?: VirtualMs): Promise<void> {
@@ -62,7 +62,7 @@ export function waitForAgreement(page: PageController, nodes: readonly NodeId[],
   return waitFor(page, goal, within);
 }
 
-export async function waitForAnswers(page: PageController, within?: VirtualMs): Promise<Answer> {
+export async function waitForClientReplies(page: PageController, within?: VirtualMs): Promise<Answer> {
   /** A frame holds only the latest requests, so ask the engine about older ones. */
   const pending = async ({ requests }: Frame): Promise<RequestRecord[]> => {
     const shown = requests.filter(({ status }) => status === 'pending');
@@ -77,7 +77,7 @@ export async function waitForAnswers(page: PageController, within?: VirtualMs): 
   await waitFor(page, goal, within);
   const newest = currentFrame(page).requests.at(-1);
   if (newest === undefined) throw new Error('No client has asked for anything.');
-  return toDriverAnswer(newest);
+  return toDriverRequestOutcome(newest);
 }
 
 /**
@@ -106,7 +106,7 @@ export async function sendRequestAndWait(
   else if ((await playUntil(page, goal, deadline)) !== 'reached' && deadline !== Infinity && currentFrame(page).network.mode === 'timed') {
     await runOrThrowNotice(page, () => page.playTo(deadline));
   }
-  return toDriverAnswer(await record(currentFrame(page)));
+  return toDriverRequestOutcome(await record(currentFrame(page)));
 }
 
 async function waitFor(page: PageController, goal: WaitGoal, within = DEFAULT_TIMEOUT_MS): Promise<void> {

@@ -18,23 +18,23 @@ import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { type LayoutName, useMediaQuery, useLayoutState } from '../../state/layoutStore.ts';
 import { showTab, useUiState } from '../../state/uiStore.ts';
 import { dismissInvitation } from '../../state/statusLineStore.ts';
-import { PanelColumn, TimelineRegion } from '../WideLayout.tsx';
+import { DockedPanelColumn, TimelineRegion } from '../WideLayout.tsx';
 import { OverlayPanel } from '../lazyParts.ts';
 import { MobileLayout } from '../MobileLayout.tsx';
-import { panelsInDock, DEFAULT_INSPECTOR_WIDTH, type Panel } from '../panel.ts';
-import { panels as usual } from '../panels.ts';
+import { panelsInDock, DEFAULT_INSPECTOR_WIDTH, type PanelDefinition } from '../panel.ts';
+import { panelDefinitions as usual } from '../panels.ts';
 import { PanelView } from '../PanelView.tsx';
 import { SplitHandle } from '../SplitHandle.tsx';
 import { TopBar } from '../TopBar.tsx';
 import wide from '../WideLayout.module.css';
-import { editorRails, editorStatusLines } from './slots.tsx';
+import { editorSideRails, editorStatusLines } from './slots.tsx';
 import styles from './EditorLayout.module.css';
 
 /** The stage's default share of the width beside the rail. */
 const DEFAULT_STAGE_SHARE = 0.42;
 
 function useRail() {
-  return useEditorState(({ rail }) => (rail === null ? undefined : editorRails[rail]));
+  return useEditorState(({ rail }) => (rail === null ? undefined : editorSideRails[rail]));
 }
 
 function WideCode() {
@@ -56,12 +56,12 @@ function CodeUnderStage() {
   );
 }
 
-function usePanels(phone: boolean): readonly Panel[] {
+function usePanels(phone: boolean): readonly PanelDefinition[] {
   const words = useEditorWords();
   const rail = useRail();
   return useMemo(() => {
     const panel = (id: string, View: ComponentType) => ({ id, of: 'cluster', scrolls: false, content: { View } }) as const;
-    const code: Panel = {
+    const code: PanelDefinition = {
       ...panel('code', phone ? CodeUnderStage : WideCode),
       words: () => words.panel,
       dock: 'right',
@@ -69,10 +69,10 @@ function usePanels(phone: boolean): readonly Panel[] {
     };
     // A phone has space for four tabs, and its Code tab already includes the stage.
     const hidden = rail === undefined ? ['inspector'] : ['inspector', 'stage'];
-    const others = usual.map((each): Panel =>
+    const others = usual.map((each): PanelDefinition =>
       phone && hidden.includes(each.id) ? { ...each, phone: { Icon: null, inMenu: true } } : each,
     );
-    const first: Panel[] =
+    const first: PanelDefinition[] =
       rail === undefined
         ? []
         : [{ ...panel('rail', rail.Rail), words: () => words.rails[rail.labelKey], dock: 'left', phone: { Icon: ListChecks } }];
@@ -116,7 +116,7 @@ function useShowsInspector(): boolean {
   return phone === 'inspector' || (right !== null && right !== 'code');
 }
 
-function WideEditorLayout({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; panels: readonly Panel[] }) {
+function WideEditorLayout({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; panels: readonly PanelDefinition[] }) {
   const words = useWords();
   const share = useLayoutState((state) => state.stageShare) ?? DEFAULT_STAGE_SHARE;
   const inspector = useLayoutState((state) => state.inspector) ?? DEFAULT_INSPECTOR_WIDTH;
@@ -128,7 +128,7 @@ function WideEditorLayout({ layout, panels }: { layout: Exclude<LayoutName, 'mob
   return (
     <div className={`${wide.page} ${styles.page}`} data-layout={layout}>
       <TopBar compact={layout !== 'desktop'} chip={<CodeFileMenu />} />
-      <PanelColumn side="left" panels={panels} />
+      <DockedPanelColumn side="left" panels={panels} />
       <main className={wide.main} style={{ '--stage-share': share, '--inspector': `${inspector}px` } as CSSProperties}>
         {panelsInDock(panels, 'stage').map((panel) => (
           <section key={panel.id} className={wide.stage} aria-label={panel.words(words).label}>
@@ -136,7 +136,7 @@ function WideEditorLayout({ layout, panels }: { layout: Exclude<LayoutName, 'mob
           </section>
         ))}
         {!stacked && !folded && <SplitHandle of="stageShare" usual={DEFAULT_STAGE_SHARE} />}
-        <PanelColumn
+        <DockedPanelColumn
           side="right"
           panels={panels}
           status={<RunningCodeStatus />}
@@ -146,7 +146,7 @@ function WideEditorLayout({ layout, panels }: { layout: Exclude<LayoutName, 'mob
           <div className={wide.client} data-region="client">
             <ClientBar />
           </div>
-        </PanelColumn>
+        </DockedPanelColumn>
         <LazyBoundary>
           {(folded || (stacked && inspects)) && <OverlayPanel place={stacked ? 'sheet' : 'over'} panels={panels} />}
         </LazyBoundary>

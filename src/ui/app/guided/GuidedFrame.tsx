@@ -17,10 +17,10 @@ import { usePage, usePageState } from '../../state/PageProvider.tsx';
 import { type LayoutName, setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
 import { openDialog, showTab, uiStore, useUiState } from '../../state/uiStore.ts';
 import { MinimalTopBar } from '../TopBarParts.tsx';
-import { CalmFrame } from '../calm/CalmFrame.tsx';
+import { CalmLayoutGrid } from '../calm/CalmFrame.tsx';
 import { SelectionExplanation } from '../calm/Questions.tsx';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
-import { findPanelOrFirst, panelsInDock, type Panel, useAvailablePanels } from '../panel.ts';
+import { findPanelOrFirst, panelsInDock, type PanelDefinition, useAvailablePanels } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import { toggleFullLayout } from '../layoutToggles.ts';
 import { MobileMoreMenu } from '../TopBar.tsx';
@@ -136,7 +136,7 @@ function StepProgress({ head: { at, of, chapters } }: { head: GuidedHeader }) {
 
 export interface GuidedLayoutProps {
   readonly layout: LayoutName;
-  readonly panels: readonly Panel[];
+  readonly panels: readonly PanelDefinition[];
 }
 
 interface GuidedFrameProps extends GuidedLayoutProps {
@@ -160,7 +160,17 @@ const allNeeds: LessonStepUiNeeds = { side: 'logs', data: true, acts: true, clie
  * Renders the text, the stage and the panels that the step needs. From 1024 px the text is on the left; below that, it is under
  * the stage.
  */
-export function GuidedFrame({ layout, panels, label, scene, head, needs = allNeeds, knows = false, time, children }: GuidedFrameProps) {
+export function GuidedLayoutGrid({
+  layout,
+  panels,
+  label,
+  scene,
+  head,
+  needs = allNeeds,
+  knows = false,
+  time,
+  children,
+}: GuidedFrameProps) {
   const words = useAllWords();
   // Treat a phone in landscape as a phone, whatever its width.
   const isLandscapePhone = useMediaQuery('(max-height: 560px) and (max-width: 1023px) and (orientation: landscape)');
@@ -232,7 +242,7 @@ export function GuidedFrame({ layout, panels, label, scene, head, needs = allNee
         {text}
       </div>
     );
-  return <CalmFrame layout={layout} wide lanes={lanes} bar={bar} column={text} foot={null} stage={stage} logs={side} time={clock} />;
+  return <CalmLayoutGrid layout={layout} wide lanes={lanes} bar={bar} column={text} foot={null} stage={stage} logs={side} time={clock} />;
 }
 
 function showSide(panel: string, phone: boolean): void {
@@ -287,7 +297,7 @@ function useScene(scene: string, side: LessonStepUiNeeds['side'], phone: boolean
 }
 
 /** Renders the logs or another panel, with the form for writes and reads below it. */
-function SidePanelView({ view, data, client, closes }: { view: Panel; data: boolean; client: boolean; closes: boolean }) {
+function SidePanelView({ view, data, client, closes }: { view: PanelDefinition; data: boolean; client: boolean; closes: boolean }) {
   const words = useAllWords();
   const writes = usePageState((state) => state.tool === 'client');
   const { label, part } = view.words(words);

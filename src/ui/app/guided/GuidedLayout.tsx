@@ -14,7 +14,7 @@ import { goToStoryMoment } from '../../state/storyNavigation.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { panelsInDock } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
-import { GuidedFrame, type GuidedLayoutProps } from './GuidedFrame.tsx';
+import { GuidedLayoutGrid, type GuidedLayoutProps } from './GuidedFrame.tsx';
 import { RunPlaybackBar } from './GuidedStage.tsx';
 
 /** Loaded lazily, because it imports the whole course. */
@@ -40,7 +40,7 @@ function GuidedStory(place: GuidedLayoutProps) {
   const chapters = rows.filter((row) => row.kind === 'chapter');
   const name = story.name ?? words.untitled;
   return (
-    <GuidedFrame
+    <GuidedLayoutGrid
       {...place}
       label={app.panels.story.label}
       scene={name}
@@ -60,7 +60,7 @@ function GuidedStory(place: GuidedLayoutProps) {
       time={<RunPlaybackBar />}
     >
       <StoryPage view={view} />
-    </GuidedFrame>
+    </GuidedLayoutGrid>
   );
 }
 
@@ -77,8 +77,8 @@ function GuidedTask(place: GuidedLayoutProps) {
   const name = useClusterState((state) => state.title) ?? '';
   const panel = panelsInDock(place.panels, 'left').find(({ id }) => id === 'task');
   return (
-    <GuidedFrame {...place} label={label} scene={name} head={{ kind: label, name, at: 0, of: 0 }} time={<RunPlaybackBar />}>
+    <GuidedLayoutGrid {...place} label={label} scene={name} head={{ kind: label, name, at: 0, of: 0 }} time={<RunPlaybackBar />}>
       {panel !== undefined && <PanelView panel={panel} />}
-    </GuidedFrame>
+    </GuidedLayoutGrid>
   );
 }

@@ -17,7 +17,7 @@ import {
   useQuestionPhase,
 } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { GuidedFrame, type GuidedLayoutProps } from './GuidedFrame.tsx';
+import { GuidedLayoutGrid, type GuidedLayoutProps } from './GuidedFrame.tsx';
 import { RunPlaybackBar, SegmentPlaybackBar } from './GuidedStage.tsx';
 
 /** Renders the current step of a lesson, challenge or find-the-bug exercise, with only the panels and tools that it needs. */
@@ -37,7 +37,7 @@ function Step({ place, view }: { place: GuidedLayoutProps; view: LessonView }) {
   // In a challenge or a find-the-bug exercise, showing only some panels would hint at where to look.
   const free = kind === 'challenge' && needs.acts;
   return (
-    <GuidedFrame
+    <GuidedLayoutGrid
       {...place}
       label={label}
       scene={`${lesson.id} ${step.kind === 'reveal' ? at - 1 : at}`}
@@ -53,7 +53,7 @@ function Step({ place, view }: { place: GuidedLayoutProps; view: LessonView }) {
       time={needs.acts || kind === 'bug' ? <RunPlaybackBar /> : <StepPlaybackBar view={view} />}
     >
       <LessonContent view={view} />
-    </GuidedFrame>
+    </GuidedLayoutGrid>
   );
 }
 

@@ -33,15 +33,22 @@ import {
 import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import { uiStore } from '../../state/uiStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
-import { panelsInDock, type Panel } from '../panel.ts';
+import { panelsInDock, type PanelDefinition } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
 import { ClusterStatusSummary } from '../TopBar.tsx';
-import { buildLessonNotes, buildLessonSlide, type Slide, type StepSpeakerNotes, buildStoryNotes, buildStorySlide } from './slide.ts';
+import {
+  buildLessonSpeakerNotes,
+  buildLessonSlide,
+  type Slide,
+  type StepSpeakerNotes,
+  buildStorySpeakerNotes,
+  buildStorySlide,
+} from './slide.ts';
 import { SlideView } from './SlideView.tsx';
 import styles from './Presenter.module.css';
 
 /** Renders the stage with its headline. The style sheet hides its toolbar. */
-function PresentedStage({ panels }: { panels: readonly Panel[] }) {
+function PresentedStage({ panels }: { panels: readonly PanelDefinition[] }) {
   const words = useWords();
   return panelsInDock(panels, 'stage').map((panel) => (
     <section key={panel.id} className={styles.stage} aria-label={panel.words(words).label}>
@@ -51,7 +58,7 @@ function PresentedStage({ panels }: { panels: readonly Panel[] }) {
 }
 
 /** Renders both clusters of a comparison, each with its own headline. */
-function PresentedSides({ second, panels }: { second: ClusterHandle; panels: readonly Panel[] }) {
+function PresentedSides({ second, panels }: { second: ClusterHandle; panels: readonly PanelDefinition[] }) {
   const sides = useComparisonLabels(second);
   return (
     <>
@@ -63,7 +70,7 @@ function PresentedSides({ second, panels }: { second: ClusterHandle; panels: rea
   );
 }
 
-function Side({ side, title, panels }: { side: 'A' | 'B'; title: string; panels: readonly Panel[] }) {
+function Side({ side, title, panels }: { side: 'A' | 'B'; title: string; panels: readonly PanelDefinition[] }) {
   const { regions } = useWords().app;
   return (
     <section className={styles.side} aria-label={regions.cluster(side, title)}>
@@ -78,7 +85,7 @@ function Side({ side, title, panels }: { side: 'A' | 'B'; title: string; panels:
 }
 
 /** Renders the panel that the lesson's step asks for, or else the logs. */
-function PresentedPanel({ panels }: { panels: readonly Panel[] }) {
+function PresentedPanel({ panels }: { panels: readonly PanelDefinition[] }) {
   const words = useWords();
   const wanted = useLesson()?.step.panel ?? 'logs';
   const panel = panels.find(({ id }) => id === wanted);
@@ -133,7 +140,7 @@ function Logs({ parts: { logColumnsOf, chooseCellWidth, matrixSizesFor, LogMatri
 const PresentedCourse = lazyComponent(async () => (await import('../editor/CourseParts.tsx')).CoursePresentation);
 
 interface PresenterProps {
-  readonly panels: readonly Panel[];
+  readonly panels: readonly PanelDefinition[];
 }
 
 /** Renders the current lesson, story or run in presentation mode. */
@@ -223,7 +230,7 @@ function usePresentedContent(): PresentedContent {
   const isGuided = useClusterState((state) => hasStoryToShow(state) || isLessonRun(state));
   const title = useClusterState((state) => state.title);
   if (lesson !== null) return lesson;
-  if (story !== null && isGuided) return { slide: buildStorySlide(story, all), told: buildStoryNotes(story, all) };
+  if (story !== null && isGuided) return { slide: buildStorySlide(story, all), told: buildStorySpeakerNotes(story, all) };
   return {
     slide: { title: null, text: [], beside: null },
     told: { name: title ?? all.app.name, say: [], answers: [], advice: null, votes: [], moments: [], at: -1, next: null, plan: null },
@@ -250,7 +257,7 @@ function useLessonContent(): PresentedContent | null {
     if (lesson === null || step === null) return null;
     const room = { phase, card, asked, votes, began, plan, ahead: nextLessonInLecture(lesson.id, plan)?.name ?? null };
     const both = { lesson: words, presenter: around };
-    return { slide: buildLessonSlide({ lesson, at, step }, room, both), told: buildLessonNotes({ lesson, at, step }, room, both) };
+    return { slide: buildLessonSlide({ lesson, at, step }, room, both), told: buildLessonSpeakerNotes({ lesson, at, step }, room, both) };
   }, [lesson, at, step, phase, card, asked, votes, began, plan, words, around]);
 }
 

@@ -35,7 +35,7 @@ export interface SlideWords {
 }
 
 /** How far the presentation has advanced within a lesson step. */
-export interface SlideProgress {
+export interface LessonSlideProgress {
   readonly phase: QuestionPhase;
   readonly card: boolean;
   /** The id of the question whose introduction is over, so that the question itself is shown. Null if there is none. */
@@ -44,7 +44,11 @@ export interface SlideProgress {
   readonly ahead: string | null;
 }
 
-export function buildLessonSlide({ lesson, at, step }: LessonView, { phase, card, asked, ahead }: SlideProgress, words: SlideWords): Slide {
+export function buildLessonSlide(
+  { lesson, at, step }: LessonView,
+  { phase, card, asked, ahead }: LessonSlideProgress,
+  words: SlideWords,
+): Slide {
   if (card) return { title: lesson.card.title, text: [lesson.card.rule, words.presenter.ahead(ahead)], beside: null };
   switch (step.kind) {
     case 'predict':
@@ -119,13 +123,17 @@ export type StepSpeakerNotes = Pick<
   'name' | 'say' | 'answers' | 'advice' | 'votes' | 'moments' | 'at' | 'next' | 'plan'
 >;
 
-interface PresentationProgress extends SlideProgress {
+interface PresentationProgress extends LessonSlideProgress {
   readonly votes: readonly ShowOfHands[];
   readonly began: number;
   readonly plan: LecturePlan | null;
 }
 
-export function buildLessonNotes({ lesson, at, step }: LessonView, progress: PresentationProgress, words: SlideWords): StepSpeakerNotes {
+export function buildLessonSpeakerNotes(
+  { lesson, at, step }: LessonView,
+  progress: PresentationProgress,
+  words: SlideWords,
+): StepSpeakerNotes {
   const { phase, card, ahead } = progress;
   const { teacher } = words.presenter;
   const moments = [...lesson.steps.map((each) => stepTitle(each, words)), lesson.card.title];
@@ -202,7 +210,7 @@ function describeSchedule(lesson: CourseLesson, { plan, began }: PresentationPro
   return presenter.teacher.plan(at + 1, plan.parts.length, until);
 }
 
-export function buildStoryNotes({ story, rows, open, next, place }: StoryView, { story: words }: CoreUiWords): StepSpeakerNotes {
+export function buildStorySpeakerNotes({ story, rows, open, next, place }: StoryView, { story: words }: CoreUiWords): StepSpeakerNotes {
   const moments = rows.map((row) => (row.kind === 'chapter' ? row.chapter.name : row.violation.property));
   const chapter = open?.kind === 'chapter' ? open.chapter : null;
   return {
