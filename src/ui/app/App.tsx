@@ -10,7 +10,7 @@ import { documentTitleFacts } from '../../session/facts/clusterFacts.ts';
 import { mergeTermColorSlots } from '../../session/facts/termColorSlots.ts';
 import { animationFrameLoop } from '../../session/page/frameLoop.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
-import { ForbiddenCommands } from '../components/forbiddenCommands.ts';
+import { ForbiddenCommandsContext } from '../components/forbiddenCommands.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { useTermColors } from '../components/termColors.ts';
 import { useWords, WordsProvider } from '../state/language.tsx';
@@ -110,7 +110,9 @@ function AppContent({ children }: { children: ReactNode }) {
     const sentence = escapeAndTruncate(failure?.split('\n')[0] ?? words.noReason, MAX_ERROR_LENGTH);
     return <ErrorPanel what={words.engine} sentence={sentence} details={failure} words={words} />;
   }
-  return <ForbiddenCommands value={forbidden}>{children ?? (phase === 'boot' ? <BootSkeleton /> : <Shell />)}</ForbiddenCommands>;
+  return (
+    <ForbiddenCommandsContext value={forbidden}>{children ?? (phase === 'boot' ? <BootSkeleton /> : <Shell />)}</ForbiddenCommandsContext>
+  );
 }
 
 const CodeConsentDialog = lazyComponent(async () => (await import('../features/editor/CodeConsentDialog.tsx')).CodeConsentDialog);

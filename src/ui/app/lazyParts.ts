@@ -3,7 +3,7 @@
  * Also starts the downloads and background services that follow the first paint.
  */
 import { lazyComponent } from '../components/lazyComponent.tsx';
-import { loadOverlays } from '../components/Menu.tsx';
+import { loadPopupComponents } from '../components/Menu.tsx';
 import type { PageController } from '../../session/contract/page.ts';
 import type { FirstWords } from '../../i18n/catalogue.ts';
 import { preloadWords } from '../state/language.tsx';
@@ -27,7 +27,7 @@ export const Presenter = lazyComponent(async () => (await import('./presenter/Pr
  */
 export function preloadLazyComponents(words: FirstWords): void {
   preloadWords(words);
-  void loadOverlays();
+  void loadPopupComponents();
   void Promise.allSettled([preloadLayouts(), OverlayPage.preload()]);
   for (const { of, content } of panelDefinitions)
     if (of === 'cluster' && 'load' in content && content.rare !== true) content.load().catch(() => undefined);

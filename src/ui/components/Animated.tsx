@@ -41,7 +41,11 @@ function useStyleAnimation<E extends HTMLElement>(change: StyleAnimation, onDone
 }
 
 /** Renders a decorative element that plays one animation and then calls `onDone`, so that its parent can remove it. */
-export function Animated({ change, onDone, ...rest }: HTMLAttributes<HTMLElement> & { change: StyleAnimation; onDone: () => void }) {
+export function OneShotAnimation({
+  change,
+  onDone,
+  ...rest
+}: HTMLAttributes<HTMLElement> & { change: StyleAnimation; onDone: () => void }) {
   return <div ref={useStyleAnimation<HTMLDivElement>(change, onDone)} aria-hidden {...rest} />;
 }
 

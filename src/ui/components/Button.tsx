@@ -2,7 +2,7 @@
 
 import type { ButtonHTMLAttributes, ReactNode, Ref } from 'react';
 import type { CommandType } from '../../trace/command.ts';
-import { useForbiddenReason } from './forbiddenCommands.ts';
+import { useCommandForbiddenReason } from './forbiddenCommands.ts';
 import styles from './Button.module.css';
 
 export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'disabled'> {
@@ -30,7 +30,7 @@ export function Button({
   title,
   ...rest
 }: ButtonProps) {
-  const reason = useForbiddenReason(gives) ?? disabledReason;
+  const reason = useCommandForbiddenReason(gives) ?? disabledReason;
   const isDisabled = disabled || reason !== null;
   return (
     <button

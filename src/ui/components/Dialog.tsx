@@ -22,11 +22,11 @@ export interface DialogProps {
    * Overrides the dialog's placement. `'page'` covers the whole page. An area covers only that part at the right of the page and
    * leaves the rest undimmed, for a dialog that refers to what is shown there.
    */
-  over?: DialogArea | 'page';
+  over?: DialogCoveredArea | 'page';
 }
 
 /** The area at the right edge of the page that a dialog covers, in CSS px. */
-export interface DialogArea {
+export interface DialogCoveredArea {
   readonly top: number;
   readonly width: number;
   readonly height: number;

@@ -44,7 +44,7 @@ let loading: Promise<void> | null = null;
 const listeners = new Set<() => void>();
 
 /** Loads the code for menus and popovers, once. If loading fails, the next call tries again. */
-export async function loadOverlays(): Promise<void> {
+export async function loadPopupComponents(): Promise<void> {
   loading ??= import('./OverlayParts.tsx').then(
     ({ MenuImpl: MenuParts, ContextMenuImpl: ContextMenuParts, PopoverImpl: PopoverParts }) => {
       overlays = { MenuImpl: MenuParts, ContextMenuImpl: ContextMenuParts, PopoverImpl: PopoverParts };
@@ -77,7 +77,7 @@ function useEarlyClick(): readonly [wanted: boolean, want: () => void] {
     wasClicked,
     () => {
       setWanted(true);
-      void loadOverlays();
+      void loadPopupComponents();
     },
   ];
 }

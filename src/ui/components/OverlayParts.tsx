@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { preventAutoFocus } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import type { Point } from '../viz/geometry.ts';
-import { useForbiddenReason } from './forbiddenCommands.ts';
+import { useCommandForbiddenReason } from './forbiddenCommands.ts';
 import type { ContextMenuProps, MenuEntry, MenuProps } from './menuEntry.ts';
 import styles from './OverlayParts.module.css';
 import popoverStyles from './Popover.module.css';
@@ -14,7 +14,7 @@ import popoverStyles from './Popover.module.css';
 /** Renders one menu entry. `ticks` reserves a column for check marks, and is set if any entry of the menu can be checked. */
 function MenuItem({ entry, ticks }: { entry: MenuEntry; ticks: boolean }) {
   const words = useWords().ui;
-  const forbidden = useForbiddenReason(entry === 'separator' ? undefined : entry.gives);
+  const forbidden = useCommandForbiddenReason(entry === 'separator' ? undefined : entry.gives);
   if (entry === 'separator') return <DropdownMenu.Separator className={styles.separator} />;
   const reason = forbidden ?? entry.disabledReason ?? null;
   return (

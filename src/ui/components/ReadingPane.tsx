@@ -78,7 +78,7 @@ export function ContinueButton({ ready = false, ...button }: ButtonProps & { rea
 }
 
 /** Renders a sentence of feedback on the user's click, such as a hint. It is scrolled into view and announced by screen readers. */
-export function FeedbackText({ className, children }: { className: string | undefined; children: string }) {
+export function AnswerFeedbackText({ className, children }: { className: string | undefined; children: string }) {
   const line = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
     line.current?.scrollIntoView({ block: 'nearest' });

@@ -6,10 +6,10 @@ import type { CommandType } from '../../trace/command.ts';
  * A React context with the command types that the open homework task forbids, and the reason to show on their controls. Null if
  * everything is allowed.
  */
-export const ForbiddenCommands = createContext<{ readonly types: readonly string[]; readonly reason: string } | null>(null);
+export const ForbiddenCommandsContext = createContext<{ readonly types: readonly string[]; readonly reason: string } | null>(null);
 
 /** Returns the reason why commands of this type are forbidden, or null if they are allowed. */
-export function useForbiddenReason(type: CommandType | undefined): string | null {
-  const forbidden = useContext(ForbiddenCommands);
+export function useCommandForbiddenReason(type: CommandType | undefined): string | null {
+  const forbidden = useContext(ForbiddenCommandsContext);
   return type !== undefined && forbidden?.types.includes(type) === true ? forbidden.reason : null;
 }

@@ -23,7 +23,7 @@ const beforeElections: TermColors = { fill: 'var(--n-4)', line: 'var(--n-5)', in
 const grey: TermColors = { fill: 'var(--n-6)', line: 'var(--n-6)', ink: 'var(--n-7)', on: 'var(--n-0)' };
 
 /** Returns the CSS colours of one of the seven palette slots (1 to 7). Slot 0 is grey. */
-export function paletteSlotColors(slot: number): TermColors {
+export function termPaletteSlotColors(slot: number): TermColors {
   if (slot === 0) return grey;
   return { fill: `var(--t${slot})`, line: `var(--t${slot}-line)`, ink: `var(--t${slot}-ink)`, on: `var(--t${slot}-on)` };
 }
@@ -34,7 +34,7 @@ export function paletteSlotColors(slot: number): TermColors {
  */
 export function termColors(term: Term, coloredTerms?: readonly Term[]): TermColors {
   if (term < 1) return beforeElections;
-  if (coloredTerms !== undefined) return paletteSlotColors(coloredTerms.indexOf(term) + 1);
+  if (coloredTerms !== undefined) return termPaletteSlotColors(coloredTerms.indexOf(term) + 1);
   const of = (use: keyof TermColors): string => `var(--term-${term}-${use}, ${grey[use]})`;
   return { fill: of('fill'), line: of('line'), ink: of('ink'), on: of('on') };
 }
@@ -46,7 +46,11 @@ export function termColors(term: Term, coloredTerms?: readonly Term[]): TermColo
 export function termColorDeclarations(coloredTerms: readonly Term[]): string {
   return coloredTerms
     .flatMap((term, i) => {
-      const uses = { ...paletteSlotColors(i + 1), hatch: `url(#stage-hatch-${i + 1})`, 'fine-hatch': `url(#stage-hatch-${i + 1}-fine)` };
+      const uses = {
+        ...termPaletteSlotColors(i + 1),
+        hatch: `url(#stage-hatch-${i + 1})`,
+        'fine-hatch': `url(#stage-hatch-${i + 1}-fine)`,
+      };
       return term === 0 ? [] : Object.entries(uses).map(([use, value]) => `--term-${term}-${use}:${value};`);
     })
     .join('');

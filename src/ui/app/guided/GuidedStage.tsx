@@ -13,7 +13,7 @@ import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button, type ButtonProps } from '../../components/Button.tsx';
 import { IconMenu } from '../../components/Controls.tsx';
-import { ForbiddenCommands } from '../../components/forbiddenCommands.ts';
+import { ForbiddenCommandsContext } from '../../components/forbiddenCommands.ts';
 import { ContextMenu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
@@ -155,7 +155,7 @@ function SelectionActions() {
       : message === undefined
         ? []
         : buildMessageMenu(cluster, words.stage, message);
-  const shown = pickQuickActions(entries(), words.stage.menu, useContext(ForbiddenCommands)?.types ?? []);
+  const shown = pickQuickActions(entries(), words.stage.menu, useContext(ForbiddenCommandsContext)?.types ?? []);
   const isChosen = node !== null || message !== undefined;
   return (
     <div ref={row} className={frameStyles.acts} role="group" aria-label={acts.label}>

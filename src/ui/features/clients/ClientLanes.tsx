@@ -13,7 +13,7 @@ import { pointerPositionIn } from '../../state/highlights.ts';
 import { selectClientOperation, useUiState } from '../../state/uiStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import styles from './ClientLanes.module.css';
-import { useForbiddenReason } from '../../components/forbiddenCommands.ts';
+import { useCommandForbiddenReason } from '../../components/forbiddenCommands.ts';
 import { type WindowSpan, type OperationBarLayout, type TimeScale, timeToX, layOutBars, findNearestBar, axisTicks } from './laneLayout.ts';
 
 const HEADER_WIDTH = 76;
@@ -238,7 +238,7 @@ function neighbour(interval: SVGGElement, step: number): SVGGElement | null {
 function LaneHead({ client, top, height, width }: { client: AutoClientState; top: number; height: number; width: number }) {
   const words = useOnDemandWords().clients;
   const cluster = useCluster();
-  const forbiddenReason = useForbiddenReason('stopClient');
+  const forbiddenReason = useCommandForbiddenReason('stopClient');
   const { id, phase, settings } = client;
   const stopped = phase === 'stopped';
   return (

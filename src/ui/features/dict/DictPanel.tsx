@@ -14,7 +14,7 @@ import {
   formatDictValue,
 } from '../../../session/facts/dictTable.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { Animated, type StyleAnimation } from '../../components/Animated.tsx';
+import { OneShotAnimation, type StyleAnimation } from '../../components/Animated.tsx';
 import { NodeName } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
@@ -249,7 +249,7 @@ function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellVa
       data-down={cell.down || undefined}
       title={cell.down ? undefined : `${cell.node}: ${name} = ${cell.value}`}
     >
-      {flashing && <Animated className={styles.flash} change={FLASH} onDone={() => setFlashing(false)} />}
+      {flashing && <OneShotAnimation className={styles.flash} change={FLASH} onDone={() => setFlashing(false)} />}
       {!shared && !cell.down && (
         <span className={styles.key} aria-hidden>
           {name.slice(0, MAX_CELL_CHARS)}

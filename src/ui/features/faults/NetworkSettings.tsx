@@ -3,7 +3,7 @@ import { useState, type ReactNode } from 'react';
 import type { LinkSettings } from '../../../trace/command.ts';
 import { RangeSlider, Slider, type SliderRange } from '../../components/Slider.tsx';
 import { Switch } from '../../components/Field.tsx';
-import { useForbiddenReason } from '../../components/forbiddenCommands.ts';
+import { useCommandForbiddenReason } from '../../components/forbiddenCommands.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { formatMsRange, formatPercent, sliderMax } from './FaultButtons.tsx';
@@ -88,7 +88,7 @@ export function NetworkSettings() {
   const fsyncMs = useClusterState((state) => state.frame.fsyncMs);
   const set = (settings: LinkSettings) => void cluster.command({ type: 'network', link: null, settings });
   // A homework task allows or forbids the settings of links and disks together.
-  const forbidden = useForbiddenReason('network');
+  const forbidden = useCommandForbiddenReason('network');
   const disabled = forbidden !== null;
   return (
     <div className={styles.dials}>

@@ -14,7 +14,7 @@ import { IconButton } from '../../components/Controls.tsx';
 import { GlossaryText } from '../../components/GlossaryText.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
-import { ContinueButton, ReadingPane, FeedbackText } from '../../components/ReadingPane.tsx';
+import { ContinueButton, ReadingPane, AnswerFeedbackText } from '../../components/ReadingPane.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import {
@@ -282,9 +282,9 @@ function PracticeStep({ view: { lesson, at }, step }: { view: LessonView; step: 
           ))}
         </div>
       )}
-      {!done && help.includes('hint') && <FeedbackText className={body.words}>{step.hint}</FeedbackText>}
-      {!done && help.includes('show') && <FeedbackText className={body.words}>{step.show.text}</FeedbackText>}
-      {done && step.after !== null && <FeedbackText className={body.after}>{step.after}</FeedbackText>}
+      {!done && help.includes('hint') && <AnswerFeedbackText className={body.words}>{step.hint}</AnswerFeedbackText>}
+      {!done && help.includes('show') && <AnswerFeedbackText className={body.words}>{step.show.text}</AnswerFeedbackText>}
+      {done && step.after !== null && <AnswerFeedbackText className={body.after}>{step.after}</AnswerFeedbackText>}
     </>
   );
 }

@@ -15,7 +15,7 @@ import {
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { GlossaryText } from '../../components/GlossaryText.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
-import { FeedbackText } from '../../components/ReadingPane.tsx';
+import { AnswerFeedbackText } from '../../components/ReadingPane.tsx';
 import { termColors } from '../../components/termColors.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useLessonWords } from '../../state/language.tsx';
@@ -194,7 +194,9 @@ function ObservationQuestion({ lesson, at, step }: { lesson: string; at: number;
         onChoose={choose}
       />
       {last !== null && (
-        <FeedbackText className={body.words}>{`${step.saw[last]?.because ?? ''}${done ? '' : ` ${words.lookAgain}.`}`}</FeedbackText>
+        <AnswerFeedbackText
+          className={body.words}
+        >{`${step.saw[last]?.because ?? ''}${done ? '' : ` ${words.lookAgain}.`}`}</AnswerFeedbackText>
       )}
     </>
   );

@@ -4,7 +4,7 @@ import { memo, useState } from 'react';
 import type { Entry, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { type LogCellStatus, logEntryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
-import { Animated, type StyleAnimation } from '../../components/Animated.tsx';
+import { OneShotAnimation, type StyleAnimation } from '../../components/Animated.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { AnimationGate } from '../../state/motion.ts';
@@ -59,9 +59,9 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
     >
       <LogCellContent entry={entry} fate={fillingFrom ?? fate} />
       {fillingFrom !== null && (
-        <Animated className={logCellStyles.fill} change={FILL} onDone={() => setFillingFrom(null)}>
+        <OneShotAnimation className={logCellStyles.fill} change={FILL} onDone={() => setFillingFrom(null)}>
           <LogCellContent entry={entry} fate={fate} />
-        </Animated>
+        </OneShotAnimation>
       )}
     </div>
   );
@@ -118,13 +118,13 @@ function TruncatedCells({
       className={logCellStyles.ghost}
       style={{ ...termColorVars(entry.term), left: xOf(entry.index), width }}
     >
-      <Animated
+      <OneShotAnimation
         className={logCellStyles.collapsing}
         change={COLLAPSE}
         onDone={() => setGone((all) => all.filter((each) => each !== entry))}
       >
         <LogCellContent entry={entry} fate="doomed" />
-      </Animated>
+      </OneShotAnimation>
     </div>
   ));
 }

@@ -9,7 +9,7 @@ import { isLinkHash } from '../../../session/links/link.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
-import { Dialog, type DialogArea } from '../../components/Dialog.tsx';
+import { Dialog, type DialogCoveredArea } from '../../components/Dialog.tsx';
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
 import { LinkField, useCopyToClipboard } from '../../components/LinkField.tsx';
 import { addressBar } from '../../state/address/runHistory.ts';
@@ -223,7 +223,7 @@ function selectedText(selection: ClusterSelection, words: OnDemandWords['share']
 const WIDTH = 648;
 
 /** Returns the bounds of the right column, or null on a phone, which has none. */
-function rightColumnBounds(): DialogArea | null {
+function rightColumnBounds(): DialogCoveredArea | null {
   const column = document.querySelector('[data-region=right]');
   if (column === null) return null;
   const { scale } = layoutStore.getState();

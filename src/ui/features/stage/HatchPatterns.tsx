@@ -1,7 +1,7 @@
 /** Defines the SVG patterns with which shapes on the stage are hatched. */
 import { memo } from 'react';
 import type { Term } from '../../../raft/types.ts';
-import { paletteSlotColors } from '../../components/termColors.ts';
+import { termPaletteSlotColors } from '../../components/termColors.ts';
 
 /** Returns the SVG fill for a hatch pattern in a term's colour. Hatching marks a stale leader. */
 export function hatchFill(term: Term): string {
@@ -23,7 +23,7 @@ export const HatchPatterns = memo(function Hatches() {
 });
 
 function Hatch({ id, slot, pitch, width }: { id: string; slot: number; pitch: number; width: number }) {
-  const { fill, line } = paletteSlotColors(slot);
+  const { fill, line } = termPaletteSlotColors(slot);
   return (
     <pattern id={id} width={pitch} height={pitch} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
       <rect width={pitch} height={pitch} style={{ fill: `color-mix(in srgb, ${fill} 10%, var(--n-0))` }} />
